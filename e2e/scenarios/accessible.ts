@@ -47,8 +47,8 @@ export const accessible: Scenario[] = (['light', 'dark'] as const).map(
             document.querySelector('main') ??
             document.body;
           const { violations } = await (window as any).axe.run(ours);
-          return violations.flatMap(({ id, nodes }: any) =>
-            nodes.map(({ html }: any) => `${id}: ${html.slice(0, 200)}`),
+          return violations.flatMap(({ id: rule, nodes }: any) =>
+            nodes.map(({ html }: any) => `${rule}: ${html.slice(0, 200)}`),
           );
         });
         faults.push(...found.map(fault => `${path} ${fault}`));
