@@ -166,23 +166,40 @@ export async function createPromotion(
   }
 }
 
-/** @throws NotAllowedError */
+/**
+ * For those who may promote, and for approvers of what is in their inbox. No
+ * more than that: it runs steps, and shows lines of a repository that the
+ * approver may have no access to.
+ *
+ * @throws NotAllowedError
+ */
 export async function previewPromotion(
   {
+    engine,
     previewer,
     store,
-  }: Pick<CallSources, 'store'> & { previewer: Pick<Previewer, 'preview'> },
+  }: CallSources & { previewer: Pick<Previewer, 'preview'> },
   caller: Caller,
   pipelineId: string,
   request: PreviewRequest,
 ): Promise<Preview> {
   const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
-  await caller.assertInStage(
-    promotionCreatePermission,
-    pipeline.summary,
-    pipeline.stage(request.stage),
+  const { id, summary } = pipeline;
+  const stage = pipeline.stage(request.stage);
+  const onlyApproves =
+    !(await caller.mayInStage(promotionCreatePermission, summary, stage)) &&
+    (await caller.mayInStage(gateApprovePermission, summary, stage));
+  const inbox = onlyApproves
+    ? await engine.inboxOf(id, [stage.name], caller.actor)
+    : [];
+  const asked = inbox.find(({ freight }) =>
+    [freight.id, freight.alias].includes(request.freight),
   );
-  return previewer.preview(pipeline.id, request, caller.actor);
+  if (!asked) {
+    await caller.assertInStage(promotionCreatePermission, summary, stage);
+  }
+  const freight = asked?.freight.id ?? request.freight;
+  return previewer.preview(id, { ...request, freight }, caller.actor);
 }
 
 /** @throws NotAllowedError */

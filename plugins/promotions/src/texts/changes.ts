@@ -24,7 +24,8 @@ export const changesTexts = {
     title: 'Changes to files',
     loading: 'Trying out the steps. Nothing is changed for real.',
     failed: 'The changes to files could not be loaded',
-    forbidden: 'Only people who may promote to this stage can see this.',
+    forbidden:
+      'Only people who may promote to this stage, or are asked to approve this version, can see this.',
     none: 'No files change.',
     stoppedBefore:
       'This ends before the step {{step}}, which would change something for real. Files that change after it are not shown.',

@@ -75,7 +75,7 @@ export const promotionOperations = {
     tag,
     summary: 'Get the changes that a promotion would make to files',
     description:
-      'Runs the steps of the stage up to the first that would change anything outside. Nothing is pushed or stored.',
+      'Runs the steps of the stage up to the first that would change anything outside. Nothing is pushed or stored. Approvers need no permission to promote for what is in their inbox.',
     permission: promotionCreatePermission,
     params: pipelineParams,
     body: previewRequestSchema,

@@ -112,7 +112,7 @@ describe('the changes to files', () => {
     });
     expect(
       await screen.findByText(
-        'Only people who may promote to this stage can see this.',
+        'Only people who may promote to this stage, or are asked to approve this version, can see this.',
       ),
     ).toBeVisible();
   });

@@ -1,0 +1,107 @@
+import { isPermission, Permission } from '@backstage/plugin-permission-common';
+import {
+  gateApprovePermission,
+  promotionCreatePermission,
+  stageReadPermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import { describeSqlite } from '../store/testDatabases';
+import { asking, declared } from './__testUtils__/stages';
+import {
+  ADA,
+  ALLOW,
+  BEN,
+  component,
+  createTestApi,
+  DENY,
+} from './__testUtils__/testApi';
+
+describeSqlite('an approver who may not promote', databases => {
+  /** One version waits for anybody in prod, and for somebody else in vault. */
+  async function setUp(...denied: Permission[]) {
+    const entity = component('shop');
+    const api = await createTestApi(await databases.create(), {
+      entities: [
+        entity,
+        {
+          apiVersion: 'backstage.io/v1alpha1',
+          kind: 'User',
+          metadata: { name: 'ada', namespace: 'default' },
+          spec: {},
+        },
+      ],
+    });
+    const { id } = await api.declare('shop', entity, {
+      stages: [
+        declared('dev', []),
+        declared('prod', [], [asking('release', { count: 2 })]),
+        declared('vault', [], [asking('release', { from: [ADA] })]),
+      ],
+    });
+    const ada = { ref: ADA, kind: 'person' } as const;
+    const make = (version: string) =>
+      api.engine.createFreight(
+        id,
+        { artifacts: [{ kind: 'generic', name: 'app', version }] },
+        ada,
+      );
+    const { freight: waiting } = await make('1');
+    const { freight: other } = await make('2');
+    for (const stage of ['prod', 'vault']) {
+      await api.engine.createPromotion(
+        id,
+        { stage, freight: waiting.id, request: true },
+        ada,
+      );
+    }
+    api.state.policy = permission =>
+      [promotionCreatePermission, ...denied].some(one =>
+        isPermission(permission, one),
+      )
+        ? DENY
+        : ALLOW;
+    const preview = async (stage: string, freight: string) =>
+      (
+        await api
+          .call('post', `/pipelines/${id}/preview`, BEN)
+          .send({ stage, freight })
+      ).status;
+    return { ...api, id, waiting, other, preview };
+  }
+
+  it('sees the changes to files of what waits for them, until they have decided', async () => {
+    const { preview, waiting, engine, id } = await setUp();
+    expect(await preview('prod', waiting.id)).toBe(200);
+    expect(await preview('prod', waiting.alias)).toBe(200);
+
+    await engine.approve(
+      id,
+      {
+        stage: 'prod',
+        freight: waiting.id,
+        gate: 'release',
+        decision: 'approve',
+      },
+      { ref: BEN, kind: 'person' },
+    );
+    expect(await preview('prod', waiting.id)).toBe(403);
+  });
+
+  it('sees none of other versions, other stages, or where others are asked', async () => {
+    const { preview, waiting, other } = await setUp();
+    expect(await preview('prod', other.id)).toBe(403);
+    expect(await preview('dev', waiting.id)).toBe(403);
+    expect(await preview('vault', waiting.id)).toBe(403);
+  });
+
+  it('sees none without the permission to approve', async () => {
+    const { preview, waiting } = await setUp(gateApprovePermission);
+    expect(await preview('prod', waiting.id)).toBe(403);
+  });
+
+  it('is not told of a hidden stage', async () => {
+    const { preview, waiting } = await setUp(stageReadPermission);
+    expect(await preview('prod', waiting.id)).toBe(
+      await preview('nowhere', waiting.id),
+    );
+  });
+});
