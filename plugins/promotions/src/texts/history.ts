@@ -20,6 +20,8 @@ export const historyTexts = {
     noMatch: 'No release matches.',
     moreReleases: 'Load older releases',
     backFrom: 'Rollback from {{freight}}',
+    commit: 'Commit {{hash}}',
+    commitOf: 'Commit {{hash}} of {{artifact}}',
     took: 'took',
     runsFor: 'for',
     promotion: 'Promotion',

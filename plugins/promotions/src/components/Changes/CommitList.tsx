@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../hooks/useTexts';
 import { Hint, RelativeTime, Sentence } from '../common';
+import { ChangeRequestLink } from './ChangeRequestLink';
 import styles from './CommitList.module.css';
 
 /** So many are seen at once. */
@@ -85,9 +86,7 @@ function titleOf(t: Texts, { changes, named }: CommitListProps) {
 }
 
 function CommitRow({ commit }: { commit: ChangedCommit }) {
-  const t = useTexts();
   const { subject, author, at, url, changeRequest } = commit;
-  const number = changeRequest && { number: changeRequest.number };
   return (
     <li>
       <span className={styles.subject}>
@@ -101,21 +100,10 @@ function CommitRow({ commit }: { commit: ChangedCommit }) {
       </span>
       <span className={styles.facts}>
         {author}, <RelativeTime at={at} />
-        {number && (
+        {changeRequest && (
           <>
             {' · '}
-            {changeRequest.url ? (
-              <Link
-                href={changeRequest.url}
-                target="_blank"
-                variant="body-small"
-                aria-label={t('ships.requestOf', number)}
-              >
-                {t('ships.request', number)}
-              </Link>
-            ) : (
-              t('ships.request', number)
-            )}
+            <ChangeRequestLink {...changeRequest} />
           </>
         )}
       </span>

@@ -1,3 +1,4 @@
+export { ChangeRequestLink } from './ChangeRequestLink';
 export { ChangesTable } from './ChangesTable';
 export { Commits, CommitsFold } from './Commits';
 export { FilesFold } from './FilesFold';

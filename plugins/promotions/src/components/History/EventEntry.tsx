@@ -25,6 +25,7 @@ import {
   useVersion,
 } from '../common';
 import { RequirementList } from '../Decision';
+import { CommitLinks } from './CommitLinks';
 import styles from './History.module.css';
 
 /** One thing that changed, with the decision of that time folded away. */
@@ -41,7 +42,8 @@ export function EventEntry(props: {
   const { at, actor, stage, freight, promotionId, message } = entry;
   const decision = decisionOf(entry);
   const reason = reasonOf(entry);
-  const name = freight && version(freightById.get(freight), freight);
+  const known = freight ? freightById.get(freight) : undefined;
+  const name = freight && version(known, freight);
   return (
     <li className={styles.entry} data-kind={entry.kind}>
       <ToneIcon tone={historyTone(entry)} />
@@ -57,6 +59,7 @@ export function EventEntry(props: {
           <RelativeTime at={at} />
           {props.showStage && stage && <span>{stage}</span>}
           {name && <span>{name}</span>}
+          {known && <CommitLinks freight={known} />}
           {promotionId && (
             <Link
               href={runHref(promotionId)}

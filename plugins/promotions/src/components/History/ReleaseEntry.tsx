@@ -8,6 +8,7 @@ import { freightSubject } from '../../lib/freightSubject';
 import { isUnderWay, Release, releaseTone } from '../../lib/release';
 import { exactTime } from '../../lib/time';
 import { Actor, Duration, Sentence, StatusBadge, useVersion } from '../common';
+import { CommitLinks } from './CommitLinks';
 import styles from './History.module.css';
 
 /** One release: what came where, how that ended, who did it, and when. */
@@ -78,6 +79,9 @@ export function ReleaseEntry(props: {
             <Duration from={startedAt} to={endedAt} />
           </span>
         )}
+        {known.map(one => (
+          <CommitLinks key={one.id} freight={one} />
+        ))}
       </p>
     </li>
   );

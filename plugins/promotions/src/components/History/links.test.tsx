@@ -1,0 +1,75 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
+import { straightBoard } from '../../__testUtils__/boards';
+import { makeEntry, makePromotion } from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+const HASH = '38851a62f89685e0372574091e4adc040723e204';
+const SHOP = 'https://github.com/example/shop';
+
+const commit = (name: string, repository: string): CommitArtifact => ({
+  kind: 'commit',
+  name,
+  repository,
+  commit: HASH,
+  subject: 'Add a cart (#12)',
+});
+
+function openWith(...artifacts: CommitArtifact[]) {
+  const board = straightBoard();
+  const api = new FakePromotionsApi({
+    ...board,
+    freight: board.freight.map(one =>
+      one.alias === 'calm-fox' ? { ...one, artifacts } : one,
+    ),
+  });
+  api.released = [makePromotion('dev', 'calm-fox', { phase: 'Succeeded' })];
+  api.timeline = [
+    makeEntry('promotion.created', { freight: 'id-of-calm-fox' }),
+  ];
+  const asked = jest.spyOn(api, 'getChanges');
+  renderOnEntity(<PromotionsTab />, api);
+  return asked;
+}
+
+/** Those of the first row that lead out of Backstage. */
+async function linksIn(name: RegExp) {
+  const [list] = await screen.findAllByRole('list', { name });
+  return within(within(list).getAllByRole('listitem')[0])
+    .getAllByRole('link')
+    .filter(link => link.getAttribute('target') === '_blank')
+    .map(link => [link.textContent, link.getAttribute('href')]);
+}
+
+describe('a row of the history', () => {
+  it('leads to the commit and its change request, without a question of its own', async () => {
+    const asked = openWith(commit('shop', `${SHOP}.git`));
+    const links = [
+      ['Commit 38851a6', `${SHOP}/commit/${HASH}`],
+      ['#12', `${SHOP}/pull/12`],
+    ];
+    expect(await linksIn(/^Releases, /)).toEqual(links);
+    await userEvent.click(
+      screen.getByRole('switch', { name: 'Show everything' }),
+    );
+    expect(await linksIn(/^History of/)).toEqual(links);
+    expect(asked).not.toHaveBeenCalled();
+  });
+
+  it('tells several commits apart, and guesses no address', async () => {
+    openWith(
+      commit('unknown', 'https://git.example.com/shop.git'),
+      commit('ssh', 'git@github.com:example/shop.git'),
+      commit('config', 'https://gitlab.com/example/config.git'),
+    );
+    expect(await linksIn(/^Releases, /)).toEqual([
+      [
+        'Commit 38851a6 of config',
+        `https://gitlab.com/example/config/-/commit/${HASH}`,
+      ],
+    ]);
+  });
+});
