@@ -2,6 +2,7 @@ import { describeEachDatabase } from '../store/testDatabases';
 import {
   ADA,
   EngineFixture,
+  line,
   setUp,
   stagesOf,
 } from './__testUtils__/engineFixture';
@@ -70,10 +71,10 @@ describeEachDatabase('a release', databases => {
     const setup = await setUp(databases, {
       policies: [aPolicy('safe', { stages: ['dev'], autoRollback: true })],
     });
-    const good = await setup.freight('1.0.0');
     const bad = await setup.freight('2.0.0');
+    const good = await setup.freight('3.0.0');
     const first = await release(setup, bad, '2.0.0');
-    const second = await release(setup, good, '1.0.0');
+    const second = await release(setup, good, '3.0.0');
     const third = await release(setup, bad, '2.0.0', 'Failed');
     await setup.runDue();
     const [{ id: back }] = await setup.promotions('dev');
@@ -85,13 +86,74 @@ describeEachDatabase('a release', databases => {
     await setup.finish('dev');
     expect(await outcomes(setup)).toEqual({
       [first]: 'Succeeded',
-      [second]: 'Succeeded',
+      // A person went from it to an older version.
+      [second]: 'RolledBack',
       [third]: 'RolledBack',
       [back]: 'Deploying',
     });
     expect((await setup.engine.getPromotion(third)).outcome).toMatchObject({
       state: 'RolledBack',
       message: expect.stringContaining('failed in dev'),
+    });
+  });
+
+  it.each([
+    ['Succeeded', 'It was rolled back by ada.'],
+    ['Failed', 'The deployment failed in dev. It was rolled back by ada.'],
+  ] as const)(
+    'that a person took back after it had %s says so, once the older version is promoted',
+    async (phase, message) => {
+      const setup = await setUp(databases);
+      const good = await setup.freight('1.0.0');
+      const bad = await setup.freight('2.0.0');
+      const first = await release(setup, good, '1.0.0');
+      const second = await release(setup, bad, '2.0.0', phase);
+      await setup.engine.createPromotion(
+        setup.id,
+        { stage: 'dev', freight: good },
+        ADA,
+      );
+      await setup.finish('dev', 'Failed');
+      expect(await outcomes(setup)).toMatchObject({ [second]: phase });
+
+      const back = await release(setup, good, '1.0.0');
+      expect(await outcomes(setup)).toMatchObject({
+        [first]: 'Succeeded',
+        [second]: 'RolledBack',
+        [back]: 'Succeeded',
+      });
+      expect((await setup.engine.getPromotion(second)).outcome).toMatchObject({
+        state: 'RolledBack',
+        message,
+      });
+    },
+  );
+
+  it('is taken back only by older freight of its own origin', async () => {
+    const pipeline = line();
+    const [dev] = pipeline.stages;
+    pipeline.origins.push({ ...pipeline.origins[0], name: 'config' });
+    dev.freight.push({ ...dev.freight[0], origin: 'config' });
+    const setup = await setUp(databases, { pipeline });
+    const make = async (origin: string, version: string) => {
+      setup.pass(1);
+      const { freight } = await setup.engine.createFreight(
+        setup.id,
+        { origin, artifacts: [{ kind: 'generic', name: origin, version }] },
+        ADA,
+      );
+      return freight.id;
+    };
+    const old = await make('app', '1.0.0');
+    const config = await make('config', '1.5.0');
+    const first = await release(setup, await make('app', '2.0.0'), '2.0.0');
+    const second = await release(setup, config, '1.5.0');
+    expect(await outcomes(setup)).toMatchObject({ [first]: 'Succeeded' });
+
+    await release(setup, old, '1.0.0');
+    expect(await outcomes(setup)).toMatchObject({
+      [first]: 'RolledBack',
+      [second]: 'Succeeded',
     });
   });
 });

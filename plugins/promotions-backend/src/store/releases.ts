@@ -12,7 +12,7 @@ import { Row } from './tables/Table';
 export interface Followed {
   run?: StageRun;
   /** The promotion that took the stage back from its freight. */
-  rollback?: Pick<Promotion, 'reason'>;
+  rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }
 
 /**
@@ -36,7 +36,7 @@ export async function readFollowed(
   const freight = [...new Set(released.flatMap(one => one.freight))];
   const found = await readTogether(tx, {
     runs: partOfFollowing(tx, pipelineId, { ids, stages, freight }),
-    rollbacks: partOfRollbacks(tx, pipelineId, { stages, freight }),
+    rollbacks: partOfRollbacks(tx, pipelineId, ids),
   });
   for (const row of sortedBy(found.runs, ['started_at', 'id'])) {
     const run = runs.fromRow(row);
@@ -44,9 +44,12 @@ export async function readFollowed(
       followed.set(run.promotionId, { run });
     }
   }
-  for (const { released_id: id, reason } of found.rollbacks) {
-    const rollback = reason === null ? {} : { reason: String(reason) };
-    followed.set(String(id), { ...followed.get(String(id)), rollback });
+  for (const { released_id: id, ...back } of found.rollbacks) {
+    const rollback =
+      back.trigger === 'policy'
+        ? { reason: back.reason ?? undefined }
+        : { by: back.requested_by };
+    followed.set(id, { ...followed.get(id), rollback });
   }
   return followed;
 }
@@ -66,33 +69,70 @@ function partOfFollowing(
   };
 }
 
-/** Each with the last promotion before it that had brought what it left. */
+interface RollbackRow {
+  released_id: string;
+  reason: string | null;
+  trigger: Promotion['trigger'];
+  requested_by: string;
+}
+
+/**
+ * Of each promotion the next one that changed what the stage has of its origin,
+ * if that went back: a policy says so, and people promote older freight.
+ */
 function partOfRollbacks(
   tx: Knex,
   pipelineId: string,
-  of: { stages: string[]; freight: string[] },
-): Part<Row> {
-  const released = tx('promotions as released')
-    .where('released.pipeline_id', pipelineId)
-    .whereRaw('released.stage = back.stage')
-    .whereRaw('released.freight_key = back.rollback_of')
-    .whereRaw("released.phase = 'Succeeded'")
-    .whereRaw('released.id < back.id')
+  ids: string[],
+): Part<RollbackRow> {
+  const freightOf = (promotion: string, as: string) =>
+    `join freight as ${as} on ${as}.pipeline_id = ${promotion}.pipeline_id and ${as}.id = ${promotion}.freight_key`;
+  const next = tx('promotions as later')
+    .joinRaw(freightOf('later', 'brought'))
+    .whereRaw('later.pipeline_id = released.pipeline_id')
+    .whereRaw('later.stage = released.stage')
     // As the index has it.
-    .whereRaw('released.finished_at is not null')
-    .orderBy('released.id', 'desc')
+    .whereRaw('later.finished_at is not null')
+    .whereRaw(
+      '(later.finished_at, later.id) > (released.finished_at, released.id)',
+    )
+    .whereRaw("later.phase = 'Succeeded' and brought.origin = gone.origin")
+    .orderBy(['later.finished_at', 'later.id'])
     .limit(1)
-    .select('released.id')
-    .as('released_id');
+    .select('later.id');
+  const replaced = tx('promotions as released')
+    .joinRaw(freightOf('released', 'gone'))
+    .where('released.pipeline_id', pipelineId)
+    .where(keyIn(tx, 'released.id', ids))
+    .select(
+      'released.id as released_id',
+      'gone.id',
+      'gone.sort_key',
+      next.as('next_id'),
+    )
+    // Without it PostgreSQL may look for the next one anew for each row it joins.
+    .limit(ids.length);
   return {
-    columns: ['released_id', 'reason'],
+    columns: ['released_id', 'reason', 'trigger', 'requested_by'],
     rows: tx.from(
-      tx('promotions as back')
-        .where('back.pipeline_id', pipelineId)
-        .whereRaw("back.rollback_of is not null and back.phase = 'Succeeded'")
-        .where(keyIn(tx, 'back.stage', of.stages))
-        .where(keyIn(tx, 'back.rollback_of', of.freight))
-        .select('back.reason', released)
+      tx
+        .from(replaced.as('gone'))
+        .join('promotions as back', 'back.id', 'gone.next_id')
+        .joinRaw(freightOf('back', 'come'))
+        .where(either =>
+          either
+            .whereRaw('back.rollback_of = gone.id')
+            // Freight that has no place yet is not older than any.
+            .orWhereRaw(
+              "(come.sort_key <> '' and (come.sort_key, come.id) < (gone.sort_key, gone.id))",
+            ),
+        )
+        .select(
+          'gone.released_id',
+          'back.reason',
+          'back.trigger',
+          'back.requested_by',
+        )
         .as('rollbacks'),
     ),
   };

@@ -53,8 +53,8 @@ export function releaseOutcome(options: {
   promotion: Pick<Promotion, 'phase' | 'message'>;
   /** What followed from it. */
   run?: StageRun;
-  /** The promotion that took the stage back from it. */
-  rollback?: Pick<Promotion, 'reason'>;
+  /** The promotion that took the stage back from it: why a policy did, or who did. */
+  rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }): ReleaseOutcome {
   const { promotion, run, rollback } = options;
   if (promotion.phase !== 'Succeeded' || !run) {
@@ -62,7 +62,7 @@ export function releaseOutcome(options: {
   }
   return {
     ...(rollback
-      ? told('RolledBack', rollback.reason ?? messageOf(run))
+      ? told('RolledBack', rollback.reason ?? takenBack(run, rollback.by))
       : told(stateOf(run), messageOf(run))),
     runId: run.id,
   };
@@ -80,6 +80,16 @@ function messageOf({ abortedBy, message }: StageRun): string {
   return abortedBy === undefined
     ? message
     : `The checks were aborted by ${personName(abortedBy)}.`;
+}
+
+/** What had failed is still told; that all went well is not. */
+function takenBack(run: StageRun, by: string | undefined): string {
+  return [
+    stateOf(run) === 'Failed' && messageOf(run),
+    by && `It was rolled back by ${personName(by)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function told(state: ReleaseState, message?: string): ReleaseOutcome {
