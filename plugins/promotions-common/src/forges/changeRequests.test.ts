@@ -40,6 +40,9 @@ describe('the change request of a commit', () => {
       'Add a cart\n\nReviewed-on: https://gitea.example.com/team/shop/pulls/12\nReviewed-by: Ben',
       '12',
     ],
+    ['azure', 'Merge pull request 12 from cart into main', '12'],
+    // It is a work item there.
+    ['azure', 'Add a cart (#12)', undefined],
     ['azure', 'Merged PR 12: Add a cart', '12'],
     [undefined, 'Merged PR 12: Add a cart', '12'],
     [undefined, 'Add a cart (#12)', '12'],

@@ -14,7 +14,7 @@ const FORMS: Record<string, RegExp[]> = {
     AT_END,
     /^Reviewed-on: \S+\/pulls\/(\d+)\s*$/m,
   ],
-  azure: [/^Merged PR (\d+): /],
+  azure: [/^Merged PR (\d+): /, /^Merge pull request (\d+) from \S+ into /],
 };
 
 /** A commit, as far as it tells of change requests. @internal */
