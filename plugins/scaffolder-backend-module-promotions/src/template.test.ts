@@ -173,6 +173,8 @@ metadata:
             name: 'dev',
             promotion: {
               strategy: 'commit',
+              message:
+                '${{ stage.name }}: ${{ freight.version }} (${{ freight.alias }})',
               repository: 'https://github.example.com/acme/shop',
               branch: 'main',
               update: {

@@ -110,6 +110,8 @@ function deploymentOf(
       strategy: deployment,
       repository: literal(url),
       branch: literal(branch),
+      message:
+        '${{ stage.name }}: ${{ freight.version }} (${{ freight.alias }})',
       update: {
         path: literal(deploymentFile(request, stage)),
         set: { [key.trim()]: '${{ freight.version }}' },
