@@ -4,5 +4,5 @@
  * @packageDocumentation
  */
 export { promotionsPlugin as default } from './plugin';
-export { promotionsApiRef } from './api';
+export { promotionsApiRef, promotionsFleetApiRef } from './api';
 export { promotionsTranslationRef } from './translation';

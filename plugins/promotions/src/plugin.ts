@@ -1,5 +1,5 @@
 import { createFrontendPlugin } from '@backstage/frontend-plugin-api';
-import { promotionsApi } from './extensions/api';
+import { fleetApi, promotionsApi } from './extensions/api';
 import { hasPipelineFilter } from './extensions/catalogFilter';
 import {
   promotionsEntityCard,
@@ -33,6 +33,7 @@ export const promotionsPlugin = createFrontendPlugin({
   },
   extensions: [
     promotionsApi,
+    fleetApi,
     promotionsEntityContent,
     promotionsEntityCard,
     promotionsPage,

@@ -92,7 +92,8 @@ export class DatabaseStore implements Store {
   readonly #snapshots = new KeptSnapshots();
 
   private constructor(
-    private readonly database: Database,
+    /** For the stores that read across all pipelines. */
+    readonly database: Database,
     private readonly limits: StoreLimits,
     private readonly environments: () => Promise<Environments>,
   ) {}

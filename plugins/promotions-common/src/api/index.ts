@@ -1,4 +1,5 @@
 export * from './errors';
+export * from './FleetApi';
 export * from './openApi';
 export * from './operations';
 export * from './PromotionsApi';

@@ -1,5 +1,6 @@
 import {
   EnvironmentRequest,
+  FleetApi,
   operations,
   OperationTypes,
   Page,
@@ -57,7 +58,7 @@ type Methods = {
  */
 export class PromotionsClient {
   constructor(options: PromotionsClientOptions) {
-    const all: ClientApi = {
+    const all: ClientApi & FleetApi = {
       ...methods(options),
       createPromotion: (id, body, { idempotencyKey } = {}) =>
         callOperation(options, operations.createPromotion, {
@@ -84,7 +85,7 @@ export class PromotionsClient {
  *
  * @public
  */
-export interface PromotionsClient extends ClientApi {}
+export interface PromotionsClient extends ClientApi, FleetApi {}
 
 function methods(options: PromotionsClientOptions): Methods {
   const all = Object.values<Operation>(operations).map(operation => {

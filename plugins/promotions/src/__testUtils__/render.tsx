@@ -10,8 +10,11 @@ import {
   entityRouteRef,
 } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
-import { PromotionsApi } from '@promotions/backstage-plugin-promotions-common';
-import { promotionsApiRef } from '../api';
+import {
+  FleetApi,
+  PromotionsApi,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef, promotionsFleetApiRef } from '../api';
 import { promotionsPlugin } from '../plugin';
 import { rootRouteRef } from '../routes';
 import { JANE } from './build';
@@ -24,12 +27,13 @@ const entityPage = { '/catalog/:namespace/:kind/:name': entityRouteRef };
 export function renderOnEntity(
   element: ReactElement,
   api: Partial<PromotionsApi>,
-  options: { search?: string; me?: string } = {},
+  options: { search?: string; me?: string; fleet?: Partial<FleetApi> } = {},
 ): { errorApi: MockErrorApi } {
   const errorApi = mockApis.error({ collect: true });
   renderInTestApp(<EntityProvider entity={podinfo}>{element}</EntityProvider>, {
     apis: [
       [promotionsApiRef, api],
+      [promotionsFleetApiRef, options.fleet ?? {}],
       catalogApiMock({ entities: people }),
       mockApis.identity({ userEntityRef: options.me ?? JANE }),
       errorApi,
@@ -45,11 +49,13 @@ export function renderPage(
   path: string,
   api: FakePromotionsApi,
   options: Parameters<typeof mockApis.permission>[0] = {},
+  fleet: Partial<FleetApi> = {},
 ): void {
   renderTestApp({
     features: [promotionsPlugin],
     apis: [
       [promotionsApiRef, api],
+      [promotionsFleetApiRef, fleet],
       catalogApiMock({ entities: people }),
       mockApis.identity({ userEntityRef: api.me }),
       mockApis.permission(options),

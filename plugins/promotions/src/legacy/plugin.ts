@@ -1,6 +1,6 @@
 import { convertLegacyRouteRef } from '@backstage/core-compat-api';
 import { createPlugin } from '@backstage/core-plugin-api';
-import { promotionsApiFactory } from '../api';
+import { fleetApiFactory, promotionsApiFactory } from '../api';
 import {
   approvalsRouteRef,
   environmentsRouteRef,
@@ -17,7 +17,7 @@ import {
  */
 export const promotionsPlugin = createPlugin({
   id: 'promotions',
-  apis: [promotionsApiFactory],
+  apis: [promotionsApiFactory, fleetApiFactory],
   routes: {
     root: convertLegacyRouteRef(rootRouteRef),
     run: convertLegacyRouteRef(runRouteRef),

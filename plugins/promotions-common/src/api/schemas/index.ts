@@ -4,6 +4,7 @@ export * from './changes';
 export * from './clearance';
 export * from './deploymentEvent';
 export * from './failure';
+export * from './fleetFilter';
 export * from './freight';
 export * from './log';
 export * from './page';
