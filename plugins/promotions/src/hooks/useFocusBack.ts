@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { focusStage } from '../lib/focusStage';
 
 /** Longer than panels and dialogs take to go and give the focus back. */
-const GONE = 400;
+export const GONE = 400;
 
 /** Once nothing is open any more, the focus is where the last was opened. */
 export function useFocusBack(stage: string | undefined): void {

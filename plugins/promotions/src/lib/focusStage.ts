@@ -5,13 +5,17 @@ export function buttonOfStage(name: string): HTMLElement | null | undefined {
     ?.querySelector('button');
 }
 
+export function isFocusLost(): boolean {
+  const { activeElement, body } = document;
+  return !activeElement || activeElement === body;
+}
+
 /**
  * Gives the focus to the card of a stage where nothing has it: what had it
  * before a panel or dialog opened may be gone when that closes.
  */
 export function focusStage(name: string): void {
-  const { activeElement, body } = document;
-  if (!activeElement || activeElement === body) {
+  if (isFocusLost()) {
     buttonOfStage(name)?.focus();
   }
 }

@@ -68,6 +68,7 @@ export const boardTexts = {
     more: '{{number}} more',
     by: 'by',
     chosen: 'The stages show where {{freight}} is, and where it can go.',
+    wentTo: 'It was verified in {{stages}}.',
     choose: 'Select a version to see where it is and where it can go.',
     clear: 'Remove the selection',
     noArtifacts: 'No artifacts',

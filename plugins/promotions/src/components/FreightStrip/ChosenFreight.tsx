@@ -12,6 +12,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
+import { freightMarks } from '../../lib/freightMarks';
 import { ActionError, ReasonForm, StatusBadge } from '../common';
 import styles from './FreightStrip.module.css';
 
@@ -28,11 +29,16 @@ export function ChosenFreight(props: ChosenFreightProps) {
   const api = useApi(promotionsApiRef);
   const { board, freight } = props;
   const { rejections } = freight.status;
+  // Its tile names one stage, and the others only under a mouse.
+  const { verifiedIn } = freightMarks(freight, board.stages);
   const rejected = rejections.some(({ stage }) => !stage);
   return (
     <div className={styles.chosen}>
       <div className={styles.chosenText} role="status">
         <span>{t('freight.chosen', { freight: freightVersion(freight) })}</span>
+        {verifiedIn.length > 0 && (
+          <span>{t('freight.wentTo', { stages: verifiedIn.join(', ') })}</span>
+        )}
         <ul className={styles.chosenArtifacts}>
           {freight.artifacts.map(artifact => (
             <li key={`${artifact.kind} ${artifact.name}`}>

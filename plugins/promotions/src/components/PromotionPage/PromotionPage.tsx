@@ -3,6 +3,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import { Alert, Card, CardBody, Container } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
+import { useKeptFocus } from '../../hooks/useKeptFocus';
 import { usePromotion } from '../../hooks/usePromotion';
 import { useStageNow } from '../../hooks/useStageNow';
 import { useStageRun } from '../../hooks/useStageRun';
@@ -55,6 +56,7 @@ function Release(props: {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { promotion: data, error, refresh } = props;
+  const keptFocus = useKeptFocus();
   const now = useStageNow(data.pipeline.id, data.stage);
   const run = useStageRun(data.run?.id);
   const changed = () => {
@@ -63,7 +65,7 @@ function Release(props: {
   };
   const failed = releaseOf(data, data.run).outcome.state === 'Failed';
   return (
-    <div className={styles.page}>
+    <div className={styles.page} {...keptFocus}>
       <PromotionHead promotion={data} onChanged={refresh} />
       {error && (
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
