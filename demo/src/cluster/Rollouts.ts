@@ -84,9 +84,12 @@ export class Rollouts {
     if (state.seen === content) {
       return false;
     }
+    const before = readValues(state.seen ?? '');
     state.seen = content;
     const wanted = readValues(content);
-    if (!wanted || isThere(state, wanted)) {
+    // Going back from a failed rollout is reported, though the old one still runs.
+    const isOther = before && before.revision !== wanted?.revision;
+    if (!wanted || (!isOther && isThere(state, wanted))) {
       return true;
     }
     const until = new Date(

@@ -263,6 +263,28 @@ describe('the simulated cluster', () => {
     expect((await health('podinfo', 'staging')).status).toBe('failing');
   });
 
+  it('reports the way back from a deployment that failed', async () => {
+    const told = (count: number) =>
+      eventually(() =>
+        expect(backend.told('podinfo', 'dev')).toHaveLength(count),
+      );
+    await promote('podinfo', 'dev', release);
+    await told(2);
+    await promote('podinfo', 'dev', {
+      ...release,
+      commit: 'fa'.repeat(20),
+      replicas: '0',
+    });
+    await told(4);
+    await promote('podinfo', 'dev', { ...release, replicas: '1' });
+    await told(6);
+    expect(backend.told('podinfo', 'dev').slice(3)).toEqual([
+      'Failed',
+      'Started',
+      'Succeeded',
+    ]);
+  });
+
   it('sends an event again until it is accepted, and the next one after it', async () => {
     backend.answers.push({ status: 503 }, { status: 404 }, { status: 202 });
     await promote('podinfo', 'dev', release);
