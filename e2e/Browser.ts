@@ -9,6 +9,7 @@ import {
   Page,
 } from 'playwright-core';
 import { Demo } from './Demo';
+import { Input, InputName, INPUTS } from './Input';
 
 const FLAGS = [
   '--no-sandbox',
@@ -63,12 +64,43 @@ export async function waitUntilEnabled(
 
 /** What somebody does and sees. */
 export class Person {
-  constructor(readonly page: Page, private readonly demo: Pick<Demo, 'url'>) {}
+  constructor(
+    readonly page: Page,
+    private readonly demo: Pick<Demo, 'url'>,
+    readonly input: Input = INPUTS.mouse(),
+  ) {}
+
+  async press(control: Locator): Promise<void> {
+    await waitUntilEnabled(control);
+    await this.input.press(control);
+  }
+
+  async type(field: Locator, text: string): Promise<void> {
+    await this.input.type(field, text);
+  }
+
+  async close(dialog: Locator): Promise<void> {
+    await this.input.close(dialog);
+    await dialog.waitFor({ state: 'detached' });
+  }
+
+  /** Enters an address of the app. */
+  async open(address: string): Promise<void> {
+    await this.input.expectPlace();
+    await this.page.goto(`${this.demo.url}${address}`);
+  }
+
+  button(name: string): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  /** Its tile in the list of versions. */
+  version(name: string): Locator {
+    return this.page.getByRole('option', { name });
+  }
 
   async openPromotions(component: string): Promise<void> {
-    await this.page.goto(
-      `${this.demo.url}/catalog/default/component/${component}/promotions`,
-    );
+    await this.open(`/catalog/default/component/${component}/promotions`);
     await this.page.locator('[data-stage]').first().waitFor();
   }
 
@@ -85,23 +117,19 @@ export class Person {
 
   /** Opens the panel of the stage at one of its tabs. */
   async openStage(name: string, tab: string): Promise<void> {
-    await this.stage(name)
-      .getByRole('button', { name: `Details of ${name}` })
-      .click();
-    await this.page.getByRole('tab', { name: tab }).click();
+    await this.press(this.button(`Details of ${name}`));
+    await this.press(this.page.getByRole('tab', { name: tab }));
   }
 
   /** Presses the button, reads the dialog, and confirms. */
   async promote(stage: string, reason?: string): Promise<void> {
-    const button = this.promoteButton(stage);
-    await waitUntilEnabled(button);
-    await button.click();
+    await this.press(this.promoteButton(stage));
     const dialog = this.page.getByRole('dialog');
     await dialog.waitFor();
     if (reason) {
-      await dialog.getByRole('textbox').fill(reason);
+      await this.type(dialog.getByRole('textbox'), reason);
     }
-    await dialog.getByRole('button', { name: 'Promote', exact: true }).click();
+    await this.press(this.button('Promote'));
     await dialog.waitFor({ state: 'detached' });
   }
 
@@ -153,6 +181,7 @@ export class Browser {
       width?: number;
       height?: number;
       colorScheme?: 'light' | 'dark';
+      input?: InputName;
     } = {},
   ): Promise<Person> {
     const { width = 1440, height = 1000, colorScheme = 'light' } = options;
@@ -171,7 +200,7 @@ export class Browser {
       .getByRole('heading', { name: /catalog/i })
       .first()
       .waitFor();
-    return new Person(page, this.demo);
+    return new Person(page, this.demo, INPUTS[options.input ?? 'mouse'](page));
   }
 
   async close() {

@@ -200,6 +200,20 @@ export class Demo {
     });
   }
 
+  /** Whether deployments to a target succeed. */
+  async setDeployments(component: string, target: string, succeed: boolean) {
+    await post(`${this.clusterUrl}/admin/deployments`, {
+      component,
+      target,
+      succeed,
+    });
+  }
+
+  /** Whether the change calendar allows changes. */
+  async setChanges(component: string, allowed: boolean) {
+    await post(`${this.clusterUrl}/admin/changes`, { component, allowed });
+  }
+
   /** Whether smoke tests of a target pass. */
   async setSmokeTests(component: string, target: string, passes: boolean) {
     await post(`${this.clusterUrl}/admin/smoke`, { component, target, passes });

@@ -6,7 +6,7 @@
  */
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { Browser } from './Browser';
+import { Browser, Person } from './Browser';
 import { Demo, importScript } from './Demo';
 import { Scenario } from './Scenario';
 import { scenarios } from './scenarios';
@@ -43,7 +43,7 @@ async function runOne(
   browser: Browser,
 ): Promise<boolean> {
   const start = Date.now();
-  const people: Array<{ screenshot(file: string): Promise<void> }> = [];
+  const people: Person[] = [];
   try {
     await scenario.run({
       demo,
@@ -53,6 +53,7 @@ async function runOne(
         return person;
       },
     });
+    await Promise.all(people.map(({ input }) => input.expectPlace()));
     console.log(`✓ ${scenario.name} (${seconds(start)} s)`);
     return true;
   } catch (error) {
@@ -65,6 +66,9 @@ async function runOne(
         .catch(cause => console.error('No screenshot:', cause.message));
     }
     return false;
+  } finally {
+    // Pages that stay open go on asking, and slow down all that follows.
+    await Promise.all(people.map(person => person.leave()));
   }
 }
 

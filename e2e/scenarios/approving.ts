@@ -1,165 +1,131 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
-import { Person, waitUntilEnabled } from '../Browser';
+import { Person } from '../Browser';
 import { Demo, until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue } from '../expect';
-import { Scenario } from '../Scenario';
+import { Story } from '../Scenario';
+import { Versions } from '../Versions';
 
-export const approving: Scenario[] = [
-  {
-    name: 'a production that two release managers approve is frozen, let through by an administrator, and each step is told',
-    async run({ demo, person }) {
-      const freight: any = await until(
-        'billing is verified in staging',
-        async () => {
-          const [newest] = (await demo.board('billing')).freight;
-          return newest?.status.verifiedIn.staging && newest;
+export const approving: Story = {
+  name: 'a production that two release managers approve is frozen, let through by an administrator, and each step is told',
+  async run({ demo, person, input }) {
+    const billing = new Versions(demo, 'billing');
+    const freight = await billing.newTo('prod');
+    const version = freightVersion(freight);
+    const closing = `closing-${input}`;
+    const ada = await person('ada');
+    const rita = await person('rita');
+    const rolf = await person('rolf');
+    const sam = await person('sam');
+    await billing.verified(freight, 'staging');
+    const { id } = await demo.pipeline('billing');
+
+    // An owner asks for it. It is kept, and says whom it waits for.
+    await ada.openPromotions('billing');
+    await ada.press(ada.button(`Request ${version} for prod`));
+    const request = ada.page.getByRole('dialog');
+    await ada.type(request.getByRole('textbox'), `Invoices need ${version}.`);
+    await ada.press(request.getByRole('button', { name: 'Request' }));
+    await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
+
+    // She cannot approve it herself, nor can who is not asked.
+    for (const someone of ['ada', 'ben', 'sam', 'guest']) {
+      const refused = await demo.api(someone, `/pipelines/${id}/approvals`, {
+        body: {
+          stage: 'prod',
+          freight: freight.id,
+          gate: 'payments/release',
+          decision: 'approve',
         },
-        120_000,
-      );
-      const { id } = await demo.pipeline('billing');
-
-      // An owner asks for it. It is kept, and says whom it waits for.
-      const ada = await person('ada');
-      await ada.openPromotions('billing');
-      const ask = ada.stage('prod').getByRole('button', {
-        name: `Request ${freightVersion(freight)} for prod`,
       });
-      await waitUntilEnabled(ask);
-      await ask.click();
-      const request = ada.page.getByRole('dialog');
-      await request.getByRole('textbox').fill('The invoices of this month.');
-      const send = request.getByRole('button', { name: 'Request' });
-      await waitUntilEnabled(send);
-      await send.click();
-      await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
+      expectEqual(refused.status, 403, `status for ${someone}`);
+    }
 
-      // She cannot approve it herself, nor can who is not asked.
-      for (const someone of ['ada', 'ben', 'sam', 'guest']) {
-        const refused = await demo.api(someone, `/pipelines/${id}/approvals`, {
-          body: {
-            stage: 'prod',
-            freight: freight.id,
-            gate: 'payments/release',
-            decision: 'approve',
-          },
-        });
-        expectEqual(refused.status, 403, `status for ${someone}`);
-      }
+    // Release managers are told, wherever in Backstage they are.
+    await rita.open('/notifications');
+    await rita.page.getByText(`${version} needs approval for prod.`).waitFor();
+    await rita.page
+      .getByText(`Requested by ada: Invoices need ${version}.`)
+      .waitFor();
 
-      // Release managers are told, wherever in Backstage they are.
-      const rita = await person('rita');
-      await rita.page.goto(`${demo.url}/notifications`);
-      await rita.page
-        .getByText(`${freightVersion(freight)} needs approval for prod.`)
-        .waitFor();
-      await rita.page
-        .getByText('Requested by ada: The invoices of this month.')
-        .waitFor();
+    // One release manager approves it on the page of the stage.
+    await rita.openPromotions('billing');
+    await rita.openStage('prod', 'Approvals');
+    const approve = `Approve ${version} for prod (release)`;
+    await rita.press(rita.button(approve));
+    await rita.page.getByText('1 of 2 approved').waitFor();
+    await ada.stage('prod').getByText('waits for 1 more approval').waitFor();
 
-      // One release manager approves it on the page of the stage.
-      await rita.openPromotions('billing');
-      await rita.openStage('prod', 'Approvals');
-      const approve = `Approve ${freightVersion(freight)} for prod (release)`;
-      await rita.page.getByRole('button', { name: approve }).click();
-      await rita.page.getByText('1 of 2 approved').waitFor();
-      await ada.stage('prod').getByText('waits for 1 more approval').waitFor();
+    // Production is frozen: the page says so, and it still waits.
+    await sam.open('/promotions/freezes');
+    await sam.press(sam.button('New freeze'));
+    const freeze = sam.page.getByRole('dialog');
+    const field = (name: string) =>
+      freeze.getByRole('textbox', { name, exact: true });
+    await sam.type(field('Name'), closing);
+    await sam.type(field('Reason'), 'The books are being closed.');
+    await sam.type(field('Stages'), 'prod');
+    await sam.type(field('Entities'), '{"metadata.name": "billing"}');
+    await sam.press(sam.button('Freeze'));
+    await sam.page.getByText(`The freeze ${closing} was created.`).waitFor();
+    await ada.stage('prod').getByText(`Frozen: ${closing}`).waitFor();
+    const refused = await demo.api('rita', `/pipelines/${id}/promotions`, {
+      body: { stage: 'prod', freight: freight.id, dryRun: true },
+    });
+    expectEqual(
+      statusesOf(refused.body.decision)[`freeze/${closing}`],
+      'Unmet',
+      'the freeze',
+    );
 
-      // Production is frozen: the page says so, and it still waits.
-      const sam = await person('sam');
-      await sam.page.goto(`${demo.url}/promotions/freezes`);
-      await sam.page.getByRole('button', { name: 'New freeze' }).click();
-      const freeze = sam.page.getByRole('dialog');
-      const field = (name: string) =>
-        freeze.getByRole('textbox', { name, exact: true });
-      await field('Name').fill('closing');
-      await field('Reason').fill('The books are being closed.');
-      await field('Stages').fill('prod');
-      await field('Entities').fill('{"metadata.name": "billing"}');
-      await freeze.getByRole('button', { name: 'Freeze', exact: true }).click();
-      await sam.page.getByText('The freeze closing was created.').waitFor();
-      await ada.stage('prod').getByText('Frozen: closing').waitFor();
-      const refused = await demo.api('rita', `/pipelines/${id}/promotions`, {
-        body: { stage: 'prod', freight: freight.id, dryRun: true },
-      });
-      expectEqual(
-        statusesOf(refused.body.decision)['freeze/closing'],
-        'Unmet',
-        'the freeze',
-      );
+    // The calendar says no too. Both are passed in one go, with one reason.
+    await demo.setChanges('billing', false);
+    await sam.openPromotions('billing');
+    await sam.openStage('prod', 'Why');
+    await sam.press(sam.button(`Override rules for ${version} in prod`));
+    const glass = sam.page.getByRole('dialog', { name: /^Override rules/ });
+    const calendar = glass.getByRole('checkbox', { name: /change-calendar/ });
+    await sam.press(calendar);
+    await sam.type(
+      glass.getByRole('textbox', { name: /^Reason/ }),
+      urgency(version),
+    );
+    await sam.press(sam.button('Override and request'));
+    await glass.waitFor({ state: 'detached' });
+    await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
-      // It is passed over for this freight, with a reason.
-      await sam.openPromotions('billing');
-      await sam.openStage('prod', 'Why');
-      await sam.page
-        .getByRole('button', {
-          name: `Override rules for ${freightVersion(freight)} in prod`,
-        })
-        .click();
-      const glass = sam.page.getByRole('dialog', { name: /^Override rules/ });
-      await glass
-        .getByRole('textbox', { name: /^Reason/ })
-        .fill('The tax office asks for it today.');
-      await glass.getByRole('button', { name: 'Override and request' }).click();
-      await sam.page
-        .getByText('The tax office asks for it today.')
-        .first()
-        .waitFor();
-      await ada.stage('prod').getByText('1 rule overridden').waitFor();
+    // The other one finds it in the inbox. That was the last thing missing.
+    await rolf.open('/promotions/approvals');
+    await rolf.press(rolf.button(approve));
+    await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();
+    const prod = await billing.verified(freight, 'prod');
+    await demo.setChanges('billing', true);
+    await ada.stage('prod').getByText(version).first().waitFor();
 
-      // The other one finds it in the inbox. That was the last thing missing.
-      const rolf = await person('rolf');
-      await rolf.page.goto(`${demo.url}/promotions/approvals`);
-      await rolf.page.getByRole('button', { name: approve }).click();
-      await rolf.page
-        .getByText(`You approved ${freightVersion(freight)} for prod.`)
-        .waitFor();
-      const prod: any = await until(
-        'billing is verified in prod',
-        async () => {
-          const stage = await demo.stage('billing', 'prod');
-          return (
-            stage.current[0]?.freight === freight.id &&
-            stage.run?.state === 'Succeeded' &&
-            stage
-          );
-        },
-        120_000,
-      );
-      await ada
-        .stage('prod')
-        .getByText(freightVersion(freight))
-        .first()
-        .waitFor();
+    // What was decided at the start is on the page of the promotion.
+    const { promotionId } = prod.current[0];
+    await ada.open(`/promotions/runs/${promotionId}`);
+    await ada.page.getByText(urgency(version)).first().waitFor();
+    await tellsItAll(demo, freight.id, closing);
+    await showsItAll(ada, version, closing);
 
-      // What was decided at the start is on the page of the promotion.
-      const { promotionId } = prod.current[0];
-      await ada.page.goto(`${demo.url}/promotions/runs/${promotionId}`);
-      await ada.page
-        .getByText('The tax office asks for it today.')
-        .first()
-        .waitFor();
-      await tellsItAll(demo, freight.id);
-      await showsItAll(ada, freightVersion(freight));
-
-      // The freeze still stands for everything else.
-      await sam.page.goto(`${demo.url}/promotions/freezes`);
-      await sam.page
-        .getByRole('button', { name: 'End the freeze closing' })
-        .click();
-      await sam.page
-        .getByRole('button', { name: 'End the freeze', exact: true })
-        .click();
-      await until('the freeze is over', async () => {
-        const stage = await demo.stage('billing', 'prod');
-        return stage.freezes.length === 0;
-      });
-      await ada.page
-        .getByText('The freeze closing no longer applies to prod.')
-        .first()
-        .waitFor();
-    },
+    // The freeze still stands for everything else.
+    await sam.open('/promotions/freezes');
+    await sam.press(sam.button(`End the freeze ${closing}`));
+    await sam.press(sam.button('End the freeze'));
+    await until('the freeze is over', async () => {
+      const stage = await demo.stage('billing', 'prod');
+      return stage.freezes.length === 0;
+    });
+    await ada.page
+      .getByText(`The freeze ${closing} no longer applies to prod.`)
+      .first()
+      .waitFor();
   },
-];
+};
+
+function urgency(version: string): string {
+  return `The tax office asks for ${version} today.`;
+}
 
 function statusesOf(decision: any): Record<string, string> {
   return Object.fromEntries(
@@ -168,7 +134,7 @@ function statusesOf(decision: any): Record<string, string> {
 }
 
 /** The timeline has every step, by whom, and the decision as it was. */
-async function tellsItAll(demo: Demo, freight: string) {
+async function tellsItAll(demo: Demo, freight: string, closing: string) {
   const entries = await demo.timeline('billing', { stage: 'prod', freight });
   const told = entries.reverse();
   const left = told.map(({ kind, actor }) => `${kind} by ${actor}`);
@@ -189,8 +155,8 @@ async function tellsItAll(demo: Demo, freight: string) {
   const started = told.find(({ kind }) => kind === 'promotion.started');
   const { requirements } = started?.data.decision;
   const of = (name: string) => requirements.find((r: any) => r.id === name);
-  expectEqual(of('freeze/closing').status, 'Overridden', 'the freeze');
-  expectMatch(of('freeze/closing').message, /tax office/);
+  expectEqual(of(`freeze/${closing}`).status, 'Overridden', 'the freeze');
+  expectMatch(of(`freeze/${closing}`).message, /tax office/);
   expectEqual(of('payments/release').status, 'Met', 'the approval');
   expectEqual(
     of('payments/release')
@@ -200,16 +166,17 @@ async function tellsItAll(demo: Demo, freight: string) {
     'user:default/rita,user:default/rolf',
     'who approved',
   );
-  expectEqual(of('change-calendar').status, 'Met', 'the change calendar');
+  expectEqual(of('change-calendar').status, 'Overridden', 'the calendar');
+  expectMatch(of('change-calendar').message, /tax office/);
   expectEqual(of('payments-database').status, 'Met', 'the lock');
 }
 
 /** The page of the stage has every step, and why it was let through. */
-async function showsItAll(person: Person, version: string) {
+async function showsItAll(person: Person, version: string, closing: string) {
   await person.openPromotions('billing');
   await person.openStage('prod', 'History');
   const panel = person.page.getByRole('dialog');
-  await panel.getByText('Show everything').click();
+  await person.press(panel.getByRole('switch', { name: 'Show everything' }));
   const entries = person.page
     .getByRole('list', { name: 'History of prod, newest first' })
     .getByRole('listitem');
@@ -223,10 +190,10 @@ async function showsItAll(person: Person, version: string) {
       'Rita Release',
     ],
     [
-      'The freeze closing now applies to prod: The books are being closed.',
+      `The freeze ${closing} now applies to prod: The books are being closed.`,
       'Sam SRE',
     ],
-    ['The tax office asks for it today.', 'Sam SRE'],
+    [urgency(version), 'Sam SRE'],
     [
       `Approved ${version} for prod at the gate payments/release.`,
       'Rolf Release',
@@ -235,7 +202,11 @@ async function showsItAll(person: Person, version: string) {
   ];
   // The catalog says the names of people, a moment later.
   for (const [what, who] of steps) {
-    await entries.filter({ hasText: what }).filter({ hasText: who }).waitFor();
+    await entries
+      .filter({ hasText: what })
+      .filter({ hasText: who })
+      .first()
+      .waitFor();
   }
   const texts = (await entries.allInnerTexts()).reverse();
   const order = steps.map(([what, who]) =>
@@ -249,9 +220,11 @@ async function showsItAll(person: Person, version: string) {
   const started = entries.filter({
     hasText: `The promotion of ${version} to prod started.`,
   });
-  await started.getByRole('button', { name: /^Why it was allowed/ }).click();
+  await person.press(
+    started.getByRole('button', { name: /^Why it was allowed/ }),
+  );
   const told = await started.innerText();
-  expectMatch(told, /Freeze closing[^]*Reason: The tax office asks for it/);
+  expectMatch(told, /Freeze closing[^]*Reason: The tax office asks for/);
   expectMatch(told, /Approval release[^]*2 of 2 approved/);
   expectMatch(told, /Rita Release approved/);
   expectMatch(told, /Rolf Release approved/);

@@ -1,82 +1,85 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
-import { Demo, until } from '../Demo';
-import { expectEqual } from '../expect';
-import { Scenario } from '../Scenario';
+import {
+  Board,
+  Freight,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Demo } from '../Demo';
+import { expectEqual, expectTrue } from '../expect';
+import { withClone } from '../git';
+import { Scenario, Story } from '../Scenario';
+import { Versions } from '../Versions';
 
-const COMPONENT = 'podinfo';
+export const goingBack: Story = {
+  name: 'a release fails in production and is rolled back with one click',
+  async run({ demo, person }) {
+    const podinfo = new Versions(demo, 'podinfo');
+    const [good] = await verifiedInProd(demo, 1);
+    const bad = await podinfo.newTo('prod');
+    const rita = await person('rita');
+    await rita.openPromotions('podinfo');
+    await podinfo.bring(bad, 'dev', 'staging');
+    await rita.button(`Promote ${freightVersion(bad)} to prod`).waitFor();
 
-/** Promotes the newest version, once it is verified in the stage before. */
-async function ship(demo: Demo, stage: string, before: string): Promise<any> {
-  const freight: any = await until(
-    `the newest version is verified in ${before}`,
-    async () => {
-      const [newest] = (await demo.board(COMPONENT)).freight;
-      return newest.status.verifiedIn[before] && newest;
-    },
-    120_000,
-  );
-  const { id } = await demo.pipeline(COMPONENT);
-  await demo.api('rita', `/pipelines/${id}/promotions`, {
-    body: { stage, freight: freight.id },
-  });
-  await until(
-    `it is verified in ${stage}`,
-    async () => {
-      const { current, run } = await demo.stage(COMPONENT, stage);
-      return current[0]?.freight === freight.id && run?.state === 'Succeeded';
-    },
-    120_000,
-  );
-  return freight;
-}
+    const card = rita.stage('prod');
+    await demo.setDeployments('podinfo', 'prod', false);
+    try {
+      await rita.promote('prod');
+      await card.getByText('Deployment failed', { exact: true }).waitFor();
+    } finally {
+      await demo.setDeployments('podinfo', 'prod', true);
+    }
+    expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
 
-export const goingBack: Scenario[] = [
-  {
-    name: 'a version that loses its health in production is rolled back with one click, by keyboard',
-    async run({ demo, person }) {
-      const before = await demo.stage(COMPONENT, 'prod');
-      const board = await demo.board(COMPONENT);
-      const good = [...board.freight, ...(board.namedFreight ?? [])].find(
-        ({ id }: any) => id === before.current[0].freight,
+    await rita.press(
+      rita.button(`Roll back to ${freightVersion(good)} in prod`),
+    );
+    const { lastPromotion } = await podinfo.verified(good, 'prod');
+    expectEqual(
+      lastPromotion?.reason,
+      `${freightVersion(bad)} is not good in prod.`,
+      'the reason',
+    );
+    await rita.page.getByText(`Rollback from ${freightVersion(bad)}`).waitFor();
+    await withClone(demo, 'podinfo-deploy', async clone => {
+      const values = await clone.read('prod/values.yaml');
+      expectTrue(
+        values.includes(freightVersion(good)),
+        `prod/values.yaml names the good version:\n${values}`,
       );
-      await demo.release(COMPONENT);
-      await until('the next version', async () => {
-        const [newest] = (await demo.board(COMPONENT)).freight;
-        return newest.id !== board.freight[0].id;
-      });
-      await ship(demo, 'staging', 'dev');
-      const bad = await ship(demo, 'prod', 'staging');
-      await demo.setHealth(COMPONENT, 'prod', false);
-
-      const rita = await person('rita');
-      await rita.openPromotions(COMPONENT);
-      const card = rita.stage('prod');
-      await card.getByText('Not healthy', { exact: true }).waitFor();
-      const back = card.getByRole('button', {
-        name: `Roll back to ${freightVersion(good)} in prod`,
-      });
-      await back.focus();
-      await rita.page.keyboard.press('Enter');
-      const promotion: any = await until('prod goes back', async () => {
-        const stage = await demo.stage(COMPONENT, 'prod');
-        return [stage.promotion, ...stage.queue, stage.lastPromotion].find(
-          (one: any) => one?.freight.includes(good.id),
-        );
-      });
-      expectEqual(
-        promotion.reason,
-        `${freightVersion(bad)} is not good in prod.`,
-        'the reason',
-      );
-      await demo.setHealth(COMPONENT, 'prod', true);
-      await until(
-        'the good version is verified again',
-        async () => {
-          const { current, run } = await demo.stage(COMPONENT, 'prod');
-          return current[0]?.freight === good.id && run?.state === 'Succeeded';
-        },
-        120_000,
-      );
-    },
+    });
   },
-];
+};
+
+export const losingHealth: Scenario = {
+  name: 'a production that loses its health offers the last good version',
+  async run({ demo, person }) {
+    const [, before] = await verifiedInProd(demo, 2);
+    await demo.setHealth('podinfo', 'prod', false);
+    try {
+      const rita = await person('rita');
+      await rita.openPromotions('podinfo');
+      await rita
+        .stage('prod')
+        .getByText('Not healthy', { exact: true })
+        .waitFor();
+      await rita
+        .button(`Roll back to ${freightVersion(before)} in prod`)
+        .waitFor();
+    } finally {
+      await demo.setHealth('podinfo', 'prod', true);
+    }
+  },
+};
+
+/** At least so many versions that production has verified, newest first. */
+async function verifiedInProd(demo: Demo, least: number): Promise<Freight[]> {
+  const podinfo = new Versions(demo, 'podinfo');
+  for (;;) {
+    const { freight }: Board = await demo.board('podinfo');
+    const good = freight.filter(({ status }) => status.verifiedIn.prod);
+    if (good.length >= least) {
+      return good;
+    }
+    await podinfo.bring(await podinfo.newTo('prod'), 'dev', 'staging', 'prod');
+  }
+}

@@ -1,14 +1,16 @@
-import { Scenario } from '../Scenario';
+import { byEitherInput, Scenario } from '../Scenario';
 import { accessible } from './accessible';
 import { approving } from './approving';
 import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
 import { environments } from './environments';
-import { goingBack } from './goingBack';
+import { goingBack, losingHealth } from './goingBack';
+import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
 import { people } from './people';
 import { promoting } from './promoting';
+import { refused } from './refused';
 import { tasks } from './tasks';
 
 /** In the order in which they run; each leaves the demo fit for the next. */
@@ -17,11 +19,15 @@ export const scenarios: Scenario[] = [
   ...diamond,
   ...people,
   ...environments,
-  ...approving,
+  ...byEitherInput(approving),
   ...tasks,
-  ...goingBack,
+  // The version that the one lets through is there for the other to fail with.
+  ...byEitherInput(refused, goingBack),
+  losingHealth,
   ...documents,
   ...accessible,
+  // The document of newsletter has no errors from then on.
+  ...byEitherInput(lastMonth),
   ...crashes,
   // The backend serves another app from then on.
   ...legacy,

@@ -3,31 +3,34 @@ import { waitUntilEnabled } from '../Browser';
 import { until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue } from '../expect';
 import { commitsOf, pushesOf, withClone } from '../git';
-import { Scenario } from '../Scenario';
+import { byEitherInput, Scenario } from '../Scenario';
+import { Versions } from '../Versions';
 
 export const promoting: Scenario[] = [
-  {
+  ...byEitherInput({
     name: 'a version goes to production by the button, and its commit is in git',
     async run({ demo, person }) {
+      const podinfo = new Versions(demo, 'podinfo');
+      const freight = await podinfo.newTo('staging');
+      const version = freightVersion(freight);
       const rita = await person('rita');
       await rita.openPromotions('podinfo');
-      await until('podinfo is verified in dev', async () => {
-        const dev = await demo.stage('podinfo', 'dev');
-        return dev.run?.state === 'Succeeded';
-      });
+      await podinfo.verified(freight, 'dev');
       for (const stage of ['staging', 'prod']) {
-        const current = await demo.stage('podinfo', stage);
-        if (!current.autoPromotion.enabled) {
-          await rita.promote(stage, 'It looks good.');
-        }
-        await until(`podinfo is verified in ${stage}`, async () => {
-          const { run } = await demo.stage('podinfo', stage);
-          return run?.state === 'Succeeded';
-        });
+        await rita.button(`Promote ${version} to ${stage}`).waitFor();
+        await rita.promote(stage, 'It looks good.');
+        await podinfo.verified(freight, stage);
       }
+      await rita.stage('prod').getByText('Verified', { exact: true }).waitFor();
       const prod = await demo.stage('podinfo', 'prod');
-      const { promotionId, freight } = prod.current[0];
-      await rita.page.goto(`${demo.url}/promotions/runs/${promotionId}`);
+      const { promotionId } = prod.current[0];
+      await rita.press(
+        rita.page.getByRole('link', {
+          name: `${version} to prod`,
+          exact: true,
+        }),
+      );
+      await rita.page.waitForURL(`**/promotions/runs/${promotionId}`);
       await rita.page.getByText('git-push').first().waitFor();
       await rita.page.getByText('Succeeded').first().waitFor();
 
@@ -38,17 +41,16 @@ export const promoting: Scenario[] = [
         1,
         'effective pushes',
       );
-      const board = await demo.board('podinfo');
-      const { artifacts } = board.freight.find((f: any) => f.id === freight);
+      const [artifact] = freight.artifacts;
       await withClone(demo, 'podinfo-deploy', async clone => {
         const values = await clone.read('prod/values.yaml');
         expectTrue(
-          values.includes(artifacts[0].commit),
+          artifact.kind === 'commit' && values.includes(artifact.commit),
           `prod/values.yaml names the commit that was promoted:\n${values}`,
         );
       });
     },
-  },
+  }),
   {
     name: 'a new version appears by itself, goes to dev, and is refused further on with the reason',
     async run({ demo, person }) {

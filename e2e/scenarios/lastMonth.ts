@@ -1,0 +1,97 @@
+import { Board, Freight } from '@promotions/backstage-plugin-promotions-common';
+import { Demo, until } from '../Demo';
+import { expectEqual, expectMatch } from '../expect';
+import { withClone } from '../git';
+import { Story } from '../Scenario';
+import { Versions } from '../Versions';
+
+const COMPONENT = 'newsletter';
+const WANTED = '3.7.1';
+const DAY = 24 * 60 * 60 * 1000;
+/** More than the tab loads. */
+const LATER = 55;
+
+const DOCUMENT = `apiVersion: promotions/v1alpha1
+kind: Pipeline
+metadata: { name: ${COMPONENT} }
+spec:
+  origins: [{ name: app }]
+  stages:
+    - name: dev
+      freight: [{ origin: app, sources: { direct: true } }]
+      promotion: { steps: [{ uses: wait, with: { duration: 1s } }] }
+    - name: staging
+      freight: [{ origin: app, sources: { stages: [dev] } }]
+      promotion: { steps: [{ uses: wait, with: { duration: 1s } }] }
+    - name: prod
+      freight: [{ origin: app, sources: { stages: [staging] } }]
+      promotion: { steps: [{ uses: wait, with: { duration: 1s } }] }
+`;
+
+export const lastMonth: Story = {
+  name: 'a version of last month is found, and tells where it went',
+  async run({ demo, person }) {
+    await makeHistory(demo);
+    const guest = await person('guest');
+    const { page } = guest;
+    await guest.openPromotions(COMPONENT);
+    const history = page.getByRole('region', { name: 'History' });
+    const releases = history.getByRole('link', { name: `${WANTED} to` });
+    await history.getByRole('listitem').first().waitFor();
+    await page.getByText(`50 of ${LATER + 1}`).waitFor();
+    expectEqual(await releases.count(), 0, 'its releases among the loaded');
+
+    const search = (name: string) => page.getByRole('searchbox', { name });
+    await guest.type(search('Search versions'), WANTED);
+    await guest.press(guest.version(WANTED));
+    expectMatch(await guest.version(WANTED).innerText(), /(last |1 ?)mo/);
+    await page.getByText('It was verified in dev, staging.').waitFor();
+
+    await guest.type(search('Search the history'), WANTED);
+    await releases.nth(1).waitFor();
+    expectEqual(
+      await releases.allInnerTexts(),
+      [`${WANTED} to staging`, `${WANTED} to dev`],
+      'its releases',
+    );
+    await guest.press(releases.first());
+    await page.getByRole('heading', { name: `${WANTED} to staging` }).waitFor();
+    await page.getByText('Succeeded').first().waitFor();
+  },
+};
+
+/** A version that came as far as staging, and many that came after it. */
+async function makeHistory(demo: Demo): Promise<void> {
+  const board = (): Promise<Board> => demo.board(COMPONENT);
+  if ((await board()).freightTotal > LATER) {
+    return;
+  }
+  const versions = new Versions(demo, COMPONENT);
+  await withClone(demo, COMPONENT, async clone => {
+    await clone.write('promotions.yaml', DOCUMENT);
+    await clone.git('commit', '-qam', 'Mend the pipeline');
+    await clone.git('push', '-q');
+  });
+  await versions.post('refresh');
+  await until('its stages', async () => {
+    const { pipeline, stages } = await board();
+    expectEqual(pipeline.document.errors, [], 'errors of the document');
+    return stages.length === 3;
+  });
+  const build = async (version: string, daysAgo: number) => {
+    const createdAt = new Date(Date.now() - daysAgo * DAY).toISOString();
+    return versions.post<Freight>('freight', {
+      origin: 'app',
+      artifacts: [{ kind: 'generic', name: COMPONENT, version, createdAt }],
+    });
+  };
+  await versions.bring(await build(WANTED, 35), 'dev', 'staging');
+  const later: Freight[] = [];
+  for (let minor = 0; minor < LATER; minor++) {
+    later.push(await build(`4.${minor}.0`, (LATER - minor) / 2));
+  }
+  // These fill the first page of the history, which loads what it names.
+  for (const freight of later.slice(-4)) {
+    await versions.bring(freight, 'dev', 'staging', 'prod');
+  }
+}

@@ -1,0 +1,51 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
+import { waitUntilEnabled } from '../Browser';
+import { expectEqual } from '../expect';
+import { Story } from '../Scenario';
+import { Versions } from '../Versions';
+
+export const refused: Story = {
+  name: 'production says why it refuses a version, and both causes are mended',
+  async run({ demo, person }) {
+    const podinfo = new Versions(demo, 'podinfo');
+    const freight = await podinfo.newTo('staging');
+    const version = freightVersion(freight);
+    const reason = 'Its migration has not been reviewed.';
+    await podinfo.post('rejections', {
+      stage: 'prod',
+      freight: freight.id,
+      reason,
+    });
+
+    const rita = await person('rita');
+    await rita.openPromotions('podinfo');
+    await rita.press(rita.version(version));
+    await rita
+      .stage('prod')
+      .getByText('Cannot come', { exact: true })
+      .waitFor();
+    expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
+    await rita.press(rita.button(`Why not ${version} to prod`));
+    const panel = rita.page.getByRole('dialog', { name: 'Stage prod' });
+    await panel.getByText(reason).waitFor();
+
+    // One cause is mended where it is told.
+    await rita.press(
+      panel.getByRole('button', {
+        name: `Withdraw the rejection of ${version} for prod`,
+      }),
+    );
+    await panel.getByText(reason).waitFor({ state: 'detached' });
+
+    // The other names the stage that has to have the version first.
+    await panel
+      .getByRole('listitem')
+      .filter({ hasText: /Verified in earlier stages.*staging/ })
+      .waitFor();
+    await rita.close(panel);
+    await podinfo.verified(freight, 'dev');
+    await rita.promote('staging');
+    await podinfo.verified(freight, 'staging');
+    await waitUntilEnabled(rita.button(`Promote ${version} to prod`));
+  },
+};
