@@ -4,21 +4,30 @@
  * catalog's own page of the same component; the longest task while somebody
  * scrolls and chooses; and the memory after live updates.
  *
- *   yarn bench:ui [stages] [versions] [minutes]
+ *   yarn bench:ui [stages] [versions] [--minutes 10]
  */
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 import { Browser, Person } from '../e2e/Browser';
 import { Demo, importScript } from '../e2e/Demo';
+import { MadePipeline } from '../e2e/MadePipeline';
 import { line } from './lib/measure';
 import { makeLarge } from './ui/largePipeline';
 
-const [stages = 50, versions = 5000, minutes = 2] = process.argv
-  .slice(2)
-  .map(Number);
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { minutes: { type: 'string', default: '10' } },
+});
+const [stages = 50, versions = 5000] = positionals.map(Number);
+const minutes = Number(values.minutes);
+if (!(stages >= 5 && versions >= 2 && minutes > 0) || positionals.length > 2) {
+  throw new Error('Give at least 5 stages and 2 versions, such as: yarn bench:ui 50 5000 --minutes 1');
+}
 
-const COMPONENT = 'ledger';
+const COMPONENT = 'storefront';
 const PAGE = `/catalog/default/component/${COMPONENT}`;
 const LOADS = 7;
+const UPDATE_EVERY_MS = 3000;
 const MB = 2 ** 20;
 
 /** Milliseconds from opening an address until something of it is there. */
@@ -40,15 +49,15 @@ async function timeTo(
 
 /** The longest task of the page while it is used, in milliseconds. */
 async function longestTask({ page }: Person, use: () => Promise<void>) {
-  await page.evaluate(() => {
+  const durations = await page.evaluateHandle(() => {
     const seen: number[] = [];
-    Object.assign(window, { longTasks: seen });
     new PerformanceObserver(list =>
       seen.push(...list.getEntries().map(({ duration }) => duration)),
     ).observe({ entryTypes: ['longtask'] });
+    return seen;
   });
   await use();
-  return page.evaluate(() => Math.max(0, ...(window as any).longTasks));
+  return Math.max(0, ...(await durations.jsonValue()));
 }
 
 async function heap({ page }: Person): Promise<number> {
@@ -73,6 +82,19 @@ async function scrollAndChoose({ page }: Person) {
   }
 }
 
+/** Versions come and are promoted, and the page shows each. Tells how many. */
+async function updateLive(person: Person, pipeline: MadePipeline) {
+  const end = Date.now() + minutes * 60_000;
+  let updates = 0;
+  while (Date.now() < end) {
+    const version = `3.${updates++}.0`;
+    await pipeline.promote(await pipeline.addVersion(version), 'dev');
+    await person.stage('dev').getByText(version).first().waitFor();
+    await person.page.waitForTimeout(UPDATE_EVERY_MS);
+  }
+  return updates;
+}
+
 async function main() {
   const { ensureAppBundle } = await importScript('scripts/lib/appBundle.mjs');
   ensureAppBundle();
@@ -80,7 +102,7 @@ async function main() {
     logFile: path.resolve(__dirname, '../.test-results/bench-ui.log'),
   });
   try {
-    await makeLarge(demo, COMPONENT, { stages, versions });
+    const pipeline = await makeLarge(demo, COMPONENT, { stages, versions });
     const browser = await Browser.launch(demo);
     const rita = await browser.person('rita');
     const own = await timeTo(rita, `${demo.url}${PAGE}`, 'main h3');
@@ -101,12 +123,12 @@ async function main() {
       longest > 0 ? `${longest.toFixed(0)} ms` : 'below 50 ms',
     );
     const before = await heap(rita);
-    await rita.page.waitForTimeout(minutes * 60_000);
+    const updates = await updateLive(rita, pipeline);
     const after = await heap(rita);
     line(
       `memory after ${minutes} minutes of live updates`,
       `${after.toFixed(0)} MB`,
-      `${(after / before).toFixed(2)} × that before them`,
+      `${(after / before).toFixed(2)} × that before these ${updates} promotions`,
     );
     await browser.close();
   } finally {

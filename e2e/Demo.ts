@@ -132,9 +132,10 @@ export class Demo {
   async api(
     user: string,
     route: string,
-    init: { method?: string; body?: unknown; headers?: object } = {},
+    init: { method?: string; body?: unknown; headers?: object; plugin?: string } = {},
   ): Promise<{ status: number; body: any }> {
-    const response = await fetch(`${this.url}/api/promotions${route}`, {
+    const { plugin = 'promotions' } = init;
+    const response = await fetch(`${this.url}/api/${plugin}${route}`, {
       method: init.method ?? (init.body === undefined ? 'GET' : 'POST'),
       headers: {
         'Content-Type': 'application/json',

@@ -1,64 +1,75 @@
-import { Demo, until } from '../../e2e/Demo';
-import { withClone } from '../../e2e/git';
+import { freeAlias, Freight, freightId } from '@promotions/backstage-plugin-promotions-common';
+import knexFactory from 'knex';
+import path from 'node:path';
+import { Demo } from '../../e2e/Demo';
+import { MadePipeline, stageAfter } from '../../e2e/MadePipeline';
+import { write } from '../../plugins/promotions-backend/src/store/testChanges';
+import { openStore } from '../engine/fill';
 
-const AT_A_TIME = 8;
+/** Versions are spread over less than the age at which they are archived. */
+const PAST_MS = 60 * 24 * 60 * 60 * 1000;
+const TESTS = ['test-a', 'test-b', 'test-c'];
 
-/** Development, some test stages, and production in many regions. */
-function documentOf(component: string, stages: number): string {
-  const step = '{ uses: wait, with: { duration: 1s } }';
-  const stage = (name: string, sources: string) =>
-    `    - name: ${name}
-      freight: [{ origin: app, sources: { ${sources} } }]
-      promotion: { steps: [${step}] }`;
-  const tests = ['test-a', 'test-b', 'test-c'];
-  const regions = Array.from(
-    { length: stages - tests.length - 1 },
-    (_, index) => `prod-${String(index + 1).padStart(2, '0')}`,
-  );
-  return `apiVersion: promotions/v1alpha1
-kind: Pipeline
-metadata: { name: ${component} }
-spec:
-  origins: [{ name: app }]
-  stages:
-${[
-  stage('dev', 'direct: true'),
-  ...tests.map(name => stage(name, 'stages: [dev]')),
-  ...regions.map(name => stage(name, `stages: [${tests.join(', ')}]`)),
-].join('\n')}
-`;
-}
-
-/** Gives a component of the demo that many stages and versions, by its API. */
+/**
+ * Adds a component with that many stages and versions to the demo: development,
+ * some test stages, and production in many regions. Two versions are under way.
+ */
 export async function makeLarge(
   demo: Demo,
   component: string,
   { stages, versions }: { stages: number; versions: number },
-): Promise<void> {
-  await withClone(demo, component, async clone => {
-    await clone.write('promotions.yaml', documentOf(component, stages));
-    await clone.git('commit', '-qam', `${stages} stages`);
-    await clone.git('push', '-q');
+): Promise<MadePipeline> {
+  const regions = Array.from(
+    { length: stages - TESTS.length - 1 },
+    (_, index) => `prod-${String(index + 1).padStart(2, '0')}`,
+  );
+  const pipeline = await MadePipeline.create(demo, component, [
+    stageAfter([], 'dev'),
+    ...TESTS.map(name => stageAfter(['dev'], name)),
+    ...regions.map(name => stageAfter(TESTS, name)),
+  ]);
+  if (versions > 2) {
+    await store(demo, pipeline.id, oldVersions(versions - 2));
+  }
+  const older = await pipeline.addVersion('2.0.0');
+  for (const stage of ['dev', ...TESTS, ...regions.slice(0, 3)]) {
+    await pipeline.ship(older, stage);
+  }
+  await pipeline.ship(await pipeline.addVersion('2.1.0'), 'dev');
+  return pipeline;
+}
+
+function oldVersions(count: number): Freight[] {
+  const begin = Date.now() - PAST_MS;
+  const aliases = new Set<string>();
+  return Array.from({ length: count }, (_, index) => {
+    const artifacts: Freight['artifacts'] = [{ kind: 'generic', name: 'app', version: `1.${index}.0` }];
+    const id = freightId('app', artifacts);
+    const alias = freeAlias(id, aliases);
+    aliases.add(alias);
+    return {
+      id, origin: 'app', alias, artifacts, metadata: {}, labels: {},
+      createdAt: new Date(begin + (PAST_MS * index) / count).toISOString(),
+      createdBy: 'user:default/ada',
+    };
   });
-  const { id } = await demo.pipeline(component);
-  await demo.api('rita', `/pipelines/${id}/refresh`, { method: 'POST' });
-  await until(`${component} has ${stages} stages`, async () => {
-    const board = await demo.board(component);
-    const [error] = board.pipeline.document.errors;
-    if (error) {
-      throw new Error(`${error.path}: ${error.message}`);
-    }
-    return board.stages.length === stages;
+}
+
+/** In one write, where the API would plan all stages anew for each version. */
+async function store(demo: Demo, id: string, freightCreated: Freight[]) {
+  // SQLite is for one process at a time.
+  await demo.kill('backend', 'SIGTERM');
+  const knex = knexFactory({
+    client: 'better-sqlite3',
+    connection: { filename: path.join(demo.dataDir, 'db/promotions.sqlite') },
+    useNullAsDefault: true,
   });
-  let next = 0;
-  const push = async () => {
-    while (next < versions) {
-      const version = `1.${next++}.0`;
-      const artifact = { kind: 'generic', name: component, version };
-      await demo.api('rita', `/pipelines/${id}/freight`, {
-        body: { origin: 'app', artifacts: [artifact] },
-      });
-    }
-  };
-  await Promise.all(Array.from({ length: AT_A_TIME }, push));
+  try {
+    const opened = await openStore(knex);
+    const snapshot = await opened.readSnapshot(id);
+    await write(opened, id, snapshot!.revision, { freightCreated }, new Date());
+  } finally {
+    await knex.destroy();
+    await demo.restart('backend');
+  }
 }

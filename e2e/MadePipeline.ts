@@ -1,0 +1,94 @@
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { Demo, until } from './Demo';
+import { withClone } from './git';
+
+/** No pipeline takes versions from it, so that commits there release nothing. */
+const REPOSITORY = 'newsletter';
+
+/** Calls the API, and throws what it refuses. */
+export async function accepted<T>(demo: Demo, ...call: Parameters<Demo['api']>): Promise<T> {
+  const { status, body } = await demo.api(...call);
+  if (status >= 400) {
+    throw new Error(`${call[1]} answered ${status}: ${body?.error?.message}`);
+  }
+  return body;
+}
+
+/** A stage of a document, whose promotions succeed at once. */
+export function stageAfter(before: string[], name: string, more: object = {}) {
+  const sources = before.length > 0 ? { stages: before } : { direct: true };
+  return {
+    name,
+    freight: [{ origin: 'app', sources }],
+    promotion: { steps: [{ uses: 'compose-output', with: { stage: name } }] },
+    ...more,
+  };
+}
+
+/** A further component of the demo, which nothing else changes. */
+export class MadePipeline {
+  private constructor(
+    private readonly demo: Demo,
+    readonly component: string,
+    readonly id: string,
+  ) {}
+
+  /** Pushes it to git and registers it in the catalog, as its owners would. */
+  static async create(demo: Demo, name: string, stages: object[]): Promise<MadePipeline> {
+    const raw = `${demo.gitUrl}/raw/${REPOSITORY}/main`;
+    const entity = {
+      apiVersion: 'backstage.io/v1alpha1',
+      kind: 'Component',
+      metadata: {
+        name,
+        annotations: { 'promotions/pipeline-ref': `url:${raw}/${name}-pipeline.yaml` },
+      },
+      spec: { type: 'service', lifecycle: 'production', owner: 'team-web' },
+    };
+    const pipeline = {
+      apiVersion: 'promotions/v1alpha1',
+      kind: 'Pipeline',
+      metadata: { name },
+      spec: { origins: [{ name: 'app' }], stages },
+    };
+    await withClone(demo, REPOSITORY, async clone => {
+      await clone.write(`${name}.yaml`, JSON.stringify(entity));
+      await clone.write(`${name}-pipeline.yaml`, JSON.stringify(pipeline));
+      await clone.git('add', '.');
+      await clone.git('commit', '-qm', `Add ${name}`);
+      await clone.git('push', '-q');
+    });
+    await accepted(demo, 'rita', '/locations', {
+      plugin: 'catalog',
+      body: { type: 'url', target: `${raw}/${name}.yaml` },
+    });
+    const { id, document } = await demo.pipeline(name);
+    if (document.errors.length > 0) {
+      throw new Error(`${name}: ${JSON.stringify(document.errors)}`);
+    }
+    return new MadePipeline(demo, name, id);
+  }
+
+  /** Gives the id of the freight. */
+  async addVersion(version: string): Promise<string> {
+    const artifacts = [{ kind: 'generic', name: 'app', version }];
+    const { id } = await accepted<{ id: string }>(this.demo, 'rita', `/pipelines/${this.id}/freight`, { body: { artifacts } });
+    return id;
+  }
+
+  /** Gives the id of the promotion, which waits if it has to. */
+  async promote(freight: string, stage: string): Promise<string> {
+    const { promotion } = await accepted<{ promotion: { id: string } }>(this.demo, 'rolf', `/pipelines/${this.id}/promotions`, { body: { stage, freight, request: true } });
+    return promotion.id;
+  }
+
+  /** Promotes, and waits until what follows the steps is in that state. */
+  async ship(freight: string, stage: string, state = 'Succeeded'): Promise<string> {
+    const id = await this.promote(freight, stage);
+    await until(`${stage} of ${this.component} is ${state}`, async () => {
+      const { run }: BoardStage = await this.demo.stage(this.component, stage);
+      return run?.freight === freight && run.state === state;
+    });
+    return id;
+  }
+}

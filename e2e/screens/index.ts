@@ -1,0 +1,8 @@
+import { entityScreens } from './entity';
+import { extremeScreens } from './extremes';
+import { pageScreens } from './pages';
+import { Screen } from './Screen';
+import { stateScreens } from './states';
+
+/** All that people can see: for the pictures, and for the test of accessibility. */
+export const screens: Screen[] = [...stateScreens, ...entityScreens, ...pageScreens, ...extremeScreens];

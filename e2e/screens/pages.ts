@@ -1,0 +1,26 @@
+import { eventful, everyday } from './scenes';
+import { DIALOG, press, Screen } from './Screen';
+
+const STEPS = 'role=region[name="Steps"]';
+const freezes = everyday('/promotions/freezes');
+const running = eventful(made => `/promotions/runs/${made.running}`);
+
+/** The plugin's own pages, with their dialogs. */
+export const pageScreens: Screen[] = [
+  { name: 'pipelines', path: '/promotions', ready: 'main >> text=podinfo' },
+  { name: 'inbox', path: everyday('/promotions/approvals'), ready: 'text=The new invoices.' },
+  { name: 'inbox empty', user: 'guest', path: '/promotions/approvals', ready: 'text=Nothing needs your approval' },
+  { name: 'freezes', path: freezes, ready: 'text=Frozen now' },
+  { name: 'dialog new freeze', path: freezes, act: press('New freeze'), ready: DIALOG },
+  { name: 'dialog end freeze', path: freezes, act: press('End the freeze audit'), ready: DIALOG },
+  { name: 'policies', user: 'pia', path: '/promotions/policies', ready: 'text=clean-production' },
+  { name: 'environments', path: '/promotions/environments', ready: 'text=Payments' },
+  { name: 'dialog new environment', path: '/promotions/environments', act: press('New environment'), ready: DIALOG },
+  { name: 'promotion succeeded', path: everyday(made => `/promotions/runs/${made.succeeded}`), act: press(/push/), ready: STEPS },
+  { name: 'promotion waiting', path: everyday(made => `/promotions/runs/${made.waiting}`), ready: 'text=The new invoices.' },
+  { name: 'promotion running', path: running, ready: STEPS },
+  { name: 'promotion failed', path: eventful(made => `/promotions/runs/${made.failed}`), ready: 'text=Verify again' },
+  { name: 'promotion not found', path: '/promotions/runs/none', ready: 'main [role=alert]' },
+  { name: 'dialog abort promotion', path: running, act: press('Abort'), ready: DIALOG },
+  { name: 'dialog abort checks', path: eventful(made => `/promotions/runs/${made.verifying}`), act: press('Abort'), ready: DIALOG },
+];

@@ -1,0 +1,42 @@
+import { Route } from 'playwright-core';
+import { entityPage, Screen, tabOf } from './Screen';
+
+const refuse = (status: number, name: string, message: string) => (route: Route) =>
+  route.fulfill({ status, json: { error: { name, message }, response: { statusCode: status } } });
+
+const STATES: Array<Omit<Screen, 'path'>> = [
+  { name: 'loading', answer: () => undefined, ready: 'main [role=status]:has-text("Loading")', isLoading: true },
+  { name: 'error', answer: refuse(500, 'Error', 'The database does not answer.'), ready: 'text=Something went wrong' },
+  { name: 'forbidden', answer: refuse(403, 'NotAllowedError', 'Not allowed.'), ready: 'text=You may not see this' },
+];
+
+/** A page while the backend is silent, fails and refuses. */
+function statesOf(page: string, path: string): Screen[] {
+  return STATES.map(state => ({ ...state, name: `${page} ${state.name}`, path }));
+}
+
+function empty(page: string, path: string, text: string): Screen {
+  return {
+    name: `${page} empty`,
+    path,
+    answer: route => route.fulfill({ json: { items: [] } }),
+    ready: `text=${text}`,
+  };
+}
+
+/** Pages with nothing to show. */
+export const stateScreens: Screen[] = [
+  ...statesOf('tab', tabOf('podinfo')),
+  ...statesOf('card', entityPage('podinfo')),
+  ...statesOf('inbox', '/promotions/approvals'),
+  ...statesOf('promotion', '/promotions/runs/any'),
+  empty('tab', tabOf('podinfo'), 'No pipeline yet'),
+  ...['pipelines', 'freezes', 'policies', 'environments'].flatMap(page => {
+    const path = page === 'pipelines' ? '/promotions' : `/promotions/${page}`;
+    return [
+      empty(page, path, `No ${page}`),
+      // They are made of the same parts as those of the inbox.
+      ...statesOf(page, path).map(screen => ({ ...screen, isCostly: true })),
+    ];
+  }),
+];
