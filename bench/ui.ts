@@ -21,7 +21,9 @@ const { values, positionals } = parseArgs({
 const [stages = 50, versions = 5000] = positionals.map(Number);
 const minutes = Number(values.minutes);
 if (!(stages >= 5 && versions >= 2 && minutes > 0) || positionals.length > 2) {
-  throw new Error('Give at least 5 stages and 2 versions, such as: yarn bench:ui 50 5000 --minutes 1');
+  throw new Error(
+    'Give at least 5 stages and 2 versions, such as: yarn bench:ui 50 5000 --minutes 1',
+  );
 }
 
 const COMPONENT = 'storefront';
@@ -128,7 +130,9 @@ async function main() {
     line(
       `memory after ${minutes} minutes of live updates`,
       `${after.toFixed(0)} MB`,
-      `${(after / before).toFixed(2)} × that before these ${updates} promotions`,
+      `${(after / before).toFixed(
+        2,
+      )} × that before these ${updates} promotions`,
     );
     await browser.close();
   } finally {

@@ -132,7 +132,12 @@ export class Demo {
   async api(
     user: string,
     route: string,
-    init: { method?: string; body?: unknown; headers?: object; plugin?: string } = {},
+    init: {
+      method?: string;
+      body?: unknown;
+      headers?: object;
+      plugin?: string;
+    } = {},
   ): Promise<{ status: number; body: any }> {
     const { plugin = 'promotions' } = init;
     const response = await fetch(`${this.url}/api/${plugin}${route}`, {

@@ -6,7 +6,10 @@ import { withClone } from './git';
 const REPOSITORY = 'newsletter';
 
 /** Calls the API, and throws what it refuses. */
-export async function accepted<T>(demo: Demo, ...call: Parameters<Demo['api']>): Promise<T> {
+export async function accepted<T>(
+  demo: Demo,
+  ...call: Parameters<Demo['api']>
+): Promise<T> {
   const { status, body } = await demo.api(...call);
   if (status >= 400) {
     throw new Error(`${call[1]} answered ${status}: ${body?.error?.message}`);
@@ -34,14 +37,20 @@ export class MadePipeline {
   ) {}
 
   /** Pushes it to git and registers it in the catalog, as its owners would. */
-  static async create(demo: Demo, name: string, stages: object[]): Promise<MadePipeline> {
+  static async create(
+    demo: Demo,
+    name: string,
+    stages: object[],
+  ): Promise<MadePipeline> {
     const raw = `${demo.gitUrl}/raw/${REPOSITORY}/main`;
     const entity = {
       apiVersion: 'backstage.io/v1alpha1',
       kind: 'Component',
       metadata: {
         name,
-        annotations: { 'promotions/pipeline-ref': `url:${raw}/${name}-pipeline.yaml` },
+        annotations: {
+          'promotions/pipeline-ref': `url:${raw}/${name}-pipeline.yaml`,
+        },
       },
       spec: { type: 'service', lifecycle: 'production', owner: 'team-web' },
     };
@@ -72,18 +81,32 @@ export class MadePipeline {
   /** Gives the id of the freight. */
   async addVersion(version: string): Promise<string> {
     const artifacts = [{ kind: 'generic', name: 'app', version }];
-    const { id } = await accepted<{ id: string }>(this.demo, 'rita', `/pipelines/${this.id}/freight`, { body: { artifacts } });
+    const { id } = await accepted<{ id: string }>(
+      this.demo,
+      'rita',
+      `/pipelines/${this.id}/freight`,
+      { body: { artifacts } },
+    );
     return id;
   }
 
   /** Gives the id of the promotion, which waits if it has to. */
   async promote(freight: string, stage: string): Promise<string> {
-    const { promotion } = await accepted<{ promotion: { id: string } }>(this.demo, 'rolf', `/pipelines/${this.id}/promotions`, { body: { stage, freight, request: true } });
+    const { promotion } = await accepted<{ promotion: { id: string } }>(
+      this.demo,
+      'rolf',
+      `/pipelines/${this.id}/promotions`,
+      { body: { stage, freight, request: true } },
+    );
     return promotion.id;
   }
 
   /** Promotes, and waits until what follows the steps is in that state. */
-  async ship(freight: string, stage: string, state = 'Succeeded'): Promise<string> {
+  async ship(
+    freight: string,
+    stage: string,
+    state = 'Succeeded',
+  ): Promise<string> {
     const id = await this.promote(freight, stage);
     await until(`${stage} of ${this.component} is ${state}`, async () => {
       const { run }: BoardStage = await this.demo.stage(this.component, stage);

@@ -1,4 +1,8 @@
-import { freeAlias, Freight, freightId } from '@promotions/backstage-plugin-promotions-common';
+import {
+  freeAlias,
+  Freight,
+  freightId,
+} from '@promotions/backstage-plugin-promotions-common';
 import knexFactory from 'knex';
 import path from 'node:path';
 import { Demo } from '../../e2e/Demo';
@@ -43,12 +47,19 @@ function oldVersions(count: number): Freight[] {
   const begin = Date.now() - PAST_MS;
   const aliases = new Set<string>();
   return Array.from({ length: count }, (_, index) => {
-    const artifacts: Freight['artifacts'] = [{ kind: 'generic', name: 'app', version: `1.${index}.0` }];
+    const artifacts: Freight['artifacts'] = [
+      { kind: 'generic', name: 'app', version: `1.${index}.0` },
+    ];
     const id = freightId('app', artifacts);
     const alias = freeAlias(id, aliases);
     aliases.add(alias);
     return {
-      id, origin: 'app', alias, artifacts, metadata: {}, labels: {},
+      id,
+      origin: 'app',
+      alias,
+      artifacts,
+      metadata: {},
+      labels: {},
       createdAt: new Date(begin + (PAST_MS * index) / count).toISOString(),
       createdBy: 'user:default/ada',
     };

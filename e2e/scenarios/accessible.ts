@@ -8,7 +8,11 @@ export const accessible: Scenario[] = [
   {
     name: 'every screen passes axe in light and dark, fits 360 px, and is still with reduced motion',
     async run(context) {
-      const faults = await visit(context, screens.filter(({ isCostly }) => !isCostly), ({ page }) => faultsOf(page));
+      const faults = await visit(
+        context,
+        screens.filter(({ isCostly }) => !isCostly),
+        ({ page }, _screen, scheme) => faultsOf(page, scheme),
+      );
       expectTrue(faults.length === 0, faults.join('\n'));
     },
   },

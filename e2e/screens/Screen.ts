@@ -23,9 +23,11 @@ export interface Screen {
 
 export const DIALOG = '[role=dialog]';
 
-export const entityPage = (component: string) => `/catalog/default/component/${component}`;
+export const entityPage = (component: string) =>
+  `/catalog/default/component/${component}`;
 
-export const tabOf = (component: string) => `${entityPage(component)}/promotions`;
+export const tabOf = (component: string) =>
+  `${entityPage(component)}/promotions`;
 
 /** Presses these buttons, one after the other. */
 export function press(...names: Array<string | RegExp>) {

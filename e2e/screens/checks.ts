@@ -2,7 +2,7 @@ import type Axe from 'axe-core';
 import fs from 'node:fs/promises';
 import { Page } from 'playwright-core';
 import { DIALOG } from './Screen';
-import { recolor, resize, SCHEMES, WIDTHS } from './visit';
+import { resize, Scheme, WIDTHS } from './visit';
 
 /** In the page, once it has been put there. */
 declare const axe: typeof Axe;
@@ -11,19 +11,22 @@ declare const axe: typeof Axe;
 const ours = (page: Page) => page.locator(`main, ${DIALOG}`).last();
 
 /** What keeps somebody from using the screen that is open. */
-export async function faultsOf(page: Page): Promise<string[]> {
-  const faults = await motion(page);
-  for (const scheme of SCHEMES) {
-    await recolor(page, scheme);
-    faults.push(...(await violations(page)).map(one => `${scheme}, ${one}`));
+export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
+  const faults = await violations(page);
+  // These do not depend on colours.
+  if (scheme === 'light') {
+    faults.push(...(await motion(page)));
+    await resize(page, WIDTHS.phone);
+    faults.push(...(await overflow(page)));
   }
-  await resize(page, WIDTHS.phone);
-  return [...new Set([...faults, ...(await overflow(page))])];
+  return [...new Set(faults)];
 }
 
 async function violations(page: Page): Promise<string[]> {
   if (await page.evaluate(() => typeof axe === 'undefined')) {
-    await page.evaluate(await fs.readFile(require.resolve('axe-core/axe.min.js'), 'utf8'));
+    await page.evaluate(
+      await fs.readFile(require.resolve('axe-core/axe.min.js'), 'utf8'),
+    );
   }
   return ours(page).evaluate(async root => {
     const found = await axe.run(root, {
@@ -32,7 +35,10 @@ async function violations(page: Page): Promise<string[]> {
       rules: { 'label-content-name-mismatch': { enabled: true } },
     });
     return found.violations.flatMap(({ id, nodes }) =>
-      nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)} ${failureSummary}`),
+      nodes.map(
+        ({ html, failureSummary }) =>
+          `${id}: ${html.slice(0, 200)} ${failureSummary}`,
+      ),
     );
   });
 }
@@ -41,24 +47,35 @@ async function violations(page: Page): Promise<string[]> {
 function motion(page: Page): Promise<string[]> {
   return ours(page).evaluate(root =>
     [root, ...root.querySelectorAll('*')]
+      // The arrows in the tables of the catalog's own cards.
+      .filter(element => !element.closest('.bui-TableHead'))
       .filter(element => {
         const style = getComputedStyle(element);
-        const slides = /transform|translate|width|height/.test(style.transitionProperty) && parseFloat(style.transitionDuration) > 0;
-        const plays = style.animationName !== 'none' && parseFloat(style.animationDuration) > 0;
+        const slides =
+          /transform|translate|width|height/.test(style.transitionProperty) &&
+          parseFloat(style.transitionDuration) > 0;
+        const plays =
+          style.animationName !== 'none' &&
+          parseFloat(style.animationDuration) > 0;
         return slides || plays;
       })
       .map(element => `moves: ${element.getAttribute('class')}`),
   );
 }
 
-/** Only the row of versions, and code, are meant to be scrolled sideways. */
+/** Only the row of versions is meant to be scrolled sideways. */
 function overflow(page: Page): Promise<string[]> {
   return ours(page).evaluate(root => {
     const scrolling = [...root.querySelectorAll('*')].filter(
-      element => /auto|scroll/.test(getComputedStyle(element).overflowX) && !element.matches('[role=listbox], :has(> [role=listbox]), pre'),
+      element =>
+        /auto|scroll/.test(getComputedStyle(element).overflowX) &&
+        !element.matches('[role=listbox], :has(> [role=listbox])'),
     );
     return [document.documentElement, root, ...scrolling]
       .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1)
-      .map(({ tagName, className, scrollWidth }) => `scrolls sideways: ${tagName} ${className} is ${scrollWidth} px wide`);
+      .map(
+        ({ tagName, className, scrollWidth }) =>
+          `scrolls sideways: ${tagName} ${className} is ${scrollWidth} px wide`,
+      );
   });
 }

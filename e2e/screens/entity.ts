@@ -1,22 +1,82 @@
 import { eventful, everyday } from './scenes';
 import { DIALOG, entityPage, press, Screen, tabOf } from './Screen';
 
-const VIEWS = ['now', 'why', 'approvals', 'conditions', 'history', 'configuration'];
+const VIEWS = [
+  'now',
+  'why',
+  'approvals',
+  'conditions',
+  'history',
+  'configuration',
+];
 const STAGE = '[data-stage]';
 const billing = everyday(tabOf('billing'));
-const panel = (view: string) => everyday(`${tabOf('billing')}?stage=prod&view=${view}`);
+const panel = (view: string) =>
+  everyday(`${tabOf('billing')}?stage=prod&view=${view}`);
 
 /** The card and the tab of a component, with its panels and dialogs. */
 export const entityScreens: Screen[] = [
-  { name: 'card', path: everyday(entityPage('billing')), ready: 'text=Open promotions' },
+  {
+    name: 'card',
+    path: everyday(entityPage('billing')),
+    ready: 'text=Open promotions',
+  },
   { name: 'tab', path: billing, ready: STAGE },
-  { name: 'tab of a visitor', user: 'guest', path: everyday(tabOf('podinfo')), ready: STAGE },
-  { name: 'tab with a broken document', path: tabOf('newsletter'), ready: 'text=The pipeline document has errors' },
-  { name: 'tab after a failure', path: eventful(({ component }) => tabOf(component)), ready: 'text=Roll back to' },
-  { name: 'tab rejecting a version', path: eventful(({ component, bad }) => `${tabOf(component)}?freight=${bad}`), act: press(/^Reject .* whole pipeline/), ready: 'text=Reject everywhere' },
-  ...VIEWS.map(view => ({ name: `panel ${view}`, path: panel(view), ready: `${DIALOG} [role=tabpanel]` })),
-  { name: 'dialog promote', path: everyday(tabOf('podinfo')), act: press(/^Promote .+ to staging/, 'Changes to files'), ready: `${DIALOG} >> text=values.yaml` },
-  { name: 'dialog request', path: eventful(({ component }) => tabOf(component)), act: press(/^Request .+ for banks/), ready: DIALOG },
-  { name: 'dialog override rules', user: 'sam', path: panel('why'), act: press(/^Override rules for/), ready: 'role=dialog[name=/^Override rules/]' },
-  { name: 'dialog new version', path: billing, act: press('New version'), ready: DIALOG },
+  {
+    name: 'tab of a visitor',
+    user: 'guest',
+    path: everyday(tabOf('podinfo')),
+    ready: STAGE,
+  },
+  {
+    name: 'tab with a broken document',
+    path: tabOf('newsletter'),
+    ready: 'text=The pipeline document has errors',
+  },
+  {
+    name: 'tab after a failure',
+    path: eventful(({ component }) => tabOf(component)),
+    ready: 'text=Roll back to',
+  },
+  {
+    name: 'tab rejecting a version',
+    path: eventful(
+      ({ component, bad }) => `${tabOf(component)}?freight=${bad}`,
+    ),
+    act: press(/^Reject .* whole pipeline/),
+    ready: 'text=Reject everywhere',
+  },
+  ...VIEWS.map(view => ({
+    name: `panel ${view}`,
+    path: panel(view),
+    ready: `${DIALOG} [role=tabpanel]`,
+  })),
+  {
+    name: 'dialog promote',
+    path: everyday(tabOf('podinfo')),
+    act: async page => {
+      await press(/^Promote .+ to staging/)(page);
+      await page.getByText('Changes to files').click();
+    },
+    ready: `${DIALOG} >> text=values.yaml`,
+  },
+  {
+    name: 'dialog request',
+    path: eventful(({ component }) => tabOf(component)),
+    act: press(/^Request .+ for banks/),
+    ready: DIALOG,
+  },
+  {
+    name: 'dialog override rules',
+    user: 'sam',
+    path: panel('why'),
+    act: press(/^Override rules for/),
+    ready: 'role=dialog[name=/^Override rules/]',
+  },
+  {
+    name: 'dialog new version',
+    path: billing,
+    act: press('New version'),
+    ready: DIALOG,
+  },
 ];

@@ -8,25 +8,64 @@ const card = ({ component }: { component: string }) => entityPage(component);
 /** More, and longer, than a page is likely to be drawn for. */
 export const extremeScreens: Screen[] = [
   { name: 'long names tab', path: longNames(tab), ready: STAGE },
-  { name: 'long names card', path: longNames(card), ready: 'text=Open promotions' },
+  {
+    name: 'long names card',
+    path: longNames(card),
+    ready: 'text=Open promotions',
+  },
   ...['now', 'why', 'history'].map(view => ({
     name: `long names panel ${view}`,
-    path: longNames(made => `${tab(made)}?stage=${made.prod}&view=${view}&freight=${made.bad}`),
+    path: longNames(
+      made =>
+        `${tab(made)}?stage=${made.prod}&view=${view}&freight=${made.bad}`,
+    ),
     ready: `${DIALOG} [role=tabpanel]`,
   })),
-  { name: 'long names dialog', path: longNames(tab), act: press(/^Request .+ for banks/), ready: DIALOG },
-  { name: 'long names promotion', path: longNames(made => `/promotions/runs/${made.failed}`), ready: 'text=Verify again' },
-  { name: 'long names inbox', path: longNames('/promotions/approvals'), ready: 'text=partners-' },
-  { name: 'long names pipelines', path: longNames('/promotions'), ready: 'main >> text=delivery-' },
-  { name: 'long row without versions', path: unused(tab), ready: 'text=There is no version yet' },
-  { name: '50 stages', path: manyStages(tab), ready: STAGE },
-  { name: '50 stages unfolded', path: manyStages(tab), act: press(/^Show all stages/), ready: '[data-stage=prod-46]' },
-  { name: '50 stages card', path: manyStages(card), ready: 'text=Open promotions' },
-  { name: '5000 versions', path: manyVersions(tab), ready: 'text=/of 5,?000/', isCostly: true },
+  {
+    name: 'long names dialog',
+    path: longNames(tab),
+    act: press(/^Request .+ for banks/),
+    ready: DIALOG,
+  },
+  {
+    name: 'long names promotion',
+    path: longNames(made => `/promotions/runs/${made.failed}`),
+    ready: 'text=Verify again',
+  },
+  {
+    name: 'long names inbox',
+    path: longNames('/promotions/approvals'),
+    ready: 'text=partners-',
+  },
+  {
+    name: 'long names pipelines',
+    path: longNames('/promotions'),
+    ready: 'main >> text=delivery-',
+  },
+  {
+    name: 'long row without versions',
+    path: unused(tab),
+    ready: 'text=There is no version yet',
+  },
+  { name: '50 stages', path: manyStages(tab), ready: 'text=prod-01 … prod-46' },
+  {
+    name: '50 stages unfolded',
+    path: manyStages(tab),
+    act: press(/^Show all stages/),
+    ready: '[data-stage=prod-46]',
+  },
+  { name: '50 stages card', path: manyStages(card), ready: 'text=and 42 more' },
+  {
+    name: '5000 versions',
+    path: manyVersions(tab),
+    ready: 'text=/of 5,?000/',
+    isCostly: true,
+  },
   {
     name: '5000 versions search',
     path: manyVersions(tab),
-    act: page => page.getByRole('searchbox', { name: 'Search versions' }).fill('1.0.0'),
+    act: page =>
+      page.getByRole('searchbox', { name: 'Search versions' }).fill('1.0.0'),
     ready: '[role=option]:has-text("1.0.0")',
     isCostly: true,
   },

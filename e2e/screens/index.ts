@@ -5,4 +5,9 @@ import { Screen } from './Screen';
 import { stateScreens } from './states';
 
 /** All that people can see: for the pictures, and for the test of accessibility. */
-export const screens: Screen[] = [...stateScreens, ...entityScreens, ...pageScreens, ...extremeScreens];
+export const screens: Screen[] = [
+  ...stateScreens,
+  ...entityScreens,
+  ...pageScreens,
+  ...extremeScreens,
+];

@@ -17,10 +17,16 @@ export function scene<T>(make: (demo: Demo) => Promise<T>) {
 /** Releases a version, and waits until the stage has verified it. */
 async function releaseTo(demo: Demo, component: string, stage: string) {
   const verifiedAfter = (id?: string) =>
-    until(`${component} is verified in ${stage}`, async () => {
-      const { freight: [newest] }: Board = await demo.board(component);
-      return newest.id !== id && newest.status.verifiedIn[stage] && newest.id;
-    }, 120_000);
+    until(
+      `${component} is verified in ${stage}`,
+      async () => {
+        const {
+          freight: [newest],
+        }: Board = await demo.board(component);
+        return newest.id !== id && newest.status.verifiedIn[stage] && newest.id;
+      },
+      120_000,
+    );
   const before = await until(`a version of ${component}`, async () => {
     const { freight }: Board = await demo.board(component);
     return freight[0]?.id;
@@ -36,9 +42,19 @@ export const everyday = scene(async demo => {
     releaseTo(demo, 'podinfo', 'dev'),
   ]);
   const { id } = await demo.pipeline('billing');
-  const { promotion } = await accepted<{ promotion: { id: string } }>(demo, 'ada', `/pipelines/${id}/promotions`, {
-    body: { stage: 'prod', freight, request: true, reason: 'The new invoices.' },
-  });
+  const { promotion } = await accepted<{ promotion: { id: string } }>(
+    demo,
+    'ada',
+    `/pipelines/${id}/promotions`,
+    {
+      body: {
+        stage: 'prod',
+        freight,
+        request: true,
+        reason: 'The new invoices.',
+      },
+    },
+  );
   await accepted(demo, 'sam', '/freezes', {
     body: {
       name: 'audit',
@@ -54,7 +70,15 @@ export const everyday = scene(async demo => {
 
 /** A stage in each state of a release. All names end with `tail`. */
 async function makeEventful(demo: Demo, tail: string) {
-  const [component, dev, load, canary, prod, partners, banks] = ['delivery', 'dev', 'load', 'canary', 'prod', 'partners', 'banks'].map(name => name + tail);
+  const [component, dev, load, canary, prod, partners, banks] = [
+    'delivery',
+    'dev',
+    'load',
+    'canary',
+    'prod',
+    'partners',
+    'banks',
+  ].map(name => name + tail);
   const wait = { id: 'warm-up', uses: 'wait', with: { duration: '1h' } };
   // The cluster has smoke tests for ledger, whose pipeline runs none.
   const smoke = {
@@ -64,15 +88,22 @@ async function makeEventful(demo: Demo, tail: string) {
     with: {
       url: `${demo.clusterUrl}/smoke/ledger/dev`,
       failureExpression: 'response.body.failed',
- successExpression: 'response.body.passed',
- every: '1s',
+      successExpression: 'response.body.passed',
+      every: '1s',
     },
   };
-  const gates = [{ name: `release${tail}`, approval: { from: ['group:default/release-managers'] } }];
+  const gates = [
+    {
+      name: `release${tail}`,
+      approval: { from: ['group:default/release-managers'] },
+    },
+  ];
   const pipeline = await MadePipeline.create(demo, component, [
     stageAfter([], dev),
     stageAfter([dev], load, { promotion: { steps: [wait] } }),
-    stageAfter([dev], canary, { verification: { timeout: '2h', tasks: [wait] } }),
+    stageAfter([dev], canary, {
+      verification: { timeout: '2h', tasks: [wait] },
+    }),
     stageAfter([dev], prod, { verification: { tasks: [smoke] } }),
     stageAfter([prod], partners, { gates }),
     stageAfter([prod], banks, { gates }),
@@ -97,13 +128,25 @@ async function makeEventful(demo: Demo, tail: string) {
 
 export const eventful = scene(demo => makeEventful(demo, ''));
 
-export const longNames = scene(demo => makeEventful(demo, '-southeastasiaregulatedcustomersdisasterrecovery-blue'));
+export const longNames = scene(demo =>
+  makeEventful(demo, '-southeastasiaregulatedcustomersdisasterrecovery-blue'),
+);
 
 /** Stages in a row that is wider than any window, and no version yet. */
 export const unused = scene(demo =>
-  MadePipeline.create(demo, 'rings', Array.from({ length: 9 }, (_, n) => stageAfter(n > 0 ? [`ring-${n - 1}`] : [], `ring-${n}`))),
+  MadePipeline.create(
+    demo,
+    'rings',
+    Array.from({ length: 9 }, (_, n) =>
+      stageAfter(n > 0 ? [`ring-${n - 1}`] : [], `ring-${n}`),
+    ),
+  ),
 );
 
-export const manyStages = scene(demo => makeLarge(demo, 'regions', { stages: 50, versions: 2 }));
+export const manyStages = scene(demo =>
+  makeLarge(demo, 'regions', { stages: 50, versions: 2 }),
+);
 
-export const manyVersions = scene(demo => makeLarge(demo, 'storefront', { stages: 50, versions: 5000 }));
+export const manyVersions = scene(demo =>
+  makeLarge(demo, 'storefront', { stages: 50, versions: 5000 }),
+);

@@ -1,18 +1,39 @@
 import { Route } from 'playwright-core';
 import { entityPage, Screen, tabOf } from './Screen';
 
-const refuse = (status: number, name: string, message: string) => (route: Route) =>
-  route.fulfill({ status, json: { error: { name, message }, response: { statusCode: status } } });
+const refuse =
+  (status: number, name: string, message: string) => (route: Route) =>
+    route.fulfill({
+      status,
+      json: { error: { name, message }, response: { statusCode: status } },
+    });
 
 const STATES: Array<Omit<Screen, 'path'>> = [
-  { name: 'loading', answer: () => undefined, ready: 'main [role=status]:has-text("Loading")', isLoading: true },
-  { name: 'error', answer: refuse(500, 'Error', 'The database does not answer.'), ready: 'text=Something went wrong' },
-  { name: 'forbidden', answer: refuse(403, 'NotAllowedError', 'Not allowed.'), ready: 'text=You may not see this' },
+  {
+    name: 'loading',
+    answer: () => undefined,
+    ready: 'main [role=status]:has-text("Loading")',
+    isLoading: true,
+  },
+  {
+    name: 'error',
+    answer: refuse(500, 'Error', 'The database does not answer.'),
+    ready: 'text=Something went wrong',
+  },
+  {
+    name: 'forbidden',
+    answer: refuse(403, 'NotAllowedError', 'Not allowed.'),
+    ready: 'text=You may not see this',
+  },
 ];
 
 /** A page while the backend is silent, fails and refuses. */
 function statesOf(page: string, path: string): Screen[] {
-  return STATES.map(state => ({ ...state, name: `${page} ${state.name}`, path }));
+  return STATES.map(state => ({
+    ...state,
+    name: `${page} ${state.name}`,
+    path,
+  }));
 }
 
 function empty(page: string, path: string, text: string): Screen {

@@ -9,22 +9,19 @@ import { screens } from '.';
 import { Browser, Person } from '../Browser';
 import { Demo, importScript } from '../Demo';
 import { DIALOG, Screen } from './Screen';
-import { recolor, resize, SCHEMES, visit, WIDTHS } from './visit';
+import { resize, Scheme, visit, WIDTHS } from './visit';
 
 const results = path.resolve(__dirname, '../../.test-results/screens');
 
-async function take(viewer: Person, { name }: Screen) {
+async function take(viewer: Person, { name }: Screen, scheme: Scheme) {
   const { page } = viewer;
   const isWholePage = (await page.locator(DIALOG).count()) === 0;
-  for (const scheme of SCHEMES) {
-    await recolor(page, scheme);
-    for (const width of Object.values(WIDTHS)) {
-      await resize(page, width);
-      const file = `${name.replace(/\W+/g, '-')}-${scheme}-${width}.png`;
-      await viewer.screenshot(path.join(results, file), isWholePage);
-    }
+  for (const width of Object.values(WIDTHS)) {
+    await resize(page, width);
+    const file = `${name.replace(/\W+/g, '-')}-${scheme}-${width}.png`;
+    await viewer.screenshot(path.join(results, file), isWholePage);
   }
-  console.log(`✓ ${name}`);
+  console.log(`✓ ${name}, ${scheme}`);
 }
 
 async function main(): Promise<string[]> {

@@ -1,8 +1,11 @@
 import { RefObject, useLayoutEffect, useState } from 'react';
-import { edgePath, GraphEdge } from '../lib/layers';
+import { countBy } from '../lib/countBy';
+import { edgePath, GraphEdge, trunkPath } from '../lib/layers';
 
 /** Edges meet cards at the height of their names. */
 const HEIGHT_OF_NAME = 28;
+/** More curves than these at one card run into a blot. */
+const MOST_CURVES = 4;
 
 export interface EdgePath extends GraphEdge {
   path: string;
@@ -31,15 +34,20 @@ export function useEdgePaths(
         card,
       ]),
     );
+    const all: GraphEdge[] = JSON.parse(wanted);
+    const leaving = new Map(countBy(all, ({ from }) => from));
+    const arriving = new Map(countBy(all, ({ to }) => to));
     const measure = () => {
       const origin = element.getBoundingClientRect();
-      const next = (JSON.parse(wanted) as GraphEdge[]).flatMap(edge => {
+      const next = all.flatMap(edge => {
         const from = cards.get(edge.from)?.getBoundingClientRect();
         const to = cards.get(edge.to)?.getBoundingClientRect();
+        const crowd = Math.max(leaving.get(edge.from)!, arriving.get(edge.to)!);
+        const draw = crowd > MOST_CURVES ? trunkPath : edgePath;
         return from && to
           ? {
               ...edge,
-              path: edgePath(
+              path: draw(
                 {
                   x: (from.right - origin.left) / scale,
                   y: (from.top - origin.top) / scale + HEIGHT_OF_NAME,

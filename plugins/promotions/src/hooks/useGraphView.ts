@@ -1,10 +1,8 @@
 import { useMemo, useState } from 'react';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { parallelStages, shownUpstreams } from '../lib/groups';
+import { MANY, parallelStages, shownUpstreams } from '../lib/groups';
 import { GraphLayout, layoutStages } from '../lib/layers';
 
-/** With more stages than this, those side by side begin as one. */
-const MANY = 12;
 /** With more than these, a person may want to see one environment alone. */
 const SOME = 6;
 

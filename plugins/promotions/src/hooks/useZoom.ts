@@ -31,7 +31,7 @@ export function useZoom(
   const [chosen, setChosen] = useState<number>();
   useLayoutEffect(() => {
     const measure = () => {
-      setRoom(frame.current?.clientWidth || Infinity);
+      setRoom((frame.current && widthWithin(frame.current)) || Infinity);
       setDrawn(track.current?.offsetHeight ?? 0);
     };
     measure();
@@ -65,4 +65,9 @@ export function useZoom(
       setChosen(next ?? scale);
     },
   };
+}
+
+function widthWithin(frame: HTMLElement): number {
+  const padding = parseFloat(getComputedStyle(frame).paddingLeft) || 0;
+  return Math.max(0, frame.clientWidth - 2 * padding);
 }

@@ -2,6 +2,9 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 
 type Grouped = Pick<BoardStage, 'name' | 'upstreams' | 'environment'>;
 
+/** With more stages than this, those side by side begin as one. */
+export const MANY = 12;
+
 /** Fewer than this many stages are no trouble to look at. */
 const LEAST = 4;
 
@@ -49,4 +52,19 @@ export function shownUpstreams(
   };
   stages.forEach(({ name }) => upstreamsOf(name));
   return found;
+}
+
+/** All stages in their order; of many, those side by side in one state together. */
+export function alikeStages<S extends Grouped>(
+  stages: S[],
+  stateOf: (stage: S) => string,
+): S[][] {
+  const groups = stages.length > MANY ? parallelStages(stages) : [];
+  const alike = new Map<string, S[]>();
+  for (const stage of stages) {
+    const [first] = groups.find(group => group.includes(stage)) ?? [stage];
+    const key = `${first.name} ${stateOf(stage)}`;
+    alike.set(key, [...(alike.get(key) ?? []), stage]);
+  }
+  return [...alike.values()];
 }

@@ -90,3 +90,8 @@ export function edgePath(from: Point, to: Point): string {
     to.y
   }, ${to.x} ${to.y}`;
 }
+
+/** As {@link edgePath} with corners, so that the edges of a stage share one line. */
+export function trunkPath(from: Point, to: Point): string {
+  return `M ${from.x} ${from.y} H ${to.x - 18} V ${to.y} H ${to.x}`;
+}

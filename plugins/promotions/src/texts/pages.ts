@@ -24,6 +24,7 @@ export const pageTexts = {
     open: 'Open promotions',
     openApprovals: 'Decide',
     line: 'Stages of {{pipeline}}',
+    alike: 'and {{number}} more',
     nothing: 'nothing yet',
     needs: {
       broken_one: 'The pipeline document has {{count}} error.',

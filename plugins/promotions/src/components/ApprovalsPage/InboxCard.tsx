@@ -84,9 +84,13 @@ export function InboxCard(props: InboxCardProps) {
           ) : (
             <Hint>{t('inbox.byPolicy')}</Hint>
           )}
-          <section aria-label={t('inbox.changes')} className={styles.scroll}>
+          <div
+            role="group"
+            aria-label={t('inbox.changes')}
+            className={styles.scroll}
+          >
             <ChangesTable from={item.replaces} to={freight} />
-          </section>
+          </div>
           <CommitsFold {...about} />
           <FilesFold {...about} />
           {item.gates.map(gate => (

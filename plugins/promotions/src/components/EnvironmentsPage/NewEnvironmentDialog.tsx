@@ -1,7 +1,6 @@
 import { FormEvent, useId, useState } from 'react';
 import {
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -12,7 +11,7 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { list } from '../../lib/freezeRequest';
-import { ActionError } from '../common';
+import { ActionError, Dialog } from '../common';
 import styles from '../common/rules.module.css';
 
 const FIELDS = [

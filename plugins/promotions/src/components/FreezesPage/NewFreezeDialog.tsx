@@ -1,7 +1,6 @@
 import { FormEvent, useId, useState } from 'react';
 import {
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -18,7 +17,7 @@ import {
   freezeRequest,
 } from '../../lib/freezeRequest';
 import { ownTimeZone } from '../../lib/localTime';
-import { ActionError } from '../common';
+import { ActionError, Dialog } from '../common';
 import { WindowFields } from './WindowFields';
 import styles from '../common/rules.module.css';
 

@@ -2,7 +2,6 @@ import { FormEvent, useId, useState } from 'react';
 import {
   Alert,
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -20,6 +19,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
 import { errorMessage } from '../../lib/errorKind';
+import { Dialog } from '../common';
 import styles from './NewFreightDialog.module.css';
 
 type Kind = 'image' | 'generic';

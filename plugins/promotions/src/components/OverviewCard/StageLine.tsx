@@ -1,9 +1,10 @@
 import { Link } from '@backstage/ui';
 import { Board, Freight } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
+import { alikeStages } from '../../lib/groups';
 import { layoutStages } from '../../lib/layers';
 import { stageStatus } from '../../lib/stageStatus';
-import { StatusBadge, useVersion } from '../common';
+import { Hint, StatusBadge, useVersion } from '../common';
 import styles from './OverviewCard.module.css';
 
 /** The stages in a line, in the order in which freight reaches them. */
@@ -19,6 +20,10 @@ export function StageLine(props: {
   const ordered = layoutStages(board.stages)
     .columns.flat()
     .flatMap(name => byName.get(name) ?? []);
+  const tiles = alikeStages(
+    ordered,
+    stage => `${stageStatus(stage).status} ${stage.current[0]?.freight}`,
+  );
   const all = board.stages.flatMap(({ current }) =>
     current.slice(0, 1).map(({ freight }) => freightById.get(freight)),
   );
@@ -27,7 +32,7 @@ export function StageLine(props: {
       className={styles.stages}
       aria-label={t('card.line', { pipeline: board.pipeline.name })}
     >
-      {ordered.map(stage => {
+      {tiles.map(([stage, ...others]) => {
         const { status, tone } = stageStatus(stage);
         const current = stage.current[0];
         const name =
@@ -42,6 +47,9 @@ export function StageLine(props: {
             >
               {stage.name}
             </Link>
+            {others.length > 0 && (
+              <Hint>{t('card.alike', { number: String(others.length) })}</Hint>
+            )}
             {current ? (
               <>
                 <span className={styles.version} title={name}>

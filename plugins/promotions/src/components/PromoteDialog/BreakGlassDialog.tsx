@@ -2,7 +2,6 @@ import { FormEvent, useId, useState } from 'react';
 import {
   Alert,
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -18,7 +17,7 @@ import {
 import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';
-import { ActionError, Loading, Problem } from '../common';
+import { ActionError, Dialog, Loading, Problem } from '../common';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
 import { NotToPass } from './NotToPass';

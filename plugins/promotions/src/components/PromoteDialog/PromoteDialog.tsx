@@ -1,7 +1,6 @@
 import {
   Alert,
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -17,7 +16,7 @@ import { usePromote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/passing';
-import { ActionError, Loading, useVersion } from '../common';
+import { ActionError, Dialog, Loading, useVersion } from '../common';
 import { DecisionPart } from './DecisionPart';
 import { WhatHappens } from './WhatHappens';
 import { WhatShips } from './WhatShips';

@@ -30,10 +30,9 @@ export function GroupCard(props: {
   const all = stages.flatMap(({ current }) =>
     current.map(({ freight }) => freightById.get(freight)),
   );
-  const versions = countBy(stages, ({ current: [current] }) =>
-    current
-      ? version(freightById.get(current.freight), current.freight, all)
-      : t('graph.empty'),
+  const versions = countBy(
+    stages.flatMap(({ current }) => current.slice(0, 1)),
+    ({ freight }) => version(freightById.get(freight), freight, all),
   );
   const waiting = stages.flatMap(({ queue }) => queue).length;
   const states = countBy(stages, stage => stageStatus(stage).status);
@@ -70,6 +69,9 @@ export function GroupCard(props: {
         </Button>
       </div>
       <div className={styles.lines}>
+        <span className={styles.secondary}>
+          {first.name} … {stages[stages.length - 1].name}
+        </span>
         {versions.map(([name, count]) => (
           <span key={name}>
             {count} × {name}

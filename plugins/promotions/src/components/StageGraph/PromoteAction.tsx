@@ -47,7 +47,8 @@ export function PromoteAction(props: PromoteActionProps) {
   if (
     !chosen &&
     !back &&
-    (state.kind === 'current' || state.kind === 'nothing')
+    // The card has said so already.
+    ['current', 'nothing', 'underWay'].includes(state.kind)
   ) {
     return null;
   }

@@ -13,7 +13,7 @@ export function LogLines(props: { lines: LogLine[]; label: string }) {
   const { lines, label } = props;
   const t = useTexts();
   const language = useLanguage();
-  const list = useRef<HTMLOListElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   const follows = useRef(true);
   useLayoutEffect(() => {
     if (list.current && follows.current) {
@@ -21,7 +21,7 @@ export function LogLines(props: { lines: LogLine[]; label: string }) {
     }
   }, [lines.length]);
   return (
-    <ol
+    <div
       ref={list}
       className={styles.log}
       role="log"
@@ -31,21 +31,25 @@ export function LogLines(props: { lines: LogLine[]; label: string }) {
           it.scrollHeight - it.scrollTop - it.clientHeight < NEAR;
       }}
     >
-      {lines.map(line => (
-        <li key={line.id} className={styles.line} data-level={line.level}>
-          <time dateTime={line.at} title={line.at}>
-            {new Date(line.at).toLocaleTimeString(language, {
-              hour12: false,
-            })}
-          </time>
-          <span className={styles.text}>
-            {line.level !== 'info' && (
-              <VisuallyHidden>{t(`run.level.${line.level}`)}: </VisuallyHidden>
-            )}
-            {line.message}
-          </span>
-        </li>
-      ))}
-    </ol>
+      <ol className={styles.lines}>
+        {lines.map(line => (
+          <li key={line.id} className={styles.line} data-level={line.level}>
+            <time dateTime={line.at} title={line.at}>
+              {new Date(line.at).toLocaleTimeString(language, {
+                hour12: false,
+              })}
+            </time>
+            <span className={styles.text}>
+              {line.level !== 'info' && (
+                <VisuallyHidden>
+                  {t(`run.level.${line.level}`)}:{' '}
+                </VisuallyHidden>
+              )}
+              {line.message}
+            </span>
+          </li>
+        ))}
+      </ol>
+    </div>
   );
 }

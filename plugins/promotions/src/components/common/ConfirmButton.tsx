@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import {
   Button,
-  Dialog,
   DialogBody,
   DialogFooter,
   DialogHeader,
@@ -10,6 +9,7 @@ import {
 } from '@backstage/ui';
 import { useAction } from '../../hooks/useAction';
 import { ActionError } from './ActionError';
+import { Dialog } from './Dialog';
 
 /** A button for what ends something: it asks once more before it does. */
 export function ConfirmButton(props: {

@@ -4,6 +4,7 @@ export * from './Actors';
 export * from './ConfirmButton';
 export * from './Countdown';
 export * from './DateTimeField';
+export * from './Dialog';
 export * from './Duration';
 export * from './EnvironmentMark';
 export * from './Empty';
