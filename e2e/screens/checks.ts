@@ -7,8 +7,10 @@ import { resize, Scheme, WIDTHS } from './visit';
 /** In the page, once it has been put there. */
 declare const axe: typeof Axe;
 
-/** What is around the pages belongs to Backstage. */
-const ours = (page: Page) => page.locator(`main, ${DIALOG}`).last();
+const CARD = '.bui-Card:has(> .bui-CardHeader h3:text-is("Promotions"))';
+
+/** What is around the pages and the card belongs to Backstage. */
+const ours = (page: Page) => page.locator(`main, ${CARD}, ${DIALOG}`).last();
 
 /** What keeps somebody from using the screen that is open. */
 export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
@@ -47,8 +49,6 @@ async function violations(page: Page): Promise<string[]> {
 function motion(page: Page): Promise<string[]> {
   return ours(page).evaluate(root =>
     [root, ...root.querySelectorAll('*')]
-      // The arrows in the tables of the catalog's own cards.
-      .filter(element => !element.closest('.bui-TableHead'))
       .filter(element => {
         const style = getComputedStyle(element);
         const slides =

@@ -52,9 +52,14 @@ export function PromoteAction(props: PromoteActionProps) {
   ) {
     return null;
   }
+  // A green verdict would contradict what the card says of this version.
+  const isTold =
+    state.kind === 'current' ||
+    state.kind === 'underWay' ||
+    (isAgain && state.kind === 'eligible');
   return (
     <div className={styles.action}>
-      {chosen && decision && state.kind !== 'current' && (
+      {chosen && decision && !isTold && (
         <StatusBadge tone={verdictTone(decision.verdict)}>
           {t(`verdict.${decision.verdict}`)}
         </StatusBadge>
