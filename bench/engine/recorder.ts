@@ -107,7 +107,7 @@ export class Recorder {
       const ids = this.#pending.get(connection) ?? [];
       ids.push(...bindings.filter(value => typeof value === 'string'));
       this.#pending.set(connection, ids);
-    } else if (/^update .pipelines. /.test(sql)) {
+    } else if (/^update .pipelines. (?!set .projected)/.test(sql)) {
       this.#passing.add(connection);
     } else if (
       /^update .promotions. /.test(sql) &&

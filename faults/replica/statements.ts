@@ -9,6 +9,9 @@ export interface Statement {
 /** Tables that say nothing about pipelines. */
 const FOREIGN = /^(knex_|backstage_backend_|promotions_queue)/;
 
+/** Rows for lists are derived on a timer, so no run would find them again. */
+const DERIVED = /\bfleet_(rows|facets)\b/;
+
 /** What is added together, by one statement that begins with `with added_0`. */
 const ADDED =
   /added_\d+ as \((insert into .+?)\)(?=, added_\d+ as \(insert| select 1$)/gs;
@@ -37,7 +40,7 @@ function readStatement(
   }
   const verb = (match[1] ?? match[3] ?? match[5]).toLowerCase();
   const table = match[2] ?? match[4] ?? match[6];
-  if (FOREIGN.test(table)) {
+  if (FOREIGN.test(table) || DERIVED.test(text)) {
     return undefined;
   }
   return {

@@ -33,6 +33,7 @@ import { readHealth, unaskedFor } from './engine/health';
 import { createEngine } from './engine/createEngine';
 import { createRegistry } from './engine/registry';
 import { StepWorker } from './engine/work/StepWorker';
+import { Fleet } from './fleet/scope';
 import { SharedJobs } from './jobs/SharedJobs';
 import { createOutbounds } from './outbound';
 import { loggedLookup } from './outbound/lookup';
@@ -93,6 +94,7 @@ export const promotionsPlugin = createBackendPlugin({
         scheduler: coreServices.scheduler,
         signals: signalsServiceRef,
         tracing: tracingRef,
+        userInfo: coreServices.userInfo,
       },
       async init(services) {
         const { auth, catalog, lifecycle, scheduler } = services;
@@ -123,6 +125,7 @@ export const promotionsPlugin = createBackendPlugin({
           limits: config.limits,
         });
         known.connect(() => store.listEnvironments());
+        const fleet = new Fleet(store.database, known).keepUp(services);
         const { all } = await environments();
         warnOfUnknownEnvironments(
           config,
@@ -312,6 +315,7 @@ export const promotionsPlugin = createBackendPlugin({
         services.httpRouter.use(
           createRouter({
             ...calls,
+            fleet,
             changes: {
               access,
               comparer,

@@ -15,6 +15,8 @@ export * from './forges';
 export * from './freight';
 export { waitingFor } from './plan/starts';
 export * from './state';
+export * from './status/conditions';
+export * from './status/stageState';
 export * from './steps';
 export { keptByText } from './support/kept';
 export { entityName, listed, withoutMarks } from './support/sentences';

@@ -50,6 +50,8 @@ export {
   type OrderedFreight,
   revisionNames,
 } from './freight';
+export * from './environments/fleetEnvironment';
+export * from './status/statuses';
 export * from './time';
 export * from './availability';
 export * from './conditions';

@@ -3,6 +3,7 @@ import {
   BackstageCredentials,
   PermissionsRegistryService,
   PermissionsService,
+  UserInfoService,
 } from '@backstage/backend-plugin-api';
 import {
   RELATION_OWNED_BY,
@@ -21,6 +22,7 @@ import { Environments, noEnvironments } from '../environments/Environments';
 import { askAgain } from '../support/lostConnections';
 import { actorOf } from './actorOf';
 import { Caller } from './Caller';
+import { CallerRelations } from './CallerRelations';
 import { ownersIn } from './criteria';
 import {
   ownersOf,
@@ -37,6 +39,7 @@ export interface AuthorizerOptions {
   permissions: PermissionsService;
   permissionsRegistry: Pick<PermissionsRegistryService, 'getPermissionRuleset'>;
   catalog: Pick<CatalogService, 'getEntitiesByRefs' | 'getEntities'>;
+  userInfo: UserInfoService;
   environments?: () => Promise<Environments>;
 }
 
@@ -69,12 +72,21 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
     auth.isPrincipal(credentials, 'service')
       ? auth.getOwnServiceCredentials()
       : credentials;
+  const ownershipOf = async (credentials: BackstageCredentials) =>
+    auth.isPrincipal(credentials, 'user')
+      ? (await options.userInfo.getUserInfo(credentials)).ownershipEntityRefs
+      : [];
   return {
     for: credentials =>
       new Caller(actorOf(credentials), {
         environments,
         appliesToPipeline,
         appliesToStage,
+        relations: new CallerRelations(
+          catalog,
+          () => readerOf(credentials),
+          () => ownershipOf(credentials),
+        ),
         decide: needed =>
           askAgain(() =>
             permissions.authorizeConditional(

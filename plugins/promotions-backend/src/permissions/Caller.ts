@@ -32,7 +32,7 @@ import {
 } from './CallerSources';
 import { allowsWhatever } from './criteria';
 import { PipelineResource } from './resources';
-import { membershipOf } from '../environments/Environments';
+import { Environments, membershipOf } from '../environments/Environments';
 import { StageView } from './StageView';
 
 /** What {@link Caller.permissionsIn} asks about. */
@@ -63,10 +63,15 @@ export class Caller {
   readonly #wanted = new Map<string, PromotionsPermission>();
   readonly #decisions = new Map<string, Promise<PolicyDecision>>();
   readonly #owners = new Map<string, string[] | undefined>();
+  #knownEnvironments?: Promise<Environments>;
 
   constructor(actor: Actor, sources: CallerSources) {
     this.actor = actor;
     this.#sources = sources;
+  }
+
+  get relations() {
+    return this.#sources.relations;
   }
 
   /** Names permissions that will be needed, so that all are decided at once. */
@@ -106,7 +111,7 @@ export class Caller {
   }
 
   async hasEnvironments(): Promise<boolean> {
-    return (await this.#sources.environments()).all.length > 0;
+    return (await this.#environments()).all.length > 0;
   }
 
   /** The stages of a document, with the environments that they belong to. */
@@ -114,7 +119,7 @@ export class Caller {
     pipeline: KnownPipeline,
     document: Pipeline | undefined,
   ): Promise<Stage[]> {
-    const environments = await this.#sources.environments();
+    const environments = await this.#environments();
     return document
       ? environments.assign(document, pipeline).pipeline.stages
       : [];
@@ -122,7 +127,7 @@ export class Caller {
 
   /** Which of the stages, all that the pipeline has, the caller may see. */
   async stageView(
-    pipeline: PipelineSummary,
+    pipeline: KnownPipeline,
     stages: NamedStage[],
   ): Promise<StageView> {
     const may = await this.#stageCheck(stageReadPermission, pipeline);
@@ -133,7 +138,7 @@ export class Caller {
   }
 
   /** Whether the caller may see whatever stage the pipeline has, had or gets. */
-  async seesEverything(pipeline: PipelineSummary): Promise<boolean> {
+  async seesEverything(pipeline: KnownPipeline): Promise<boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(stageReadPermission);
     return (
@@ -185,7 +190,7 @@ export class Caller {
     stage: NamedStage,
   ): Promise<void> {
     if (!(await this.mayInStage(permission, pipeline, stage))) {
-      const environments = await this.#sources.environments();
+      const environments = await this.#environments();
       const environment = environments.find(stage.environment);
       throw new NotAllowedError(
         `You may not do this in stage ${stage.name}: you need the permission ${
@@ -238,6 +243,11 @@ export class Caller {
     };
   }
 
+  #environments(): Promise<Environments> {
+    this.#knownEnvironments ??= this.#sources.environments();
+    return this.#knownEnvironments;
+  }
+
   async #stageChecks(pipeline: PipelineSummary) {
     const check = (permission: StagePermission) =>
       this.#stageCheck(permission, pipeline);
@@ -271,7 +281,7 @@ export class Caller {
   ): Promise<(stage: NamedStage) => boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(permission);
-    const environments = await this.#sources.environments();
+    const environments = await this.#environments();
     return ({ name, labels, environment }) =>
       resource !== undefined &&
       this.#sources.appliesToStage(decision, {

@@ -8,6 +8,7 @@ import {
   StagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Environments } from '../environments/Environments';
+import { CallerRelations } from './CallerRelations';
 import { PipelineResource, StageResource } from './resources';
 
 /** What is asked about pipelines and stages. */
@@ -27,6 +28,7 @@ export interface CallerSources {
    * the order of the refs.
    */
   owners(entityRefs: string[]): Promise<Array<string[] | undefined>>;
+  relations: CallerRelations;
   /** What administrators have declared. */
   environments(): Promise<Environments>;
   appliesToPipeline(

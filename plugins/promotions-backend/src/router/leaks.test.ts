@@ -40,6 +40,8 @@ function askedOf({
   const policy = { name: 'policy', autoPromotion: false };
   return {
     listPipelines: [{}, { query: { limit: '1' } }],
+    getMatrix: [{}, { query: { limit: '1' } }, { query: { state: 'behind' } }],
+    getFleetChoices: [{}],
     getPipeline: [{ params: pipeline }, { params: { id: brokenId } }],
     getBoard: [
       { params: pipeline },

@@ -14,6 +14,7 @@ import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { ChangesAccess } from '../changes/freightChanges';
 import { Engine } from '../engine/createEngine';
+import { Fleet } from '../fleet/scope';
 import { Authorizer } from '../permissions/Authorizer';
 import { Previewer } from '../preview/Previewer';
 import { addAdministrationRoutes } from './administration';
@@ -28,6 +29,7 @@ import { addFreightRoutes } from './freight';
 import { addLogRoutes } from './logs';
 import { refuseHostileJson } from './hostileJson';
 import { RouterStore } from './lookUp';
+import { addMatrixRoutes } from './matrix';
 import { addPipelineRoutes } from './pipelines';
 import { addPromotionRoutes } from './promotions';
 import { addRunRoutes } from './runs';
@@ -38,6 +40,7 @@ import { addStageRoutes } from './stages';
 export interface RouterOptions {
   engine: Engine;
   store: RouterStore;
+  fleet: Fleet;
   authorizer: Authorizer;
   /** How it is found out what freight changes. */
   changes: ChangesAccess;
@@ -80,6 +83,7 @@ export function createRouter(options: RouterOptions): Router {
     pipelineSchema: pipelineJsonSchema(),
   });
   addPipelineRoutes(router, options);
+  addMatrixRoutes(router, options);
   addFreightRoutes(router, options);
   addPromotionRoutes(router, options);
   addRunRoutes(router, options);

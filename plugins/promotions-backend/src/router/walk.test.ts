@@ -124,7 +124,9 @@ function addressOf(path: string, params: Record<string, string>): string {
 }
 
 /** Everything that is in the database. */
-async function contents({ knex }: TestApi): Promise<string[]> {
+async function contents({ knex, fleet }: TestApi): Promise<string[]> {
+  // Any reader may bring what is derived up to date.
+  await fleet.projector.catchUp();
   const tables: Array<{ name: string }> =
     knex.client.config.client === 'pg'
       ? await knex('pg_tables')
@@ -231,6 +233,8 @@ describeEachDatabase('the published calls', databases => {
     api.state.policy = () => DENY;
 
     const outcomes: Record<string, number> = {
+      getMatrix: 200,
+      getFleetChoices: 200,
       listPipelines: 200,
       listInbox: 200,
     };

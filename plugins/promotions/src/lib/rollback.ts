@@ -1,4 +1,7 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { isPresentRollback } from '@promotions/backstage-plugin-promotions-common/engine';
+
+export { isRollback } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** What a policy has done about freight that was bad for a stage. */
 export interface RollbackOutcome {
@@ -10,15 +13,10 @@ export interface RollbackOutcome {
   at: string;
 }
 
-/** Whether a condition tells of a policy that takes its stage back. */
-export function isRollback({ type }: Pick<Condition, 'type'>): boolean {
-  return type === 'RolledBack' || type.startsWith('RolledBack:');
-}
-
 /** What is to be told of it; nothing any more once that is over. */
 export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
   return conditions
-    .filter(condition => isRollback(condition) && condition.reason !== 'Over')
+    .filter(isPresentRollback)
     .map(({ status, freight, message, lastTransitionAt }) => ({
       kind: status === 'True' ? 'done' : 'refused',
       from: freight,

@@ -7,6 +7,10 @@ import {
   TaskState,
   Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  goodStatus,
+  isFailing,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { FreezeState } from './freezeState';
 import { isRollback } from './rollback';
 
@@ -19,29 +23,24 @@ export type Tone =
   | 'waiting'
   | 'neutral';
 
-/** Where `True` is the bad news. */
-const ADVERSE = new Set(['Drifted']);
-/** Where neither is. */
-const PLAIN = new Set(['PullRequestOpen']);
-
 export function conditionTone(
   condition: Pick<Condition, 'type' | 'status' | 'reason'>,
 ): Tone {
-  const adverse = ADVERSE.has(condition.type);
+  const good = goodStatus(condition);
   if (isRollback(condition)) {
     // Taken back, or not possible; a person should look at both.
     return condition.status === 'True' || condition.reason === 'NotPossible'
       ? 'warning'
       : 'neutral';
   }
-  if (PLAIN.has(condition.type)) {
+  if (good === undefined) {
     return 'info';
   }
   switch (condition.status) {
     case 'True':
-      return adverse ? 'warning' : 'success';
+      return good === 'True' ? 'success' : 'warning';
     case 'False':
-      return adverse ? 'success' : 'danger';
+      return isFailing(condition) ? 'danger' : 'success';
     case 'Unknown':
       return 'waiting';
     default:

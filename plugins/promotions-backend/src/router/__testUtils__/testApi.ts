@@ -36,6 +36,7 @@ import { readHealth } from '../../engine/health';
 import { createEngine } from '../../engine/createEngine';
 import { KnownEnvironments } from '../../environments/KnownEnvironments';
 import { createRegistry } from '../../engine/registry';
+import { Fleet } from '../../fleet/scope';
 import { createAuthorizer } from '../../permissions/Authorizer';
 import { registerPermissions } from '../../permissions/registerPermissions';
 import { Previewer } from '../../preview/Previewer';
@@ -109,6 +110,8 @@ export async function createTestApi(
     questions: [] as string[][],
     /** Users that may not see the entity in the catalog. */
     hidden: new Map<string, string>(),
+    /** The groups of users, as their sign-in tells. */
+    groups: new Map<string, string[]>(),
     audited: [] as Array<{ eventId: string; outcome: string; meta?: object }>,
     refreshed: [] as string[],
     /** As an administrator has configured it. */
@@ -127,6 +130,7 @@ export async function createTestApi(
   const environments = known.current;
   const store = await DatabaseStore.create({ database, environments });
   known.connect(() => store.listEnvironments());
+  const fleet = new Fleet(store.database, known);
   const first = options.pipeline === undefined ? withSteps() : options.pipeline;
   const summary =
     first &&
@@ -224,6 +228,15 @@ export async function createTestApi(
   });
 
   const authorizer = createAuthorizer({
+    userInfo: {
+      getUserInfo: async credentials => {
+        const user = userOf(credentials) ?? '';
+        return {
+          userEntityRef: user,
+          ownershipEntityRefs: [user, ...(state.groups.get(user) ?? [])],
+        };
+      },
+    },
     auth,
     permissions,
     permissionsRegistry,
@@ -281,6 +294,7 @@ export async function createTestApi(
   const app = express();
   app.use(
     createRouter({
+      fleet,
       engine,
       store,
       authorizer,
@@ -322,6 +336,7 @@ export async function createTestApi(
 
   return {
     app,
+    fleet,
     store,
     engine,
     access,

@@ -2,6 +2,7 @@ import { administrationOperations } from './administration';
 import { approvalOperations } from './approvals';
 import { freightOperations } from './freight';
 import { logOperations } from './logs';
+import { matrixOperations } from './matrix';
 import { pipelineOperations } from './pipelines';
 import { promotionOperations } from './promotions';
 import { runOperations } from './runs';
@@ -17,6 +18,7 @@ export type { Operation, OperationAccess, OperationTypes } from './operation';
  */
 export const operations = {
   ...pipelineOperations,
+  ...matrixOperations,
   ...freightOperations,
   ...promotionOperations,
   ...runOperations,

@@ -7,6 +7,7 @@ export * from './failure';
 export * from './fleetFilter';
 export * from './freight';
 export * from './log';
+export * from './matrix';
 export * from './page';
 export * from './pipeline';
 export * from './promotion';

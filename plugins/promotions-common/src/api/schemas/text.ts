@@ -57,6 +57,8 @@ export const apiLimits = {
   metadataDepth: 16,
   cursor: 1024,
   pageSize: 100,
+  /** Rows of the matrix in one answer. */
+  matrixRows: 1000,
   /** Lines of a log in one answer. */
   logLines: 1000,
   /** Seconds for which a log may be waited for. */

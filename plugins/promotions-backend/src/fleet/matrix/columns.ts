@@ -1,0 +1,35 @@
+import {
+  fleetEnvironment,
+  MatrixColumn,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Environments } from '../../environments/Environments';
+import { ScopedPipeline } from '../scope';
+
+/**
+ * The environments of the pipelines, by how far along the way they are on
+ * average. Declared ones keep the administrators' order among themselves.
+ */
+export function columnsOf(
+  pipelines: ScopedPipeline[],
+  environments: Environments,
+): MatrixColumn[] {
+  const places = new Map<string, { sum: number; count: number }>();
+  for (const { stages, visibleStages } of pipelines) {
+    for (const stage of stages) {
+      const name = fleetEnvironment(stage);
+      const { sum, count } = places.get(name) ?? { sum: 0, count: 0 };
+      const place = (visibleStages.indexOf(stage) + 1) / visibleStages.length;
+      places.set(name, { sum: sum + place, count: count + 1 });
+    }
+  }
+  const declared = environments.all.filter(({ name }) => places.has(name));
+  return [...places]
+    .map(([name, { sum, count }]) => ({ name, place: sum / count }))
+    .sort((a, b) => a.place - b.place || a.name.localeCompare(b.name, 'en'))
+    .map(({ name }) => {
+      const next = environments.find(name) && declared.shift();
+      return next
+        ? { name: next.name, title: next.title, color: next.color }
+        : { name };
+    });
+}

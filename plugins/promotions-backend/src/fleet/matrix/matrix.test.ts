@@ -1,0 +1,244 @@
+import {
+  pipelineReadPermission,
+  stageReadPermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  createPromotionsPipelineConditionalDecision,
+  createPromotionsStageConditionalDecision,
+  promotionsPipelineConditions,
+  promotionsStageConditions,
+} from '../../permissions/rules';
+import { asking, declared } from '../../router/__testUtils__/stages';
+import { ADA, ALLOW } from '../../router/__testUtils__/testApi';
+import { FEW } from '../../store/fleet/FleetStore';
+import { describeEachDatabase } from '../../store/testDatabases';
+import { queriesOf } from '../../store/testQueries';
+import { ada, matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
+
+const [A, B] = ['group:default/a', 'group:default/b'];
+const [SHOP, BANK] = ['system:default/shop', 'system:default/bank'];
+const RETAIL = 'domain:default/retail';
+const components = [
+  service('api', { owner: B, partOf: BANK, tags: ['go', 'pci'] }),
+  service('cart', { owner: A, partOf: SHOP, tags: ['go'], title: 'Über 100%' }),
+  service('docs', { type: 'Website' }),
+  service('web', { owner: A, partOf: SHOP, type: 'website' }),
+];
+const stages = [declared('dev', []), declared('prod', [])];
+
+describeEachDatabase('the matrix', databases => {
+  /** `cart` runs 3.0 and 1.0; `web` is being promoted to dev. */
+  async function setUp() {
+    const api = await matrixApi(await databases.create(), {
+      pipeline: null,
+      entities: [
+        ...components,
+        service('shop', { kind: 'System', partOf: RETAIL }),
+      ],
+    });
+    const ids: Record<string, string> = {};
+    for (const entity of components) {
+      const { name } = entity.metadata;
+      ids[name] = (await api.declare(name, entity, { stages })).id;
+    }
+    await api.promote(ids.cart, 'prod', '1.0');
+    await api.push(ids.cart, '2.0');
+    await api.promote(ids.cart, 'dev', '3.0');
+    await api.push(ids.cart, '4.0');
+    await api.start(ids.web, 'dev', '1.0');
+    return { ...api, ids };
+  }
+
+  describe('as it is', () => {
+    let api: Awaited<ReturnType<typeof setUp>>;
+    beforeAll(async () => {
+      api = await setUp();
+      api.state.groups.set(ADA, [B]);
+    });
+    afterEach(() => {
+      api.state.policy = () => ALLOW;
+      api.state.hidden.clear();
+    });
+
+    it('tells versions, since when, and how far behind the first stage', async () => {
+      const { items, columns } = await api.matrix('environment=prod');
+      expect(columns).toEqual([{ name: 'prod' }]);
+      expect(items[1]).toMatchObject({ name: 'cart', owner: A, system: SHOP });
+      expect(stagesOf(items[1])).toMatchObject([
+        {
+          current: [
+            { version: '1.0', since: '2026-12-01T12:00:01.000Z', behind: 2 },
+          ],
+        },
+      ]);
+    });
+
+    it.each([
+      ['owner=Group:A', 'cart web'],
+      [`owner=${A},${B}&tag=go`, 'api cart'],
+      [`system=${BANK}`, 'api'],
+      [`domain=${RETAIL}`, 'cart web'],
+      ['entityRef=component:docs', 'docs'],
+      ['type=website', 'docs web'],
+      ['mine=true', 'api'],
+      ['environment=moon', ''],
+      ['state=promoting,behind', 'cart web'],
+      ['state=promoting,behind&environment=prod', 'cart'],
+      ['name=%C3%BCBER', 'cart'],
+      ['name=%25', 'cart'],
+      ['order=owner', 'cart web api docs'],
+      ['order=system', 'api cart web docs'],
+    ])('lists for %s: %s', async (query, names) => {
+      expect((await api.names(query)).join(' ')).toBe(names);
+    });
+
+    it('says what is wrong with a query', async () => {
+      const { nextCursor } = await api.matrix('limit=1');
+      const ask = (query: string) => api.call('get', `/fleet/matrix?${query}`);
+      await ask('owner=a').expect(400, /owner: must be an entity reference/);
+      await ask('state=fine').expect(400, /must be a state/);
+      await ask('limit=1001').expect(400, /1000/);
+      await ask(`order=owner&cursor=${nextCursor}`).expect(
+        400,
+        /another order/,
+      );
+    });
+
+    it('offers what there is to filter by', async () => {
+      expect(await api.choices()).toEqual({
+        environments: [{ name: 'dev' }, { name: 'prod' }],
+        owners: [A, B],
+        systems: [BANK, SHOP],
+        domains: [RETAIL],
+        types: ['service', 'website'],
+        tags: ['go', 'pci'],
+      });
+    });
+
+    it('tells nothing of what the catalog hides', async () => {
+      api.state.hidden.set(ADA, 'component:default/api');
+      expect(await api.names('limit=2')).toEqual(['cart', 'docs']);
+      expect(await api.choices()).toMatchObject({
+        owners: [A],
+        systems: [SHOP],
+        tags: ['go'],
+      });
+      api.state.hidden.set(ADA, 'component:default/web');
+      expect(await api.matrix('limit=3')).not.toHaveProperty('nextCursor');
+    });
+
+    it('tells nothing of pipelines that the policy hides', async () => {
+      api.state.policy = ({ name }) =>
+        name === pipelineReadPermission.name
+          ? createPromotionsPipelineConditionalDecision(
+              pipelineReadPermission,
+              promotionsPipelineConditions.isEntityOwner({ claims: [A] }),
+            )
+          : ALLOW;
+      expect(await api.names()).toEqual(['cart', 'web']);
+      expect(await api.choices()).toMatchObject({
+        owners: [A],
+        types: ['service', 'website'],
+      });
+    });
+
+    it('tells nothing of hidden stages, not even through filters or distances', async () => {
+      api.state.policy = ({ name }) =>
+        name === stageReadPermission.name
+          ? createPromotionsStageConditionalDecision(
+              stageReadPermission,
+              promotionsStageConditions.hasStage({ names: ['prod'] }),
+            )
+          : ALLOW;
+      expect(
+        JSON.stringify([await api.matrix(), await api.choices()]),
+      ).not.toContain('"dev"');
+      expect(await api.names('state=promoting,behind')).toEqual([]);
+      expect(await api.names('environment=dev')).toEqual([]);
+    });
+  });
+
+  it('has stages and origins share a cell, with the worst state and what waits', async () => {
+    const api = await setUp();
+    await api
+      .call('post', '/environments')
+      .send({ name: 'live', title: 'Live' })
+      .expect(201);
+    const live = { environment: 'live' };
+    const eu = declared('eu', [], [], live);
+    eu.freight.push({ ...eu.freight[0], origin: 'config' });
+    const { id } = await api.declare('docs', components[2], {
+      origins: ['app', 'config'].map(name => ({ name, subscriptions: [] })),
+      stages: [declared('us', [], [asking('release')], live), eu],
+    });
+    await api.promote(id, 'eu', '1.0');
+    const freight = await api.push(id, '1.0');
+    await api.engine.createPromotion(
+      id,
+      { stage: 'us', freight, request: true },
+      ada,
+    );
+    await api.promote(id, 'eu', '7.0', 'config');
+    await api.start(id, 'eu', '8.0', 'config');
+
+    expect(await api.matrix('state=waiting')).toMatchObject({
+      columns: [{ name: 'live', title: 'Live' }],
+      items: [
+        {
+          cells: [
+            {
+              environment: 'live',
+              state: 'promoting',
+              stages: [
+                { name: 'us', state: 'empty', waiting: [{ version: '1.0' }] },
+                {
+                  current: [{ version: '1.0' }, { version: '7.0' }],
+                  incoming: [{ version: '8.0' }],
+                },
+              ],
+            },
+          ],
+        },
+      ],
+    });
+  });
+
+  it('skips and repeats nothing while versions move and pipelines come', async () => {
+    const api = await setUp();
+    let page = await api.matrix('order=owner&limit=1');
+    const rows = [...page.items];
+    while (page.nextCursor) {
+      await api.promote(api.ids.api, 'dev', `5.${rows.length}`);
+      await api.promote(api.ids.cart, 'dev', `5.${rows.length}`);
+      await api.declare(`before-${rows.length}`, components[1]);
+      page = await api.matrix(`order=owner&limit=1&cursor=${page.nextCursor}`);
+      rows.push(...page.items);
+    }
+    expect(rows.map(row => row.name)).toEqual(['cart', 'web', 'api', 'docs']);
+  });
+
+  it('gives a thousand rows for as many queries and questions as one', async () => {
+    const api = await setUp();
+    const docs = await api.knex('pipelines').where({ name: 'docs' }).first();
+    const copies = Array.from({ length: FEW }, (_, n) => ({
+      ...docs,
+      id: `copy-${n}`,
+      ref: `copy-${n}`,
+    }));
+    await api.knex.batchInsert('pipelines', copies, 200);
+    await api.fleet.projector.catchUp();
+    const query = 'type=website&state=empty&limit=';
+    const cost = async (limit: number) => [
+      (await queriesOf(api.knex, () => api.matrix(query + limit))).length,
+      api.state.questions.splice(0).length,
+    ];
+    expect(await cost(1000)).toEqual(await cost(1));
+
+    const { nextCursor } = await api.matrix(`${query}1000`);
+    expect(await api.names(`${query}9&cursor=${nextCursor}`)).toEqual([
+      'docs',
+      'web',
+    ]);
+    expect(await api.names(`${query}9&owner=${A}`)).toEqual(['web']);
+  }, 60_000);
+});

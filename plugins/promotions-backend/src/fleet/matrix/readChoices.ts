@@ -1,0 +1,81 @@
+import { FleetChoices } from '@promotions/backstage-plugin-promotions-common';
+import { Caller } from '../../permissions/Caller';
+import { Facet } from '../../store/fleet/types';
+import { Fleet, ScopedPipeline } from '../scope';
+import { facetsOf } from '../scope/facets';
+import { columnsOf } from './columns';
+
+const OFFERED: Facet[] = [
+  'owner',
+  'system',
+  'domain',
+  'type',
+  'tag',
+  'environment',
+];
+
+/** Only values of pipelines and stages that the caller sees. */
+export async function readChoices(
+  fleet: Fleet,
+  caller: Caller,
+): Promise<FleetChoices> {
+  const seen = await examplesFor(fleet, caller);
+  const all = (values: (pipeline: ScopedPipeline) => string[]) =>
+    sorted(seen.flatMap(values));
+  const systems = all(one => one.systems);
+  return {
+    environments: columnsOf(seen, await fleet.environments.current()),
+    owners: all(one => one.owners),
+    systems,
+    domains: sorted([
+      ...all(one => one.domains),
+      ...(await caller.relations.domainsOf(systems)),
+    ]),
+    types: all(({ type }) => (type ? [type] : [])),
+    tags: all(one => one.tags),
+  };
+}
+
+/**
+ * Pipelines that together have all values. One for each value is tried first.
+ * Only where the caller does not see that one are the others looked through.
+ */
+async function examplesFor(
+  fleet: Fleet,
+  caller: Caller,
+): Promise<ScopedPipeline[]> {
+  const scope = await fleet.scope(caller, {});
+  const missing = new Map<Facet, Set<string>>();
+  const ids: string[][] = [];
+  for (const facet of OFFERED) {
+    const examples = await fleet.store.examples(facet);
+    missing.set(facet, new Set(examples.map(({ value }) => value)));
+    ids.push(examples.map(({ id }) => id));
+  }
+  const seen: ScopedPipeline[] = [];
+  const note = (pipeline: ScopedPipeline) => {
+    seen.push(pipeline);
+    for (const [facet, value] of facetsOf(pipeline)) {
+      missing.get(facet)?.delete(value);
+    }
+  };
+  const left = () => [...missing].filter(([, values]) => values.size > 0);
+  (await scope.visible(ids.flat())).forEach(note);
+  if (left().length > 0) {
+    const wanted = Object.fromEntries(
+      left().map(([facet, values]) => [facet, [...values]]),
+    );
+    const others = await fleet.storedScope(caller, {}, [wanted]);
+    for await (const { pipeline } of others.walk({ expected: 50 })) {
+      note(pipeline);
+      if (left().length === 0) {
+        break;
+      }
+    }
+  }
+  return seen;
+}
+
+function sorted(values: string[]): string[] {
+  return [...new Set(values)].sort();
+}

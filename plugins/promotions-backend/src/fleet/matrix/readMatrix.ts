@@ -1,0 +1,103 @@
+import { InputError } from '@backstage/errors';
+import {
+  MatrixPage,
+  MatrixQuery,
+  MatrixRow,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Caller } from '../../permissions/Caller';
+import { Wanted } from '../../store/fleet/FleetStore';
+import { fromCursor, SortKey, toPage } from '../../store/paging';
+import { Fleet, ScopedPipeline } from '../scope';
+import { cellValue, comparable, statesOf } from '../scope/facets';
+import { columnsOf } from './columns';
+import { toRow } from './rows';
+
+const DEFAULT_ROWS = 50;
+
+/** So long a page waits for rows that are being made anew. */
+const PATIENCE_MS = 2_000;
+
+/** No order depends on what runs, so rows keep their place while versions move. */
+export async function readMatrix(
+  fleet: Fleet,
+  caller: Caller,
+  query: MatrixQuery,
+): Promise<MatrixPage> {
+  const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
+  const after = cursor === undefined ? undefined : keyOf(cursor, order);
+  const isCurrent = await endsInTime(fleet.projector.catchUp());
+  const scope = await fleet.storedScope(caller, query, wantedStates(query));
+  const name = query.name && comparable(query.name);
+  const found: Array<{
+    pipeline: ScopedPipeline;
+    key: SortKey;
+    row: MatrixRow;
+  }> = [];
+  for await (const one of scope.walk({
+    order,
+    name,
+    after,
+    expected: limit + 1,
+  })) {
+    const row = toRow(one.pipeline);
+    // It may have been found by a stage that the caller does not see.
+    if (!state || hasState(row, state)) {
+      found.push({ ...one, row });
+    }
+    if (found.length > limit) {
+      break;
+    }
+  }
+  return {
+    ...toPage({
+      rows: found,
+      limit,
+      key: ({ key }) => [order, ...key],
+      items: all => all.map(({ row }) => row),
+    }),
+    columns: columnsOf(
+      found.slice(0, limit).map(({ pipeline }) => pipeline),
+      await fleet.environments.current(),
+    ),
+    ...(!isCurrent && { catchingUp: true }),
+  };
+}
+
+function keyOf(cursor: string, order: string): SortKey {
+  const [madeFor, ...key] = fromCursor(cursor, ['string', 'string', 'string']);
+  if (madeFor !== order) {
+    throw new InputError(
+      'The cursor is of another order; ask for the first page again.',
+    );
+  }
+  return key;
+}
+
+function wantedStates({ state, environment }: MatrixQuery): Wanted[] {
+  if (!state) {
+    return [];
+  }
+  const cell = environment?.flatMap(name =>
+    state.map(one => cellValue(name, one)),
+  );
+  return [cell ? { cell } : { state }];
+}
+
+function hasState({ cells }: MatrixRow, wanted: string[]): boolean {
+  return cells
+    .flatMap(cell => cell.stages)
+    .flatMap(stage =>
+      statesOf(
+        stage,
+        stage.current.some(({ behind }) => behind > 0),
+      ),
+    )
+    .some(state => wanted.includes(state));
+}
+
+function endsInTime(work: Promise<void>): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, PATIENCE_MS, false);
+    work.then(() => resolve(true), reject).finally(() => clearTimeout(timer));
+  });
+}

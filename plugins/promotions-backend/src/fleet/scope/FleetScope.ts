@@ -1,0 +1,111 @@
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common';
+import { Caller } from '../../permissions/Caller';
+import { FleetStore, Restriction } from '../../store/fleet/FleetStore';
+import { FleetOrder, FleetPipeline, FleetStage } from '../../store/fleet/types';
+import { SortKey } from '../../store/paging';
+
+/** A pipeline with those `stages` that the caller sees and the filter means. */
+export interface ScopedPipeline extends FleetPipeline {
+  /** All that the caller sees, in whatever environment. */
+  visibleStages: FleetStage[];
+  /**
+   * Where a stage counts, also one that the pipeline no longer has. Undefined
+   * where it is hidden, or the filter does not mean it.
+   */
+  environmentOf(stage: string): string | undefined;
+}
+
+/** So many pipelines are read, and asked of the catalog, together. */
+const BATCH = 1_000;
+
+/** A part of the fleet as one caller sees it, for one request. */
+export class FleetScope {
+  constructor(
+    private readonly store: FleetStore,
+    private readonly caller: Caller,
+    /** By the filter only: what is found has to pass {@link visible}. */
+    readonly restrict: Restriction,
+    private readonly environments: string[] | undefined,
+  ) {}
+
+  /** Those that meet the filter and may be seen. Not within a transaction. */
+  async visible(ids: Iterable<string>): Promise<Map<string, ScopedPipeline>> {
+    const left = [...new Set(ids)];
+    const found = new Map<string, ScopedPipeline>();
+    while (left.length > 0) {
+      const read = await this.store.read(left.splice(0, BATCH), this.restrict);
+      (await this.#narrow(read)).forEach((one, id) => found.set(id, one));
+    }
+    return found;
+  }
+
+  /** By name. */
+  async all(): Promise<ScopedPipeline[]> {
+    const all: ScopedPipeline[] = [];
+    for await (const { pipeline } of this.walk({})) {
+      all.push(pipeline);
+    }
+    return all;
+  }
+
+  /** One after the other; `expected` says how many are likely to be taken. */
+  async *walk(query: {
+    order?: FleetOrder;
+    name?: string;
+    after?: SortKey;
+    expected?: number;
+  }): AsyncGenerator<{ pipeline: ScopedPipeline; key: SortKey }> {
+    const { order = 'name', name } = query;
+    const { restrict } = this;
+    let { after, expected: limit = BATCH } = query;
+    for (;;) {
+      const rows = await this.store.list({
+        restrict,
+        order,
+        name,
+        after,
+        limit,
+      });
+      const seen = await this.#narrow(rows.map(row => row.pipeline));
+      for (const row of rows) {
+        const pipeline = seen.get(row.pipeline.id);
+        if (pipeline) {
+          yield { pipeline, key: row.key };
+        }
+      }
+      if (rows.length < limit) {
+        return;
+      }
+      after = rows[limit - 1].key;
+      limit = Math.min(limit * 4, BATCH);
+    }
+  }
+
+  async #narrow(pipelines: FleetPipeline[]) {
+    const { caller, environments } = this;
+    const found = new Map<string, ScopedPipeline>();
+    for (const pipeline of await caller.readable(pipelines)) {
+      const view = await caller.stageView(pipeline, pipeline.stages);
+      const environmentOf = (name: string) => {
+        const environment = fleetEnvironment(
+          pipeline.stages.find(stage => stage.name === name) ?? { name },
+        );
+        const isMeant = environments?.includes(environment) ?? true;
+        return isMeant && view.sees(name) ? environment : undefined;
+      };
+      const visibleStages = pipeline.stages.filter(({ name }) =>
+        view.sees(name),
+      );
+      const stages = visibleStages.filter(({ name }) => environmentOf(name));
+      if (!environments || stages.length > 0) {
+        found.set(pipeline.id, {
+          ...pipeline,
+          stages,
+          visibleStages,
+          environmentOf,
+        });
+      }
+    }
+    return found;
+  }
+}

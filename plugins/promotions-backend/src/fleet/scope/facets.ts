@@ -1,0 +1,69 @@
+import {
+  apiLimits,
+  fleetEnvironment,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  Facet,
+  FacetValue,
+  FleetPipeline,
+  FleetStage,
+} from '../../store/fleet/types';
+
+/** Text of the catalog as it is compared, and as any database takes it. */
+export function comparable(text: string): string {
+  return text
+    .toLocaleLowerCase('en-US')
+    .slice(0, apiLimits.reference)
+    .replace(/[\p{Cc}\p{Cs}]/gu, ' ');
+}
+
+/** The value of the facet `cell`. */
+export function cellValue(environment: string, state: string): string {
+  return `${environment} ${state}`;
+}
+
+/** What the filter by state finds a stage by. */
+export function statesOf(
+  { state, waiting }: Pick<FleetStage, 'state' | 'waiting'>,
+  isBehind: boolean,
+): string[] {
+  return [
+    state,
+    ...(waiting.length > 0 ? ['waiting'] : []),
+    ...(isBehind ? ['behind'] : []),
+  ];
+}
+
+/** All that a pipeline is found by; some of it more than once. */
+export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
+  const { stages, type } = pipeline;
+  const running = stages.flatMap(stage => stage.current);
+  return [
+    ...each('entityRef', [pipeline.entityRef]),
+    ...each('owner', pipeline.owners),
+    ...each('system', pipeline.systems),
+    ...each('domain', pipeline.domains),
+    ...each('type', type ? [type] : []),
+    ...each('tag', pipeline.tags),
+    ...stages.flatMap(stage => {
+      const environment = fleetEnvironment(stage);
+      // Any other stage may be the first that somebody sees.
+      const mayBeBehind = stage.current.some(({ origin, newer }) =>
+        running.some(other => other.origin === origin && other.newer < newer),
+      );
+      const states = statesOf(stage, mayBeBehind);
+      return [
+        ...each('environment', [environment]),
+        ...each('state', states),
+        ...each(
+          'cell',
+          states.map(state => cellValue(environment, state)),
+        ),
+      ];
+    }),
+  ];
+}
+
+function each(facet: Facet, values: string[]): FacetValue[] {
+  return values.map(value => [facet, value]);
+}

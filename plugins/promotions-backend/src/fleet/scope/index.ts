@@ -1,0 +1,2 @@
+export { Fleet } from './Fleet';
+export type { FleetScope, ScopedPipeline } from './FleetScope';

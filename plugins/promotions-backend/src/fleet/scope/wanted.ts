@@ -1,0 +1,41 @@
+import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
+import { Caller } from '../../permissions/Caller';
+import { canonicalRef } from '../../router/entityRef';
+import { Wanted } from '../../store/fleet/FleetStore';
+import { comparable } from './facets';
+
+/**
+ * What a filter asks of the facets. As far as the policy tells which entities
+ * the caller may see, no others are looked for.
+ *
+ * @throws InputError
+ */
+export async function wantedBy(
+  caller: Caller,
+  filter: FleetFilter,
+): Promise<Wanted[]> {
+  const refs = (field: 'entityRef' | 'owner' | 'system' | 'domain') =>
+    filter[field]?.map(ref => canonicalRef(ref, field));
+  const { relations } = caller;
+  const domain = refs('domain');
+  const all: Wanted[] = [
+    { entityRef: refs('entityRef') },
+    { owner: refs('owner') },
+    { system: refs('system') },
+    { type: filter.type?.map(comparable) },
+    { tag: filter.tag?.map(comparable) },
+    { environment: filter.environment },
+    { entityRef: await caller.readableEntities() },
+  ];
+  if (domain) {
+    // A system can move to another domain without a change to its components.
+    all.push({
+      domain,
+      system: domain.length > 0 ? await relations.systemsIn(domain) : [],
+    });
+  }
+  if (filter.mine) {
+    all.push({ owner: (await relations.ownership()).map(comparable) });
+  }
+  return all.filter(wanted => Object.values(wanted).some(Boolean));
+}

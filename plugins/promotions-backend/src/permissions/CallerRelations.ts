@@ -1,0 +1,60 @@
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  Entity,
+  RELATION_PART_OF,
+  stringifyEntityRef,
+} from '@backstage/catalog-model';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import { askAgain } from '../support/lostConnections';
+
+/** Refs of the entities of a kind that the entity is part of. */
+export function wholesOf(
+  { relations = [] }: Pick<Entity, 'relations'>,
+  kind: 'system' | 'domain',
+): string[] {
+  return relations
+    .filter(({ type }) => type === RELATION_PART_OF)
+    .map(({ targetRef }) => targetRef.toLocaleLowerCase('en-US'))
+    .filter(ref => ref.startsWith(`${kind}:`));
+}
+
+/** What belongs to what, as far as the catalog tells a caller. */
+export class CallerRelations {
+  constructor(
+    private readonly catalog: Pick<
+      CatalogService,
+      'getEntities' | 'getEntitiesByRefs'
+    >,
+    private readonly reader: () => Promise<BackstageCredentials>,
+    /** Refs of the caller and their groups. A service has none. */
+    readonly ownership: () => Promise<string[]>,
+  ) {}
+
+  async systemsIn(domains: string[]): Promise<string[]> {
+    const credentials = await this.reader();
+    const { items } = await askAgain(() =>
+      this.catalog.getEntities(
+        {
+          filter: {
+            kind: 'System',
+            [`relations.${RELATION_PART_OF}`]: domains,
+          },
+          fields: ['kind', 'metadata.name', 'metadata.namespace'],
+        },
+        { credentials },
+      ),
+    );
+    return items.map(entity => stringifyEntityRef(entity));
+  }
+
+  async domainsOf(systems: string[]): Promise<string[]> {
+    const credentials = await this.reader();
+    const { items } = await askAgain(() =>
+      this.catalog.getEntitiesByRefs(
+        { entityRefs: systems, fields: ['kind', 'relations'] },
+        { credentials },
+      ),
+    );
+    return items.flatMap(system => (system ? wholesOf(system, 'domain') : []));
+  }
+}

@@ -1,0 +1,106 @@
+import type { BoardStage } from '../api';
+import { failedPhase, presentPhase } from '../lifecycle';
+import { Condition, Promotion, StageRun } from '../model';
+import { isFailing, isPresentRollback } from './conditions';
+import { StageStatus } from './statuses';
+
+/** What the state of a stage follows from. @public */
+export type StageFacts = Pick<
+  BoardStage,
+  | 'conditions'
+  | 'controlFlow'
+  | 'current'
+  | 'healthy'
+  | 'lastPromotion'
+  | 'promotion'
+  | 'run'
+  | 'targets'
+>;
+
+type Phase = ReturnType<typeof presentPhase>;
+
+const FAILED: Record<Phase, StageStatus> = {
+  deploy: 'deployFailed',
+  verification: 'verificationFailed',
+  promotionTasks: 'tasksFailed',
+};
+
+const PRESENT: Record<Phase, StageStatus> = {
+  deploy: 'deploying',
+  verification: 'verifying',
+  promotionTasks: 'finishing',
+};
+
+/**
+ * The one state of a stage: the worst that is true. What goes on now comes before
+ * what it is about to replace.
+ *
+ * @public
+ */
+export function stageState(stage: StageFacts): [StageStatus, string?] {
+  const { run } = stage;
+  if (stage.promotion) {
+    return ['promoting'];
+  }
+  if (stage.controlFlow) {
+    return ['passesOn'];
+  }
+  const failed = failedPromotion(stage);
+  if (failed) {
+    return ['promotionFailed', failed.message];
+  }
+  if (stage.current.length === 0) {
+    return ['empty'];
+  }
+  if (run?.state === 'Failed') {
+    return [FAILED[failedPhase(run) ?? 'promotionTasks'], run.message];
+  }
+  if (run?.state === 'Progressing') {
+    return [PRESENT[presentPhase(run)], run.message];
+  }
+  return worstNews(stage) ?? [isVerified(run) ? 'verified' : 'running'];
+}
+
+/** What went wrong after the release had ended well. */
+function worstNews(stage: StageFacts): [StageStatus, string?] | undefined {
+  const bad = unhealthyCondition(stage);
+  if (bad) {
+    return ['unhealthy', bad.message ?? bad.reason];
+  }
+  const drifted = stage.targets.find(target => target.state?.drift);
+  if (drifted) {
+    return ['drifted', drifted.state?.message];
+  }
+  // Something else may have been promoted since.
+  const [rollback] = stage.lastPromotion?.rollbackOf
+    ? stage.conditions.filter(isPresentRollback)
+    : [];
+  return rollback && ['rolledBack', rollback.message];
+}
+
+function isVerified(run: StageRun | undefined): boolean {
+  return run?.verification === 'Succeeded';
+}
+
+/** The newest promotion, if it failed and nothing has entered since. @public */
+export function failedPromotion(stage: StageFacts): Promotion | undefined {
+  const last = stage.lastPromotion;
+  if (!last || (last.phase !== 'Failed' && last.phase !== 'Errored')) {
+    return undefined;
+  }
+  const ended = last.finishedAt ?? last.createdAt;
+  return stage.current.some(current => current.since > ended)
+    ? undefined
+    : last;
+}
+
+/** The first condition by which what the stage runs is not healthy. @public */
+export function unhealthyCondition(stage: StageFacts): Condition | undefined {
+  return stage.conditions.find(
+    condition =>
+      // Others are facts, as which phase a product is in.
+      (stage.healthy ?? [condition.type]).includes(condition.type) &&
+      stage.current.length > 0 &&
+      isFailing(condition),
+  );
+}
