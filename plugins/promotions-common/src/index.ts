@@ -91,5 +91,6 @@ export {
   repositoryLinks,
   repositoryName,
 } from './forges';
+export * from './support/csv';
 export { instantName, personName } from './support/sentences';
 export * from './windows';

@@ -1,6 +1,7 @@
 import { createTranslationRef } from '@backstage/frontend-plugin-api';
 import { boardTexts } from './texts/board';
 import { changesTexts } from './texts/changes';
+import { filterTexts } from './texts/filters';
 import { fleetTexts } from './texts/fleet';
 import { historyTexts } from './texts/history';
 import { pageTexts } from './texts/pages';
@@ -20,6 +21,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...promotionTexts,
     ...changesTexts,
     ...pageTexts,
+    ...filterTexts,
     ...fleetTexts,
     ...historyTexts,
   },

@@ -1,5 +1,4 @@
-import { useCallback } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { useAddress } from './useAddress';
 
 export interface TabState {
   pipeline?: string;
@@ -15,25 +14,7 @@ export interface TabState {
 
 /** What is chosen on the tab, kept in the address so that it can be shared. */
 export function useTabState(): [TabState, (change: Partial<TabState>) => void] {
-  const [params, setParams] = useSearchParams();
-  const change = useCallback(
-    (changes: Partial<TabState>) =>
-      setParams(
-        known => {
-          const next = new URLSearchParams(known);
-          for (const [key, value] of Object.entries(changes)) {
-            if (value) {
-              next.set(key, value);
-            } else {
-              next.delete(key);
-            }
-          }
-          return next;
-        },
-        { replace: true },
-      ),
-    [setParams],
-  );
+  const [params, change] = useAddress();
   return [
     {
       pipeline: params.get('pipeline') ?? undefined,

@@ -9,6 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useInbox } from '../../hooks/useInbox';
 import { useTexts } from '../../hooks/useTexts';
+import { FILTER_KEYS, queryOf } from '../../lib/fleetFilter';
 import {
   approvalsRouteRef,
   environmentsRouteRef,
@@ -21,7 +22,6 @@ import styles from './FleetPage.module.css';
 /** Leads only to what the person may see. */
 export function FleetNav() {
   const t = useTexts();
-  const { pathname } = useLocation();
   const root = useRouteRef(rootRouteRef);
   const approvals = useRouteRef(approvalsRouteRef);
   const freezes = useRouteRef(freezesRouteRef);
@@ -35,7 +35,7 @@ export function FleetNav() {
   });
   const count = inbox.data?.items.length ?? 0;
   const links = [
-    { href: root?.(), label: t('nav.pipelines') },
+    { href: root?.(), label: t('nav.pipelines'), filtered: true },
     {
       href: approvals?.(),
       label:
@@ -45,6 +45,8 @@ export function FleetNav() {
             })
           : t('nav.approvals'),
     },
+  ];
+  const settings = [
     mayFreeze.allowed && { href: freezes?.(), label: t('nav.freezes') },
     maySetPolicies.allowed && { href: policies?.(), label: t('nav.policies') },
     maySetEnvironments.allowed && {
@@ -53,24 +55,42 @@ export function FleetNav() {
     },
   ];
   return (
-    <nav aria-label={t('nav.label')}>
-      <ul className={styles.nav}>
-        {links.map(
-          link =>
-            link && (
-              <li key={link.href}>
-                <Link
-                  href={link.href}
-                  standalone
-                  aria-current={isCurrent(link.href, pathname)}
-                >
-                  {link.label}
-                </Link>
-              </li>
-            ),
-        )}
-      </ul>
+    <nav aria-label={t('nav.label')} className={styles.nav}>
+      <Links links={links} />
+      <Links links={settings} />
     </nav>
+  );
+}
+
+interface NavLink {
+  href?: string;
+  label: string;
+  /** The page shows the part of the fleet that is chosen now. */
+  filtered?: boolean;
+}
+
+function Links(props: { links: Array<NavLink | false> }) {
+  const { pathname, search } = useLocation();
+  const filter = queryOf(new URLSearchParams(search), FILTER_KEYS);
+  return (
+    <ul>
+      {props.links.map(
+        link =>
+          link && (
+            <li key={link.href}>
+              <Link
+                href={
+                  link.filtered && filter ? `${link.href}?${filter}` : link.href
+                }
+                standalone
+                aria-current={isCurrent(link.href, pathname)}
+              >
+                {link.label}
+              </Link>
+            </li>
+          ),
+      )}
+    </ul>
   );
 }
 

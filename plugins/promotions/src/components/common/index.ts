@@ -3,6 +3,7 @@ export * from './Actor';
 export * from './Actors';
 export * from './ConfirmButton';
 export * from './Countdown';
+export * from './CsvButton';
 export * from './DateTimeField';
 export * from './Dialog';
 export * from './Duration';

@@ -1,0 +1,55 @@
+import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
+import {
+  Button,
+  MenuAutocompleteListbox,
+  MenuListBoxItem,
+  MenuTrigger,
+} from '@backstage/ui';
+import { useTexts } from '../../hooks/useTexts';
+import styles from './FleetFilters.module.css';
+
+/** Of a longer list, only what is in sight is drawn. */
+const MANY = 100;
+
+/** A button that says what is chosen, and opens a list to search and choose from. */
+export function ChoiceMenu(props: {
+  label: string;
+  options: Array<{ id: string; label: string }>;
+  value: string[];
+  onChange(value: string[]): void;
+}) {
+  const t = useTexts();
+  const { label, options, value } = props;
+  const first = options.find(({ id }) => id === value[0])?.label ?? value[0];
+  return (
+    <MenuTrigger>
+      <Button
+        variant={first ? 'primary' : 'secondary'}
+        iconEnd={<ExpandMoreIcon />}
+      >
+        <span className={styles.chosen}>
+          {first ? `${label}: ${first}` : label}
+        </span>
+        {value.length > 1 && ` +${value.length - 1}`}
+      </Button>
+      <MenuAutocompleteListbox
+        aria-label={label}
+        placeholder={t('filters.search')}
+        maxHeight="320px"
+        virtualized={options.length > MANY}
+        selectionMode="multiple"
+        escapeKeyBehavior="none"
+        selectedKeys={value}
+        onSelectionChange={keys =>
+          props.onChange(keys === 'all' ? [] : [...keys].map(String))
+        }
+      >
+        {options.map(option => (
+          <MenuListBoxItem key={option.id} id={option.id}>
+            {option.label}
+          </MenuListBoxItem>
+        ))}
+      </MenuAutocompleteListbox>
+    </MenuTrigger>
+  );
+}

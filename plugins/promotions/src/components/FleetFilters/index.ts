@@ -1,0 +1,2 @@
+export { ChoiceMenu } from './ChoiceMenu';
+export { FleetFilters } from './FleetFilters';

@@ -1,0 +1,41 @@
+import GetAppIcon from '@material-ui/icons/GetApp';
+import { Button } from '@backstage/ui';
+import { CsvRows, toCsv } from '@promotions/backstage-plugin-promotions-common';
+import { useAction } from '../../hooks/useAction';
+import { useTexts } from '../../hooks/useTexts';
+import { ActionError } from './ActionError';
+
+/** Without it, Excel does not read UTF-8. */
+const BYTE_ORDER_MARK = '\uFEFF';
+
+/** Saves rows as `<name>.csv`: all of them, or none. */
+export function CsvButton(props: {
+  name: string;
+  rows(): CsvRows | Promise<CsvRows>;
+}) {
+  const t = useTexts();
+  const { busy, error, run } = useAction();
+  async function save() {
+    const csv = toCsv(await props.rows());
+    const link = document.createElement('a');
+    link.href = URL.createObjectURL(
+      new Blob([BYTE_ORDER_MARK, csv], { type: 'text/csv;charset=utf-8' }),
+    );
+    link.download = `${props.name}.csv`;
+    link.click();
+    URL.revokeObjectURL(link.href);
+  }
+  return (
+    <>
+      <Button
+        variant="tertiary"
+        iconStart={<GetAppIcon />}
+        isPending={busy}
+        onPress={() => run(save)}
+      >
+        {t('csv.export')}
+      </Button>
+      <ActionError error={error} title={t('csv.failed')} />
+    </>
+  );
+}
