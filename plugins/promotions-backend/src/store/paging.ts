@@ -21,7 +21,9 @@ export function fromCursor<K extends Array<'string' | 'number'>>(
     key.every(
       (part, index) =>
         typeof part === kinds[index] &&
-        (typeof part === 'string' || Number.isSafeInteger(part)),
+        (typeof part === 'string'
+          ? !part.includes('\0')
+          : Number.isSafeInteger(part)),
     );
   if (!valid) {
     throw new InputError(

@@ -11,7 +11,9 @@ import {
 import { asking, declared } from '../../router/__testUtils__/stages';
 import { ADA, ALLOW } from '../../router/__testUtils__/testApi';
 import { FEW } from '../../store/fleet/FleetStore';
+import { toCursor } from '../../store/paging';
 import { describeEachDatabase } from '../../store/testDatabases';
+import { pipeline } from '../../store/testFixtures';
 import { queriesOf } from '../../store/testQueries';
 import { ada, matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 
@@ -97,7 +99,8 @@ describeEachDatabase('the matrix', databases => {
       const ask = (query: string) => api.call('get', `/fleet/matrix?${query}`);
       await ask('owner=a').expect(400, /owner: must be an entity reference/);
       await ask('state=fine').expect(400, /must be a state/);
-      await ask('limit=1001').expect(400, /1000/);
+      expect((await ask('limit=1001').expect(400)).text).toContain('1000');
+      await ask(`cursor=${toCursor(['name', '\0', ''])}`).expect(400);
       await ask(`order=owner&cursor=${nextCursor}`).expect(
         400,
         /another order/,
@@ -168,7 +171,10 @@ describeEachDatabase('the matrix', databases => {
     const eu = declared('eu', [], [], live);
     eu.freight.push({ ...eu.freight[0], origin: 'config' });
     const { id } = await api.declare('docs', components[2], {
-      origins: ['app', 'config'].map(name => ({ name, subscriptions: [] })),
+      origins: ['app', 'config'].map(name => ({
+        ...pipeline().origins[0],
+        name,
+      })),
       stages: [declared('us', [], [asking('release')], live), eu],
     });
     await api.promote(id, 'eu', '1.0');
