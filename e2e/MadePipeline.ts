@@ -79,8 +79,8 @@ export class MadePipeline {
   }
 
   /** Gives the id of the freight. */
-  async addVersion(version: string): Promise<string> {
-    const artifacts = [{ kind: 'generic', name: 'app', version }];
+  async addVersion(version: string, ...more: object[]): Promise<string> {
+    const artifacts = [{ kind: 'generic', name: 'app', version }, ...more];
     const { id } = await accepted<{ id: string }>(
       this.demo,
       'rita',

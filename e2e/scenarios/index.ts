@@ -1,6 +1,7 @@
 import { byEitherInput, Scenario } from '../Scenario';
 import { accessible } from './accessible';
 import { approving } from './approving';
+import { badImage } from './badImage';
 import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
@@ -24,6 +25,7 @@ export const scenarios: Scenario[] = [
   // The version that the one lets through is there for the other to fail with.
   ...byEitherInput(refused, goingBack),
   losingHealth,
+  badImage,
   ...documents,
   ...accessible,
   // The document of newsletter has no errors from then on.

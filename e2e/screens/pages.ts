@@ -1,3 +1,4 @@
+import { foundImage } from '../sharedImage';
 import { eventful, everyday } from './scenes';
 import { DIALOG, press, Screen } from './Screen';
 
@@ -18,6 +19,13 @@ export const pageScreens: Screen[] = [
     user: 'guest',
     path: '/promotions/approvals',
     ready: 'text=Nothing needs your approval',
+  },
+  { name: 'find a version', path: foundImage, ready: 'text=Runs in live' },
+  {
+    name: 'dialog bulk roll back',
+    path: foundImage,
+    act: press('Roll all back'),
+    ready: 'text=Not possible: 1',
   },
   { name: 'freezes', path: freezes, ready: 'text=Frozen now' },
   {

@@ -14,6 +14,8 @@ export * from './environments/named';
 export * from './forges';
 export * from './freight';
 export { waitingFor } from './plan/starts';
+export { artifactTerms } from './search/terms';
+export * from './search/VersionSearch';
 export * from './state';
 export * from './status/conditions';
 export * from './status/stageState';

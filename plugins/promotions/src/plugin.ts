@@ -13,6 +13,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  versionsRouteRef,
 } from './routes';
 
 /**
@@ -26,6 +27,7 @@ export const promotionsPlugin = createFrontendPlugin({
   routes: {
     root: rootRouteRef,
     run: runRouteRef,
+    versions: versionsRouteRef,
     approvals: approvalsRouteRef,
     freezes: freezesRouteRef,
     policies: policiesRouteRef,

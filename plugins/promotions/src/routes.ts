@@ -12,6 +12,12 @@ export const runRouteRef = createSubRouteRef({
   path: '/runs/:id',
 });
 
+/** Where a version runs, ran and waits. */
+export const versionsRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/versions',
+});
+
 /** What the person may approve now. */
 export const approvalsRouteRef = createSubRouteRef({
   parent: rootRouteRef,

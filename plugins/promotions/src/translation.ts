@@ -1,5 +1,6 @@
 import { createTranslationRef } from '@backstage/frontend-plugin-api';
 import { boardTexts } from './texts/board';
+import { bulkTexts } from './texts/bulk';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
 import { fleetTexts } from './texts/fleet';
@@ -17,6 +18,7 @@ export const promotionsTranslationRef = createTranslationRef({
   id: 'promotions',
   messages: {
     ...boardTexts,
+    ...bulkTexts,
     ...stageTexts,
     ...promotionTexts,
     ...changesTexts,

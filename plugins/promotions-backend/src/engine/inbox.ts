@@ -35,7 +35,16 @@ export async function inboxOf(
   if (!snapshot || snapshot.summary.state === 'Archived') {
     return [];
   }
-  const now = access.now();
+  return inboxIn(snapshot, stages, actor, access.now());
+}
+
+/** As {@link inboxOf}, of a pipeline that has been read. */
+export function inboxIn(
+  snapshot: EngineSnapshot,
+  stages: string[],
+  actor: Actor,
+  now: Date,
+): InboxItem[] {
   return [
     ...atGates(snapshot, stages, actor, now),
     ...atSteps(snapshot, stages, actor, now),

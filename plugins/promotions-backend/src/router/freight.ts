@@ -151,7 +151,7 @@ async function assertMayClear(
  * whoever makes or lifts one must be allowed to in each of them, also in those
  * that they may not see.
  */
-async function assertMayReject(
+export async function assertMayReject(
   caller: Caller,
   pipeline: VisiblePipeline,
   stage: string | undefined,

@@ -25,6 +25,7 @@ const UNASKED: OperationId[] = ['receiveDeploymentEvent'];
 function askedOf({
   id,
   brokenId,
+  hidden,
   young,
   waiting,
   inDev,
@@ -145,6 +146,23 @@ function askedOf({
       { params: pipeline },
       { params: pipeline, query: { limit: '1' } },
       { params: pipeline, query: { kind: 'timeline' } },
+    ],
+    findVersions: ['1.0.0', '1.1.0', '6.6.6', '7.7.7'].map(search => ({
+      query: { search, limit: '1' },
+    })),
+    planBulk: [
+      ...['promote', 'approve', 'reject', 'rollBack'].flatMap(action =>
+        inEach(environment => ({
+          query: { action, environment, pipeline: id },
+        })),
+      ),
+      ...['reject', 'rollBack'].map(action => ({
+        query: {
+          action,
+          search: '1.0.0',
+          pipeline: [id, ...hidden.pipelines].join(),
+        },
+      })),
     ],
     listInbox: [{}, { query: { limit: '1' } }],
     approve: [

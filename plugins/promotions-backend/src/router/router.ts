@@ -19,6 +19,7 @@ import { Authorizer } from '../permissions/Authorizer';
 import { Previewer } from '../preview/Previewer';
 import { addAdministrationRoutes } from './administration';
 import { addApprovalRoutes } from './approvals';
+import { addBulkRoutes } from './bulk';
 import {
   answerRefusedPromotions,
   tellLostConnections,
@@ -89,6 +90,7 @@ export function createRouter(options: RouterOptions): Router {
   addRunRoutes(router, options);
   addLogRoutes(router, options);
   addApprovalRoutes(router, options);
+  addBulkRoutes(router, options);
   addStageRoutes(router, options);
   addAdministrationRoutes(router, options);
   router.use(answerRefusedPromotions());

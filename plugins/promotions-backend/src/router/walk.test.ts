@@ -108,6 +108,8 @@ function rightRequest(
   const queries: Record<string, string> = {
     getDecisions: `?freight=${freight}`,
     getChanges: `?freight=${freight}&stage=dev`,
+    findVersions: '?search=1.0.0',
+    planBulk: `?action=promote&environment=dev&pipeline=${id}`,
     liftRejection: `?freight=${freight}`,
     withdrawClearing: `?freight=${freight}&stage=dev`,
     withdrawApproval: `?freight=${freight}&stage=dev&gate=release`,
@@ -236,6 +238,8 @@ describeEachDatabase('the published calls', databases => {
       getMatrix: 200,
       getFleetChoices: 200,
       listPipelines: 200,
+      findVersions: 200,
+      planBulk: 200,
       listInbox: 200,
     };
     for (const { path, method, operationId, tags } of described.filter(

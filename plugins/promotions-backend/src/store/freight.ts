@@ -20,6 +20,7 @@ import { Store } from './Store';
 import { Changed } from './tables';
 import { freight } from './tables/freight';
 import { Row } from './tables/Table';
+import { saveTerms } from './versions/terms';
 
 /** @internal */
 export type FreightRow = Row & {
@@ -84,11 +85,15 @@ async function createFreight(
         ...freight.toRow(created),
         ...placeColumns(created),
         pipeline_id: pipelineId,
+        has_terms: true,
       })
       .onConflict(['pipeline_id', 'id'])
       .ignore()
       .returning('id'),
   );
+  if (inserted.length > 0) {
+    await saveTerms(tx, [{ ...created, pipelineId }]);
+  }
   const revisions = new Set(
     created.artifacts
       .flatMap(artifactRevisions)

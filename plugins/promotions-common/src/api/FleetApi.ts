@@ -1,4 +1,6 @@
 import { FleetChoices, MatrixPage, MatrixQuery } from './schemas/matrix';
+import { BulkQuery, BulkRow, VersionHit, VersionQuery } from './schemas/bulk';
+import { Page } from './schemas/page';
 
 /**
  * The calls of the REST API that are about many pipelines at once. They fail
@@ -11,6 +13,9 @@ export interface FleetApi {
   getMatrix(query?: MatrixQuery): Promise<MatrixPage>;
   getFleetChoices(): Promise<FleetChoices>;
   // Where a version is, and actions in bulk
+  findVersions(query: VersionQuery): Promise<Page<VersionHit>>;
+  /** Changes nothing: rows are carried out by the calls for one pipeline. */
+  planBulk(query: BulkQuery): Promise<{ items: BulkRow[] }>;
   // Delivery metrics
   // The calendar, and what a freeze would hit
   // Pipeline templates

@@ -6,6 +6,7 @@ import {
   policyPageSchema,
 } from './operations/administration';
 import { inboxPageSchema } from './operations/approvals';
+import { versionHitPageSchema } from './operations/bulk';
 import { freightPageSchema } from './operations/freight';
 import {
   archivePageSchema,
@@ -27,6 +28,7 @@ const named: Record<string, z.ZodType> = {
   Artifact: model.artifactSchema,
   Board: schemas.boardSchema,
   BoardStage: schemas.boardStageSchema,
+  BulkPlan: schemas.bulkPlanSchema,
   ClearFreightRequest: schemas.clearFreightSchema,
   Condition: model.conditionSchema,
   ConditionTransitionPage: conditionTransitionPageSchema,
@@ -84,6 +86,7 @@ const named: Record<string, z.ZodType> = {
   TimelineEntry: model.timelineEntrySchema,
   TimelinePage: timelinePageSchema,
   UpdateFreightRequest: schemas.updateFreightSchema,
+  VersionHitPage: versionHitPageSchema,
 };
 
 const uri = (name: string) => `#/components/schemas/${name}`;

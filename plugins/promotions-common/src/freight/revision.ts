@@ -235,11 +235,11 @@ function likenessOfNames(
     : 0;
 }
 
-function plainVersion(version: string): string {
+export function plainVersion(version: string): string {
   return version.replace(/^v(?=\d)/i, '').replace(TAG_WITH_BUILD, '$1+');
 }
 
-function withoutBuild(version: string): string {
+export function withoutBuild(version: string): string {
   return version.replace(/\+.*$/, '');
 }
 

@@ -6,6 +6,7 @@ import {
   freezesRouteRef,
   policiesRouteRef,
   runRouteRef,
+  versionsRouteRef,
 } from '../routes';
 import { ApprovalsPage } from './ApprovalsPage';
 import { EnvironmentsPage } from './EnvironmentsPage';
@@ -14,6 +15,7 @@ import { FreezesPage } from './FreezesPage';
 import { PipelinesPage } from './PipelinesPage';
 import { PoliciesPage } from './PoliciesPage';
 import { PromotionPage } from './PromotionPage';
+import { VersionsPage } from './VersionsPage';
 
 /** The pages of their own, below the one path of the plugin. */
 export function Router() {
@@ -22,6 +24,7 @@ export function Router() {
       <Route element={<FleetPage />}>
         <Route index element={<PipelinesPage />} />
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
+        <Route path={versionsRouteRef.path} element={<VersionsPage />} />
         <Route path={freezesRouteRef.path} element={<FreezesPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />
         <Route

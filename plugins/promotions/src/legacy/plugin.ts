@@ -8,6 +8,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  versionsRouteRef,
 } from '../routes';
 
 /**
@@ -21,6 +22,7 @@ export const promotionsPlugin = createPlugin({
   routes: {
     root: convertLegacyRouteRef(rootRouteRef),
     run: convertLegacyRouteRef(runRouteRef),
+    versions: convertLegacyRouteRef(versionsRouteRef),
     approvals: convertLegacyRouteRef(approvalsRouteRef),
     freezes: convertLegacyRouteRef(freezesRouteRef),
     policies: convertLegacyRouteRef(policiesRouteRef),

@@ -30,6 +30,7 @@ import {
   findStage,
 } from '../lookUp';
 import { withOutcomes } from '../outcomes';
+import { assertReplaces } from './assertReplaces';
 import { breakGlass } from './breakGlass';
 import { openPromotion, promotionOfKey } from './existingPromotion';
 import { holdAfter } from './holds';
@@ -40,7 +41,7 @@ import { holdAfter } from './holds';
  *
  * @throws PromotionRefusedError when the decision is not Eligible; of a request, when it is Blocked
  * @throws InputError for a stage or freight that the pipeline does not have
- * @throws ConflictError when the idempotency key was used for something else, or the pipeline is archived
+ * @throws ConflictError when the idempotency key was used for something else, the stage does not run what is to be replaced, or the pipeline is archived
  */
 export async function createPromotion(
   access: PipelineAccess,
@@ -95,6 +96,7 @@ export async function createPromotion(
       };
     }
     assertActive(snapshot);
+    assertReplaces(snapshot, freight, request);
     assertAccepted(freight, decision, request);
     return create({
       id: promotionId,

@@ -26,6 +26,12 @@ export async function rejectFreight(
       if (stage !== undefined) {
         findStage(snapshot, stage);
       }
+      const isRepeated = freight.status.rejections.some(
+        it => it.stage === stage && it.by === actor.ref && it.reason === reason,
+      );
+      if (isRepeated) {
+        return { result: undefined };
+      }
       const at = now.toISOString();
       const rejection = { stage, reason, by: actor.ref, at };
       return {

@@ -1,5 +1,6 @@
 import { administrationOperations } from './administration';
 import { approvalOperations } from './approvals';
+import { bulkOperations } from './bulk';
 import { freightOperations } from './freight';
 import { logOperations } from './logs';
 import { matrixOperations } from './matrix';
@@ -24,6 +25,7 @@ export const operations = {
   ...runOperations,
   ...logOperations,
   ...approvalOperations,
+  ...bulkOperations,
   ...stageOperations,
   ...administrationOperations,
   ...serviceOperations,

@@ -1,5 +1,6 @@
 export * from './administration';
 export * from './board';
+export * from './bulk';
 export * from './changes';
 export * from './clearance';
 export * from './deploymentEvent';

@@ -17,6 +17,12 @@ export const createPromotionFields = {
   stage: name,
   freight: freightRef,
   reason: prose(apiLimits.reason).optional(),
+  replaces: freightRef
+    .nullable()
+    .optional()
+    .describe(
+      'Refuse it unless this is what the stage runs of the same origin; null: unless it runs nothing. Also refuse it while other freight of the origin is being promoted there.',
+    ),
   dryRun: flag.optional().describe('Decide and answer, but create nothing.'),
   request: flag
     .optional()

@@ -1,7 +1,13 @@
 import { createDecider } from '../../decision';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { compareFreight } from '../../freight';
-import { CurrentFreight, Decision, PipelineSnapshot, Stage } from '../../model';
+import {
+  CurrentFreight,
+  Decision,
+  Freight,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
 import { compareInstants } from '../../time/instant';
 import { isRunOf } from '../context';
 import { lossOf } from './health';
@@ -22,17 +28,23 @@ export function suggestRollback(options: {
   now: Date;
   /** Entity ref; nobody if absent. */
   actor?: string;
+  /** Id of the current freight to go back from, where the caller knows it. */
+  from?: string;
+  /** Freight not to go back to. */
+  avoid?: (freight: Freight) => boolean;
 }): Decision | undefined {
-  const { snapshot, stage, now, actor } = options;
+  const { snapshot, stage, now, actor, from, avoid } = options;
   const index = snapshotIndex(snapshot);
   const stays = snapshot.current
     .filter(entry => entry.stage === stage.name)
+    .filter(entry => from === undefined || entry.freight === from)
     .sort((a, b) => compareInstants(b.since, a.since));
   const bad = stays.filter(entry => isBad(snapshot, stage, entry));
   for (const entry of bad.length > 0 ? bad : stays) {
     const current = index.freight(entry.freight);
     const back = verifiedBefore(snapshot, entry).find(
-      freight => current && compareFreight(current, freight) < 0,
+      freight =>
+        current && compareFreight(current, freight) < 0 && !avoid?.(freight),
     );
     if (back) {
       return createDecider(snapshot, now, { actor })(stage, back);

@@ -16,6 +16,7 @@ import {
   freezesRouteRef,
   policiesRouteRef,
   rootRouteRef,
+  versionsRouteRef,
 } from '../../routes';
 import styles from './FleetPage.module.css';
 
@@ -23,6 +24,7 @@ import styles from './FleetPage.module.css';
 export function FleetNav() {
   const t = useTexts();
   const root = useRouteRef(rootRouteRef);
+  const versions = useRouteRef(versionsRouteRef);
   const approvals = useRouteRef(approvalsRouteRef);
   const freezes = useRouteRef(freezesRouteRef);
   const policies = useRouteRef(policiesRouteRef);
@@ -36,6 +38,7 @@ export function FleetNav() {
   const count = inbox.data?.items.length ?? 0;
   const links = [
     { href: root?.(), label: t('nav.pipelines'), filtered: true },
+    { href: versions?.(), label: t('versions.nav') },
     {
       href: approvals?.(),
       label:

@@ -1,0 +1,57 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  CreatePromotionRequest,
+  Freight,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common';
+import { versionIn } from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** Why it is not known what a promotion of the freight would replace. */
+export function whyUnsettled(
+  snapshot: PipelineSnapshot,
+  { stage, freight }: { stage: string; freight: string },
+): string | undefined {
+  const originOf = (id: string) =>
+    snapshot.freight.find(it => it.id === id)?.origin;
+  const coming = snapshot.promotions
+    .filter(it => it.stage === stage && it.phase === 'Running')
+    .flatMap(it => it.freight)
+    .find(id => originOf(id) === originOf(freight));
+  return (
+    coming &&
+    `${versionIn(
+      snapshot,
+      coming,
+    )} is being promoted to ${stage}. Wait for that, or abort it.`
+  );
+}
+
+/**
+ * Who has looked a while ago must not replace a fix that has come since.
+ *
+ * @throws ConflictError
+ */
+export function assertReplaces(
+  snapshot: PipelineSnapshot,
+  { origin, id: freight }: Freight,
+  { stage, replaces }: CreatePromotionRequest,
+): void {
+  if (replaces === undefined) {
+    return;
+  }
+  const unsettled = whyUnsettled(snapshot, { stage, freight });
+  if (unsettled) {
+    throw new ConflictError(unsettled);
+  }
+  const id =
+    snapshot.current.find(it => it.stage === stage && it.origin === origin)
+      ?.freight ?? null;
+  const alias = snapshot.freight.find(it => it.id === id)?.alias;
+  if (replaces !== id && replaces !== alias) {
+    throw new ConflictError(
+      `The stage ${stage} has changed: it runs ${
+        id ? versionIn(snapshot, id) : 'nothing'
+      } now. Look at it again before you replace that.`,
+    );
+  }
+}

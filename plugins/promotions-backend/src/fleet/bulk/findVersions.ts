@@ -1,0 +1,125 @@
+import {
+  fleetEnvironment,
+  isControlFlow,
+  Page,
+  PipelineName,
+  Stage,
+  stageReadPermission,
+  VersionHit,
+  VersionPlace,
+  VersionQuery,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  freightVersions,
+  VersionSearch,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Caller } from '../../permissions/Caller';
+import { RouterStore } from '../../router/lookUp';
+import { pageOfVisible } from '../../router/paging';
+import { StoredPlace, VersionStore } from '../../store/versions/VersionStore';
+
+const DEFAULT_PAGE = 25;
+
+/** Of freight that is nowhere now, a pipeline shows no more than its newest. */
+const NEWEST = 10;
+
+/** Where what is searched for runs, ran and waits. @throws InputError */
+export async function findVersions(
+  { store, versions }: { store: RouterStore; versions: VersionStore },
+  caller: Caller,
+  query: VersionQuery,
+): Promise<Page<VersionHit>> {
+  const search = new VersionSearch(query.search);
+  const entityRefs = await caller.readableEntities();
+  const page = await pageOfVisible({
+    limit: query.limit ?? DEFAULT_PAGE,
+    cursor: query.cursor,
+    list: part => versions.pipelines(search, { ...part, entityRefs }),
+    visible: items => caller.readable(items),
+  });
+  const seen = await withSeenStages(store, caller, page.items);
+  const found = await versions.found(
+    search,
+    page.items.map(({ id }) => id),
+  );
+  const details = await versions.details(
+    seen.flatMap(({ pipeline, stages }) => {
+      const now = of(pipeline, found.places);
+      return of(pipeline, found.keys).filter(
+        ({ freight }, index) =>
+          index < NEWEST || placesOf(freight, stages, now).length > 0,
+      );
+    }),
+  );
+  const known = [...found.places, ...details.places];
+  const items = seen.map(({ pipeline, stages }) => {
+    const shown = of(pipeline, details.freight);
+    const names = freightVersions(shown);
+    const places = of(pipeline, known);
+    const rejections = of(pipeline, details.rejections).filter(
+      ({ stage }) => !stage || stages.some(({ name }) => name === stage),
+    );
+    return {
+      pipeline,
+      total: of(pipeline, found.keys).length,
+      freight: shown.map((freight, index) => ({
+        id: freight.id,
+        version: names[index],
+        artifacts: search.foundIn(freight),
+        places: placesOf(freight.id, stages, places),
+        rejections: rejections
+          .filter(rejection => rejection.freight === freight.id)
+          .map(({ stage, reason, by, at }) => ({ stage, reason, by, at })),
+      })),
+    };
+  });
+  return { ...page, items };
+}
+
+function of<T extends { pipelineId: string }>({ id }: PipelineName, all: T[]) {
+  return all.filter(({ pipelineId }) => pipelineId === id);
+}
+
+/** The first that is known of each stage. Nothing runs in a control-flow stage. */
+function placesOf(
+  freight: string,
+  stages: Stage[],
+  known: StoredPlace[],
+): VersionPlace[] {
+  const own = known.filter(place => place.freight === freight);
+  return stages.flatMap(stage => {
+    const place = own.find(
+      it =>
+        it.stage === stage.name &&
+        (it.state === 'waits' || !isControlFlow(stage)),
+    );
+    return place
+      ? {
+          stage: stage.name,
+          environment: fleetEnvironment(stage),
+          state: place.state,
+          since: place.since,
+        }
+      : [];
+  });
+}
+
+async function withSeenStages(
+  store: RouterStore,
+  caller: Caller,
+  pipelines: PipelineName[],
+) {
+  const declared = await store.readDeclared(pipelines.map(({ id }) => id));
+  return Promise.all(
+    pipelines.map(async pipeline => {
+      const document = declared.find(({ id }) => id === pipeline.id)?.pipeline;
+      const all = await caller.stagesOf(pipeline, document);
+      const may = await Promise.all(
+        all.map(stage =>
+          caller.mayInStage(stageReadPermission, pipeline, stage),
+        ),
+      );
+      return { pipeline, stages: all.filter((_, index) => may[index]) };
+    }),
+  );
+}

@@ -1,0 +1,185 @@
+import { InputError, NotAllowedError } from '@backstage/errors';
+import {
+  BulkQuery,
+  BulkRow,
+  fleetEnvironment,
+  freightRejectPermission,
+  gateApprovePermission,
+  isControlFlow,
+  promotionCreatePermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  mayNotEnter,
+  VersionSearch,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../../engine/changePipeline';
+import { inboxIn } from '../../engine/inbox';
+import { Caller } from '../../permissions/Caller';
+import { assertMayReject } from '../../router/freight';
+import { VisiblePipeline } from '../../router/visibility';
+import {
+  nothing,
+  Proposal,
+  toDecide,
+  toKeepOut,
+  toPromote,
+  toReject,
+  toRollBack,
+  toTakeOut,
+} from './proposals';
+
+interface Asked extends Pick<BulkQuery, 'action' | 'environment'> {
+  access: PipelineAccess;
+  caller: Caller;
+  search?: VersionSearch;
+}
+
+/**
+ * What an action of the caller would do in each pipeline. Rows are carried out
+ * by the calls for one pipeline, which decide and authorize again.
+ *
+ * @throws InputError
+ */
+export async function planBulk(
+  access: PipelineAccess,
+  caller: Caller,
+  query: BulkQuery,
+): Promise<BulkRow[]> {
+  const { store } = access;
+  const asked = { ...query, access, caller, search: searchOf(query) };
+  caller.prepare([
+    promotionCreatePermission,
+    gateApprovePermission,
+    freightRejectPermission,
+  ]);
+  const known = await Promise.all(
+    [...new Set(query.pipeline)].map(id => store.getPipeline(id)),
+  );
+  const rows: BulkRow[] = [];
+  for (const summary of await caller.readable(known.filter(it => !!it))) {
+    const { id, entityRef, name, title } = summary;
+    const pipeline = await VisiblePipeline.of(store, caller, summary);
+    const proposals = await propose(asked, pipeline);
+    const narrow = await pipeline.narrowing(proposals);
+    for (const proposal of proposals) {
+      const decision = proposal.decision && narrow.decision(proposal.decision);
+      rows.push({
+        pipeline: { id, entityRef, name, title },
+        ...explained({ ...proposal, decision }),
+        ...(await refusalOf(asked, pipeline, proposal)),
+      });
+    }
+  }
+  return rows;
+}
+
+function searchOf({ action, environment, search }: BulkQuery) {
+  if (search === undefined && environment === undefined) {
+    throw new InputError('query: give an environment, or a search.');
+  }
+  if (search !== undefined && action !== 'reject' && action !== 'rollBack') {
+    throw new InputError(
+      'query.search: only reject and rollBack take a search. Leave it out.',
+    );
+  }
+  return search === undefined ? undefined : new VersionSearch(search);
+}
+
+async function propose(
+  { access, caller, action, environment, search }: Asked,
+  pipeline: VisiblePipeline,
+): Promise<Proposal[]> {
+  const snapshot = await readSnapshotIfDeclared(access, pipeline.id);
+  if (!snapshot || snapshot.summary.state === 'Archived') {
+    return orNothing([], 'The pipeline is archived, or has no valid document.');
+  }
+  const now = access.now();
+  const promotes = action === 'promote' || action === 'rollBack';
+  const stages = snapshot.pipeline.stages.filter(
+    stage =>
+      pipeline.view.sees(stage.name) &&
+      !(promotes && isControlFlow(stage)) &&
+      (environment === undefined || fleetEnvironment(stage) === environment),
+  );
+  if (environment !== undefined && stages.length === 0) {
+    return orNothing([], 'It has no stage for this in that environment.');
+  }
+  const names = stages.map(({ name }) => name);
+  const all = stages.map(stage => ({
+    snapshot,
+    stage,
+    now,
+    actor: caller.actor.ref,
+  }));
+  const isBad = search?.taints(snapshot.freight);
+  if (isBad && promotes) {
+    return orNothing(
+      all.flatMap(here => toTakeOut(here, isBad)),
+      'No stage runs it.',
+    );
+  }
+  if (isBad) {
+    const bad = snapshot.freight.filter(isBad);
+    return orNothing(
+      environment ? names.flatMap(name => toReject(bad, name)) : toReject(bad),
+      'It has no such version.',
+    );
+  }
+  if (promotes) {
+    return all.map(action === 'promote' ? toPromote : toRollBack);
+  }
+  const inbox =
+    caller.actor.kind === 'service'
+      ? []
+      : inboxIn(snapshot, names, caller.actor, now);
+  return all.flatMap(here => {
+    const waiting = toDecide(here, inbox);
+    if (waiting.length > 0) {
+      return waiting;
+    }
+    return action === 'reject'
+      ? toKeepOut(here)
+      : nothing(here, 'Nothing waits for your approval.');
+  });
+}
+
+function orNothing(proposals: Proposal[], message: string): Proposal[] {
+  return proposals.length > 0 ? proposals : [{ offer: 'nothing', message }];
+}
+
+/** The decision must have been narrowed, or the message names hidden stages. */
+function explained(proposal: Proposal): Proposal {
+  const { offer, message, decision, freight } = proposal;
+  return offer !== 'go' && !message && decision && freight
+    ? { ...proposal, message: mayNotEnter(freight.version, decision) }
+    : proposal;
+}
+
+/** In the words of the call that would carry it out. */
+async function refusalOf(
+  { caller, action }: Asked,
+  pipeline: VisiblePipeline,
+  { offer, stage, gates }: Proposal,
+): Promise<Proposal | undefined> {
+  if (offer === 'nothing' || offer === 'refused') {
+    return undefined;
+  }
+  try {
+    await (stage === undefined || (action === 'reject' && !gates)
+      ? assertMayReject(caller, pipeline, stage)
+      : caller.assertInStage(
+          gates ? gateApprovePermission : promotionCreatePermission,
+          pipeline.summary,
+          pipeline.stage(stage),
+        ));
+    return undefined;
+  } catch (error) {
+    if (error instanceof NotAllowedError) {
+      return { offer: 'refused', message: error.message };
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,182 @@
+import {
+  BulkRow,
+  Decision,
+  FreightWithStatus,
+  InboxItem,
+  PipelineSnapshot,
+  Stage,
+  stageFailures,
+  suggestFreight,
+  suggestRollback,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  freightVersions,
+  versionIn,
+  VersionSearch,
+  versionsIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { whyUnsettled } from '../../engine/commands/assertReplaces';
+import { openPromotion } from '../../engine/commands/existingPromotion';
+
+/** A row before permissions are asked about it. */
+export type Proposal = Omit<BulkRow, 'pipeline'>;
+
+/** A stage as somebody finds it. */
+export interface Situation {
+  snapshot: PipelineSnapshot;
+  stage: Stage;
+  now: Date;
+  actor: string;
+}
+
+const OFFERS = {
+  Eligible: 'go',
+  Waiting: 'request',
+  Blocked: 'refused',
+} as const;
+
+/** What the Promote button of the stage offers. */
+export function toPromote(here: Situation): Proposal {
+  const next = suggestFreight(here);
+  if (!next || next.current) {
+    return nothing(here, 'There is no newer version.');
+  }
+  const proposal = promotion(here, next.decision);
+  const hasFailed = stageFailures(here.snapshot, here.stage).some(
+    ({ freight }) => freight === next.freight.id,
+  );
+  return hasFailed && proposal.offer !== 'nothing'
+    ? {
+        ...proposal,
+        offer: 'refused',
+        message:
+          'This version has failed here. To try it again, promote it on the tab of the component.',
+      }
+    : proposal;
+}
+
+/** The way back that the tab offers. */
+export function toRollBack(here: Situation): Proposal {
+  const back = suggestRollback(here);
+  return back
+    ? promotion(here, back)
+    : {
+        stage: here.stage.name,
+        offer: 'refused',
+        message: 'No earlier version is good in this stage.',
+      };
+}
+
+/** The way back from all that is bad in the stage, to what is not. */
+export function toTakeOut(
+  here: Situation,
+  isBad: ReturnType<VersionSearch['taints']>,
+): Proposal[] {
+  const { snapshot } = here;
+  const stage = here.stage.name;
+  const bad = (ids: string[]) =>
+    snapshot.freight.filter(it => ids.includes(it.id) && isBad(it));
+  const stays = (id: string, message: string): Proposal => ({
+    stage,
+    offer: 'refused',
+    replaces: { id, version: versionIn(snapshot, id) },
+    message,
+  });
+  const current = snapshot.current.filter(it => it.stage === stage);
+  const running = snapshot.promotions.filter(
+    it => it.stage === stage && it.phase === 'Running',
+  );
+  return [
+    ...bad(current.map(it => it.freight)).map(({ id }) => {
+      const back = suggestRollback({ ...here, from: id, avoid: isBad });
+      return back
+        ? promotion(here, back)
+        : stays(
+            id,
+            'No earlier version is good in this stage and free of what you searched for. Promote a fixed version.',
+          );
+    }),
+    ...bad(running.flatMap(it => it.freight)).map(({ id }) =>
+      stays(
+        id,
+        'Its promotion is running. Abort it, or roll back when it has ended.',
+      ),
+    ),
+  ];
+}
+
+/** What waits in the inbox for the stage. */
+export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
+  return inbox
+    .filter(({ stage }) => stage === here.stage.name)
+    .map(({ gates, decision }) => ({
+      ...change(here, decision),
+      offer: 'go',
+      gates,
+    }));
+}
+
+/** What is requested for the stage, or else what would be promoted next. */
+export function toKeepOut(here: Situation): Proposal[] {
+  const { snapshot, stage } = here;
+  const pending = snapshot.promotions
+    .filter(it => it.stage === stage.name && it.phase === 'Pending')
+    .flatMap(it => it.freight);
+  if (pending.length > 0) {
+    return toReject(
+      snapshot.freight.filter(({ id }) => pending.includes(id)),
+      stage.name,
+    );
+  }
+  const next = suggestFreight(here);
+  return next && !next.current
+    ? toReject([next.freight], stage.name)
+    : [nothing(here, 'There is no newer version.')];
+}
+
+/** @param stage - the whole pipeline if absent */
+export function toReject(
+  freight: FreightWithStatus[],
+  stage?: string,
+): Proposal[] {
+  const names = freightVersions(freight);
+  return freight.map(({ id, status }, index) => ({
+    stage,
+    freight: { id, version: names[index] },
+    ...(status.rejections.some(it => !it.stage || it.stage === stage)
+      ? { offer: 'nothing', message: 'It is already rejected.' }
+      : { offer: 'go' }),
+  }));
+}
+
+export function nothing({ stage }: Situation, message: string): Proposal {
+  return { stage: stage.name, offer: 'nothing', message };
+}
+
+function promotion(here: Situation, decision: Decision): Proposal {
+  const message = whyUnsettled(here.snapshot, decision);
+  return {
+    ...change(here, decision),
+    ...(openPromotion(here.snapshot, decision)
+      ? nothing(here, 'Its promotion is already pending or running.')
+      : { offer: message ? 'refused' : OFFERS[decision.verdict], message }),
+  };
+}
+
+function change(
+  { snapshot }: Situation,
+  decision: Decision,
+): Omit<Proposal, 'offer'> {
+  const { stage, freight: id } = decision;
+  const origin = snapshot.freight.find(it => it.id === id)?.origin;
+  const current = snapshot.current.find(
+    it => it.stage === stage && it.origin === origin,
+  )?.freight;
+  const [version, before] = versionsIn(snapshot, [id, current ?? id]);
+  return {
+    stage,
+    decision,
+    freight: { id, version },
+    replaces: current ? { id: current, version: before } : undefined,
+  };
+}

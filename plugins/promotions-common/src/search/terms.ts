@@ -1,0 +1,108 @@
+import { changeRequestIn } from '../forges';
+import { artifactRevisions, commitOf } from '../freight';
+import { plainVersion, withoutBuild } from '../freight/revision';
+import { Artifact, ImageArtifact } from '../model';
+
+/*
+ * Terms are stored. Who changes their form has to set `freight.has_terms` to
+ * false in a migration.
+ */
+
+/** Stays below what PostgreSQL takes into an index, whatever the characters. */
+const MAX_TERM = 700;
+
+/** An image is found by so many of the last parts of its name, and by all. */
+const MAX_PARTS = 3;
+
+/** As in `sha-1a2b3c4` and `1.2.0-4-g1a2b3c4`. Digits alone may be a date. */
+const HASH_IN_TAG = /(?:^|[-_.+])g?((?=\d*[a-f])[0-9a-f]{7,40})(?=$|[-_.+])/g;
+
+/** Words with a space after each, so that fewer words are a prefix of more. */
+export function term(
+  kind: 'version' | 'image' | 'request',
+  ...words: string[]
+): string {
+  return `${kind} ${words.join(' ')} `.toLowerCase().slice(0, MAX_TERM);
+}
+
+export function hashTerm(hash: string): string {
+  return `hash ${hash.replace(/^.*:/, '')}`.toLowerCase();
+}
+
+/** In place of a tag or digest that an image does not have. */
+export const NONE = '-';
+
+/** All that a search over the fleet finds an artifact by. @public */
+export function artifactTerms(artifact: Artifact): string[] {
+  const whole = wholeHash(artifact);
+  const names = artifactRevisions(artifact).filter(name => name !== whole);
+  const hashes = names.flatMap(
+    name =>
+      commitOf(name) ??
+      [...name.toLowerCase().matchAll(HASH_IN_TAG)].map(([, hash]) => hash),
+  );
+  return [
+    ...names
+      .map(plainVersion)
+      .flatMap(version => [version, withoutBuild(version)])
+      .map(version => term('version', version)),
+    ...[...hashes, ...(whole ? [whole] : [])].map(hashTerm),
+    ...repositoryTerms(artifact),
+  ];
+}
+
+function wholeHash(artifact: Artifact): string | undefined {
+  if (artifact.kind === 'image') {
+    return artifact.digest;
+  }
+  return artifact.kind === 'commit' ? artifact.commit : undefined;
+}
+
+function repositoryTerms(artifact: Artifact): string[] {
+  if (artifact.kind === 'image') {
+    const { repository, tag = NONE, digest } = artifact;
+    const parts = fullImageName(repository).split('/');
+    return parts
+      .map((_, from) => parts.slice(from).join('/'))
+      .filter((_, from) => from === 0 || from >= parts.length - MAX_PARTS)
+      .map(name => term('image', name, tag, digest ? 'digest' : NONE));
+  }
+  if (artifact.kind !== 'commit') {
+    return [];
+  }
+  const number = changeRequestIn(artifact.subject ?? '', undefined);
+  return number
+    ? [term('request', number, ...repositoryWords(artifact.repository))]
+    : [];
+}
+
+/** Name and owner: what the addresses for cloning and for browsing share. */
+export function repositoryWords(address: string): string[] {
+  return address
+    .replace(/\.git\/?$/, '')
+    .split(/[/:]/)
+    .filter(part => !['', '-', '_git', 'repos'].includes(part))
+    .slice(-2)
+    .reverse();
+}
+
+export function hasRegistry(image: string): boolean {
+  return /^(?:localhost|[^/.:]*[.:][^/]*)\//.test(image);
+}
+
+/** `docker.io/library/nginx` for `nginx`. */
+export function fullImageName(image: string): string {
+  const name = image.toLowerCase().replace(/^(?:index\.)?docker\.io\//, '');
+  if (hasRegistry(name)) {
+    return name;
+  }
+  return `docker.io/${name.includes('/') ? '' : 'library/'}${name}`;
+}
+
+/** Digests decide where both are known, since a tag may move. */
+export function isSameImage(a: ImageArtifact, b: ImageArtifact): boolean {
+  return a.digest && b.digest
+    ? a.digest === b.digest
+    : a.tag === b.tag &&
+        fullImageName(a.repository) === fullImageName(b.repository);
+}

@@ -1,0 +1,123 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  BulkRow,
+  FleetApi,
+  PromotionsApi,
+} from '@promotions/backstage-plugin-promotions-common';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { BulkBar } from './BulkBar';
+import { BulkDialog } from './BulkDialog';
+
+const row = (id: string, more: Partial<BulkRow> = {}): BulkRow => ({
+  pipeline: { id, name: id, entityRef: `component:default/${id}` },
+  stage: 'prod',
+  offer: 'go',
+  freight: { id: 'new', version: '2' },
+  replaces: { id: 'old', version: '1' },
+  ...more,
+});
+
+const press = async (text: string) =>
+  userEvent.click(await screen.findByText(text));
+
+function select(items: BulkRow[], api: Partial<PromotionsApi>) {
+  const selection = items.map(({ pipeline: { id, entityRef } }) => ({
+    pipelineId: id,
+    entityRef,
+  }));
+  renderOnEntity(
+    <BulkBar selection={selection} environments={['prod']} onDone={() => {}} />,
+    api,
+    {
+      fleet: { planBulk: async () => ({ items }) },
+    },
+  );
+}
+
+describe('actions in bulk', () => {
+  it('promote what was shown and ticked, and again only what failed', async () => {
+    const createPromotion = jest
+      .fn()
+      .mockRejectedValueOnce(new Error('The database is away.'))
+      .mockResolvedValue({});
+    select(
+      [
+        row('a'),
+        row('b', { offer: 'request' }),
+        row('c'),
+        row('d', { offer: 'refused', message: 'Not verified.' }),
+      ],
+      { createPromotion },
+    );
+    await press('Promote');
+    await screen.findByText('Not verified.');
+    await userEvent.click(screen.getByLabelText('Include c prod 2'));
+    await press('Promote 2');
+    await screen.findByText('The database is away.');
+    await press('Try 1 again');
+    await screen.findByText('Accepted: 2');
+
+    const { calls } = createPromotion.mock;
+    const shown = { stage: 'prod', freight: 'new', replaces: 'old' };
+    const key = { idempotencyKey: expect.any(String) };
+    expect(calls).toEqual([
+      ['a', { ...shown, request: false }, key],
+      ['b', { ...shown, request: true }, key],
+      calls[0],
+    ]);
+  });
+
+  it('show progress, and can be stopped', async () => {
+    const answers: Array<() => void> = [];
+    const approve = jest
+      .fn()
+      .mockImplementation(
+        () => new Promise<void>(resolve => answers.push(resolve)),
+      );
+    select(
+      [...'abcdef'].map(id => row(id, { gates: ['ok'] })),
+      { approve },
+    );
+    await press('Approve');
+    await press('Approve 6');
+    answers[0]();
+    await screen.findByText('1 of 6');
+    await press('Stop');
+    answers.forEach(answer => answer());
+    await screen.findByText('Accepted: 5');
+
+    expect(approve).toHaveBeenLastCalledWith('e', {
+      stage: 'prod',
+      freight: 'new',
+      gate: 'ok',
+      decision: 'approve',
+    });
+  });
+
+  it('cover all pages of a search', async () => {
+    const fleet: Partial<FleetApi> = {
+      findVersions: async ({ cursor = 'a' }) => ({
+        items: Array.from({ length: 11 }, (_, n) => ({
+          pipeline: row(cursor + n).pipeline,
+          freight: [],
+          total: 1,
+        })),
+        nextCursor: cursor === 'a' ? 'b' : undefined,
+      }),
+      planBulk: async ({ pipeline }) => ({
+        items: pipeline.map(id => row(id)),
+      }),
+    };
+    renderOnEntity(
+      <BulkDialog
+        task={{ action: 'reject', search: '2' }}
+        onClose={() => {}}
+        onDone={() => {}}
+      />,
+      {},
+      { fleet },
+    );
+    expect(await screen.findByText('Reject 22')).toBeInTheDocument();
+  });
+});

@@ -1,0 +1,133 @@
+import { FormEvent, useId, useState } from 'react';
+import {
+  Button,
+  DialogBody,
+  DialogFooter,
+  DialogHeader,
+  TextField,
+} from '@backstage/ui';
+import {
+  apiLimits,
+  BulkRow,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useBulkPlan } from '../../hooks/useBulkPlan';
+import { useBulkRun } from '../../hooks/useBulkRun';
+import { useTexts } from '../../hooks/useTexts';
+import { BulkTask, isPossible } from '../../lib/bulk';
+import { Dialog, Hint, Problem } from '../common';
+import { BulkRows } from './BulkRows';
+import styles from './Bulk.module.css';
+
+/** The decision of each row, then what came of it. */
+export function BulkDialog(props: {
+  task: BulkTask;
+  onClose(): void;
+  /** After `onClose`, if anything was tried. */
+  onDone(): void;
+}) {
+  const { task } = props;
+  const t = useTexts();
+  const formId = useId();
+  const { rows, progress, error, retry } = useBulkPlan(task);
+  const { busy, results, start, stop } = useBulkRun(task.action);
+  const [leftOut, setLeftOut] = useState<BulkRow[]>([]);
+  const [reason, setReason] = useState('');
+  const chosen = (rows ?? [])
+    .filter(isPossible)
+    .filter(row => !leftOut.includes(row));
+  const open = chosen.filter(row => results.get(row)?.state !== 'done');
+  const tried = chosen.filter(row => results.has(row)).length;
+  const needsReason = task.action === 'reject';
+  const action = t(`bulk.action.${task.action}`);
+  const number = String(open.length);
+  const leave = results.size > 0 ? t('bulk.close') : t('bulk.cancel');
+
+  const close = () => {
+    props.onClose();
+    if (busy || results.size > 0) {
+      props.onDone();
+    }
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    start(open, reason.trim());
+  };
+
+  return (
+    <Dialog
+      isOpen
+      isDismissable={false}
+      onOpenChange={isOpen => isOpen || (busy ? stop() : close())}
+      width={900}
+    >
+      <DialogHeader>
+        {'search' in task
+          ? t('bulk.everywhere', { action })
+          : t('bulk.inEnvironment', { action, environment: task.environment })}
+      </DialogHeader>
+      <DialogBody>
+        <form id={formId} className={styles.stack} onSubmit={submit}>
+          {'search' in task && <strong>{task.search}</strong>}
+          <Hint>{t(`bulk.help.${task.action}`)}</Hint>
+          {error && <Problem error={error} onRetry={retry} />}
+          {!rows && !error && (
+            <Progress label={t('bulk.deciding')} {...progress} />
+          )}
+          {rows?.some(isPossible) && (
+            <TextField
+              label={t('bulk.reason')}
+              value={reason}
+              onChange={setReason}
+              maxLength={apiLimits.reason}
+              isReadOnly={busy || results.size > 0}
+              isRequired={needsReason}
+              validate={value =>
+                needsReason && !value.trim() ? t('dialog.reasonNeeded') : null
+              }
+            />
+          )}
+          {busy && (
+            <Progress
+              label={t('bulk.progress')}
+              done={tried}
+              total={chosen.length}
+            />
+          )}
+          {rows && (
+            <BulkRows
+              rows={rows}
+              results={results}
+              busy={busy}
+              leftOut={leftOut}
+              onLeftOut={setLeftOut}
+            />
+          )}
+        </form>
+      </DialogBody>
+      <DialogFooter>
+        <Button variant="secondary" onPress={busy ? stop : close}>
+          {busy ? t('bulk.stop') : leave}
+        </Button>
+        {open.length > 0 && (
+          <Button type="submit" form={formId} isPending={busy}>
+            {tried === chosen.length
+              ? t('bulk.again', { number })
+              : t('bulk.confirm', { action, number })}
+          </Button>
+        )}
+      </DialogFooter>
+    </Dialog>
+  );
+}
+
+function Progress(props: { label: string; done?: number; total?: number }) {
+  const { label, done, total } = props;
+  const t = useTexts();
+  return (
+    <div className={styles.line}>
+      <span>{label}</span>
+      <progress aria-label={label} value={done} max={total} />
+      {total && t('bulk.of', { done: String(done), total: String(total) })}
+    </div>
+  );
+}

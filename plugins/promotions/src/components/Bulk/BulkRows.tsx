@@ -1,0 +1,173 @@
+import { useState } from 'react';
+import { Button, Checkbox, Link } from '@backstage/ui';
+import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
+import { BulkResult } from '../../hooks/useBulkRun';
+import { usePipelineHref } from '../../hooks/usePipelineHref';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+import { isPossible } from '../../lib/bulk';
+import { componentName } from '../../lib/componentName';
+import { Hint, StatusBadge } from '../common';
+import tables from '../common/table.module.css';
+import styles from './Bulk.module.css';
+
+const PAGE = 100;
+
+/** In the order of the list: what needs a person comes first. */
+const TONES = {
+  failed: 'danger',
+  refused: 'warning',
+  request: 'waiting',
+  go: 'success',
+  done: 'success',
+  leftOut: 'neutral',
+  nothing: 'neutral',
+} as const;
+
+type State = keyof typeof TONES;
+
+const STATES = Object.keys(TONES) as State[];
+
+export function BulkRows(props: {
+  rows: BulkRow[];
+  results: ReadonlyMap<BulkRow, BulkResult>;
+  busy: boolean;
+  leftOut: BulkRow[];
+  onLeftOut(rows: BulkRow[]): void;
+}) {
+  const { rows, results, leftOut } = props;
+  const t = useTexts();
+  const [shown, setShown] = useState(PAGE);
+  const lines = rows
+    .map((row, key) => {
+      const result = results.get(row);
+      const state: State = leftOut.includes(row)
+        ? 'leftOut'
+        : result?.state ?? row.offer;
+      const rank = STATES.indexOf(
+        result?.state === 'failed' ? 'failed' : row.offer,
+      );
+      return { key, rank, row, result, state };
+    })
+    .sort((a, b) => a.rank - b.rank);
+  if (rows.length === 0) {
+    return <Hint>{t('bulk.none')}</Hint>;
+  }
+  return (
+    <>
+      <div role="status" aria-busy={props.busy} className={styles.line}>
+        {STATES.map(state => {
+          const { length } = lines.filter(line => line.state === state);
+          return (
+            length > 0 && (
+              <StatusBadge key={state} tone={TONES[state]}>
+                {t('bulk.counted', {
+                  state: t(`bulk.state.${state}`),
+                  number: String(length),
+                })}
+              </StatusBadge>
+            )
+          );
+        })}
+      </div>
+      <table className={tables.table}>
+        <thead>
+          <tr>
+            <th scope="col">{t('bulk.component')}</th>
+            <th scope="col">{t('bulk.stage')}</th>
+            <th scope="col">{t('bulk.version')}</th>
+            <th scope="col">{t('bulk.decision')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {lines.slice(0, shown).map(({ key, row, result, state }) => (
+            <Line
+              key={key}
+              row={row}
+              result={result}
+              state={state}
+              busy={props.busy}
+              onInclude={include =>
+                props.onLeftOut(
+                  include
+                    ? leftOut.filter(it => it !== row)
+                    : [...leftOut, row],
+                )
+              }
+            />
+          ))}
+        </tbody>
+      </table>
+      {rows.length > shown && (
+        <Button variant="secondary" onPress={() => setShown(shown + PAGE)}>
+          {t('bulk.more', { number: String(rows.length - shown) })}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Its links open beside the dialog, whose results would be lost otherwise. */
+function Line(props: {
+  row: BulkRow;
+  result?: BulkResult;
+  state: State;
+  busy: boolean;
+  onInclude(include: boolean): void;
+}) {
+  const { row, result, state } = props;
+  const { pipeline, stage, freight, replaces, gates } = row;
+  const t = useTexts();
+  const hrefOf = usePipelineHref();
+  const runHref = useRunHref();
+  const name = componentName(pipeline);
+  const message =
+    (result ?? row).message ??
+    (gates && t('bulk.gates', { gates: gates.join(', ') }));
+  return (
+    <tr>
+      <th scope="row">
+        <div className={styles.name}>
+          <Checkbox
+            aria-label={t('bulk.include', {
+              name: [name, stage, freight?.version].filter(Boolean).join(' '),
+            })}
+            isSelected={isPossible(row) && state !== 'leftOut'}
+            isDisabled={props.busy || !isPossible(row) || state === 'done'}
+            onChange={props.onInclude}
+          />
+          <Link href={hrefOf(pipeline, stage ? { stage } : {})} target="_blank">
+            {name}
+          </Link>
+        </div>
+      </th>
+      <td>{stage ?? (freight && t('bulk.allStages'))}</td>
+      <td>
+        {replaces?.version}
+        {replaces && freight && ' → '}
+        <strong>{freight?.version}</strong>
+      </td>
+      <td className={styles.decision}>
+        <StatusBadge plain tone={TONES[state]}>
+          {t(`bulk.state.${state}`)}
+        </StatusBadge>
+        {message && <Hint>{message}</Hint>}
+        {result?.promotion && (
+          <div>
+            <Link
+              href={runHref(result.promotion.id)}
+              target="_blank"
+              variant="body-small"
+            >
+              {t(
+                result.promotion.phase === 'Pending'
+                  ? 'bulk.pending'
+                  : 'bulk.started',
+              )}
+            </Link>
+          </div>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,2 @@
+export * from './BulkBar';
+export * from './BulkDialog';

@@ -1,0 +1,105 @@
+import { FormEvent, useEffect, useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
+import { useApi } from '@backstage/core-plugin-api';
+import { Button, TextField } from '@backstage/ui';
+import { promotionsFleetApiRef } from '../../api';
+import { usePages } from '../../hooks/usePages';
+import { useTexts } from '../../hooks/useTexts';
+import { BulkAction } from '../../lib/bulk';
+import { BulkDialog } from '../Bulk';
+import { Empty, Hint, Loading, Problem, Section } from '../common';
+import { HitTable } from './HitTable';
+import styles from './VersionsPage.module.css';
+
+/** One search over all pipelines, kept in the address. */
+export function VersionsPage() {
+  const t = useTexts();
+  const [params, setParams] = useSearchParams();
+  const search = params.get('search')?.trim() ?? '';
+  const [text, setText] = useState(search);
+  const [round, setRound] = useState(0);
+  useEffect(() => setText(search), [search]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (text.trim() === search) {
+      setRound(round + 1);
+    } else {
+      setParams({ search: text.trim() });
+    }
+  };
+  return (
+    <>
+      <form role="search" className={styles.search} onSubmit={submit}>
+        <TextField
+          label={t('versions.label')}
+          value={text}
+          onChange={setText}
+        />
+        <Button type="submit">{t('versions.search')}</Button>
+      </form>
+      {search ? (
+        <Found key={`${round} ${search}`} search={search} />
+      ) : (
+        <Empty title={t('versions.start')} hint={t('versions.startHint')} />
+      )}
+    </>
+  );
+}
+
+function Found({ search }: { search: string }) {
+  const t = useTexts();
+  const fleet = useApi(promotionsFleetApiRef);
+  const [action, setAction] = useState<BulkAction>();
+  const { data, error, refresh, loadMore } = usePages(query =>
+    fleet.findVersions({ ...query, search }),
+  );
+  const problem = error && <Problem error={error} onRetry={refresh} />;
+  if (!data) {
+    return problem ?? <Loading heights={[48, 48, 48]} />;
+  }
+  const count = data.items.length;
+  if (count === 0) {
+    return <Empty title={t('versions.empty')} hint={t('versions.emptyHint')} />;
+  }
+  const isCommit = data.items
+    .flatMap(hit => hit.freight.flatMap(({ artifacts }) => artifacts))
+    .some(({ kind }) => kind === 'commit');
+  return (
+    <Section
+      title={
+        data.more
+          ? t('versions.foundMore', { number: String(count) })
+          : t('versions.found', { count })
+      }
+      actions={
+        <div className={styles.actions}>
+          {(['reject', 'rollBack'] as const).map(each => (
+            <Button
+              key={each}
+              variant="secondary"
+              onPress={() => setAction(each)}
+            >
+              {t(`versions.${each}`)}
+            </Button>
+          ))}
+        </div>
+      }
+    >
+      {problem}
+      {isCommit && <Hint>{t('versions.laterCommits')}</Hint>}
+      <HitTable hits={data.items} />
+      {loadMore && (
+        <Button variant="secondary" onPress={loadMore}>
+          {t('versions.more')}
+        </Button>
+      )}
+      {action && (
+        <BulkDialog
+          task={{ action, search }}
+          onClose={() => setAction(undefined)}
+          onDone={refresh}
+        />
+      )}
+    </Section>
+  );
+}

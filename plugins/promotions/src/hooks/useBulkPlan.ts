@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { toError } from '@backstage/errors';
+import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../api';
+import { BulkTask, planOf } from '../lib/bulk';
+
+interface Plan {
+  /** Absent until all are decided. */
+  rows?: BulkRow[];
+  progress?: { done: number; total: number };
+  error?: Error;
+}
+
+/** Asked once: rows must not change between reading them and the click. */
+export function useBulkPlan(first: BulkTask): Plan & { retry(): void } {
+  const fleet = useApi(promotionsFleetApiRef);
+  const [task, setTask] = useState(first);
+  const [plan, setPlan] = useState<Plan>({});
+  useEffect(() => {
+    let gone = false;
+    async function load() {
+      const rows: BulkRow[] = [];
+      for await (const { items, ...progress } of planOf(fleet, task)) {
+        if (gone) {
+          return;
+        }
+        rows.push(...items);
+        setPlan({ progress });
+      }
+      setPlan({ rows });
+    }
+    setPlan({});
+    load().catch(error => gone || setPlan({ error: toError(error) }));
+    return () => {
+      gone = true;
+    };
+  }, [fleet, task]);
+  return { ...plan, retry: () => setTask({ ...task }) };
+}

@@ -1,0 +1,58 @@
+import { useEffect, useRef, useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  BulkRow,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../api';
+import { BulkAction, carryOut, PossibleRow } from '../lib/bulk';
+import { errorMessage } from '../lib/errorKind';
+import { newIdempotencyKey } from '../lib/idempotencyKey';
+import { useAction } from './useAction';
+
+/** Leaves the browser connections for the rest of the page. */
+const AT_ONCE = 4;
+
+export interface BulkResult {
+  state: 'done' | 'failed';
+  message?: string;
+  promotion?: Promotion;
+}
+
+/** Carries out rows. All attempts share a key, so that none is promoted twice. */
+export function useBulkRun(action: BulkAction) {
+  const api = useApi(promotionsApiRef);
+  const { busy, run } = useAction();
+  const [key] = useState(newIdempotencyKey);
+  const [results, setResults] = useState(new Map<BulkRow, BulkResult>());
+  const waiting = useRef<PossibleRow[]>([]);
+  const stop = () => {
+    waiting.current = [];
+  };
+  useEffect(() => stop, []);
+
+  async function work(reason: string) {
+    while (waiting.current.length > 0) {
+      const [row] = waiting.current.splice(0, 1);
+      const result = await carryOut(api, row, { action, reason, key }).then(
+        (promotion): BulkResult => ({ state: 'done', promotion }),
+        (error): BulkResult => ({
+          state: 'failed',
+          message: errorMessage(error),
+        }),
+      );
+      setResults(known => new Map(known).set(row, result));
+    }
+  }
+
+  const start = (rows: PossibleRow[], reason: string) =>
+    run(() => {
+      waiting.current = [...rows];
+      const again = new Set<BulkRow>(rows);
+      setResults(
+        known => new Map([...known].filter(([row]) => !again.has(row))),
+      );
+      return Promise.all(Array.from({ length: AT_ONCE }, () => work(reason)));
+    });
+  return { busy, results, start, stop };
+}

@@ -1,0 +1,87 @@
+import {
+  BulkQuery,
+  BulkRow,
+  FleetApi,
+  Promotion,
+  PromotionsApi,
+} from '@promotions/backstage-plugin-promotions-common';
+
+export type BulkAction = BulkQuery['action'];
+
+/** An action for chosen pipelines, or for all in which a search finds something. */
+export type BulkTask = { action: BulkAction } & (
+  | { pipeline: string[]; environment: string }
+  | { search: string }
+);
+
+export type PossibleRow = BulkRow & Required<Pick<BulkRow, 'freight'>>;
+
+/** So many pipelines are decided by one request, so that progress shows. */
+const PLANNED_AT_ONCE = 20;
+
+export function isPossible(row: BulkRow): row is PossibleRow {
+  return (row.offer === 'go' || row.offer === 'request') && !!row.freight;
+}
+
+/** The rows of a task part by part, with how many pipelines are decided. */
+export async function* planOf(fleet: FleetApi, task: BulkTask) {
+  const ids =
+    'search' in task ? await allFound(fleet, task.search) : task.pipeline;
+  for (let start = 0; start < ids.length; start += PLANNED_AT_ONCE) {
+    const pipeline = ids.slice(start, start + PLANNED_AT_ONCE);
+    const { items } = await fleet.planBulk({ ...task, pipeline });
+    yield { items, done: start + pipeline.length, total: ids.length };
+  }
+}
+
+async function allFound(fleet: FleetApi, search: string): Promise<string[]> {
+  const ids = new Set<string>();
+  let cursor: string | undefined;
+  do {
+    const page = await fleet.findVersions({ search, cursor, limit: 100 });
+    page.items.forEach(({ pipeline }) => ids.add(pipeline.id));
+    cursor = page.nextCursor;
+  } while (cursor);
+  return [...ids];
+}
+
+/** Does exactly what the row shows. Doing it twice with one key changes nothing more. */
+export async function carryOut(
+  api: PromotionsApi,
+  row: PossibleRow,
+  { action, reason, key }: { action: BulkAction; reason: string; key: string },
+): Promise<Promotion | undefined> {
+  const { pipeline, stage, gates } = row;
+  const freight = row.freight.id;
+  if (stage === undefined || (action === 'reject' && !gates)) {
+    await api.rejectFreight(pipeline.id, { stage, freight, reason });
+    return undefined;
+  }
+  const comment = reason || undefined;
+  if (gates) {
+    const decision = action === 'reject' ? 'reject' : 'approve';
+    // One rejection is enough, and may end what the other gates ask.
+    for (const gate of decision === 'reject' ? gates.slice(0, 1) : gates) {
+      await api.approve(pipeline.id, {
+        stage,
+        freight,
+        gate,
+        decision,
+        comment,
+      });
+    }
+    return undefined;
+  }
+  const { promotion } = await api.createPromotion(
+    pipeline.id,
+    {
+      stage,
+      freight,
+      reason: comment,
+      request: row.offer === 'request',
+      replaces: row.replaces?.id ?? null,
+    },
+    { idempotencyKey: `${key}-${stage}-${freight}` },
+  );
+  return promotion;
+}
