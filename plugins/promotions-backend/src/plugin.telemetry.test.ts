@@ -272,7 +272,9 @@ it('the backend measures what it does, and hands the trace of a promotion to all
   const rare = [COUNTERS.conflicts.name, COUNTERS.history.name];
   const all = [COUNTERS, HISTOGRAMS, GAUGES]
     .flatMap(metrics => Object.values(metrics))
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    // These are counted only every few minutes.
+    .filter(name => !name.startsWith('promotions.delivery.'));
   expect([...totals.names(), ...rare]).toEqual(expect.arrayContaining(all));
 
   const asked = (path: string) => server.asked.find(call => call.path === path);

@@ -34,6 +34,7 @@ import { createEngine } from './engine/createEngine';
 import { createRegistry } from './engine/registry';
 import { StepWorker } from './engine/work/StepWorker';
 import { Fleet } from './fleet/scope';
+import { startDelivery } from './fleet/delivery/startDelivery';
 import { SharedJobs } from './jobs/SharedJobs';
 import { createOutbounds } from './outbound';
 import { loggedLookup } from './outbound/lookup';
@@ -375,6 +376,15 @@ export const promotionsPlugin = createBackendPlugin({
             initialDelay: { milliseconds: config.history.interval },
             timeout: { hours: 1 },
             fn: signal => historian.run(signal),
+          });
+          await startDelivery({
+            fleet,
+            jobs,
+            telemetry,
+            authorizer,
+            auth,
+            logger,
+            now,
           });
           await jobs.watch();
         });

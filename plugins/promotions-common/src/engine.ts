@@ -9,6 +9,7 @@ export type * from './model';
 export type { PassChanges } from './plan';
 export { mayNotEnter } from './candidate/whyNot';
 export * from './decision/hideStages';
+export * from './delivery';
 export * from './deployments';
 export * from './environments/named';
 export * from './forges';

@@ -135,6 +135,10 @@ function askedOf({
       { params: pipeline, query: { freight: 'old-otter' } },
       ...inEach(stage => ({ params: pipeline, query: { stage } })),
     ],
+    getDeliveryMetrics: ['environment', 'owner', 'system'].map(groupBy => ({
+      query: { groupBy },
+    })),
+    listDeployments: [{}, { query: { limit: '1', sort: 'leadTime' } }],
     getRun: [{ params: { runId: inDev.runId } }],
     rerun: [
       { params: { runId: inDev.runId }, body: { phase: 'promotionTasks' } },

@@ -20,6 +20,7 @@ import { Previewer } from '../preview/Previewer';
 import { addAdministrationRoutes } from './administration';
 import { addApprovalRoutes } from './approvals';
 import { addBulkRoutes } from './bulk';
+import { addDeliveryRoutes } from './delivery';
 import {
   answerRefusedPromotions,
   tellLostConnections,
@@ -89,6 +90,7 @@ export function createRouter(options: RouterOptions): Router {
   addPromotionRoutes(router, options);
   addRunRoutes(router, options);
   addLogRoutes(router, options);
+  addDeliveryRoutes(router, options);
   addApprovalRoutes(router, options);
   addBulkRoutes(router, options);
   addStageRoutes(router, options);

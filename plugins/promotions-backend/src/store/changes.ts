@@ -1,4 +1,5 @@
 import { Knex } from 'knex';
+import { recordDeployments } from './delivery/record';
 import { markDue } from './due';
 import { isUniqueViolation } from './errors';
 import { settleEvents } from './events';
@@ -124,6 +125,7 @@ async function writeChanges(
   await saveFreight(tx, id, changes.freight ?? []);
   await saveStays(tx, id, changes.stays ?? [], appended?.stays ?? [], now);
   await saveKept(tx, id, changes);
+  await recordDeployments(tx, id, changes, now);
   await saveTasks(tx, id, changes.tasks ?? [], appended?.tasks ?? []);
   await savePromotions(
     tx,

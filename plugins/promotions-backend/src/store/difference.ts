@@ -5,7 +5,10 @@ import {
   Promotion,
   Wait,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  finalStages,
+  hasPromotionEnded,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges } from './Store';
 import {
   Changed,
@@ -47,6 +50,7 @@ export function changesBetween(
     ...(stages.length > 0 && {
       moved: { entityRef: after.entityRef, stages },
     }),
+    ...(changes.runs && { finalStages: finalStages(after.pipeline) }),
     ...(after.appended && { appended: after.appended }),
   };
 }

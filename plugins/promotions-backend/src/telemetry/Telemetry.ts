@@ -100,7 +100,7 @@ export class Telemetry {
       gauge: 'age' | 'waiting',
       value: (queue: EngineHealth['queues'][number]) => number,
     ) =>
-      this.#watch(gauge, async observe => {
+      this.watch(gauge, async observe => {
         const { queues } = await current();
         queues.forEach(queue => observe(value(queue), { queue: queue.name }));
       });
@@ -110,7 +110,7 @@ export class Telemetry {
 
   /** Tells how many promotions have not ended, whenever somebody collects that. */
   watchPromotions(read: () => Promise<Record<string, number>>): void {
-    this.#watch('open', async observe => {
+    this.watch('open', async observe => {
       for (const [phase, count] of Object.entries(await read())) {
         observe(count, { phase });
       }
@@ -127,7 +127,7 @@ export class Telemetry {
     names: string[],
     read: () => Promise<ReadonlyMap<string, number>>,
   ): void {
-    this.#watch('unasked', async observe => {
+    this.watch('unasked', async observe => {
       const unasked = await read();
       names.forEach(sender =>
         observe((unasked.get(sender) ?? 0) / 1_000, { sender }),
@@ -135,7 +135,8 @@ export class Telemetry {
     });
   }
 
-  #watch(
+  /** Tells a gauge whenever somebody collects it. */
+  watch(
     gauge: keyof typeof GAUGES,
     collect: (
       observe: (value: number, attributes: Attributes) => void,

@@ -102,4 +102,28 @@ export const GAUGES = {
     attributes: ['sender'],
     description: 'How long polling the controller of a sender has failed',
   },
+  frequency: {
+    name: 'promotions.delivery.frequency',
+    unit: '{deployment}/d',
+    attributes: ['environment'],
+    description: 'Deployment frequency in the last 30 days',
+  },
+  leadTime: {
+    name: 'promotions.delivery.lead_time',
+    unit: 's',
+    attributes: ['environment'],
+    description: 'Median lead time for changes in the last 30 days',
+  },
+  failureRate: {
+    name: 'promotions.delivery.failure_rate',
+    unit: '1',
+    attributes: ['environment'],
+    description: 'Change failure rate in the last 30 days',
+  },
+  restoreTime: {
+    name: 'promotions.delivery.restore_time',
+    unit: 's',
+    attributes: ['environment'],
+    description: 'Median time to restore in the last 30 days',
+  },
 } satisfies Record<string, Metric>;

@@ -1,5 +1,11 @@
 import { FleetChoices, MatrixPage, MatrixQuery } from './schemas/matrix';
 import { BulkQuery, BulkRow, VersionHit, VersionQuery } from './schemas/bulk';
+import {
+  DeliveryMetrics,
+  DeliveryQuery,
+  Deployment,
+  DeploymentQuery,
+} from './schemas/delivery';
 import { Page } from './schemas/page';
 
 /**
@@ -17,6 +23,8 @@ export interface FleetApi {
   /** Changes nothing: rows are carried out by the calls for one pipeline. */
   planBulk(query: BulkQuery): Promise<{ items: BulkRow[] }>;
   // Delivery metrics
+  getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
+  listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
   // The calendar, and what a freeze would hit
   // Pipeline templates
 }

@@ -7,6 +7,7 @@ import {
 } from './operations/administration';
 import { inboxPageSchema } from './operations/approvals';
 import { versionHitPageSchema } from './operations/bulk';
+import { deploymentPageSchema } from './operations/delivery';
 import { freightPageSchema } from './operations/freight';
 import {
   archivePageSchema,
@@ -37,7 +38,10 @@ const named: Record<string, z.ZodType> = {
   CreatePromotionResponse: schemas.createPromotionResponseSchema,
   Decision: model.decisionSchema,
   Decisions: schemas.decisionsSchema,
+  DeliveryMetrics: schemas.deliveryMetricsSchema,
+  Deployment: schemas.deploymentSchema,
   DeploymentEvent: schemas.deploymentEventSchema,
+  DeploymentPage: deploymentPageSchema,
   EngineHealth: schemas.engineHealthSchema,
   Error: errorSchema,
   EventAnswer: schemas.eventAnswerSchema,

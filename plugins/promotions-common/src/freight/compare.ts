@@ -106,7 +106,8 @@ export function freightMadeAt(freight: OrderedFreight): string {
 /** Reproducible builds date images back to 1970 or 1980, which says nothing. */
 const SAYS_NOTHING = '1981';
 
-function latestTime(artifacts: readonly Artifact[]): string | undefined {
+/** When the newest of them was made, where any says so. @public */
+export function latestTime(artifacts: readonly Artifact[]): string | undefined {
   let latest: string | undefined;
   for (const { createdAt } of artifacts) {
     const at = createdAt === undefined ? undefined : written(createdAt);

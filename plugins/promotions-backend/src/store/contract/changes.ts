@@ -26,6 +26,8 @@ export interface PipelineChanges extends TableChanges {
    * due at once, as by `wakePipelines`.
    */
   moved?: { entityRef: string; stages: string[] };
+  /** With `runs`: where the pipeline ends, for the record of deployments. */
+  finalStages?: string[];
   /**
    * Kinds of steps that wait for something that may have happened now: work of
    * the pipeline that is at such a step is looked at at once.

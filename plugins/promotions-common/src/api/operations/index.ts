@@ -1,6 +1,7 @@
 import { administrationOperations } from './administration';
 import { approvalOperations } from './approvals';
 import { bulkOperations } from './bulk';
+import { deliveryOperations } from './delivery';
 import { freightOperations } from './freight';
 import { logOperations } from './logs';
 import { matrixOperations } from './matrix';
@@ -27,6 +28,7 @@ export const operations = {
   ...approvalOperations,
   ...bulkOperations,
   ...stageOperations,
+  ...deliveryOperations,
   ...administrationOperations,
   ...serviceOperations,
 };

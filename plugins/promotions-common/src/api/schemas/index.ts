@@ -3,6 +3,7 @@ export * from './board';
 export * from './bulk';
 export * from './changes';
 export * from './clearance';
+export * from './delivery';
 export * from './deploymentEvent';
 export * from './failure';
 export * from './fleetFilter';

@@ -1,0 +1,156 @@
+import { InputError } from '@backstage/errors';
+import {
+  DeliveryFilter,
+  DeliveryMetrics,
+  DeliveryQuery,
+  Deployment,
+  DeploymentQuery,
+  Page,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  addTally,
+  deliveryFigures,
+  DeliveryRange,
+  deliveryRange,
+  DeliveryTally,
+  emptyTally,
+  periodsOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Caller } from '../../permissions/Caller';
+import {
+  DeploymentStore,
+  ListedDeployment,
+} from '../../store/delivery/DeploymentStore';
+import { toPage } from '../../store/paging';
+import { inBatches, toIso } from '../../store/rows';
+import { Fleet, ScopedPipeline } from '../scope';
+
+/** For a page, so many times its size are read in the hope that enough may be shown. */
+const GUESS = 5;
+
+/** The deployments that a caller may see, and their metrics. */
+export class Delivery {
+  readonly #store: DeploymentStore;
+
+  constructor(
+    private readonly fleet: Fleet,
+    private readonly now: () => Date = () => new Date(),
+  ) {
+    this.#store = new DeploymentStore(fleet.database);
+  }
+
+  async metrics(
+    caller: Caller,
+    query: DeliveryQuery,
+  ): Promise<DeliveryMetrics> {
+    const { groupBy = 'environment', pipelineId } = query;
+    const range = this.#rangeOf(query);
+    const periods = periodsOf(range);
+    const periodMs = periods[0].to - periods[0].from;
+    const scope = await this.fleet.scope(caller, query);
+    const pipelines = pipelineId
+      ? await scope.visible([pipelineId])
+      : byId(await scope.all());
+
+    const total = emptyTally();
+    const ofPeriod = periods.map(emptyTally);
+    const ofGroup = new Map<string | undefined, DeliveryTally>();
+    // A few at a time: while SQLite counts, the process does nothing else.
+    for (const ids of inBatches([...pipelines.keys()])) {
+      const tallies = await this.#store.tally(
+        { ...query, range },
+        ids,
+        periodMs,
+      );
+      for (const tally of tallies) {
+        const pipeline = pipelines.get(tally.pipelineId);
+        const environment = pipeline?.environmentOf(tally.stage);
+        if (!pipeline || environment === undefined) {
+          continue;
+        }
+        addTally(total, tally);
+        addTally(ofPeriod[tally.period], tally);
+        const { owners: owner, systems: system } = pipeline;
+        const keys = { environment: [environment], owner, system }[groupBy];
+        for (const key of keys.length > 0 ? keys : [undefined]) {
+          ofGroup.set(key, addTally(ofGroup.get(key) ?? emptyTally(), tally));
+        }
+      }
+    }
+
+    const now = this.now();
+    return {
+      ...written(range),
+      total: deliveryFigures(total, range, now),
+      periods: periods.map((period, n) => ({
+        ...written(period),
+        ...deliveryFigures(ofPeriod[n], period, now),
+      })),
+      groups: [...ofGroup]
+        .map(([key, tally]) => ({ key, ...deliveryFigures(tally, range, now) }))
+        .sort(
+          (a, b) =>
+            b.deployments - a.deployments ||
+            (a.key ?? '').localeCompare(b.key ?? ''),
+        ),
+    };
+  }
+
+  async list(
+    caller: Caller,
+    query: DeploymentQuery,
+  ): Promise<Page<Deployment>> {
+    const { limit = 50 } = query;
+    const asked = { ...query, range: this.#rangeOf(query) };
+    const scope = await this.fleet.scope(caller, query);
+    const first = await this.#store.list(asked, scope, limit * GUESS);
+    const ids = new Set(first.map(({ pipelineId }) => pipelineId));
+    let rows = shownOf(first, await scope.visible([...ids]));
+    if (rows.length <= limit && first.length === limit * GUESS) {
+      // Most are hidden or elsewhere: reading on could take a query for each.
+      const all = byId(await scope.all());
+      const places = (await this.#store.places([...all.keys()])).filter(place =>
+        all.get(place.pipelineId)?.environmentOf(place.stage),
+      );
+      rows = shownOf(await this.#store.list(asked, places, limit + 1), all);
+    }
+    return toPage({
+      rows,
+      limit,
+      key: row => row.key,
+      items: page => page.map(row => row.deployment),
+    });
+  }
+
+  #rangeOf(filter: DeliveryFilter): DeliveryRange {
+    const range = deliveryRange(filter, this.now());
+    if ('problem' in range) {
+      throw new InputError(range.problem);
+    }
+    return range;
+  }
+}
+
+function shownOf(
+  rows: ListedDeployment[],
+  pipelines: ReadonlyMap<string, ScopedPipeline>,
+) {
+  return rows.flatMap(({ key, origin, reached, latest, ...told }) => {
+    const pipeline = pipelines.get(told.pipelineId);
+    const environment = pipeline?.environmentOf(told.stage);
+    return pipeline && environment !== undefined
+      ? {
+          key,
+          deployment: { ...told, entityRef: pipeline.entityRef, environment },
+        }
+      : [];
+  });
+}
+
+function byId(pipelines: ScopedPipeline[]) {
+  return new Map(pipelines.map(pipeline => [pipeline.id, pipeline]));
+}
+
+function written({ from, to }: DeliveryRange) {
+  return { from: toIso(from), to: toIso(to) };
+}

@@ -1,0 +1,217 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  DeliveryMetrics,
+  Deployment,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Historian } from '../../../effects/Historian';
+import {
+  ADA,
+  CLUSTER,
+  line,
+} from '../../../engine/__testUtils__/engineFixture';
+import {
+  component,
+  createTestApi,
+} from '../../../router/__testUtils__/testApi';
+import { Random } from '../../../steps/__testUtils__/random';
+import { TestDatabase } from '../../../store/testDatabases';
+
+export const HOUR = 3_600_000;
+export const DAY = 24 * HOUR;
+
+type Outcome = 'Succeeded' | 'Failed';
+type Query = Record<string, string | number | boolean | undefined>;
+
+const COMPONENTS = [
+  { name: 'cart', owner: 'group:default/a', system: 'system:default/shop' },
+  { name: 'till', owner: 'group:default/b', system: 'system:default/shop' },
+  { name: 'wiki', owner: 'group:default/b', system: undefined },
+];
+
+/** dev → prod. Both take any version and have a target; prod has tests, too. */
+function devAndProd(): Pipeline {
+  const base = line();
+  const [dev, , prod] = base.stages;
+  Object.assign(prod.freight[0].sources, { direct: true, stages: ['dev'] });
+  prod.verification = {
+    timeout: 365 * DAY,
+    failFast: true,
+    tasks: [{ id: 'smoke', steps: prod.promotion.steps, blocking: true }],
+  };
+  return { ...base, stages: [dev, prod] };
+}
+
+/** Three components whose history the engine makes. */
+export async function deliveryWorld(database: TestDatabase) {
+  const entities = COMPONENTS.map(({ name, owner, system }) => {
+    const entity = component(name, owner);
+    if (system) {
+      entity.relations?.push({ type: 'partOf', targetRef: system });
+    }
+    return entity;
+  });
+  const api = await createTestApi(database, { entities, pipeline: null });
+  const { engine, store, state } = api;
+  let events = 0;
+
+  const driverOf = (id: string) => {
+    /** Oldest first. */
+    const versions: Array<{ freight: string; committedAt?: number }> = [];
+    /** When tests passed, by promotion. */
+    const passedAt = new Map<string | undefined, number>();
+    const runIn = async (stage: string) =>
+      (await store.listRuns(id, { stage, limit: 1 })).items.at(0);
+    return {
+      id,
+      versions,
+      passedAt,
+      /** The next version, an hour later. */
+      async build(commitAgoMs?: number) {
+        api.pass(HOUR);
+        const number = versions.length + 1;
+        const committedAt = commitAgoMs && state.now.getTime() - commitAgoMs;
+        const createdAt = state.now.toISOString();
+        const { freight } = await engine.createFreight(
+          id,
+          {
+            artifacts: [
+              {
+                kind: 'generic',
+                name: 'app',
+                version: `${number}.0`,
+                createdAt,
+              },
+              {
+                kind: 'commit',
+                name: 'source',
+                repository: 'https://git.example.com/app',
+                commit: String(number).padStart(40, 'a'),
+                ...(committedAt && {
+                  createdAt: new Date(committedAt).toISOString(),
+                }),
+              },
+            ],
+          },
+          ADA,
+        );
+        versions.push({ freight: freight.id, committedAt });
+        return freight.id;
+      },
+      async promote(stage: string, freight: string, outcome?: Outcome) {
+        await engine.createPromotion(id, { stage, freight }, ADA);
+        await api.finish(id, stage, outcome);
+        await api.settle();
+      },
+      /** The target tells of what the stage has. */
+      async report(stage: string, phase: Outcome = 'Succeeded') {
+        const run = await runIn(stage);
+        const index = versions.findIndex(one => one.freight === run?.freight);
+        if (run) {
+          const at = state.now.toISOString();
+          const about = { pipeline: id, stage, target: stage };
+          await engine.acceptEvent(
+            {
+              ...about,
+              id: `e${++events}`,
+              at,
+              revision: `${index + 1}.0`,
+              phase,
+            },
+            CLUSTER,
+          );
+          await api.settle();
+        }
+      },
+      /** Ends the tests of prod, if they run. */
+      async test(outcome?: Outcome) {
+        const run = await runIn('prod');
+        for (const task of run ? await store.listTasks(run.id) : []) {
+          if (!task.finishedAt) {
+            await api.finishTask(task.id, outcome);
+            if (outcome !== 'Failed') {
+              passedAt.set(task.promotionId, state.now.getTime());
+            }
+            await api.settle();
+          }
+        }
+      },
+    };
+  };
+
+  const pipelines = [];
+  for (const [n, about] of COMPONENTS.entries()) {
+    const { id } = await api.declare(about.name, entities[n], devAndProd());
+    pipelines.push({ ...about, ...driverOf(id) });
+  }
+  const get = async (path: string, query: Query, user?: string) => {
+    const { body } = await api.call('get', path, user).query(query);
+    expect(body.error).toBeUndefined();
+    return body;
+  };
+  return {
+    api,
+    pipelines,
+    metrics: (query: Query = {}, user?: string): Promise<DeliveryMetrics> =>
+      get('/fleet/metrics', query, user),
+    /** All that is over, but for the newest of each stage. */
+    archive: () =>
+      new Historian({
+        store,
+        limits: { keep: 1, for: 0, batch: 1000 },
+        now: () => state.now,
+        logger: mockServices.logger.mock(),
+      }).run(),
+    /** Of all pages. */
+    async deployments(query: Query = {}, user?: string) {
+      const all: Deployment[] = [];
+      let cursor: string | undefined;
+      do {
+        const page = await get(
+          '/fleet/deployments',
+          { ...query, cursor },
+          user,
+        );
+        all.push(...page.items);
+        cursor = page.nextCursor;
+      } while (cursor);
+      return all;
+    },
+  };
+}
+
+export type DeliveryWorld = Awaited<ReturnType<typeof deliveryWorld>>;
+
+/** Versions are skipped, fail, recover, are overtaken and are taken back. */
+export async function liveAtRandom(
+  { api, pipelines }: DeliveryWorld,
+  seed: number,
+  promotions: number,
+): Promise<void> {
+  const random = new Random(seed);
+  const failing = (times: number) =>
+    random.once(times) ? 'Failed' : 'Succeeded';
+  const wait = (most: number) => api.pass(1_000 + random.below(most));
+  for (let n = 0; n < promotions; n++) {
+    const pipeline = random.pick(pipelines);
+    const stage = random.pick(['dev', 'prod']);
+    for (
+      let builds = random.below(3);
+      builds > 0 || pipeline.versions.length === 0;
+      builds--
+    ) {
+      await pipeline.build(random.once(3) ? undefined : 1 + random.below(HOUR));
+    }
+    wait(2 * DAY);
+    const choice = pipeline.versions.slice(random.once(3) ? 0 : -1);
+    await pipeline.promote(stage, random.pick(choice).freight, failing(10));
+    for (let reports = random.pick([0, 1, 1, 1, 2]); reports > 0; reports--) {
+      wait(HOUR);
+      await pipeline.report(stage, failing(5));
+    }
+    if (!random.once(6)) {
+      wait(HOUR);
+      await pipeline.test(failing(3));
+    }
+  }
+}

@@ -1,0 +1,132 @@
+/* The definitions of the manual once more, from the timeline and without any code of the product. */
+import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { DAY, DeliveryWorld } from './deliveryWorld';
+
+type Driver = DeliveryWorld['pipelines'][number];
+
+const timeOf = (entry?: TimelineEntry) => entry && Date.parse(entry.at);
+
+/** @param timeline - of one stage, oldest first */
+function deploymentsIn(
+  timeline: TimelineEntry[],
+  { versions, passedAt }: Driver,
+) {
+  const entries = timeline
+    .filter(({ kind }) => kind === 'promotion.succeeded')
+    .filter(({ freight }, n, all) => freight !== all[n - 1]?.freight);
+  const stays = entries.map((entry, n) => {
+    const start = timeline.indexOf(entry);
+    const during = timeline.slice(
+      start,
+      entries[n + 1] && timeline.indexOf(entries[n + 1]),
+    );
+    const isReport = ({ kind }: TimelineEntry) => kind === 'target.reported';
+    const isSuccess = (one: TimelineEntry) =>
+      isReport(one) &&
+      one.freight === entry.freight &&
+      one.data?.phase === 'Succeeded';
+    // The target may never have left it.
+    const wasThere = timeline
+      .slice(0, start)
+      .filter(isReport)
+      .slice(-1)
+      .some(isSuccess);
+    const liveAt = timeOf(wasThere ? entry : during.find(isSuccess));
+    return {
+      promotionId: entry.promotionId,
+      at: Date.parse(entry.at),
+      number: versions.findIndex(({ freight }) => freight === entry.freight),
+      liveAt,
+      // The timeline tells only of the first time that a version is verified.
+      goodAt:
+        timeOf(during.find(({ kind }) => kind === 'stage.verified')) ??
+        (entry.stage === 'dev' ? liveAt : passedAt.get(entry.promotionId)),
+      broke: during.some(({ kind }) => kind === 'stage.failed'),
+    };
+  });
+  return stays.map(({ promotionId, at, number, liveAt, broke }, n) => {
+    const rollback = stays[n - 1]?.number > number;
+    const takenBack = stays[n + 1]?.number < number;
+    const reached = Math.max(
+      -1,
+      ...stays.slice(0, n).map(one => (one.liveAt ? one.number : -1)),
+    );
+    const delivered = !rollback && number > reached && liveAt !== undefined;
+    const commit = versions
+      .slice(reached < 0 ? number : reached + 1, number + 1)
+      .find(one => one.committedAt)?.committedAt;
+    const failed = broke || takenBack;
+    const goodAt = stays
+      .slice(takenBack ? n + 1 : n)
+      .find(one => one.goodAt)?.goodAt;
+    return {
+      promotionId,
+      at,
+      rollback,
+      delivered,
+      failed,
+      leadTimeMs: delivered && commit ? liveAt - commit : undefined,
+      restoreTimeMs: failed && goodAt ? goodAt - at : undefined,
+    };
+  });
+}
+
+/** Oldest first. */
+export async function naiveDeployments({ api, pipelines }: DeliveryWorld) {
+  const all = [];
+  for (const pipeline of pipelines) {
+    const { id, name, owner, system } = pipeline;
+    for (const stage of ['dev', 'prod']) {
+      const { items } = await api.store.listTimeline(id, {
+        stage,
+        limit: 9999,
+      });
+      for (const one of deploymentsIn(items.reverse(), pipeline)) {
+        all.push({ ...one, name, owner, system, environment: stage });
+      }
+    }
+  }
+  return all.sort((a, b) => a.at - b.at);
+}
+
+export type NaiveDeployment = Awaited<
+  ReturnType<typeof naiveDeployments>
+>[number];
+
+/** Of a range that is over. */
+export function naiveFigures(
+  all: NaiveDeployment[],
+  range: { from: string; to: string },
+) {
+  const [from, to] = [range.from, range.to].map(Date.parse);
+  const within = all.filter(({ at }) => from <= at && at < to);
+  const counted = within.filter(one => !one.rollback);
+  const failed = counted.filter(one => one.failed);
+  return {
+    deployments: counted.length,
+    deploymentsPerDay: counted.length / ((to - from) / DAY),
+    leadTime: spread(
+      counted.filter(one => one.delivered).map(one => one.leadTimeMs),
+    ),
+    failures: failed.length,
+    failureRate: counted.length ? failed.length / counted.length : undefined,
+    restoreTime: spread(failed.map(one => one.restoreTimeMs)),
+    rollbacks: within.length - counted.length,
+  };
+}
+
+function spread(values: Array<number | undefined>) {
+  const known = values.filter(ms => ms !== undefined).sort((a, b) => a - b);
+  let middle = known;
+  while (middle.length > 2) {
+    middle = middle.slice(1, -1);
+  }
+  return {
+    measured: known.length,
+    unknown: values.length - known.length,
+    medianMs: middle.length
+      ? middle.reduce((a, b) => a + b) / middle.length
+      : undefined,
+    p90Ms: known.find((_, n) => (n + 1) / known.length >= 0.9),
+  };
+}

@@ -1,0 +1,36 @@
+import {
+  DeliveryFigures,
+  DeliveryMetrics,
+} from '@promotions/backstage-plugin-promotions-common';
+import { GAUGES, Telemetry } from '../../telemetry';
+
+/** Stages without an environment count under their names, which anybody chooses. */
+const MOST_ENVIRONMENTS = 50;
+
+/**
+ * Tells the metrics service the metrics of each environment.
+ *
+ * @param latest - nothing until they have been counted once
+ */
+export function watchDelivery(
+  telemetry: Telemetry,
+  latest: () => DeliveryMetrics | undefined,
+): void {
+  const watch = (
+    gauge: keyof typeof GAUGES,
+    valueOf: (figures: DeliveryFigures) => number | undefined,
+  ) =>
+    telemetry.watch(gauge, async observe => {
+      for (const group of latest()?.groups.slice(0, MOST_ENVIRONMENTS) ?? []) {
+        const value = valueOf(group);
+        if (value !== undefined && group.key !== undefined) {
+          observe(value, { environment: group.key });
+        }
+      }
+    });
+  const seconds = (ms?: number) => ms && ms / 1_000;
+  watch('frequency', figures => figures.deploymentsPerDay);
+  watch('leadTime', figures => seconds(figures.leadTime.medianMs));
+  watch('failureRate', figures => figures.failureRate);
+  watch('restoreTime', figures => seconds(figures.restoreTime.medianMs));
+}

@@ -1,0 +1,47 @@
+import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { DeliveryMetrics } from '@promotions/backstage-plugin-promotions-common';
+import { SharedJobs } from '../../jobs/SharedJobs';
+import { Authorizer } from '../../permissions/Authorizer';
+import { fillDeployments } from '../../store/delivery/fill';
+import { Telemetry } from '../../telemetry';
+import { Fleet } from '../scope';
+import { Delivery } from './Delivery';
+import { watchDelivery } from './gauges';
+
+const COUNT_EVERY_MS = 5 * 60_000;
+
+/** What delivery metrics do without a request: fill in the past, and tell gauges. */
+export async function startDelivery(options: {
+  fleet: Fleet;
+  jobs: Pick<SharedJobs, 'schedule'>;
+  telemetry: Telemetry;
+  authorizer: Authorizer;
+  auth: AuthService;
+  logger: LoggerService;
+  now: () => Date;
+}): Promise<void> {
+  const { fleet, authorizer, auth, logger, now } = options;
+  let metrics: DeliveryMetrics | undefined;
+  let dueAt = 0;
+  const count = async () => {
+    const caller = authorizer.for(await auth.getOwnServiceCredentials());
+    metrics = await new Delivery(fleet, now).metrics(caller, {});
+  };
+  // Only where somebody collects them, who does not wait while a fleet is counted.
+  watchDelivery(options.telemetry, () => {
+    if (now().getTime() >= dueAt) {
+      dueAt = now().getTime() + COUNT_EVERY_MS;
+      count().catch(error => {
+        metrics = undefined;
+        logger.warn('The delivery metrics could not be counted', error);
+      });
+    }
+    return metrics;
+  });
+  await options.jobs.schedule({
+    id: 'fill-deployments',
+    frequency: { hours: 1 },
+    timeout: { hours: 1 },
+    fn: signal => fillDeployments(fleet.database, signal),
+  });
+}

@@ -1,0 +1,181 @@
+import { Deployment } from '../api';
+import { compareFreight, freightVersion, latestTime } from '../freight';
+import { failedPhase, hasPassed } from '../lifecycle';
+import { Freight, StageRun } from '../model';
+
+/** What is kept of a deployment, for longer than its promotion. @public */
+export interface DeploymentRecord
+  extends Omit<
+    Deployment,
+    'pipelineId' | 'entityRef' | 'environment' | 'archived'
+  > {
+  origin: string;
+  /** The newest freight of the origin that has been live in the stage. */
+  reached?: string;
+  /** Nothing of its origin has been deployed to the stage since. */
+  latest: boolean;
+}
+
+/** What a stage run says about its deployment. @public */
+export interface DeploymentProgress {
+  live: boolean;
+  verified: boolean;
+  failure?: 'deployment' | 'verification';
+}
+
+/**
+ * Neither a promotion task that fails nor a person who aborts the checks says
+ * that something is wrong with what runs.
+ *
+ * @public
+ */
+export function progressOf(run: StageRun): DeploymentProgress {
+  const failures = {
+    deploy: 'deployment',
+    verification: 'verification',
+    promotionTasks: undefined,
+  } as const;
+  const phase = run.abortedBy === undefined ? failedPhase(run) : undefined;
+  return {
+    live: hasPassed(run.deploy),
+    verified: hasPassed(run.verification),
+    failure: phase && failures[phase],
+  };
+}
+
+/** Whether anything that happens later can change it. @public */
+export function mayStillChange(record: DeploymentRecord): boolean {
+  return record.latest || isUnrestored(record);
+}
+
+function isUnrestored({ failure, restoreTimeMs }: DeploymentRecord): boolean {
+  return failure !== undefined && restoreTimeMs === undefined;
+}
+
+/**
+ * The deployments of a stage once a promotion has brought freight there.
+ *
+ * @param known - that freight, what the records name, and what lies between
+ * @public
+ */
+export function withDeployment(
+  records: DeploymentRecord[],
+  entered: Pick<
+    Deployment,
+    'promotionId' | 'stage' | 'final' | 'freight' | 'at'
+  >,
+  known: Freight[],
+): DeploymentRecord[] {
+  const find = (id?: string) => known.find(one => one.id === id);
+  const freight = find(entered.freight);
+  if (!freight) {
+    return records;
+  }
+  const { origin } = freight;
+  const previous = records.find(one => one.latest && one.origin === origin);
+  const reached = find(previous?.reached);
+  const kind = kindOf(freight, find(previous?.freight), reached);
+  const brought = reached
+    ? known.filter(
+        one =>
+          one.origin === origin &&
+          isNewer(one, reached) &&
+          !isNewer(one, freight),
+      )
+    : [freight];
+  const replaced = (one: DeploymentRecord) => ({
+    ...(kind === 'rollback' ? failed(one, 'rolledBack') : one),
+    latest: false,
+  });
+  return [
+    ...records.map(one => (one === previous ? replaced(one) : one)),
+    {
+      ...entered,
+      origin,
+      version: freightVersion(freight),
+      kind,
+      committedAt:
+        kind === 'change' ? oldestCommit(brought, reached) : undefined,
+      reached: reached?.id,
+      latest: true,
+    },
+  ];
+}
+
+/** The deployments of a stage once the run of one has come so far. @public */
+export function withProgress(
+  records: DeploymentRecord[],
+  promotionId: string,
+  { live, verified, failure }: DeploymentProgress,
+  now: string,
+): DeploymentRecord[] {
+  const own = records.find(one => one.promotionId === promotionId);
+  return records.map(record => {
+    const next = record === own && live ? goneLive(record, now) : record;
+    if (record === own && failure) {
+      return failed(next, failure);
+    }
+    return verified && next.origin === own?.origin && isUnrestored(next)
+      ? { ...next, restoreTimeMs: between(next.at, now) }
+      : next;
+  });
+}
+
+function kindOf(
+  freight: Freight,
+  replaced?: Freight,
+  reached?: Freight,
+): Deployment['kind'] {
+  if (replaced && isNewer(replaced, freight)) {
+    return 'rollback';
+  }
+  return !reached || isNewer(freight, reached) ? 'change' : 'repeat';
+}
+
+/** A new image may come with a commit that was delivered long ago. */
+function oldestCommit(brought: Freight[], reached?: Freight) {
+  const delivered = (reached && commitTime(reached)) ?? '';
+  return brought
+    .flatMap(one => commitTime(one) ?? [])
+    .filter(at => at > delivered)
+    .sort()
+    .at(0);
+}
+
+function commitTime({ artifacts }: Freight): string | undefined {
+  return latestTime(artifacts.filter(({ kind }) => kind === 'commit'));
+}
+
+function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
+  const { committedAt, liveAt = now } = record;
+  return {
+    ...record,
+    liveAt,
+    // A commit from the future tells of a wrong clock, not of a quick delivery.
+    leadTimeMs:
+      committedAt && committedAt <= liveAt
+        ? between(committedAt, liveAt)
+        : undefined,
+    reached: record.kind === 'change' ? record.freight : record.reached,
+  };
+}
+
+function failed(
+  record: DeploymentRecord,
+  failure: Deployment['failure'],
+): DeploymentRecord {
+  return {
+    ...record,
+    failure: record.failure ?? failure,
+    restoreTimeMs: undefined,
+  };
+}
+
+function isNewer(a: Freight, b: Freight): boolean {
+  return compareFreight(a, b) < 0;
+}
+
+/** The clocks of replicas differ a little. */
+function between(from: string, to: string): number {
+  return Math.max(0, Date.parse(to) - Date.parse(from));
+}
