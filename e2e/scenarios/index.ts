@@ -9,6 +9,7 @@ import { environments } from './environments';
 import { goingBack, losingHealth } from './goingBack';
 import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
+import { metrics } from './metrics';
 import { people } from './people';
 import { promoting } from './promoting';
 import { refused } from './refused';
@@ -27,6 +28,7 @@ export const scenarios: Scenario[] = [
   losingHealth,
   badImage,
   ...documents,
+  metrics,
   ...accessible,
   // The document of newsletter has no errors from then on.
   ...byEitherInput(lastMonth),

@@ -45,6 +45,10 @@ export const legacy: Scenario[] = [
         `${demo.url}/promotions/runs/${current[0].promotionId}`,
       );
       await rita.page.getByText('git-push').first().waitFor();
+
+      await rita.page.goto(`${demo.url}/catalog/default/group/team-web`);
+      await link('Charts and deployments').click();
+      await rita.page.getByRole('button', { name: /Last 30 days/ }).waitFor();
     },
   },
 ];

@@ -1,5 +1,6 @@
 import { foundImage } from '../sharedImage';
-import { eventful, everyday } from './scenes';
+import { deliverLastQuarter } from '../lastQuarter';
+import { eventful, everyday, scene } from './scenes';
 import { DIALOG, press, Screen } from './Screen';
 
 const STEPS = 'role=region[name="Steps"]';
@@ -39,6 +40,11 @@ export const pageScreens: Screen[] = [
     path: freezes,
     act: press('End the freeze audit'),
     ready: DIALOG,
+  },
+  {
+    name: 'metrics',
+    path: scene(deliverLastQuarter)('/promotions/metrics?range=lastQuarter'),
+    ready: 'text=2.0.0 to live',
   },
   {
     name: 'policies',

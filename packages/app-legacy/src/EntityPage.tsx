@@ -3,9 +3,11 @@ import {
   EntityLayout,
   EntityLinksCard,
   EntitySwitch,
+  isKind,
 } from '@backstage/plugin-catalog';
 import Grid from '@material-ui/core/Grid';
 import {
+  EntityDeliveryMetricsCard,
   EntityPromotionsCard,
   EntityPromotionsContent,
   isPromotionsAvailable,
@@ -22,6 +24,11 @@ export const entityPage = (
           <EntitySwitch.Case if={isPromotionsAvailable}>
             <Grid item md={6} xs={12}>
               <EntityPromotionsCard />
+            </Grid>
+          </EntitySwitch.Case>
+          <EntitySwitch.Case if={isKind('group')}>
+            <Grid item md={6} xs={12}>
+              <EntityDeliveryMetricsCard />
             </Grid>
           </EntitySwitch.Case>
         </EntitySwitch>

@@ -5,6 +5,7 @@
  */
 export { HasPipelinePicker } from './components/HasPipelinePicker';
 export {
+  EntityDeliveryMetricsCard,
   EntityPromotionsCard,
   EntityPromotionsContent,
   PromotionsPage,

@@ -12,7 +12,7 @@ import {
   createTestEntityPage,
 } from '@backstage/plugin-catalog-react/testUtils';
 import { entityRouteRef } from '@backstage/plugin-catalog-react';
-import plugin, { promotionsApiRef } from '.';
+import plugin, { promotionsApiRef, promotionsFleetApiRef } from '.';
 import {
   promotionsEntityCard,
   promotionsEntityContent,
@@ -22,7 +22,11 @@ import { podinfo } from './__testUtils__/entity';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 
 const apis = (api: FakePromotionsApi) =>
-  [[promotionsApiRef, api] as const, catalogApiMock()] as const;
+  [
+    [promotionsApiRef, api] as const,
+    [promotionsFleetApiRef, {}] as const,
+    catalogApiMock(),
+  ] as const;
 const plain: Entity = {
   ...podinfo,
   metadata: { ...podinfo.metadata, name: 'plain', annotations: {} },

@@ -2,6 +2,7 @@ import { createFrontendPlugin } from '@backstage/frontend-plugin-api';
 import { fleetApi, promotionsApi } from './extensions/api';
 import { hasPipelineFilter } from './extensions/catalogFilter';
 import {
+  deliveryCard,
   promotionsEntityCard,
   promotionsEntityContent,
 } from './extensions/entity';
@@ -10,6 +11,7 @@ import {
   approvalsRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
+  metricsRouteRef,
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
@@ -30,6 +32,7 @@ export const promotionsPlugin = createFrontendPlugin({
     versions: versionsRouteRef,
     approvals: approvalsRouteRef,
     freezes: freezesRouteRef,
+    metrics: metricsRouteRef,
     policies: policiesRouteRef,
     environments: environmentsRouteRef,
   },
@@ -38,6 +41,7 @@ export const promotionsPlugin = createFrontendPlugin({
     fleetApi,
     promotionsEntityContent,
     promotionsEntityCard,
+    deliveryCard,
     promotionsPage,
     hasPipelineFilter,
   ],

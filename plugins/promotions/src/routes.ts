@@ -24,6 +24,12 @@ export const approvalsRouteRef = createSubRouteRef({
   path: '/approvals',
 });
 
+/** The delivery metrics. */
+export const metricsRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/metrics',
+});
+
 /** What keeps freight out of stages for a time. */
 export const freezesRouteRef = createSubRouteRef({
   parent: rootRouteRef,

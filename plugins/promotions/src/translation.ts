@@ -3,6 +3,7 @@ import { boardTexts } from './texts/board';
 import { bulkTexts } from './texts/bulk';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
+import { deliveryTexts } from './texts/delivery';
 import { fleetTexts } from './texts/fleet';
 import { historyTexts } from './texts/history';
 import { pageTexts } from './texts/pages';
@@ -22,6 +23,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...stageTexts,
     ...promotionTexts,
     ...changesTexts,
+    ...deliveryTexts,
     ...pageTexts,
     ...filterTexts,
     ...fleetTexts,

@@ -4,11 +4,13 @@ import {
   approvalsRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
+  metricsRouteRef,
   policiesRouteRef,
   runRouteRef,
   versionsRouteRef,
 } from '../routes';
 import { ApprovalsPage } from './ApprovalsPage';
+import { MetricsPage } from './Delivery';
 import { EnvironmentsPage } from './EnvironmentsPage';
 import { FleetPage } from './FleetPage';
 import { FreezesPage } from './FreezesPage';
@@ -26,6 +28,7 @@ export function Router() {
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
         <Route path={versionsRouteRef.path} element={<VersionsPage />} />
         <Route path={freezesRouteRef.path} element={<FreezesPage />} />
+        <Route path={metricsRouteRef.path} element={<MetricsPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />
         <Route
           path={environmentsRouteRef.path}

@@ -25,3 +25,15 @@ export const promotionsEntityCard = EntityCardBlueprint.make({
       import('../components/OverviewCard').then(m => <m.OverviewCard />),
   },
 });
+
+export const deliveryCard = EntityCardBlueprint.make({
+  name: 'delivery',
+  params: {
+    type: 'content',
+    filter: { kind: 'group' },
+    loader: () =>
+      import('../components/Delivery/Summary').then(m => (
+        <m.GroupDeliveryCard />
+      )),
+  },
+});

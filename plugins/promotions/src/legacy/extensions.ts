@@ -55,6 +55,23 @@ export const EntityPromotionsCard = promotionsPlugin.provide(
 );
 
 /**
+ * The delivery metrics of what a group owns, for its page.
+ *
+ * @public
+ */
+export const EntityDeliveryMetricsCard = promotionsPlugin.provide(
+  createComponentExtension({
+    name: 'EntityDeliveryMetricsCard',
+    component: {
+      lazy: () =>
+        import('../components/Delivery/Summary').then(m =>
+          inOldApp(m.GroupDeliveryCard),
+        ),
+    },
+  }),
+);
+
+/**
  * Leads from the sidebar to the pages.
  *
  * @public

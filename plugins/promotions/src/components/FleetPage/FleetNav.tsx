@@ -14,6 +14,7 @@ import {
   approvalsRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
+  metricsRouteRef,
   policiesRouteRef,
   rootRouteRef,
   versionsRouteRef,
@@ -27,6 +28,7 @@ export function FleetNav() {
   const versions = useRouteRef(versionsRouteRef);
   const approvals = useRouteRef(approvalsRouteRef);
   const freezes = useRouteRef(freezesRouteRef);
+  const metrics = useRouteRef(metricsRouteRef);
   const policies = useRouteRef(policiesRouteRef);
   const environments = useRouteRef(environmentsRouteRef);
   const inbox = useInbox();
@@ -48,6 +50,7 @@ export function FleetNav() {
             })
           : t('nav.approvals'),
     },
+    { href: metrics?.(), label: t('delivery.nav'), filtered: true },
   ];
   const settings = [
     mayFreeze.allowed && { href: freezes?.(), label: t('nav.freezes') },

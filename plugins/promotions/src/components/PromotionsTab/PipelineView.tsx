@@ -15,6 +15,7 @@ import { useRollback } from '../../hooks/useRollback';
 import { TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
 import { ActionError, Loading, Problem, useVersion } from '../common';
+import { EntityDelivery } from '../Delivery/Summary';
 import { FreightStrip } from '../FreightStrip';
 import { NewFreightDialog } from '../NewFreightDialog';
 import { BreakGlassDialog, PromoteDialog } from '../PromoteDialog';
@@ -183,6 +184,7 @@ export function PipelineView(props: PipelineViewProps) {
             open={state.history !== 'hidden'}
             onToggle={show => change({ history: show ? undefined : 'hidden' })}
           />
+          <EntityDelivery entityRef={pipeline.entityRef} />
           <StagePanel
             board={board}
             live={live}

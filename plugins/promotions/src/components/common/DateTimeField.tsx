@@ -5,6 +5,8 @@ import styles from './common.module.css';
 export function DateTimeField(props: {
   label: string;
   description?: string;
+  /** Without a time. */
+  type?: 'date';
   value: string;
   onChange(value: string): void;
   /** What is wrong with the value. */
@@ -20,7 +22,7 @@ export function DateTimeField(props: {
       </label>
       <input
         id={id}
-        type="datetime-local"
+        type={props.type ?? 'datetime-local'}
         className={styles.fieldInput}
         value={props.value}
         aria-invalid={problem !== undefined}

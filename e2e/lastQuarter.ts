@@ -1,0 +1,70 @@
+import knex from 'knex';
+import path from 'node:path';
+import { Demo } from './Demo';
+import { accepted, MadePipeline, stageAfter } from './MadePipeline';
+
+const HOUR = 3_600_000;
+const DAY = 24 * HOUR;
+
+/** How many hours ago each version was committed. The last does not say. */
+const COMMITTED = [50, 30, 20, 9, 2, undefined];
+
+let made: Promise<void> | undefined;
+
+/** A component that deployed every other week of last quarter, and went back once. */
+export function deliverLastQuarter(demo: Demo): Promise<void> {
+  made ??= deliver(demo);
+  return made;
+}
+
+async function deliver(demo: Demo): Promise<void> {
+  const pipeline = await MadePipeline.create(demo, 'catalogue', [
+    stageAfter([], 'live'),
+  ]);
+  const versions: string[] = [];
+  const promotions: string[] = [];
+  for (const [n, hours] of COMMITTED.entries()) {
+    const commit = {
+      kind: 'commit',
+      name: 'app',
+      repository: `${demo.gitUrl}/git/newsletter.git`,
+      commit: String(n + 1).repeat(40),
+      tag: `2.${n}.0`,
+      createdAt: hours && new Date(Date.now() - hours * HOUR).toISOString(),
+    };
+    const { id } = await accepted<{ id: string }>(
+      demo,
+      'rita',
+      `/pipelines/${pipeline.id}/freight`,
+      { body: { artifacts: [commit] } },
+    );
+    versions.push(id);
+  }
+  for (const n of [0, 1, 2, 1, 3, 4, 5]) {
+    promotions.push(await pipeline.ship(versions[n], 'live'));
+  }
+  await moveToLastQuarter(demo, promotions);
+}
+
+/** The clock of the backend cannot be set, so what it has recorded is dated back. */
+async function moveToLastQuarter(demo: Demo, promotions: string[]) {
+  const now = new Date();
+  const month = now.getUTCMonth();
+  const start = Date.UTC(now.getUTCFullYear(), month - (month % 3) - 3, 2);
+  const database = knex({
+    client: 'better-sqlite3',
+    connection: { filename: path.join(demo.dataDir, 'db/promotions.sqlite') },
+    useNullAsDefault: true,
+  });
+  try {
+    for (const [n, id] of promotions.entries()) {
+      const ms = now.getTime() - (start + n * 14 * DAY);
+      await database.raw(
+        'update deployments set at = at - :ms, live_at = live_at - :ms, committed_at = committed_at - :ms where promotion_id = :id',
+        { ms, id },
+      );
+    }
+  } finally {
+    await database.destroy();
+  }
+}

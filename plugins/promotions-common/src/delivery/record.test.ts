@@ -1,0 +1,75 @@
+import { Freight, StageRun } from '../model';
+import {
+  DeploymentRecord,
+  progressOf,
+  withDeployment,
+  withProgress,
+} from './record';
+
+const HOUR = 3_600_000;
+const at = (hour: number) => new Date(Date.UTC(2026, 0, 1, hour)).toISOString();
+const GOOD = { live: true, verified: true };
+
+function version(built: number, committed: number, origin = 'app'): Freight {
+  const source = { name: 'app', repository: 'example.com/app' };
+  return {
+    id: `f${built}`,
+    origin,
+    alias: `a${built}`,
+    metadata: {},
+    labels: {},
+    createdAt: at(built),
+    createdBy: 'origin:app',
+    artifacts: [
+      { ...source, kind: 'image', tag: `${built}`, createdAt: at(built) },
+      { ...source, kind: 'commit', commit: 'abc', createdAt: at(committed) },
+    ],
+  };
+}
+
+/** One an hour from hour 10 on. */
+function deploy(all: Freight[], progress = all.map(() => GOOD)) {
+  return all.reduce<DeploymentRecord[]>((records, { id }, n) => {
+    const entered = {
+      promotionId: id,
+      freight: id,
+      stage: 'prod',
+      final: true,
+      at: at(10 + n),
+    };
+    return withProgress(
+      withDeployment(records, entered, all),
+      id,
+      progress[n],
+      entered.at,
+    );
+  }, []);
+}
+
+it('a rebuild of a delivered commit, and a commit from the future, have no lead time', () => {
+  const records = deploy([version(2, 1), version(3, 1), version(4, 20)]);
+  expect(records.map(one => one.leadTimeMs)).toEqual([
+    9 * HOUR,
+    undefined,
+    undefined,
+  ]);
+});
+
+it('freight of another origin neither rolls back nor restores', () => {
+  const bad = { live: true, verified: false, failure: 'verification' };
+  expect(
+    deploy([version(3, 1), version(2, 1, 'config')], [bad, GOOD]),
+  ).toMatchObject([
+    { latest: true, failure: 'verification', restoreTimeMs: undefined },
+    { latest: true, kind: 'change' },
+  ]);
+});
+
+it.each<[Partial<StageRun>, string | undefined]>([
+  [{ deploy: 'Failed' }, 'deployment'],
+  [{ verification: 'Failed' }, 'verification'],
+  [{ verification: 'Failed', abortedBy: 'user:default/ada' }, undefined],
+  [{ promotionTasks: 'Failed' }, undefined],
+])('the failure of a run with %j is %s', (run, failure) => {
+  expect(progressOf(run as StageRun).failure).toBe(failure);
+});

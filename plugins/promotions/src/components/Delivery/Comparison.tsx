@@ -1,0 +1,101 @@
+import { useState } from 'react';
+import { useLocation } from 'react-router-dom';
+import { Button, Link } from '@backstage/ui';
+import {
+  DeliveryFilter,
+  DeliveryMetrics,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useLanguage } from '../../hooks/useLanguage';
+import { useTexts } from '../../hooks/useTexts';
+import { rangeText } from '../../lib/deliveryRange';
+import { shortRef } from '../../lib/fleetFilter';
+import { CsvButton, Loading, Problem, Section } from '../common';
+import { Choice } from './Choice';
+import { Rows } from './Rows';
+import { Compared, sheetOf } from './sheet';
+import { useMetrics } from './useMetrics';
+import { METRICS, useReadings } from './useReadings';
+import { GROUPINGS, useView } from './useView';
+import styles from './Delivery.module.css';
+
+const FIRST_ROWS = 15;
+const MORE_ROWS = 100;
+
+/** The numbers as a table, each of whose groups leads to its own metrics. */
+export function Comparison(props: {
+  filter: DeliveryFilter;
+  /** By environment. */
+  metrics: DeliveryMetrics;
+}) {
+  const t = useTexts();
+  const language = useLanguage();
+  const read = useReadings();
+  const { pathname, search } = useLocation();
+  const [{ by }, change] = useView();
+  const [shown, setShown] = useState(FIRST_ROWS);
+  const groupBy = by === 'owner' || by === 'system' ? by : undefined;
+  const other = useMetrics({ ...props.filter, groupBy }, groupBy !== undefined);
+  const { from, to, periods } = props.metrics;
+  const groups = (groupBy ? other.data : props.metrics)?.groups;
+  const rows: Compared[] | undefined =
+    by === 'period' ? periods : groups?.map(group => ({ ...group, from, to }));
+  const nameOf = (row: Compared) => {
+    if (row.key === undefined) {
+      return by === 'period' ? rangeText(row, language) : t('delivery.none');
+    }
+    const query = new URLSearchParams(search);
+    query.set(by, row.key);
+    return (
+      <Link href={`${pathname}?${query}`}>
+        {groupBy ? shortRef(row.key) : row.key}
+      </Link>
+    );
+  };
+  return (
+    <Section
+      title={t('delivery.table')}
+      actions={
+        <div className={styles.controls}>
+          {rows && (
+            <CsvButton
+              name={`delivery-metrics-by-${by}`}
+              rows={() => sheetOf(rows)}
+            />
+          )}
+          <Choice
+            label={t('delivery.byLabel')}
+            values={GROUPINGS}
+            value={by}
+            textOf={value => t(`delivery.by.${value}`)}
+            onChange={value => change({ by: value })}
+          />
+        </div>
+      }
+    >
+      {other.loading && <Loading heights={[120]} />}
+      {other.error && <Problem error={other.error} onRetry={other.refresh} />}
+      {rows && (
+        <Rows
+          rows={rows.slice(0, shown)}
+          keyOf={row => row.key ?? row.from}
+          columns={[
+            { heading: t(`delivery.column.${by}`), cell: nameOf },
+            {
+              heading: t('delivery.list.title'),
+              cell: row => row.deployments.toLocaleString(language),
+            },
+            ...METRICS.map(metric => ({
+              heading: t(`delivery.metric.${metric}`),
+              cell: (row: Compared) => read(metric, row).text,
+            })),
+          ]}
+        />
+      )}
+      {rows && rows.length > shown && (
+        <Button variant="secondary" onPress={() => setShown(shown + MORE_ROWS)}>
+          {t('delivery.moreRows')}
+        </Button>
+      )}
+    </Section>
+  );
+}

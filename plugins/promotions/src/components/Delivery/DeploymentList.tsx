@@ -1,0 +1,150 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { EntityRefLink } from '@backstage/plugin-catalog-react';
+import { Button, Link } from '@backstage/ui';
+import {
+  DeliveryFilter,
+  Deployment,
+  DeploymentQuery,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
+import { useLanguage } from '../../hooks/useLanguage';
+import { usePages } from '../../hooks/usePages';
+import { usePipelineHref } from '../../hooks/usePipelineHref';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+import { durationText } from '../../lib/time';
+import { ExactTime, Hint, Loading, Problem, StatusBadge } from '../common';
+import { Rows } from './Rows';
+import { Metric, NOTHING } from './useReadings';
+import styles from './Delivery.module.css';
+
+const BEHIND: Record<Metric, DeploymentQuery> = {
+  frequency: {},
+  leadTime: { sort: 'leadTime' },
+  failureRate: { failed: true },
+  restoreTime: { failed: true, sort: 'restoreTime' },
+};
+
+/** The deployments behind a metric. */
+export function DeploymentList(props: {
+  filter: DeliveryFilter;
+  metric: Metric;
+}) {
+  const t = useTexts();
+  const language = useLanguage();
+  const api = useApi(promotionsFleetApiRef);
+  const query = { ...props.filter, ...BEHIND[props.metric], rollbacks: false };
+  const { data, error, refresh, loadMore } = usePages(
+    page => api.listDeployments({ ...query, ...page }),
+    { key: JSON.stringify(query), size: 20 },
+  );
+  if (!data) {
+    return error ? (
+      <Problem error={error} onRetry={refresh} />
+    ) : (
+      <Loading heights={[320]} />
+    );
+  }
+  if (data.items.length === 0) {
+    return <Hint>{t('delivery.list.empty')}</Hint>;
+  }
+  const duration = (ms: number | undefined, otherwise: string) =>
+    ms === undefined ? otherwise : durationText(ms, language);
+  return (
+    <>
+      <Rows
+        rows={data.items}
+        keyOf={one => one.promotionId}
+        columns={[
+          {
+            heading: t('delivery.list.deployment'),
+            cell: one => <Name deployment={one} />,
+          },
+          {
+            heading: t('delivery.list.component'),
+            cell: one => (
+              <EntityRefLink
+                entityRef={one.entityRef}
+                defaultKind="component"
+                hideIcon
+              />
+            ),
+          },
+          {
+            heading: t('delivery.list.at'),
+            cell: one => <ExactTime at={one.at} />,
+          },
+          {
+            heading: t('delivery.list.leadTime'),
+            cell: ({ leadTimeMs, kind, liveAt }) =>
+              duration(
+                leadTimeMs,
+                kind === 'change' && liveAt ? t('delivery.unknown') : NOTHING,
+              ),
+          },
+          {
+            heading: t('delivery.list.outcome'),
+            cell: one => <Outcome deployment={one} />,
+          },
+          {
+            heading: t('delivery.metric.restoreTime'),
+            cell: ({ restoreTimeMs, failure }) =>
+              duration(
+                restoreTimeMs,
+                failure ? t('delivery.list.notRestored') : NOTHING,
+              ),
+          },
+        ]}
+      />
+      {loadMore && (
+        <Button variant="secondary" onPress={loadMore}>
+          {t('delivery.list.more')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** An archived promotion has no page: its version is shown in its pipeline. */
+function Name({ deployment }: { deployment: Deployment }) {
+  const t = useTexts();
+  const runHref = useRunHref();
+  const pipelineHref = usePipelineHref();
+  const {
+    pipelineId: id,
+    entityRef,
+    freight,
+    version,
+    stage,
+    archived,
+  } = deployment;
+  return (
+    <>
+      <Link
+        href={
+          archived
+            ? pipelineHref({ id, entityRef }, { freight })
+            : runHref(deployment.promotionId)
+        }
+      >
+        {t('delivery.list.name', { version, stage })}
+      </Link>{' '}
+      {archived && (
+        <span className={styles.note}>{t('delivery.list.archived')}</span>
+      )}
+    </>
+  );
+}
+
+function Outcome({ deployment }: { deployment: Deployment }) {
+  const t = useTexts();
+  const { failure, liveAt } = deployment;
+  const [state, tone] = liveAt
+    ? (['live', 'success'] as const)
+    : (['notLive', 'neutral'] as const);
+  return (
+    <StatusBadge plain tone={failure ? 'danger' : tone}>
+      {t(`delivery.outcome.${failure ?? state}`)}
+    </StatusBadge>
+  );
+}

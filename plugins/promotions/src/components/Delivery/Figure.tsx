@@ -1,0 +1,17 @@
+import { DeliveryFigures } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { Metric, useReadings } from './useReadings';
+import styles from './Delivery.module.css';
+
+/** One metric, with what it rests on. */
+export function Figure(props: { metric: Metric; figures: DeliveryFigures }) {
+  const t = useTexts();
+  const { text, notes } = useReadings()(props.metric, props.figures);
+  return (
+    <dl className={styles.figure}>
+      <dt>{t(`delivery.metric.${props.metric}`)}</dt>
+      <dd className={styles.value}>{text}</dd>
+      <dd className={styles.note}>{notes.filter(Boolean).join(' ')}</dd>
+    </dl>
+  );
+}

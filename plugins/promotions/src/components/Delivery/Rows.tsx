@@ -1,0 +1,41 @@
+import { ReactNode } from 'react';
+import { Card, CardBody } from '@backstage/ui';
+import styles from './Delivery.module.css';
+
+/** A table whose first column names its rows. */
+export function Rows<T>(props: {
+  rows: T[];
+  keyOf(row: T): string;
+  columns: Array<{ heading: string; cell(row: T): ReactNode }>;
+}) {
+  const [first, ...others] = props.columns;
+  return (
+    <Card>
+      <CardBody>
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              {props.columns.map(({ heading }) => (
+                <th key={heading} scope="col">
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {props.rows.map(row => (
+              <tr key={props.keyOf(row)}>
+                <th scope="row">{first.cell(row)}</th>
+                {others.map(({ heading, cell }) => (
+                  <td key={heading} data-heading={heading}>
+                    {cell(row)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </CardBody>
+    </Card>
+  );
+}

@@ -1,0 +1,17 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { DeliveryQuery } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
+import { usePolling } from '../../hooks/usePolling';
+
+/** They change slowly, and a fleet takes a while to count. */
+const EVERY = 5 * 60_000;
+
+export function useMetrics(query: DeliveryQuery, enabled = true) {
+  const api = useApi(promotionsFleetApiRef);
+  return usePolling({
+    key: JSON.stringify(query),
+    enabled,
+    load: () => api.getDeliveryMetrics(query),
+    interval: () => EVERY,
+  });
+}

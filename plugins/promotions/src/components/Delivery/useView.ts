@@ -1,0 +1,30 @@
+import { useAddress } from '../../hooks/useAddress';
+import { RANGES } from '../../lib/deliveryRange';
+import { METRICS } from './useReadings';
+
+export const GROUPINGS = ['environment', 'owner', 'system', 'period'] as const;
+export const STAGES = ['final', 'all'] as const;
+
+function viewOf(params: URLSearchParams) {
+  const text = (name: string) => params.get(name) ?? undefined;
+  const oneOf = <T>(name: string, values: readonly T[]) =>
+    values.find(value => value === text(name));
+  return {
+    range: oneOf('range', RANGES) ?? 'month',
+    first: text('first'),
+    last: text('last'),
+    stages: oneOf('stages', STAGES) ?? 'final',
+    by: oneOf('by', GROUPINGS) ?? 'environment',
+    /** Whose deployments are listed, and the start of the bar that they are of. */
+    metric: oneOf('metric', METRICS) ?? 'frequency',
+    period: text('period'),
+  };
+}
+
+export type View = ReturnType<typeof viewOf>;
+
+/** What the page shows, kept in the address beside the filter of the fleet. */
+export function useView(): [View, (changes: Partial<View>) => void] {
+  const [params, change] = useAddress();
+  return [viewOf(params), change];
+}
