@@ -51,7 +51,7 @@ export const bulkTexts = {
     again: 'Try {{number}} again',
     stop: 'Stop',
     cancel: 'Cancel',
-    close: 'Close',
+    close: 'Done',
   },
   versions: {
     nav: 'Find a version',
@@ -76,6 +76,12 @@ export const bulkTexts = {
       arrives: 'On its way to {{stage}}',
       waits: 'Waits for {{stage}}',
       ran: 'Ran in {{stage}}',
+    },
+    since: {
+      runs: 'arrived',
+      arrives: 'requested',
+      waits: 'requested',
+      ran: 'left',
     },
     nowhere: 'In no stage',
     rejected: 'Rejected: {{reason}}',

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   BulkRow,
@@ -57,6 +57,9 @@ describe('actions in bulk', () => {
     await screen.findByText('The database is away.');
     await press('Try 1 again');
     await screen.findByText('Accepted: 2');
+    await waitFor(() =>
+      expect(screen.getByText('Done').closest('button')).toHaveFocus(),
+    );
 
     const { calls } = createPromotion.mock;
     const shown = { stage: 'prod', freight: 'new', replaces: 'old' };

@@ -1,4 +1,4 @@
-import { FormEvent, useId, useState } from 'react';
+import { FormEvent, useEffect, useId, useRef, useState } from 'react';
 import {
   Button,
   DialogBody,
@@ -42,9 +42,18 @@ export function BulkDialog(props: {
   const number = String(open.length);
   const leave = results.size > 0 ? t('bulk.close') : t('bulk.cancel');
 
+  // The button that was pressed goes away with the last row.
+  const leaveButton = useRef<HTMLButtonElement>(null);
+  const isOver = results.size > 0 && open.length === 0;
+  useEffect(() => {
+    if (isOver) {
+      leaveButton.current?.focus();
+    }
+  }, [isOver]);
+
   const close = () => {
     props.onClose();
-    if (busy || results.size > 0) {
+    if (results.size > 0) {
       props.onDone();
     }
   };
@@ -105,7 +114,11 @@ export function BulkDialog(props: {
         </form>
       </DialogBody>
       <DialogFooter>
-        <Button variant="secondary" onPress={busy ? stop : close}>
+        <Button
+          ref={leaveButton}
+          variant="secondary"
+          onPress={busy ? stop : close}
+        >
           {busy ? t('bulk.stop') : leave}
         </Button>
         {open.length > 0 && (

@@ -65,18 +65,29 @@ export function HitTable({ hits }: { hits: VersionHit[] }) {
 
 function Places({ places, rejections }: VersionHit['freight'][number]) {
   const t = useTexts();
+  const isRejected = (stage: string) =>
+    rejections.some(it => !it.stage || it.stage === stage);
   return (
     <ul className={styles.places}>
       {places.length === 0 && <li>{t('versions.nowhere')}</li>}
       {places.map(({ stage, environment, state, since }) => (
         <li key={stage}>
-          <StatusBadge plain tone={TONES[state]}>
+          <StatusBadge
+            plain
+            tone={
+              state === 'runs' && isRejected(stage) ? 'warning' : TONES[state]
+            }
+          >
             {t(`versions.place.${state}`, {
               stage:
                 stage === environment ? stage : `${stage} (${environment})`,
             })}
           </StatusBadge>
-          {since && <RelativeTime at={since} />}
+          {since && (
+            <span className={styles.since}>
+              {t(`versions.since.${state}`)} <RelativeTime at={since} />
+            </span>
+          )}
         </li>
       ))}
       {rejections.map(({ stage, reason }) => (
