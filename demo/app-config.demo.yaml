@@ -14,6 +14,8 @@ catalog:
       target: ../../demo/catalog/org.yaml
     - type: file
       target: ../../demo/catalog/handbook.yaml
+    - type: file
+      target: ../../demo/catalog/fleet.yaml
     - type: url
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/podinfo/main/catalog-info.yaml
     - type: url
@@ -31,6 +33,10 @@ promotions:
   workingDirectory: ${PROMOTIONS_DATA:-../../.demo}/work
   documents:
     refreshInterval: { seconds: 10 }
+  templates:
+    documents:
+      - $file: templates/service-1.yaml
+      - $file: templates/service-2.yaml
   discovery:
     interval: { seconds: 5 }
   grants:

@@ -3,6 +3,28 @@ import { HumanDuration } from '@backstage/types';
 export interface Config {
   /** Promotions for Backstage. */
   promotions?: {
+    /** Pipeline templates. */
+    templates?: {
+      /** The text of each version. Include files with `$file`. */
+      documents?: string[];
+      /** By template. What is set here cannot be changed on the page. */
+      rollouts?: {
+        [template: string]: {
+          /** For all components that `next` does not select. */
+          version: number;
+          /** Another version for some components. */
+          next?: {
+            version: number;
+            /** Filter predicate of the catalog. Default: all entities. */
+            entities?: { [key: string]: unknown };
+            /** Percent of those entities. Default: 100. */
+            share?: number;
+          };
+          /** Filter predicate of the components that get it without an annotation. */
+          assign?: { [key: string]: unknown };
+        };
+      };
+    };
     /** Pipeline documents. */
     documents?: {
       /**

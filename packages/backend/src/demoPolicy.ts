@@ -32,6 +32,7 @@ import {
   promotionCreatePermission,
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
+  templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 
 const VISITORS = 'group:default/visitors';
@@ -98,7 +99,10 @@ export class DemoPolicy implements PermissionPolicy {
         ? ALLOW
         : DENY;
     }
-    if (isPermission(permission, policyManagePermission)) {
+    if (
+      isPermission(permission, policyManagePermission) ||
+      isPermission(permission, templateManagePermission)
+    ) {
       return claims.includes(PLATFORM) ? ALLOW : DENY;
     }
     return ALLOW;

@@ -1,4 +1,5 @@
 import { createBackend } from '@backstage/backend-defaults';
+import { catalogModulePipelineTemplates } from '@promotions/backstage-plugin-promotions-backend';
 import { demoAuthModule } from './demoAuth';
 import { demoPolicyModule } from './demoPolicy';
 
@@ -13,6 +14,7 @@ backend.add(import('@backstage/plugin-permission-backend'));
 backend.add(import('@backstage/plugin-signals-backend'));
 
 backend.add(import('@promotions/backstage-plugin-promotions-backend'));
+backend.add(catalogModulePipelineTemplates);
 backend.add(
   import('@promotions/backstage-plugin-promotions-backend-module-git'),
 );

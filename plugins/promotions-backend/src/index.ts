@@ -5,3 +5,4 @@
  */
 export { promotionsPlugin as default } from './plugin';
 export * from './permissions';
+export { catalogModulePipelineTemplates } from './templates/catalogModule';

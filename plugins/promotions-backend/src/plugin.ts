@@ -55,6 +55,7 @@ import { engineSteps } from './steps/engineSteps';
 import { DatabaseStore } from './store/DatabaseStore';
 import { withCauses } from './support/withCauses';
 import { metricsRef, Telemetry, tracingRef } from './telemetry';
+import { createTemplates } from './templates/createTemplates';
 import { Histories } from './watch/Histories';
 import { Watcher } from './watch/Watcher';
 import { WatchedPipelines } from './watch/WatchedPipelines';
@@ -243,7 +244,15 @@ export const promotionsPlugin = createBackendPlugin({
         const watched = new WatchedPipelines(store, watcher, id =>
           queue.wake({ kind: 'pipeline', id }),
         );
+        const templates = createTemplates({
+          ...{ catalog, auth, registry, environments, logger, now },
+          config: services.config,
+          database: store.database,
+          reachFor: outbounds.reachFor,
+          saved: summary => watched.follow(summary, { isWoken: true }),
+        });
         const pipelines = new PipelineCatalog({
+          templated: templates.pipelines,
           catalog,
           auth,
           reader: services.reader,
@@ -327,6 +336,7 @@ export const promotionsPlugin = createBackendPlugin({
             logger,
             events: { senders, receiver },
             health,
+            templates,
             maxBodyBytes: config.limits.requestBytes,
             baseUrl: await services.discovery.getExternalBaseUrl('promotions'),
           }),
@@ -359,6 +369,7 @@ export const promotionsPlugin = createBackendPlugin({
             timeout: { minutes: 10 },
             fn: signal => pipelines.syncAll(signal),
           });
+          await templates.schedule(jobs, refresh);
           await scheduler.scheduleTask({
             id: 'watch-pipelines',
             frequency: refresh,

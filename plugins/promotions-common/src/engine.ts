@@ -23,3 +23,4 @@ export * from './status/stageState';
 export * from './steps';
 export { keptByText } from './support/kept';
 export { entityName, listed, withoutMarks } from './support/sentences';
+export * from './templates';

@@ -2,9 +2,13 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import {
+  PipelineSummary,
+  TEMPLATE_REF_PREFIX,
+} from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
 import { DocumentReading, PipelineDocumentUpdate, Store } from '../store/Store';
+import { TemplatedPipelines } from '../templates/TemplatedPipelines';
 import {
   DocumentFiles,
   DocumentFilesOptions,
@@ -27,6 +31,8 @@ export interface PipelineCatalogOptions extends DocumentFilesOptions {
   now: () => Date;
   /** Entities whose documents are read at a time. */
   concurrency: number;
+  /** Looks after the entities without a document of their own. */
+  templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'handOver'>;
   /** A pipeline was read; what is in force may have changed. */
   saved(summary: PipelineSummary): Promise<void>;
 }
@@ -107,11 +113,12 @@ export class PipelineCatalog {
       );
       await store.noteRead(unchanged, now());
     }
+    const templated = await this.options.templated?.entityRefs();
     for (const entityRef of await store.listPipelineEntities()) {
       if (signal?.aborted) {
         return;
       }
-      if (!declared.has(entityRef)) {
+      if (!declared.has(entityRef) && !templated?.has(entityRef)) {
         await this.#syncByRef(entityRef);
       }
     }
@@ -168,12 +175,14 @@ export class PipelineCatalog {
    * while all were listed may be missing from the list and still be there.
    */
   async #syncByRef(entityRef: string): Promise<void> {
-    const { catalog, auth, store, now } = this.options;
+    const { catalog, auth, store, now, templated } = this.options;
     const entity = await findEntity(catalog, auth, entityRef);
     if (entity && declaresPipelines(entity)) {
       await this.syncEntity(entity);
     } else {
-      await store.archivePipelines(entityRef, [], now());
+      await (templated
+        ? templated.sync(entityRef, entity)
+        : store.archivePipelines(entityRef, [], now()));
       this.#files.forget(entityRef);
       this.#settled.forget(entityRef);
     }
@@ -182,9 +191,9 @@ export class PipelineCatalog {
   async #readEntity(entityRef: string, entity: Entity): Promise<void> {
     const { store, now, resolveUrl } = this.options;
     const stored = toStoredEntity(entity);
-    const { items } = await store.listPipelines({ entityRef, limit: ALL });
-    const active = items.filter(({ state }) => state !== 'Archived');
     const references = documentReferences(entity, resolveUrl);
+    const items = await this.#pipelinesOf(entityRef, references);
+    const active = items.filter(({ state }) => state !== 'Archived');
     const kept: Saved[] = [];
     const takenNames = new Map<string, string>();
     for (const reference of references) {
@@ -214,6 +223,26 @@ export class PipelineCatalog {
     } else {
       this.#settled.forget(entityRef);
     }
+  }
+
+  /** One that came from a template goes on with the first document. */
+  async #pipelinesOf(
+    entityRef: string,
+    references: DocumentReference[],
+  ): Promise<PipelineSummary[]> {
+    const { store, templated } = this.options;
+    const list = async () =>
+      (await store.listPipelines({ entityRef, limit: ALL })).items;
+    const items = await list();
+    const made = items.find(({ document }) =>
+      document.ref.startsWith(TEMPLATE_REF_PREFIX),
+    );
+    if (!made || !templated) {
+      return items;
+    }
+    await templated.handOver(made, references[0]?.ref);
+    this.#files.forget(entityRef);
+    return list();
   }
 
   /** @returns the pipelines that the file stands for from now on */

@@ -1,8 +1,12 @@
 import { AuthService } from '@backstage/backend-plugin-api';
-import { CATALOG_FILTER_EXISTS } from '@backstage/catalog-client';
+import {
+  CATALOG_FILTER_EXISTS,
+  EntityFilterQuery,
+} from '@backstage/catalog-client';
 import { Entity } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PIPELINE_REF_ANNOTATION } from '@promotions/backstage-plugin-promotions-common';
+import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/engine';
 
 const PAGE = 500;
 
@@ -19,19 +23,26 @@ export async function* declaringEntities(
   catalog: CatalogService,
   auth: AuthService,
 ): AsyncGenerator<Entity[]> {
+  const filter = {
+    [`metadata.annotations.${PIPELINE_REF_ANNOTATION}`]: CATALOG_FILTER_EXISTS,
+  };
+  for await (const entities of entitiesOf(catalog, auth, filter)) {
+    yield entities.filter(declaresPipelines);
+  }
+}
+
+/** The entities of a filter, a page at a time. */
+export async function* entitiesOf(
+  catalog: CatalogService,
+  auth: AuthService,
+  filter: EntityFilterQuery,
+): AsyncGenerator<Entity[]> {
   let cursor: string | undefined;
   do {
     const credentials = await auth.getOwnServiceCredentials();
     const page = await catalog.queryEntities(
       cursor === undefined
-        ? {
-            filter: {
-              [`metadata.annotations.${PIPELINE_REF_ANNOTATION}`]:
-                CATALOG_FILTER_EXISTS,
-            },
-            fields: FIELDS,
-            limit: PAGE,
-          }
+        ? { filter, fields: FIELDS, limit: PAGE }
         : { cursor, fields: FIELDS, limit: PAGE },
       { credentials },
     );
@@ -51,6 +62,8 @@ export async function findEntity(
   });
 }
 
+/** Whether it has documents of its own. */
 export function declaresPipelines(entity: Entity): boolean {
-  return entity.metadata.annotations?.[PIPELINE_REF_ANNOTATION] !== undefined;
+  const ref = entity.metadata.annotations?.[PIPELINE_REF_ANNOTATION];
+  return ref !== undefined && ref !== FROM_TEMPLATE;
 }

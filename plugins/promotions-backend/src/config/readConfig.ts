@@ -207,7 +207,8 @@ export function readConfig(
   };
 }
 
-function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
+/** @throws InputError that names the key which is wrong */
+export function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (!result.success) {
     throw new InputError(

@@ -227,6 +227,15 @@ function askedOf({
     createPolicy: [{ body: policy }],
     updatePolicy: [{ params: { policyId: 'config:ours' }, body: policy }],
     deletePolicy: [{ params: { policyId: 'config:ours' } }],
+    listTemplates: [{}],
+    listTemplateAssignments: [{}],
+    publishTemplate: [{ body: { document: 'kind: PipelineTemplate' } }],
+    previewTemplateRollout: [
+      { params: { template: 'service' }, body: { version: 1 } },
+    ],
+    setTemplateRollout: [
+      { params: { template: 'service' }, body: { version: 1 } },
+    ],
     listEnvironments: [{}],
     createEnvironment: [{ body: { name: 'environment' } }],
     updateEnvironment: [

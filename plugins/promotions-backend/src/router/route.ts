@@ -122,6 +122,7 @@ function created({ status, body }: Answer<Operation>): JsonObject | undefined {
 /** What is worth finding again; artifacts and documents are elsewhere. */
 const AUDITED_FIELDS = [
   'alias',
+  'assign',
   'autoPromotion',
   'autoRollback',
   'comment',
@@ -133,6 +134,7 @@ const AUDITED_FIELDS = [
   'gate',
   'labels',
   'name',
+  'next',
   'origin',
   'override',
   'phase',
@@ -144,6 +146,7 @@ const AUDITED_FIELDS = [
   'status',
   'target',
   'ttl',
+  'version',
   'windows',
 ];
 

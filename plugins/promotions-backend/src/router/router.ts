@@ -17,6 +17,7 @@ import { Engine } from '../engine/createEngine';
 import { Fleet } from '../fleet/scope';
 import { Authorizer } from '../permissions/Authorizer';
 import { Previewer } from '../preview/Previewer';
+import { Templates } from '../templates/createTemplates';
 import { addAdministrationRoutes } from './administration';
 import { addApprovalRoutes } from './approvals';
 import { addBulkRoutes } from './bulk';
@@ -37,6 +38,7 @@ import { addPromotionRoutes } from './promotions';
 import { addRunRoutes } from './runs';
 import { addServiceRoutes } from './service';
 import { addStageRoutes } from './stages';
+import { addTemplateRoutes } from './templates';
 
 /** What {@link createRouter} needs. */
 export interface RouterOptions {
@@ -49,6 +51,7 @@ export interface RouterOptions {
   previewer: Pick<Previewer, 'preview'>;
   httpAuth: HttpAuthService;
   auditor: AuditorService;
+  templates: Templates;
   /** How deployment events come in. */
   events: Pick<EventRouterOptions, 'senders' | 'receiver'>;
   /** How far the engine is behind. */
@@ -94,6 +97,7 @@ export function createRouter(options: RouterOptions): Router {
   addApprovalRoutes(router, options);
   addBulkRoutes(router, options);
   addStageRoutes(router, options);
+  addTemplateRoutes(router, options);
   addAdministrationRoutes(router, options);
   router.use(answerRefusedPromotions());
   router.use(tellLostConnections(options.logger));

@@ -56,6 +56,7 @@ function rightRequest(
     freezeId: 'f1',
     policyId: 'p1',
     environmentId: 'e1',
+    template: 'service',
   };
   const freeze = {
     name: 'holidays',
@@ -95,6 +96,9 @@ function rightRequest(
     updateEnvironment: { name: 'production' },
     createPolicy: policy,
     updatePolicy: policy,
+    publishTemplate: { document: 'kind: PipelineTemplate' },
+    previewTemplateRollout: { version: 1, next: { version: 2 }, assign: {} },
+    setTemplateRollout: { version: 1, next: { version: 2 }, assign: {} },
     receiveDeploymentEvent: {
       id: 'e1',
       at: '2026-12-01T12:00:00Z',

@@ -131,7 +131,7 @@ async function tell(
   }
 }
 
-function isAnother(
+export function isAnother(
   before: PipelineRow | undefined,
   after: PipelineRow,
 ): boolean {
@@ -139,7 +139,7 @@ function isAnother(
 }
 
 /** The row as it is after the reading. */
-function readingOf(
+export function readingOf(
   update: PipelineDocumentUpdate,
   known: PipelineRow | undefined,
   now: Date,
@@ -228,7 +228,7 @@ function sameJson(a: string | null, b: string | null): boolean {
   );
 }
 
-function entriesOf(
+export function entriesOf(
   update: PipelineDocumentUpdate,
   before: PipelineRow | undefined,
   after: PipelineRow,

@@ -68,17 +68,22 @@ export async function lockLinks(
  */
 export async function lockEntityLinks(
   tx: Knex,
-  entityRef: string,
+  ...entityRefs: string[]
 ): Promise<string[]> {
   await serialize(tx, {
     shared: [RULES_LINK],
-    exclusive: [entityLink(entityRef)],
+    exclusive: entityRefs.map(entityLink),
   });
   const rows = await tx<WaitRow>('waits')
     .where({ kind: 'dependency' })
-    // '0' is what comes after '/'.
-    .where('wait_key', '>', `${entityRef}/`)
-    .where('wait_key', '<', `${entityRef}0`)
+    .where(any => {
+      for (const entityRef of entityRefs) {
+        // '0' is what comes after '/'.
+        any
+          .orWhere('wait_key', '>', `${entityRef}/`)
+          .andWhere('wait_key', '<', `${entityRef}0`);
+      }
+    })
     .distinct('pipeline_id');
   return rows.map(row => row.pipeline_id);
 }

@@ -72,10 +72,17 @@ export class WatchedPipelines {
     }
   }
 
-  /** Watches what the pipeline's document asks for. */
-  async follow(summary: PipelineSummary): Promise<void> {
+  /**
+   * Watches what the pipeline's document asks for.
+   *
+   * @param options - `isWoken`: whoever changed the document has seen to that
+   */
+  async follow(
+    summary: PipelineSummary,
+    { isWoken = false } = {},
+  ): Promise<void> {
     const checks = await this.#checksOf(summary.id);
-    await this.#follow(summary, checks);
+    await this.#follow(summary, checks, isWoken);
   }
 
   /** Something has happened in a stage: steps may ask for something else now. */
@@ -93,6 +100,7 @@ export class WatchedPipelines {
   async #follow(
     { id, document: { inForceSince: inForce } }: PipelineSummary,
     asked: StageHealthChecks[],
+    isWoken = false,
   ): Promise<void> {
     const known = this.#watched.get(id);
     const checks = JSON.stringify(asked);
@@ -108,7 +116,7 @@ export class WatchedPipelines {
     }
     this.watcher.watch(id, document.pipeline, asked);
     this.#watched.set(id, { inForce, checks });
-    if (known?.inForce !== inForce) {
+    if (!known || (known.inForce !== inForce && !isWoken)) {
       this.changed(id);
     }
   }

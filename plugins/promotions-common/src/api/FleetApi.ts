@@ -8,6 +8,14 @@ import {
 } from './schemas/delivery';
 import { Page } from './schemas/page';
 
+import {
+  TemplateAssignment,
+  TemplatePreview,
+  TemplateRollout,
+  TemplateSummary,
+  TemplateVersion,
+} from './schemas/templates';
+
 /**
  * The calls of the REST API that are about many pipelines at once. They fail
  * as those of {@link PromotionsApi} do.
@@ -27,4 +35,16 @@ export interface FleetApi {
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
   // The calendar, and what a freeze would hit
   // Pipeline templates
+  listTemplates(): Promise<{ items: TemplateSummary[] }>;
+  listTemplateAssignments(): Promise<{ items: TemplateAssignment[] }>;
+  publishTemplate(request: { document: string }): Promise<TemplateVersion>;
+  previewTemplateRollout(
+    template: string,
+    rollout: TemplateRollout,
+  ): Promise<TemplatePreview>;
+  /** Answers at once; `listTemplates` tells how far it is. */
+  setTemplateRollout(
+    template: string,
+    rollout: TemplateRollout,
+  ): Promise<TemplateRollout>;
 }

@@ -12,7 +12,7 @@ export {
   normalizeStage,
   toConditionWatch,
 } from './normalize';
-export * from './parse';
+export { type ParsedPipelines, parsePipelineDocument } from './parse';
 export * from './parseGates';
 export * from './registry';
 export {

@@ -70,7 +70,7 @@ export function parsePipelineDocument(
 }
 
 /** Only what is not good as it is written is read as it is meant. */
-function readSource(
+export function readSource(
   source: SourceDocument,
   registry: DocumentRegistry,
   options: ParsePipelineOptions,

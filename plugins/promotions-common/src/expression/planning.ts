@@ -3,7 +3,7 @@ import { ExpressionError } from './ExpressionError';
 import { givenFunction, meteredFunctions } from './functions';
 import { Meter } from './limits';
 import { meter as addMeter } from './metering';
-import { Names, parseExpression } from './syntax';
+import { Names, parseAnew } from './syntax';
 import { fromJson, toJson } from './values';
 import { withoutStackTraces } from '../support/withoutStackTraces';
 
@@ -79,7 +79,7 @@ export function planExpression(
 }
 
 function makePlan(expression: string, env: ReturnType<typeof celEnv>): Planned {
-  const { root, names } = parseExpression(expression);
+  const { root, names } = parseAnew(expression);
   addMeter(root);
   try {
     return { run: plan(env, root), names };

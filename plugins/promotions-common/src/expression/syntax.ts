@@ -1,4 +1,5 @@
 import { parse } from '@bufbuild/cel';
+import { keptByText } from '../support/kept';
 import { ExpressionError } from './ExpressionError';
 import { checkSourceLength, limits } from './limits';
 
@@ -24,7 +25,7 @@ export interface Names {
  *
  * @throws ExpressionError
  */
-export function parseExpression(expression: string): {
+export function parseAnew(expression: string): {
   root: Expr;
   names: Names;
 } {
@@ -49,6 +50,12 @@ export function parseExpression(expression: string): {
   visit(root, { depth: 0, loops: 0, bound: [] }, walk);
   return { root, names };
 }
+
+/**
+ * The same for who leaves the tree as it is. The pipelines of one template all
+ * have the same expressions.
+ */
+export const parseExpression = keptByText(500, parseAnew);
 
 interface Place {
   depth: number;

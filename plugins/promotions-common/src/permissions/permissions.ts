@@ -139,6 +139,12 @@ export const environmentManagePermission = createPermission({
   attributes: { action: 'update' },
 });
 
+/** See, publish, assign and roll out pipeline templates. @public */
+export const templateManagePermission = createPermission({
+  name: 'promotions.template.manage',
+  attributes: { action: 'update' },
+});
+
 /** Set and lift what keeps a policy from promoting into a stage. @public */
 export const holdManagePermission = createPermission({
   name: 'promotions.hold.manage',
@@ -181,6 +187,7 @@ export const administrationPermissions: BasicPermission[] = [
   freezeManagePermission,
   policyManagePermission,
   environmentManagePermission,
+  templateManagePermission,
 ];
 
 /** All permissions of the plugin. @public */

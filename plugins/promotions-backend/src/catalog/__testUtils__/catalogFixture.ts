@@ -10,7 +10,9 @@ import http from 'node:http';
 import { AddressInfo } from 'node:net';
 import { DatabaseStore } from '../../store/DatabaseStore';
 import { TestDatabases } from '../../store/testDatabases';
-import { PipelineCatalog } from '../PipelineCatalog';
+import { createTemplates } from '../../templates/createTemplates';
+import { noEnvironments } from '../../environments/Environments';
+import { PipelineCatalog, PipelineCatalogOptions } from '../PipelineCatalog';
 
 /** A document of a pipeline that is good. */
 export const good = (name: string, stages = ['dev', 'prod']) => `
@@ -106,7 +108,7 @@ export async function setUp(databases: TestDatabases) {
     },
   });
   const saved: string[] = [];
-  const pipelines = new PipelineCatalog({
+  const common: PipelineCatalogOptions = {
     catalog,
     auth: mockServices.auth(),
     reader: UrlReaders.default({ config, logger }),
@@ -131,6 +133,22 @@ export async function setUp(databases: TestDatabases) {
     saved: async summary => {
       saved.push(summary.id);
     },
+  };
+  /** As a process that has just started has them. */
+  const startTemplates = (
+    more: Partial<Parameters<typeof createTemplates>[0]> = {},
+  ) =>
+    createTemplates({
+      ...common,
+      config,
+      database: store.database,
+      environments: noEnvironments,
+      ...more,
+    });
+  const templates = startTemplates();
+  const pipelines = new PipelineCatalog({
+    ...common,
+    templated: templates.pipelines,
   });
   const list = async () =>
     (await store.listPipelines({ limit: 100 })).items.filter(
@@ -142,6 +160,8 @@ export async function setUp(databases: TestDatabases) {
     store,
     entities,
     pipelines,
+    templates,
+    startTemplates,
     saved,
     list,
     fail: (now: boolean) => {

@@ -44,6 +44,7 @@ import { EventLimits, EventReceiver } from '../../senders/EventReceiver';
 import { KnownSender } from '../../senders/Sender';
 import { IntakeLimits } from '../../engine/events/EventIntake';
 import { DatabaseStore } from '../../store/DatabaseStore';
+import { createTemplates } from '../../templates/createTemplates';
 import { TestDatabase } from '../../store/testDatabases';
 import { goodDocument, pipeline } from '../../store/testFixtures';
 import { builtInConditionSources } from '../../sources';
@@ -291,6 +292,19 @@ export async function createTestApi(
     outboundFor: () => outboundTo(),
     logger: mockServices.logger.mock(),
   };
+  const templates = createTemplates({
+    ...{ auth, registry, environments, now },
+    catalog: inMemory,
+    config: new ConfigReader({}),
+    database: store.database,
+    logger: outside.logger,
+    reachFor: () => ({
+      repository: () => undefined,
+      url: () => undefined,
+      secret: () => undefined,
+    }),
+    saved: async () => {},
+  });
   const app = express();
   app.use(
     createRouter({
@@ -329,6 +343,7 @@ export async function createTestApi(
       auditor,
       events: { senders, receiver },
       health: () => readHealth(store, now()),
+      templates,
       now,
     }),
   );
@@ -344,6 +359,7 @@ export async function createTestApi(
     auditor,
     senders,
     receiver,
+    templates,
     state,
     knex: testDatabase.knex,
     id: firstId,

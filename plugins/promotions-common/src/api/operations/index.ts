@@ -10,6 +10,7 @@ import { promotionOperations } from './promotions';
 import { runOperations } from './runs';
 import { serviceOperations } from './service';
 import { stageOperations } from './stages';
+import { templateOperations } from './templates';
 
 export type { Operation, OperationAccess, OperationTypes } from './operation';
 
@@ -30,5 +31,6 @@ export const operations = {
   ...stageOperations,
   ...deliveryOperations,
   ...administrationOperations,
+  ...templateOperations,
   ...serviceOperations,
 };

@@ -16,3 +16,4 @@ export * from './promotion';
 export * from './run';
 export * from './service';
 export * from './stage';
+export * from './templates';

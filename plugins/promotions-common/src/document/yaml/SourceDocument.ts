@@ -21,6 +21,12 @@ export class SourceDocument {
     private readonly lines: LineCounter,
   ) {}
 
+  /** Another value, whose parts stand where those of this one do. */
+  withValue(value: unknown): SourceDocument {
+    const { inexact, document, anchors, lines } = this;
+    return new SourceDocument(value, inexact, document, anchors, lines);
+  }
+
   /**
    * The place of the value at the path, or of its key. Where there is no such
    * value, the place of the nearest one that would hold it.

@@ -1,0 +1,101 @@
+import {
+  Pipeline,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { keyIn } from './dialect';
+import { archivePipelines, entriesOf, isAnother, readingOf } from './documents';
+import { markDue } from './due';
+import { deleteGoneConditions } from './goneConditions';
+import { writeOutbox } from './outbox';
+import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
+import { PipelineRow, toSummary } from './pipelines';
+import { saveStages } from './pipelineStages';
+import { fromOptionalJson } from './rows';
+import { PipelineDocumentUpdate } from './Store';
+import { conditions } from './tables/conditions';
+import { appendTimelines } from './timeline';
+
+/**
+ * As `savePipelineDocument`, with few statements for many entities, each of
+ * which has only this pipeline from now on.
+ *
+ * @param continued - which of an entity's pipelines goes on with the document
+ * @returns in the order of the updates
+ * @internal
+ */
+export async function saveOnlyDocuments(
+  tx: Knex,
+  updates: PipelineDocumentUpdate[],
+  continued: (
+    rows: PipelineRow[],
+    update: PipelineDocumentUpdate,
+  ) => PipelineRow | undefined,
+  now: Date,
+): Promise<PipelineSummary[]> {
+  const entityRefs = updates.map(({ entityRef }) => entityRef);
+  const dependents = await lockEntityLinks(tx, ...entityRefs);
+  const find = () =>
+    tx<PipelineRow>('pipelines')
+      .where(keyIn(tx, 'entity_ref', entityRefs))
+      .orderBy('id');
+  await lockPipelines(tx, [...dependents, ...(await find().pluck('id'))]);
+  const stored = await find();
+  const readings = updates.map(update => {
+    const all = stored.filter(row => row.entity_ref === update.entityRef);
+    const known = continued(all, update);
+    return { update, all, known, row: readingOf(update, known, now) };
+  });
+  const rows = readings.map(({ row }) => row);
+  await tx('pipelines')
+    .insert(rows)
+    .onConflict('id')
+    .merge(Object.keys(rows[0]).filter(column => column !== 'id'));
+  const told = readings
+    .map(({ update, known, row }) => ({
+      pipelineId: row.id,
+      entries: entriesOf(update, known, row, now),
+    }))
+    .filter(({ entries }) => entries.length > 0);
+  await writeOutbox(tx, await appendTimelines(tx, told, now), now);
+
+  const changed = readings.filter(({ known, row }) => isAnother(known, row));
+  const withConditions: string[] = await tx(conditions.name)
+    .where(
+      keyIn(
+        tx,
+        'pipeline_id',
+        changed.map(({ row }) => row.id),
+      ),
+    )
+    .pluck('pipeline_id');
+  for (const { known, row } of changed) {
+    const inForce = fromOptionalJson<Pipeline>(row.document);
+    if (!inForce) {
+      continue;
+    }
+    if (
+      stagesOf(inForce) !== stagesOf(fromOptionalJson(known?.document ?? null))
+    ) {
+      await saveStages(tx, row.id, inForce);
+    }
+    if (withConditions.includes(row.id)) {
+      await deleteGoneConditions(tx, row.id, inForce);
+    }
+    markDue(tx, [{ kind: 'pipeline', id: row.id }]);
+  }
+  await wakePipelines(tx, now, changed.length > 0 ? dependents : []);
+  for (const { all, row } of readings) {
+    if (all.some(other => other.id !== row.id && other.archived_at === null)) {
+      await archivePipelines(tx, row.entity_ref, [row.ref], now);
+    }
+  }
+  return rows.map(toSummary);
+}
+
+/** What `saveStages` stores. */
+function stagesOf(pipeline: Pipeline | undefined): string {
+  return JSON.stringify(
+    pipeline?.stages.map(({ name, labels }) => [name, labels]),
+  );
+}

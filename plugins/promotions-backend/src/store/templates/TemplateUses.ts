@@ -1,0 +1,161 @@
+import {
+  DocumentError,
+  PipelineSummary,
+  TEMPLATE_REF_PREFIX,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Database } from '../database';
+import { keyIn } from '../dialect';
+import { archivePipelines } from '../documents';
+import { saveOnlyDocuments } from '../documentsTogether';
+import { lockEntityLinks } from '../pipelineLinks';
+import { PipelineRow } from '../pipelines';
+import { fromJson, optional } from '../rows';
+import { PipelineDocumentUpdate } from '../Store';
+
+const USES = 'template_uses';
+
+interface UseRow {
+  entity_ref: string;
+  pipeline_id: string;
+  template: string;
+  in_force: string | null;
+  is_broken: boolean | number;
+  inputs: string;
+  wave: string;
+}
+
+/** An entity whose pipeline comes from a template. */
+export interface TemplateUse {
+  /** Of the pipeline. */
+  id: string;
+  entityRef: string;
+  template: string;
+  /** The last good one, as in `service@1`. */
+  inForce?: string;
+  isBroken: boolean;
+  /** Hash of all that the pipeline was made of. */
+  inputs: string;
+  wave: string;
+}
+
+/** A pipeline that was made of a template, or why none could be. */
+export type MadePipeline = Pick<
+  TemplateUse,
+  'template' | 'inForce' | 'inputs' | 'wave'
+> & { update: PipelineDocumentUpdate };
+
+/** The pipelines that come from templates. */
+export class TemplateUses {
+  constructor(private readonly database: Database) {}
+
+  /** By entity; all, where none are named. */
+  async list(entityRefs?: string[]): Promise<Map<string, TemplateUse>> {
+    const rows = await this.database.single(async tx => {
+      const all = tx<UseRow>(USES).orderBy('entity_ref');
+      return entityRefs ? all.where(keyIn(tx, 'entity_ref', entityRefs)) : all;
+    });
+    return new Map(
+      rows.map(row => [
+        row.entity_ref,
+        {
+          id: row.pipeline_id,
+          entityRef: row.entity_ref,
+          template: row.template,
+          inForce: optional(row.in_force),
+          isBroken: Boolean(row.is_broken),
+          inputs: row.inputs,
+          wave: row.wave,
+        },
+      ]),
+    );
+  }
+
+  /** By the id of the pipeline. */
+  async documents(ids: string[]) {
+    const rows = await this.database.single(async tx =>
+      tx<PipelineRow>('pipelines')
+        .where(keyIn(tx, 'id', ids))
+        .select('id', 'source', 'document_errors'),
+    );
+    return new Map(
+      rows.map(row => [
+        row.id,
+        {
+          source: optional(row.source),
+          errors: fromJson<DocumentError[]>(row.document_errors),
+        },
+      ]),
+    );
+  }
+
+  save(made: MadePipeline[], now: Date): Promise<PipelineSummary[]> {
+    return this.database.write(async tx => {
+      const updates = made.map(({ update }) => update);
+      const saved = await saveOnlyDocuments(tx, updates, continued, now);
+      await tx<UseRow>(USES)
+        .insert(
+          made.map(({ update, template, inForce, inputs, wave }, index) => ({
+            ...{ template, inputs, wave },
+            entity_ref: update.entityRef,
+            pipeline_id: saved[index].id,
+            in_force: inForce ?? null,
+            is_broken: !update.pipeline,
+          })),
+        )
+        .onConflict('entity_ref')
+        .merge();
+      return saved;
+    });
+  }
+
+  /** The wave changes nothing for them. */
+  async reached(entityRefs: string[], wave: string): Promise<void> {
+    await this.database.single(async tx =>
+      tx<UseRow>(USES)
+        .where(keyIn(tx, 'entity_ref', entityRefs))
+        .update({ wave }),
+    );
+  }
+
+  /** The entity has no pipeline any more. */
+  archive(entityRef: string, now: Date): Promise<void> {
+    return this.database.write(async tx => {
+      await archivePipelines(tx, entityRef, [], now);
+      await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
+    });
+  }
+
+  /** The pipeline goes on with the entity's own document, unless that has one. */
+  handOver(
+    { id, entityRef }: PipelineSummary,
+    ref: string | undefined,
+  ): Promise<void> {
+    return this.database.write(async tx => {
+      await lockEntityLinks(tx, entityRef);
+      const pipelines = () =>
+        tx<PipelineRow>('pipelines').where({ entity_ref: entityRef });
+      if (ref && !(await pipelines().where({ ref }).first('id'))) {
+        await pipelines().where({ id }).update({ ref });
+      }
+      await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
+    });
+  }
+}
+
+/**
+ * The pipeline that a template goes on with: the one that it had, or of those
+ * that were in use last the one of the same name, or else the oldest.
+ */
+function continued(
+  rows: PipelineRow[],
+  { pipeline }: PipelineDocumentUpdate,
+): PipelineRow | undefined {
+  const until = (row: PipelineRow) => Number(row.archived_at ?? Infinity);
+  const last = Math.max(...rows.map(until));
+  const latest = rows.filter(row => until(row) === last);
+  return (
+    rows.find(({ ref }) => ref.startsWith(TEMPLATE_REF_PREFIX)) ??
+    latest.find(({ name }) => name === pipeline?.name) ??
+    latest[0]
+  );
+}

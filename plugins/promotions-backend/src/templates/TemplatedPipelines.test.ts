@@ -1,0 +1,194 @@
+import { ConfigReader } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
+import { JsonObject } from '@backstage/types';
+import {
+  closeAll,
+  component,
+  good,
+  setUp,
+} from '../catalog/__testUtils__/catalogFixture';
+import { readConfig } from '../config';
+import { createRegistry } from '../engine/registry';
+import { createOutbounds } from '../outbound';
+import { builtInSteps } from '../steps';
+import { describeEachDatabase } from '../store/testDatabases';
+import { service, user } from './__testUtils__/service';
+
+const PIA = 'user:default/pia';
+
+afterEach(closeAll);
+
+describeEachDatabase('pipelines of templates', databases => {
+  async function published() {
+    const world = await setUp(databases);
+    const { library, pipelines } = world.templates;
+    await library.publish(service(1), PIA);
+    await library.publish(service(2, '- { name: last }'), PIA);
+    const on = async (version: number) =>
+      (await world.list()).filter(
+        ({ document }) => document.ref === `template:service@${version}`,
+      ).length;
+    return { ...world, library, on, wave: () => pipelines.syncAll() };
+  }
+
+  it.each(['documents', 'templates'])(
+    'keep id and history from a document over two versions and back, %s first',
+    async first => {
+      const { web, entities, pipelines, wave, list, library, store, knex } =
+        await published();
+      const sync = async () => {
+        await (first === 'templates' && wave());
+        await pipelines.syncAll();
+        await wave();
+        const [{ id }, ...others] = await list();
+        const stages = await knex('pipeline_stages')
+          .orderBy('stage')
+          .pluck('stage');
+        return { id, others, stages: stages.join() };
+      };
+      web.files.set('/p.yaml', good('own', ['mine']));
+      const own = component('shop', {
+        'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
+      });
+      entities[0] = own;
+      const start = await sync();
+
+      entities[0] = user('shop');
+      expect(await sync()).toEqual({ ...start, stages: 'dev,prod' });
+      await library.setRollout('service', { version: 2 }, PIA);
+      expect(await sync()).toEqual({ ...start, stages: 'dev,last,prod' });
+      entities[0] = own;
+      expect(await sync()).toEqual(start);
+
+      const { items } = await store.listTimeline(start.id, { limit: 10 });
+      expect(items.map(({ kind }) => kind)).toEqual(
+        Array(4).fill('document.changed'),
+      );
+    },
+  );
+
+  it('go on with the pipeline of the same name, and archive the others', async () => {
+    const { web, entities, pipelines, wave, list } = await published();
+    web.files.set('/p.yaml', `${good('jobs')}---${good('shop')}`);
+    entities[0] = component('shop', {
+      'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
+    });
+    await pipelines.syncAll();
+    const [, { id }] = await list();
+
+    entities[0] = user('shop');
+    await wave();
+
+    expect(await list()).toMatchObject([{ id }]);
+  });
+
+  it('are archived with their assignment, but not while the catalog is down', async () => {
+    const { entities, library, wave, list, fail, pipelines } =
+      await published();
+    entities.push(
+      component('shop', { 'promotions/pipeline-ref': 'template' }),
+      component('site', {}, { type: 'website' }),
+    );
+    const assigned = { version: 1, assign: { 'spec.type': 'service' } };
+    await library.setRollout('service', assigned, PIA);
+    await wave();
+    await pipelines.syncAll();
+    const before = await list();
+    expect(before).toMatchObject([{ name: 'shop', state: 'Active' }]);
+
+    await library.setRollout('service', { version: 1 }, PIA);
+    fail(true);
+    await expect(wave()).rejects.toThrow('the catalog is down');
+    expect(await list()).toEqual(before);
+    fail(false);
+    await wave();
+    expect(await list()).toEqual([]);
+
+    await library.setRollout('service', assigned, PIA);
+    await wave();
+    expect(await list()).toMatchObject([{ id: before[0].id }]);
+  });
+
+  it('go on after a restart where the wave was, and turn back in its middle', async () => {
+    const { entities, library, wave, on, startTemplates, saved } =
+      await published();
+    entities.push(...Array.from({ length: 40 }, (_, n) => user(`s${n}`)));
+    await wave();
+    await library.setRollout('service', { version: 2 }, PIA);
+    const stop = new AbortController();
+    await startTemplates({ saved: async () => stop.abort() }).pipelines.syncAll(
+      stop.signal,
+    );
+    expect(await on(2)).toBe(25);
+    expect(await library.all()).toMatchObject([{ isFinished: false }]);
+
+    saved.length = 0;
+    await startTemplates().pipelines.syncAll();
+    expect([await on(2), saved.length]).toEqual([40, 15]);
+
+    await library.setRollout('service', { version: 1 }, PIA);
+    let turned: Promise<void> | undefined;
+    await startTemplates({
+      saved: () =>
+        (turned ??= library.setRollout('service', { version: 2 }, PIA)),
+    }).pipelines.syncAll();
+    expect(await on(2)).toBe(40);
+    expect(await library.all()).toMatchObject([{ isFinished: true }]);
+  });
+
+  it('reach only what their own entity is granted', async () => {
+    const { entities, startTemplates, list } = await setUp(databases);
+    entities.push(user('a'), user('b'));
+    const registry = createRegistry();
+    registry.addStepRunner(...builtInSteps);
+    const calling =
+      "- { name: call, promotion: { steps: [{ uses: http, with: { url: 'https://ci.example.com/${{ entity.metadata.name }}' } }] } }";
+    const grantedTo = async (name: string) => {
+      const config = new ConfigReader({
+        promotions: {
+          templates: { documents: [service(1, calling)] },
+          grants: [
+            {
+              name,
+              entities: { 'metadata.name': name },
+              hosts: [{ host: 'ci.example.com' }],
+            },
+          ],
+        },
+      });
+      const { reachFor } = createOutbounds({
+        config: readConfig(config),
+        integrations: ScmIntegrations.fromConfig(config),
+      });
+      await startTemplates({ config, registry, reachFor }).pipelines.syncAll();
+      return (await list()).map(({ state }) => state);
+    };
+
+    expect(await grantedTo('a')).toEqual(['Active', 'Broken']);
+    expect(await grantedTo('b')).toEqual(['Broken', 'Active']);
+  });
+
+  it('follow a roll-out of the configuration, which is checked at the start', async () => {
+    const { entities, startTemplates, on } = await published();
+    entities.push(user('shop'));
+    const start = (templates: JsonObject) =>
+      startTemplates({
+        config: new ConfigReader({ promotions: { templates } }),
+      });
+    const rollouts = { service: { version: 3 } };
+    const { pipelines, library } = start({ documents: [service(3)], rollouts });
+    await pipelines.syncAll();
+
+    expect(await on(3)).toBe(1);
+    await expect(
+      library.setRollout('service', { version: 1 }, PIA),
+    ).rejects.toThrow(/Change it there/);
+    expect(() => start({ rollouts })).toThrow(/rollouts.service.*no version 3/);
+    expect(() => start({ documents: [service(1), service(1)] })).toThrow(
+      /twice/,
+    );
+    expect(() => start({ documents: [service(1, '- { name: dev }')] })).toThrow(
+      /documents\[0\].*Line 10/,
+    );
+  });
+});

@@ -1,0 +1,205 @@
+import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { Entity } from '@backstage/catalog-model';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  PipelineSummary,
+  TEMPLATE_REF_PREFIX,
+} from '@promotions/backstage-plugin-promotions-common';
+import { declaresPipelines } from '../catalog/entities';
+import {
+  MadePipeline,
+  TemplateUse,
+  TemplateUses,
+} from '../store/templates/TemplateUses';
+import { eachInTurn, inTurns } from '../support/inTurns';
+import { Plan, Planner } from './Planner';
+import { KnownTemplate, TemplateLibrary } from './TemplateLibrary';
+
+/** Pipelines of one transaction, which others may have to wait for. */
+const TOGETHER = 25;
+/** Entities that the catalog is asked for by name at once. */
+const ASKED = 500;
+
+/** What {@link TemplatedPipelines} need. */
+export interface TemplatedPipelinesOptions {
+  library: TemplateLibrary;
+  planner: Planner;
+  uses: TemplateUses;
+  catalog: CatalogService;
+  auth: AuthService;
+  logger: LoggerService;
+  now(): Date;
+  /** A pipeline was written, and is due if that changed it. */
+  saved(summary: PipelineSummary): Promise<void>;
+}
+
+/**
+ * Keeps pipelines in line with their templates. A wave has no state but the
+ * difference between what entities have and what they are to get, so going on
+ * after a restart and taking it back are the same as starting it.
+ */
+export class TemplatedPipelines {
+  constructor(private readonly options: TemplatedPipelinesOptions) {}
+
+  /** Ends when everybody has what the newest roll-outs say. */
+  async syncAll(signal?: AbortSignal): Promise<void> {
+    const { library } = this.options;
+    const waves = (all: KnownTemplate[]) => all.map(({ wave }) => wave).join();
+    while (!signal?.aborted) {
+      const templates = await library.all();
+      const isOutdated = async () =>
+        signal?.aborted || waves(await library.all()) !== waves(templates);
+      await this.#wave(templates, isOutdated, signal);
+      if (!(await isOutdated())) {
+        await library.finish(templates);
+        return;
+      }
+    }
+  }
+
+  /** Fills in anew, or archives, the pipeline of an entity without a document. */
+  async sync(entityRef: string, entity: Entity | undefined): Promise<void> {
+    const { library, planner, uses, now, saved } = this.options;
+    const [plan] = entity
+      ? await planner.plan([entity], await library.all())
+      : [];
+    if (plan) {
+      const [summary] = await this.#save([plan], await uses.list([entityRef]));
+      await saved(summary);
+    } else {
+      await uses.archive(entityRef, now());
+    }
+  }
+
+  /** The entities that are looked after here. */
+  async entityRefs(): Promise<Set<string>> {
+    return new Set((await this.options.uses.list()).keys());
+  }
+
+  /** The pipeline goes on with the document that has this reference. */
+  handOver(pipeline: PipelineSummary, ref: string | undefined): Promise<void> {
+    return this.options.uses.handOver(pipeline, ref);
+  }
+
+  async #wave(
+    templates: KnownTemplate[],
+    isOutdated: () => Promise<boolean>,
+    signal?: AbortSignal,
+  ): Promise<void> {
+    const { planner } = this.options;
+    const unseen = await this.entityRefs();
+    for await (const entities of planner.candidates(templates)) {
+      if (await isOutdated()) {
+        return;
+      }
+      const plans = await planner.plan(entities, templates);
+      plans.forEach(({ entityRef }) => unseen.delete(entityRef));
+      await this.#apply(plans, signal);
+    }
+    const left = [...unseen];
+    while (left.length > 0 && !(await isOutdated())) {
+      await this.#archiveGone(left.splice(0, ASKED), templates);
+    }
+  }
+
+  /** Asks for them by name: a list misses what changes while it is read. */
+  async #archiveGone(entityRefs: string[], templates: KnownTemplate[]) {
+    const { catalog, auth, planner, uses, now } = this.options;
+    const credentials = await auth.getOwnServiceCredentials();
+    const { items } = await catalog.getEntitiesByRefs(
+      { entityRefs },
+      { credentials },
+    );
+    const plans = await planner.plan(
+      items.flatMap(entity => entity ?? []),
+      templates,
+    );
+    await this.#apply(plans);
+    const staying = new Set(plans.map(({ entityRef }) => entityRef));
+    for (const [index, entityRef] of entityRefs.entries()) {
+      const entity = items[index];
+      if (!staying.has(entityRef) && !(entity && declaresPipelines(entity))) {
+        await uses.archive(entityRef, now());
+      }
+    }
+  }
+
+  async #apply(plans: Plan[], signal?: AbortSignal): Promise<void> {
+    const { uses, saved, logger } = this.options;
+    const known = await uses.list(plans.map(({ entityRef }) => entityRef));
+    const isDue = (plan: Plan) =>
+      known.get(plan.entityRef)?.inputs !== plan.inputs;
+    const passed = plans.filter(
+      plan => !isDue(plan) && known.get(plan.entityRef)?.wave !== plan.wave,
+    );
+    for (const wave of new Set(passed.map(plan => plan.wave))) {
+      await uses.reached(
+        passed.flatMap(plan => (plan.wave === wave ? plan.entityRef : [])),
+        wave,
+      );
+    }
+    const due = plans.filter(isDue);
+    const following: Promise<void>[] = [];
+    while (due.length > 0 && !signal?.aborted) {
+      for (const summary of await this.#saveWhatCan(
+        due.splice(0, TOGETHER),
+        known,
+      )) {
+        following.push(
+          saved(summary).catch(error =>
+            logger.warn(
+              `What to watch of ${summary.entityRef} could not be read`,
+              error,
+            ),
+          ),
+        );
+      }
+    }
+    await Promise.all(following);
+  }
+
+  /** One that fails keeps no other back, and is tried again at the next round. */
+  async #saveWhatCan(
+    plans: Plan[],
+    known: Map<string, TemplateUse>,
+  ): Promise<PipelineSummary[]> {
+    try {
+      return await this.#save(plans, known);
+    } catch (error) {
+      if (plans.length === 1) {
+        this.options.logger.error(
+          `Applying ${plans[0].wanted} to ${plans[0].entityRef} failed`,
+          error as Error,
+        );
+        return [];
+      }
+      const saved: PipelineSummary[] = [];
+      for (const plan of plans) {
+        saved.push(...(await this.#saveWhatCan([plan], known)));
+      }
+      return saved;
+    }
+  }
+
+  async #save(plans: Plan[], known: Map<string, TemplateUse>) {
+    const { uses, now } = this.options;
+    const made = await inTurns(
+      eachInTurn(plans, plan => make(plan, known.get(plan.entityRef))),
+    );
+    return uses.save(made, now());
+  }
+}
+
+function make(plan: Plan, use: TemplateUse | undefined): MadePipeline {
+  const { entityRef, entity, template, wanted, inputs, wave } = plan;
+  const { pipeline, source, errors = [] } = plan.fill();
+  const ref = `${TEMPLATE_REF_PREFIX}${wanted}`;
+  return {
+    ...{ template, inputs, wave },
+    inForce: pipeline ? wanted : use?.inForce,
+    update: {
+      ...{ entityRef, entity, ref, pipeline, source },
+      status: { ref, state: pipeline ? 'Good' : 'Broken', errors },
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { HumanDuration } from '@backstage/types';
+import { SharedJobs } from '../jobs/SharedJobs';
+import { Database } from '../store/database';
+import { TemplateStore } from '../store/templates/TemplateStore';
+import { TemplateUses } from '../store/templates/TemplateUses';
+import { readTemplates } from './config';
+import { Planner, PlannerOptions } from './Planner';
+import {
+  TemplatedPipelines,
+  TemplatedPipelinesOptions,
+} from './TemplatedPipelines';
+import { TemplateLibrary } from './TemplateLibrary';
+
+const JOB = 'roll-out-templates';
+
+/** Everything about pipeline templates, put together. */
+export function createTemplates(
+  options: PlannerOptions &
+    Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved'> & {
+      database: Database;
+    },
+) {
+  const { database, config, registry, now } = options;
+  let scheduled: SharedJobs | undefined;
+  const library = new TemplateLibrary({
+    store: new TemplateStore(database),
+    configured: readTemplates(config, registry),
+    registry,
+    now,
+    // A wave that is under way finds out by itself.
+    changed: async () => scheduled?.trigger(JOB),
+  });
+  const parts = {
+    library,
+    planner: new Planner(options),
+    uses: new TemplateUses(database),
+  };
+  const pipelines = new TemplatedPipelines({ ...options, ...parts });
+  return {
+    ...parts,
+    pipelines,
+    /** A job of its own, so that no document waits for a wave. */
+    async schedule(jobs: SharedJobs, frequency: HumanDuration) {
+      await jobs.schedule({
+        id: JOB,
+        frequency,
+        timeout: { minutes: 30 },
+        fn: signal => pipelines.syncAll(signal),
+      });
+      scheduled = jobs;
+      if ((await library.all()).some(({ isFinished }) => !isFinished)) {
+        await jobs.trigger(JOB);
+      }
+    },
+  };
+}
+
+export type Templates = ReturnType<typeof createTemplates>;

@@ -1,0 +1,180 @@
+import { z } from 'zod';
+import { renderTemplate } from '../expression';
+import { PipelineTemplate } from './PipelineTemplate';
+
+const registry = {
+  steps: new Map([
+    ['say', { schema: { config: z.record(z.string(), z.unknown()) } }],
+  ]),
+  conditionSources: new Map(),
+  freightSources: new Map(),
+};
+
+const text = (stage: string) => `apiVersion: promotions/v1alpha1
+kind: PipelineTemplate
+metadata: { name: service, version: 3 }
+spec:
+  parameters:
+    a: { default: '' }
+    b: { default: '' }
+    count: { type: integer, minimum: 1, default: 2 }
+    regions: { type: array, enum: [eu, us], default: [eu] }
+    folder: { pattern: '[a-z]+', default: app }
+  stages:
+    - name: dev
+      ${stage}
+`;
+
+const saying = (config: object) =>
+  `promotion: { steps: [{ uses: say, with: ${JSON.stringify(config)} }] }`;
+
+function errorsOf(document: string) {
+  const template = PipelineTemplate.read(document);
+  return Array.isArray(template) ? template : template.check(registry);
+}
+
+function filled(stage: string, given: object | string = {}, title = 'Shop') {
+  expect(errorsOf(text(stage))).toEqual([]);
+  const annotations = {
+    'promotions/parameters':
+      typeof given === 'string' ? given : JSON.stringify(given),
+    'backstage.io/managed-by-location': 'url:https://git.example.com/shop.yaml',
+  };
+  const result = (
+    PipelineTemplate.read(text(stage)) as PipelineTemplate
+  ).fillIn(
+    { kind: 'Component', metadata: { name: 'My_Shop', title, annotations } },
+    registry,
+  );
+  return {
+    ...result,
+    config: result.pipeline?.stages[0].promotion.steps[0]?.with,
+  };
+}
+
+describe('a pipeline template', () => {
+  it('fills in entity, parameters and defaults, and leaves the rest to the promotion', () => {
+    const { pipeline, config } = filled(
+      saying({
+        image: '${{ entity.metadata.name }}:${{ freight.alias }} $${{ x }}',
+        count: '${{ parameters.count + 1 }}',
+        regions: '${{ parameters.regions }}',
+      }),
+      { regions: ['us'] },
+    );
+
+    expect(pipeline).toMatchObject({ name: 'my-shop', title: 'Shop' });
+    expect(config).toEqual({
+      image: 'My_Shop:${{ freight.alias }} $${{ x }}',
+      count: 3,
+      regions: ['us'],
+    });
+  });
+
+  it('leaves a bundle its own parameters', () => {
+    const { source } =
+      filled(`promotion: { steps: [{ uses: 'task:t', with: { a: own } }] }
+  tasks:
+    t:
+      parameters: { a: {} }
+      steps: [{ uses: say, with: { x: '\${{ parameters.a }}/\${{ parameters.folder }}' } }]`);
+
+    expect(source).toContain('"${{ parameters.a }}/app"');
+  });
+
+  it.each([
+    'x\n  gates: []',
+    '" }, { uses: fail',
+    '*all',
+    '[1]',
+    'true',
+    '$&',
+    '}}',
+  ])('keeps %j as text', a => {
+    const { config } = filled(
+      saying({
+        whole: '${{ parameters.a }}',
+        part: '<${{ entity.metadata.title }}>',
+      }),
+      { a },
+      a,
+    );
+
+    expect(renderTemplate(config, {})).toEqual({ whole: a, part: `<${a}>` });
+  });
+
+  it.each([
+    ['${{ parameters.a }}', { a: '${{ secrets.token }}' }],
+    [
+      '${{ parameters.a }}${{ parameters.b }}',
+      { a: '${', b: '{ secrets.token }}' },
+    ],
+    ['${{ parameters.a }}${{ freight.alias }}', { a: '$' }],
+    ['${{ [parameters.a] }}', { a: '${{ 1 }}' }],
+    ['${{ entity.metadata.title }}', {}],
+  ])('makes no expression of %s with %j', (x, given) => {
+    expect(
+      filled(saying({ x }), given, '${{ 1 }}').errors?.[0].message,
+    ).toMatch(/would begin or change an expression/);
+  });
+
+  it('makes no structure of a value', () => {
+    expect(
+      filled('labels: ${{ entity.metadata.annotations }}').errors?.[0].message,
+    ).toMatch(/must be text/);
+  });
+
+  it.each([
+    [{ count: 0 }, 8, /at least 1/],
+    [{ count: 'many' }, 8, /must be a number/],
+    [{ regions: ['mars'] }, 9, /`eu`/],
+    [{ folder: '../prod' }, 10, /must match/],
+    [{ cuont: 1 }, 6, /Did you mean `count`/],
+    ['count: 1', 5, /not JSON/],
+    [{ a: 'soon' }, 13, /soon/],
+  ])(
+    'names its own place and that of the component for %j',
+    (given, line, message) => {
+      const { errors } = filled(
+        "gates: [{ wait: '${{ parameters.a }}' }]",
+        given,
+      );
+
+      expect(errors).toMatchObject([
+        { line, message: expect.stringMatching(message) },
+      ]);
+      expect(errors?.[0].message).toContain(
+        '`service@3`, used by `component:default/my_shop` in `url:https://git.example.com/shop.yaml`',
+      );
+    },
+  );
+
+  it.each([
+    ["gates: [{ expression: '${{ parameters.a }}' }]", /is an expression/],
+    [
+      "promotion: { steps: [{ uses: say, if: '${{ parameters.a }}' }] }",
+      /is an expression/,
+    ],
+    [saying({ successExpression: '${{ vars.a }}' }), /is an expression/],
+    [saying({ outputs: { x: '${{ entity.kind }}' } }), /is an expression/],
+    [saying({ x: '${{ parameters.a + freight.alias }}' }), /mixes/],
+    [saying({ x: '${{ parameters.none }}' }), /no 'parameters.none'/],
+    [saying({ '${{ parameters.a }}': 1 }), /Only values/],
+    ['promotion: { steps: [{ uses: sya }] }', /sya/],
+    ['gaets: []', /Did you mean `gates`/],
+  ])('is refused with %s', (stage, message) => {
+    expect(errorsOf(text(stage))).toMatchObject([
+      { line: 13, message: expect.stringMatching(message) },
+    ]);
+  });
+
+  it.each([
+    ['default: 2', 'default: 0', 'count.default'],
+    ['[a-z]+', '(', 'folder.pattern'],
+    ['minimum: 1', 'pattern: x', 'count.pattern'],
+  ])('is refused if %s becomes %s', (good, bad, path) => {
+    expect(errorsOf(text('').replace(good, bad))).toMatchObject([
+      { path: `spec.parameters.${path}` },
+    ]);
+  });
+});

@@ -1,0 +1,147 @@
+import { valueAt } from '../document/issues';
+import { Path } from '../document/path';
+import { Report } from '../document/Report';
+import { shown } from '../document/suggest';
+import { checkExpression, ExpressionError } from '../expression';
+import { PARAMETERS } from '../expression/secrets';
+import { parseTemplate } from '../expression/templateText';
+import { memberNames, variablesOf } from '../expression/uses';
+import { assertStaysValue } from './expressionPlaces';
+
+/** A text of a template that is filled in for each component. */
+export interface Blank {
+  path: Path;
+  /** Text stays as it is, with the expressions that a promotion evaluates. */
+  parts: Array<string | { expression: string }>;
+}
+
+const OPEN = '${{';
+const VARIABLES = ['entity', PARAMETERS];
+
+/** Finds the blanks of a document, and reports those that cannot be filled. */
+export function findBlanks(
+  document: unknown,
+  parameters: string[],
+  report: Report,
+): Blank[] {
+  const blanks: Blank[] = [];
+  const visit = (value: unknown, path: Path) => {
+    if (typeof value === 'string') {
+      reporting(report, path, () => {
+        assertStaysValue(value, path);
+        const parts = partsOf(
+          value,
+          parameters,
+          bundleParameters(document, path),
+        );
+        if (parts.some(part => typeof part !== 'string')) {
+          blanks.push({ path, parts });
+        }
+      });
+    } else if (Array.isArray(value)) {
+      value.forEach((item, index) => visit(item, [...path, index]));
+    } else {
+      for (const [key, member] of Object.entries(value ?? {})) {
+        if (key.includes(OPEN)) {
+          report.add(
+            [...path, key],
+            'Only values are filled in. Write the key without `${{ }}`.',
+            'key',
+          );
+        }
+        visit(member, [...path, key]);
+      }
+    }
+  };
+  visit(document, []);
+  return blanks;
+}
+
+/** Reports at the path what is wrong with an expression. */
+export function reporting(report: Report, path: Path, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    if (!(error instanceof ExpressionError)) {
+      throw error;
+    }
+    report.add(path, error.message);
+  }
+}
+
+/**
+ * The value of a blank. One that is a single expression keeps its type.
+ *
+ * @throws ExpressionError where it would be more than a value
+ */
+export function fill(
+  { parts }: Blank,
+  evaluate: (expression: string) => unknown,
+): unknown {
+  const values = parts.map(part => {
+    if (typeof part === 'string') {
+      return part;
+    }
+    const value = evaluate(part.expression);
+    const items = parts.length === 1 ? [value].flat() : [value];
+    if (items.some(item => typeof item === 'object')) {
+      throw new ExpressionError(
+        `${shown(
+          part.expression,
+        )} must be text, a number, \`true\` or \`false\`. A list of them is allowed if no text is around it.`,
+      );
+    }
+    return value;
+  });
+  const text = values.join('');
+  // Of the whole text, since values may be harmless alone and not side by side.
+  const written = parts.filter(part => typeof part === 'string').join(' ');
+  if (openingsOf(text) !== openingsOf(written)) {
+    throw new ExpressionError(
+      'A value of the component would begin or change an expression here. Remove `${{`, or a `$` at its end, from the value.',
+    );
+  }
+  return parts.length === 1 ? values[0] : text;
+}
+
+function openingsOf(text: string): string | undefined {
+  return text.match(/\$?\$\{\{/g)?.join();
+}
+
+function partsOf(
+  text: string,
+  parameters: string[],
+  ofBundle: string[],
+): Blank['parts'] {
+  return parseTemplate(text).map(part => {
+    if (part.kind === 'text') {
+      return part.text.split(OPEN).join(`$${OPEN}`);
+    }
+    const { source: expression } = part;
+    const variables = [...variablesOf(expression)];
+    const named = [...memberNames(expression, PARAMETERS)];
+    const isLater =
+      variables.length === 0 ||
+      variables.some(name => !VARIABLES.includes(name)) ||
+      named.some(name => ofBundle.includes(name));
+    if (!isLater) {
+      checkExpression(expression, { members: { [PARAMETERS]: parameters } });
+      return { expression };
+    }
+    if (
+      named.some(name => parameters.includes(name) && !ofBundle.includes(name))
+    ) {
+      throw new ExpressionError(
+        'This mixes parameters of the template with what only a promotion knows. Write two `${{ }}`, or put the parameter into `vars`.',
+      );
+    }
+    return `${OPEN} ${expression} }}`;
+  });
+}
+
+/** In the steps of a bundle, its own parameters hide those of the template. */
+function bundleParameters(document: unknown, path: Path): string[] {
+  return path[1] === 'tasks' && path[3] === 'steps'
+    ? Object.keys(valueAt(document, [...path.slice(0, 3), PARAMETERS]) ?? {})
+    : [];
+}

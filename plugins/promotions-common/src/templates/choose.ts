@@ -1,0 +1,122 @@
+import { FilterPredicate } from '@backstage/filter-predicates';
+import { sha256 } from '@noble/hashes/sha2';
+import { toEntityFilter } from '../administration';
+import { DocumentError, TemplateAssignment, TemplateRollout } from '../api';
+import { noSuch } from '../document/suggest';
+import {
+  PIPELINE_REF_ANNOTATION,
+  PIPELINE_TEMPLATE_ANNOTATION,
+} from '../pipelineRef';
+import { annotationOf, placeOf, refOf } from './user';
+
+/**
+ * What the catalog writes into `promotions/pipeline-ref` of an entity that uses
+ * a template, so that one annotation finds all entities with a pipeline.
+ *
+ * @public
+ */
+export const FROM_TEMPLATE = 'template';
+
+/** The version of a template that an entity is to use. @public */
+export interface TemplateChoice {
+  name: string;
+  /** Absent if there is no such template or version; `errors` say which. */
+  version?: number;
+  errors?: DocumentError[];
+}
+
+/**
+ * The template that an entity asks for or is assigned, as an annotation names
+ * it. A document of its own comes first, then its annotation, then the first
+ * assignment.
+ *
+ * @public
+ */
+export function templateOf(
+  entity: Record<string, unknown>,
+  assignments: readonly TemplateAssignment[],
+): string | undefined {
+  const own = annotationOf(entity, PIPELINE_REF_ANNOTATION);
+  if (own !== undefined && own !== FROM_TEMPLATE) {
+    return undefined;
+  }
+  const asked = annotationOf(entity, PIPELINE_TEMPLATE_ANNOTATION)?.trim();
+  return asked !== undefined || !refOf(entity).startsWith('component:')
+    ? asked
+    : assignments.find(({ entities }) => matches(entities, entity))?.template;
+}
+
+/** Of the templates that have one, in their order. @public */
+export function assignmentsOf(
+  templates: ReadonlyArray<{ name: string; rollout: TemplateRollout }>,
+): TemplateAssignment[] {
+  return templates.flatMap(({ name, rollout: { assign } }) =>
+    assign === undefined ? [] : { template: name, entities: assign },
+  );
+}
+
+/** Undefined for an entity that uses no template. @public */
+export function chooseTemplate(
+  entity: Record<string, unknown>,
+  templates: ReadonlyArray<{
+    name: string;
+    rollout: TemplateRollout;
+    versions: ReadonlyArray<{ version: number }>;
+  }>,
+): TemplateChoice | undefined {
+  const asked = templateOf(entity, assignmentsOf(templates));
+  if (asked === undefined) {
+    return undefined;
+  }
+  const [name, ...pinned] = asked.split('@');
+  const missing = (what: string, word: string, known: string[]) => ({
+    name,
+    errors: [
+      {
+        ...{ path: '', line: 0, column: 0 },
+        message: `${noSuch(
+          what,
+          word,
+          known,
+          'Ask an administrator to publish it.',
+        )} Check the annotation \`${PIPELINE_TEMPLATE_ANNOTATION}\` of ${placeOf(
+          entity,
+        )}.`,
+      },
+    ],
+  });
+  const template = templates.find(each => each.name === name);
+  if (!template) {
+    return missing(
+      'template',
+      name,
+      templates.map(each => each.name),
+    );
+  }
+  const { version: usual, next } = template.rollout;
+  const isNext =
+    next &&
+    matches(next.entities, entity) &&
+    rankOf(name, entity) < (next.share ?? 100);
+  const version =
+    pinned.length > 0
+      ? pinned.join('@')
+      : String(isNext ? next.version : usual);
+  const known = template.versions.map(each => String(each.version));
+  return known.includes(version)
+    ? { name, version: Number(version) }
+    : missing(`\`${name}\` of version`, version, known);
+}
+
+function matches(predicate: unknown, entity: Record<string, unknown>): boolean {
+  return toEntityFilter(predicate as FilterPredicate | undefined)(entity);
+}
+
+/**
+ * From 0 to below 100, of nothing but the two names: a larger share keeps
+ * everybody of a smaller one, whoever else comes or goes.
+ */
+function rankOf(template: string, entity: Record<string, unknown>): number {
+  const [a, b, c] = sha256(`${template} ${refOf(entity)}`);
+  return ((a * 2 ** 16 + b * 2 ** 8 + c) / 2 ** 24) * 100;
+}

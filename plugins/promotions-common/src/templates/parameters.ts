@@ -1,0 +1,103 @@
+import { RE2JS } from '@bufbuild/re2';
+import { z } from 'zod';
+import { checkSchema } from '../document/issues';
+import { shown } from '../document/suggest';
+
+const MAX_TEXT = 1000;
+const MAX_ITEMS = 100;
+
+const declaration = z.strictObject({
+  type: z
+    .enum(['string', 'number', 'integer', 'boolean', 'array'])
+    .default('string'),
+  description: z.string().optional(),
+  default: z.json().optional(),
+  enum: z.array(z.string()).min(1).optional(),
+  pattern: z.string().max(MAX_TEXT).optional(),
+  minimum: z.number().optional(),
+  maximum: z.number().optional(),
+});
+
+type Parameter = z.output<typeof declaration>;
+
+const APPLIES_TO = [
+  ['enum', ['string', 'array']],
+  ['pattern', ['string', 'array']],
+  ['minimum', ['number', 'integer']],
+  ['maximum', ['number', 'integer']],
+] as const;
+
+/** How a template declares a parameter, in the words of JSON Schema. */
+export const parameterSchema = declaration.superRefine((parameter, context) => {
+  const add = (key: string, message: string) =>
+    context.addIssue({ code: 'custom', path: [key], message });
+  for (const [key, types] of APPLIES_TO) {
+    if (key in parameter && !types.some(type => type === parameter.type)) {
+      add(
+        key,
+        `This does not apply to the type \`${parameter.type}\`. Remove it, or change \`type\`.`,
+      );
+    }
+  }
+  if (!isPattern(parameter.pattern ?? '')) {
+    add('pattern', 'This is not a regular expression. Use the syntax of RE2.');
+  } else if (parameter.default !== undefined) {
+    const { issues = [] } = checkSchema(
+      valueSchema(parameter),
+      parameter.default,
+    );
+    [...issues].forEach(({ message }) => add('default', message));
+  }
+});
+
+/** Checks what a component gives, and adds the defaults. */
+export function valuesSchema(parameters: Record<string, Parameter>): z.ZodType {
+  return z.strictObject(
+    Object.fromEntries(
+      Object.entries(parameters).map(([name, parameter]) => [
+        name,
+        parameter.default === undefined
+          ? valueSchema(parameter)
+          : valueSchema(parameter).default(parameter.default),
+      ]),
+    ),
+  );
+}
+
+function valueSchema(parameter: Parameter): z.ZodType {
+  const { type, minimum = -Infinity, maximum = Infinity } = parameter;
+  switch (type) {
+    case 'boolean':
+      return z.boolean();
+    case 'string':
+      return textSchema(parameter);
+    case 'array':
+      return z.array(textSchema(parameter)).max(MAX_ITEMS);
+    default:
+      return (type === 'integer' ? z.int() : z.number())
+        .min(minimum)
+        .max(maximum);
+  }
+}
+
+function textSchema({ enum: choices, pattern }: Parameter): z.ZodType<string> {
+  const text: z.ZodType<string> = choices
+    ? z.enum(choices)
+    : z.string().max(MAX_TEXT);
+  if (pattern === undefined) {
+    return text;
+  }
+  const compiled = RE2JS.compile(pattern);
+  return text.refine(value => compiled.matches(value), {
+    error: `This must match ${shown(pattern)}.`,
+  });
+}
+
+function isPattern(pattern: string): boolean {
+  try {
+    RE2JS.compile(pattern);
+    return true;
+  } catch {
+    return false;
+  }
+}

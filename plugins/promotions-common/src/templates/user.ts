@@ -1,0 +1,35 @@
+import { ANNOTATION_LOCATION } from '@backstage/catalog-model';
+import { valueAt } from '../document/issues';
+
+/** An entity that uses a template, as far as it is stored. */
+type User = Record<string, unknown>;
+
+function textAt(entity: User, ...path: string[]): string | undefined {
+  const value = valueAt(entity, path);
+  return typeof value === 'string' ? value : undefined;
+}
+
+export function annotationOf(entity: User, name: string): string | undefined {
+  return textAt(entity, 'metadata', 'annotations', name);
+}
+
+export function refOf(entity: User): string {
+  const namespace = textAt(entity, 'metadata', 'namespace') ?? 'default';
+  const name = textAt(entity, 'metadata', 'name');
+  return `${entity.kind}:${namespace}/${name}`.toLocaleLowerCase('en-US');
+}
+
+/** The entity and the file that declares it, for a sentence. */
+export function placeOf(entity: User): string {
+  const location = annotationOf(entity, ANNOTATION_LOCATION);
+  return `\`${refOf(entity)}\`${location ? ` in \`${location}\`` : ''}`;
+}
+
+/** Its pipeline is called like it, with the characters that pipelines allow. */
+export function pipelineNamesOf(entity: User) {
+  const title = textAt(entity, 'metadata', 'title');
+  const name = (textAt(entity, 'metadata', 'name') ?? '')
+    .toLocaleLowerCase('en-US')
+    .replace(/[^a-z0-9]/g, '-');
+  return { name, ...(title && { title }) };
+}
