@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { longBoard, straightBoard } from '../../__testUtils__/boards';
 import {
+  ago,
   makeDecision,
   makeFreight,
   makeRequirement,
@@ -47,6 +48,32 @@ describe('choosing freight', () => {
     ).toBeVisible();
     expect(action('staging').getByText('Can come')).toBeVisible();
     expect(action('dev').getByText('6.6.0 runs here.')).toBeVisible();
+    expect(
+      screen.getAllByRole('article').filter(card => card.dataset.runsIt),
+    ).toEqual([screen.getByRole('article', { name: 'dev' })]);
+  });
+
+  it('gives no green verdict where it has failed', async () => {
+    const board = straightBoard();
+    board.stages[1].failures = [
+      {
+        freight: 'id-of-calm-fox',
+        at: ago(3),
+        what: 'verification',
+        message: 'The smoke test failed.',
+      },
+    ];
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    await userEvent.click(
+      within(await list()).getByRole('option', { name: /6.6.0/ }),
+    );
+    await waitFor(() =>
+      expect(screen.getByRole('article', { name: 'staging' })).toHaveAttribute(
+        'data-verdict',
+        'Eligible',
+      ),
+    );
+    expect(action('staging').queryByText('Can come')).not.toBeInTheDocument();
   });
 
   it('offers to roll back to what is older', async () => {
