@@ -1,0 +1,262 @@
+import {
+  Board,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NO_ENVIRONMENTS } from '../../environments/Environments';
+import { declared } from '../../router/__testUtils__/stages';
+import { Random } from '../../steps/__testUtils__/random';
+import { ProjectionStore } from '../../store/fleet/ProjectionStore';
+import { migrate } from '../../store/migrate';
+import {
+  describeEachDatabase,
+  describePostgres,
+  TestDatabase,
+} from '../../store/testDatabases';
+import {
+  brokenDocument,
+  ENTITY,
+  goodDocument,
+  pendingEvent,
+  pipeline,
+} from '../../store/testFixtures';
+import { downTo } from '../../store/testMigrations';
+import { project } from '../scope/project';
+import { matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
+
+const setUp = (database: TestDatabase) =>
+  matrixApi(database, {
+    pipeline: pipeline({
+      stages: [
+        declared('dev', [], [], {
+          targets: [],
+          requiredTargets: 0,
+          healthy: ['Healthy'],
+        }),
+        declared('prod', []),
+      ],
+    }),
+  });
+
+type Api = Awaited<ReturnType<typeof setUp>>;
+
+const report = (api: Api, status: string) =>
+  api
+    .call('put', `/pipelines/${api.id}/stages/dev/conditions/Healthy`)
+    .send({ status, ttl: '1m' })
+    .expect(200);
+
+async function deploy(
+  api: Api,
+  number: number,
+  said: Parameters<typeof pendingEvent>[2],
+) {
+  api.pass(1_000);
+  const at = api.state.now.toISOString();
+  const event = { at, receivedAt: at, stage: 'prod', target: 'prod', ...said };
+  await api.store.takeEvents(
+    [pendingEvent(api.id, number, event)],
+    api.state.now,
+  );
+  await api.settle();
+}
+
+/** What the matrix has to say, worked out from the board. */
+function stagesOn({ stages, freight }: Board) {
+  const place = (id: string) => freight.findIndex(one => one.id === id);
+  const [first] = stages.flatMap(stage => stage.current);
+  return stages.map(stage => ({
+    name: stage.name,
+    state: stageState(stage)[0],
+    incoming: (stage.promotion?.freight ?? []).map(id => ({ freight: id })),
+    current: stage.current.map(({ freight: id, since }) => ({
+      since,
+      version: freightVersion(freight[place(id)]),
+      behind: Math.max(0, place(id) - place(first.freight)),
+    })),
+  }));
+}
+
+async function doAnything(
+  api: Api,
+  board: Board,
+  random: Random,
+  step: number,
+) {
+  const {
+    name: stage,
+    promotion,
+    current,
+    conditions,
+  } = random.pick(board.stages);
+  const running = board.freight.find(({ id }) => id === current[0]?.freight);
+  api.pass(random.pick([1_000, 20_000]));
+  if (promotion) {
+    await api.finish(api.id, stage, random.once(4) ? 'Failed' : 'Succeeded');
+  } else if (!running || random.once(4)) {
+    await api.start(api.id, stage, `1.${step}`);
+  } else if (stage === 'dev') {
+    await report(
+      api,
+      conditions.some(
+        ({ type, status }) => type === 'Healthy' && status === 'True',
+      )
+        ? 'False'
+        : 'True',
+    );
+  } else {
+    await deploy(api, step, {
+      revision: random.once(4) ? 'unknown' : freightVersion(running),
+      phase: random.once(3) ? 'Failed' : 'Succeeded',
+    });
+  }
+  await api.settle();
+}
+
+describeEachDatabase('the rows of the matrix', databases => {
+  it('say what the board says, after every step of a random history', async () => {
+    const api = await setUp(await databases.create());
+    const random = new Random(1);
+    const states = new Set<string>();
+    for (let step = 0; step < 80; step++) {
+      const { body } = await api.call('get', `/pipelines/${api.id}/board`);
+      const expected = stagesOn(body);
+      const { items } = await api.matrix(`state=${expected[step % 2].state}`);
+      expect(items.flatMap(stagesOf)).toMatchObject(expected);
+      expected.forEach(({ state }) => states.add(state));
+      await doAnything(api, body, random, step);
+    }
+    expect([...states]).toEqual(
+      expect.arrayContaining([
+        'promoting',
+        'promotionFailed',
+        'deploying',
+        'deployFailed',
+        'verified',
+        'unhealthy',
+      ]),
+    );
+  }, 60_000);
+
+  it('follow a condition that expires', async () => {
+    const api = await setUp(await databases.create());
+    await api.promote(api.id, 'dev', '1.0');
+    await report(api, 'True');
+    api.pass(1_000);
+    await report(api, 'False');
+    expect(await api.names('state=unhealthy')).toHaveLength(1);
+    api.pass(61_000);
+    await api.settle();
+    expect(await api.names('state=unhealthy')).toEqual([]);
+  });
+
+  it('follow a target that drifts', async () => {
+    const api = await setUp(await databases.create());
+    await api.promote(api.id, 'prod', '1.0');
+    await deploy(api, 1, { revision: '1.0' });
+    expect(await api.names('state=drifted')).toEqual([]);
+    await deploy(api, 2, { revision: 'unknown' });
+    expect(await api.names('state=drifted')).toHaveLength(1);
+  });
+
+  it('follow the entity and its document, until it is archived', async () => {
+    const { store, state, matrix, names, choices } = await setUp(
+      await databases.create(),
+    );
+    const before = 'owner=group:team-a';
+    expect(await names(before)).toHaveLength(1);
+    await store.savePipelineDocument(
+      goodDocument({
+        entity: {
+          ...service('podinfo', { owner: 'group:default/b', type: 'a\0b' }),
+        },
+        pipeline: pipeline({
+          stages: [declared('last', ['qa']), declared('qa', [])],
+        }),
+      }),
+      state.now,
+    );
+    expect(await names(before)).toEqual([]);
+    expect((await matrix('owner=group:b')).columns).toEqual([
+      { name: 'qa' },
+      { name: 'last' },
+    ]);
+    await store.savePipelineDocument(brokenDocument(), state.now);
+    expect((await matrix()).items).toMatchObject([
+      { broken: true, cells: [{}, {}] },
+    ]);
+    await store.archivePipelines(ENTITY, [], state.now);
+    expect(await names()).toEqual([]);
+    expect((await choices()).environments).toEqual([]);
+  });
+
+  it('follow environments, also configured ones, which change no pipeline', async () => {
+    const api = await setUp(await databases.create());
+    const last = async () => (await api.matrix()).columns[1].name;
+    expect(await last()).toBe('prod');
+    const { body } = await api
+      .call('post', '/environments')
+      .send({ name: 'live', owns: { targets: ['prod'] } });
+    expect(await last()).toBe('live');
+    await api.call('delete', `/environments/${body.id}`);
+    expect(await last()).toBe('prod');
+    api.state.configured.environments.push(body);
+    expect(await last()).toBe('live');
+  });
+
+  it('are made for a database that has none yet', async () => {
+    const api = await setUp(await databases.create());
+    await api.promote(api.id, 'dev', '1.0');
+    const before = await api.matrix();
+    await downTo(api.knex, '20261225000001_fleet.js');
+    await migrate(api.knex);
+    expect(await api.matrix()).toEqual(before);
+  });
+
+  it('are not taken back by a replica that was slow', async () => {
+    const api = await setUp(await databases.create());
+    const slow = new ProjectionStore(api.store.database);
+    const [old] = await slow.read([api.id]);
+    await api.start(api.id, 'dev', '1.0');
+    await api.matrix();
+    const { basis } = await api.knex('fleet_rows').first();
+    await slow.save([project(old, NO_ENVIRONMENTS)], basis);
+    expect(await api.names('state=promoting')).toHaveLength(1);
+    expect(await api.knex('fleet_rows').pluck('revision')).not.toEqual([
+      old.revision,
+    ]);
+  });
+});
+
+describePostgres('the rows of the matrix with two replicas', databases => {
+  it('are the same at both, and wait for no pipeline that is locked', async () => {
+    const database = await databases.create();
+    const one = await setUp(database);
+    const other = await matrixApi(await database.replica(), { pipeline: null });
+    await other.matrix();
+    await one.start(one.id, 'dev', '1.0');
+    await database.knex.transaction(async tx => {
+      await tx('pipelines').forUpdate();
+      const [a, b] = await Promise.all(
+        [one, other].map(api => api.matrix('state=promoting')),
+      );
+      expect(a).toEqual(b);
+      expect(a.items).toHaveLength(1);
+      expect(a).not.toHaveProperty('catchingUp');
+    });
+  });
+
+  it('are said to be out of date while the other stands still in writing them', async () => {
+    const api = await setUp(await databases.create());
+    await api.matrix();
+    await api.start(api.id, 'dev', '1.0');
+    await api.knex.transaction(async tx => {
+      await tx('fleet_rows').forUpdate();
+      expect(await api.matrix()).toMatchObject({
+        items: [{}],
+        catchingUp: true,
+      });
+    });
+    expect(await api.names('state=promoting')).toHaveLength(1);
+  }, 30_000);
+});
