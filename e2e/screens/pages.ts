@@ -46,6 +46,7 @@ export const pageScreens: Screen[] = [
     path: scene(deliverLastQuarter)('/promotions/metrics?range=lastQuarter'),
     ready: 'text=2.0.0 to live',
   },
+  { name: 'metrics of a group', path: eventful('/catalog/default/group/team-web'), ready: 'text=Change failure rate' },
   {
     name: 'policies',
     user: 'pia',
