@@ -64,7 +64,11 @@ export const approving: Story = {
     await sam.type(field('Name'), closing);
     await sam.type(field('Reason'), 'The books are being closed.');
     await sam.type(field('Stages'), 'prod');
-    await sam.type(field('Entities'), '{"metadata.name": "billing"}');
+    await sam.type(field('Search components'), 'billing');
+    await sam.press(
+      freeze.getByRole('checkbox', { name: 'billing', exact: true }),
+    );
+    await freeze.getByText(/^1 stage of 1 pipeline/).waitFor();
     await sam.press(sam.button('Freeze'));
     await sam.page.getByText(`The freeze ${closing} was created.`).waitFor();
     await ada.stage('prod').getByText(`Frozen: ${closing}`).waitFor();
@@ -119,6 +123,20 @@ export const approving: Story = {
     await ada.page
       .getByText(`The freeze ${closing} no longer applies to prod.`)
       .first()
+      .waitFor();
+
+    // The calendar keeps the freeze, and the release that passed it.
+    const day = prod.current[0].since.slice(0, 10);
+    await ada.open(
+      `/promotions/calendar?entityRef=component:billing&timeZone=UTC&day=${day}`,
+    );
+    await ada.page
+      .getByRole('listitem')
+      .filter({ hasText: `Frozen: ${closing}` })
+      .getByText('Ended or changed')
+      .waitFor();
+    await ada.page
+      .getByRole('link', { name: `billing ${version} to prod` })
       .waitFor();
   },
 };

@@ -28,12 +28,17 @@ export const pageScreens: Screen[] = [
     act: press('Roll all back'),
     ready: 'text=Not possible: 1',
   },
+  {
+    name: 'calendar',
+    path: everyday('/promotions/calendar'),
+    ready: 'text=Frozen: audit',
+  },
   { name: 'freezes', path: freezes, ready: 'text=Frozen now' },
   {
     name: 'dialog new freeze',
     path: freezes,
     act: press('New freeze'),
-    ready: DIALOG,
+    ready: `${DIALOG} >> text=pipelines in`,
   },
   {
     name: 'dialog end freeze',

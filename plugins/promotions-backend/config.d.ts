@@ -301,6 +301,15 @@ export interface Config {
       labels?: { [name: string]: string };
       /** Environments of the stages. Default: any or none. */
       environments?: string[];
+      /** Narrows the freeze as the dialog does. */
+      selection?: {
+        /** Entities, such as `component:default/podinfo`. */
+        entityRefs?: string[];
+        /** What they own is meant in addition to `entityRefs`. */
+        owners?: string[];
+        /** A stage without an environment counts under its own name. */
+        environments?: string[];
+      };
       /** Each has a `schedule` and a `duration`, or `from` and `to`. */
       windows: Array<{
         /** Cron expression with five fields. */

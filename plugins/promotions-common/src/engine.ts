@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export { freezeSelectionInputSchema } from './api/schemas/administration';
 export type * from './api/schemas/deploymentEvent';
 export type * from './model';
 export type { PassChanges } from './plan';
@@ -14,9 +15,9 @@ export * from './deployments';
 export * from './environments/named';
 export * from './forges';
 export * from './freight';
-export { waitingFor } from './plan/starts';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';
+export { waitingFor, waitsUntil } from './plan/starts';
 export * from './state';
 export * from './status/conditions';
 export * from './status/stageState';
@@ -24,3 +25,5 @@ export * from './steps';
 export { keptByText } from './support/kept';
 export { entityName, listed, withoutMarks } from './support/sentences';
 export * from './templates';
+export * from './windows/month';
+export * from './windows/spans';

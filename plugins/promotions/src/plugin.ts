@@ -9,6 +9,7 @@ import {
 import { promotionsPage } from './extensions/page';
 import {
   approvalsRouteRef,
+  calendarRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
   metricsRouteRef,
@@ -31,6 +32,7 @@ export const promotionsPlugin = createFrontendPlugin({
     run: runRouteRef,
     versions: versionsRouteRef,
     approvals: approvalsRouteRef,
+    calendar: calendarRouteRef,
     freezes: freezesRouteRef,
     metrics: metricsRouteRef,
     policies: policiesRouteRef,

@@ -30,6 +30,12 @@ export const metricsRouteRef = createSubRouteRef({
   path: '/metrics',
 });
 
+/** Windows, freezes and releases by day. */
+export const calendarRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/calendar',
+});
+
 /** What keeps freight out of stages for a time. */
 export const freezesRouteRef = createSubRouteRef({
   parent: rootRouteRef,

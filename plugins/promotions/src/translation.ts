@@ -1,6 +1,7 @@
 import { createTranslationRef } from '@backstage/frontend-plugin-api';
 import { boardTexts } from './texts/board';
 import { bulkTexts } from './texts/bulk';
+import { calendarTexts } from './texts/calendar';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
 import { deliveryTexts } from './texts/delivery';
@@ -22,6 +23,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...bulkTexts,
     ...stageTexts,
     ...promotionTexts,
+    ...calendarTexts,
     ...changesTexts,
     ...deliveryTexts,
     ...pageTexts,

@@ -1,6 +1,7 @@
 import {
   DocumentError,
   Freeze,
+  FreezeScope,
   NAME_HELP,
   NAME_PATTERN,
   parseGates,
@@ -8,6 +9,7 @@ import {
   parseTimeWindows,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
+import { freezeSelectionInputSchema } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { entities } from './entities';
 
@@ -34,6 +36,7 @@ export type FreezeFields = Pick<
   | 'stages'
   | 'labels'
   | 'environments'
+  | 'selection'
   | 'windows'
 >;
 
@@ -94,7 +97,14 @@ const freezeSchema = z.strictObject({
     .string()
     .max(1000)
     .refine(text => text.trim() !== '', 'must not be blank'),
+  selection: freezeSelectionInputSchema.optional(),
   windows: z.unknown(),
+});
+
+const freezeScopeSchema = freezeSchema.omit({
+  name: true,
+  reason: true,
+  windows: true,
 });
 
 /**
@@ -125,6 +135,12 @@ export function parseFreeze(value: unknown, path = ''): Parsed<FreezeFields> {
   return fields.success && windows
     ? { value: { ...fields.data, windows } }
     : { problems: [...errorsOf(path, fields.error), ...(errors ?? [])] };
+}
+
+/** What a freeze applies to, read as {@link parseFreeze} reads it. */
+export function parseFreezeScope(value: unknown): Parsed<FreezeScope> {
+  const { data, error } = freezeScopeSchema.safeParse(value);
+  return data ? { value: data } : { problems: errorsOf('', error) };
 }
 
 /** What a schema found, each with its place below the path. */

@@ -220,6 +220,8 @@ function askedOf({
       params: { ...stageOf(stage), type: 'Healthy' },
     })),
     listFreezes: [{}],
+    getCalendar: [{}],
+    previewFreeze: [{ body: {} }],
     createFreeze: [{ body: freeze }],
     updateFreeze: [{ params: { freezeId: 'config:holidays' }, body: freeze }],
     deleteFreeze: [{ params: { freezeId: 'config:holidays' } }],

@@ -141,6 +141,7 @@ const AUDITED_FIELDS = [
   'position',
   'reason',
   'request',
+  'selection',
   'stage',
   'stages',
   'status',

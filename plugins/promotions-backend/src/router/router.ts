@@ -22,6 +22,7 @@ import { addAdministrationRoutes } from './administration';
 import { addApprovalRoutes } from './approvals';
 import { addBulkRoutes } from './bulk';
 import { addDeliveryRoutes } from './delivery';
+import { addCalendarRoutes } from './calendar';
 import {
   answerRefusedPromotions,
   tellLostConnections,
@@ -98,6 +99,7 @@ export function createRouter(options: RouterOptions): Router {
   addBulkRoutes(router, options);
   addStageRoutes(router, options);
   addTemplateRoutes(router, options);
+  addCalendarRoutes(router, options);
   addAdministrationRoutes(router, options);
   router.use(answerRefusedPromotions());
   router.use(tellLostConnections(options.logger));

@@ -90,6 +90,7 @@ function rightRequest(
     },
     setHold: { reason: 'Because.' },
     reportCondition: { status: 'True', message: 'Well.', ttl: '10m' },
+    previewFreeze: { stages: ['prod'] },
     createFreeze: freeze,
     updateFreeze: freeze,
     createEnvironment: { name: 'production', owns: { targets: ['prod'] } },
@@ -241,6 +242,7 @@ describeEachDatabase('the published calls', databases => {
     const outcomes: Record<string, number> = {
       getMatrix: 200,
       getFleetChoices: 200,
+      getCalendar: 200,
       listPipelines: 200,
       findVersions: 200,
       planBulk: 200,

@@ -1,12 +1,14 @@
 import {
   Freeze,
+  FreezeSelection,
   Page,
   TimeWindow,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import { keepPastFreeze } from './calendar/pastFreezes';
 import { fromCursor, toPage } from './paging';
 import { changeRules, RuleChange } from './pipelineStages';
-import { fromJson, toJson } from './rows';
+import { fromJson, toJson, toOptionalJson } from './rows';
 import {
   guardName,
   RULE_COLUMNS,
@@ -19,6 +21,7 @@ import { Part, sortedBy } from './readTogether';
 /** @internal */
 export interface FreezeRow extends RuleRow {
   reason: string;
+  selection: string | null;
   windows: string;
 }
 
@@ -30,7 +33,7 @@ const ORDER = [
 /** All of them. @internal */
 export function partOfFreezes(tx: Knex): Part<FreezeRow> {
   return {
-    columns: [...RULE_COLUMNS, 'reason', 'windows'],
+    columns: [...RULE_COLUMNS, 'reason', 'selection', 'windows'],
     rows: tx('freezes'),
   };
 }
@@ -100,6 +103,7 @@ export async function updateFreeze(
         .where({ id: freeze.id })
         .update(toRow(freeze));
     });
+    await keepPastFreeze(tx, before, change.now);
     return before ? { before, after: freeze } : {};
   });
   return found > 0 ? woken : undefined;
@@ -115,6 +119,7 @@ export async function deleteFreeze(
   const woken = await changeRules(tx, change, async () => {
     const before = await getFreeze(tx, id);
     found = await tx<FreezeRow>('freezes').where({ id }).delete();
+    await keepPastFreeze(tx, before, change.now);
     return { before };
   });
   return found > 0 ? woken : undefined;
@@ -124,6 +129,7 @@ function toRow(freeze: Freeze): FreezeRow {
   return {
     ...toRuleRow(freeze),
     reason: freeze.reason,
+    selection: toOptionalJson(freeze.selection),
     windows: toJson(freeze.windows),
   };
 }
@@ -132,6 +138,9 @@ function toFreeze(row: FreezeRow): Freeze {
   return {
     ...toRule(row),
     reason: row.reason,
+    ...(row.selection && {
+      selection: fromJson<FreezeSelection>(row.selection),
+    }),
     windows: fromJson<TimeWindow[]>(row.windows),
   };
 }

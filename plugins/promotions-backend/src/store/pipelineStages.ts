@@ -1,8 +1,8 @@
 import {
+  FreezeScope,
   matchingStages,
   Pipeline,
   RuledStage,
-  RuleScope,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
@@ -61,8 +61,8 @@ export interface RuleChange {
 
 /** A rule as it was, where there was one, and as it is, where there is. */
 interface ChangedRule {
-  before?: RuleScope;
-  after?: RuleScope;
+  before?: FreezeScope;
+  after?: FreezeScope;
 }
 
 /**
@@ -115,7 +115,9 @@ async function readPage(
 ): Promise<{ meant: MeantPipeline[]; last?: string }> {
   const scopes = [rule.before, rule.after];
   // Documents are large, and only they tell where their stages belong.
-  const read = scopes.some(scope => scope?.environments)
+  const read = scopes.some(
+    scope => scope?.environments ?? scope?.selection?.environments,
+  )
     ? (['document'] as const)
     : [];
   const limit = read.length > 0 ? DOCUMENTS : PAGE;
@@ -136,7 +138,9 @@ async function readPage(
           rows.map(({ id }) => id),
         );
   // Entities are large, and most rules are meant for all of them.
-  const selective = scopes.some(scope => scope?.entities !== undefined);
+  const selective = scopes.some(
+    scope => (scope?.entities ?? scope?.selection) !== undefined,
+  );
   const meant = rows.map(({ id, entity }) => {
     const known = selective ? fromJson<Record<string, unknown>>(entity) : {};
     return { id, stages: stagesMeant(rule, known, stages.get(id) ?? []) };
@@ -164,7 +168,7 @@ function stagesMeant(
   entity: Record<string, unknown>,
   stages: RuledStage[],
 ): MeantPipeline['stages'] {
-  const of = (scope: RuleScope | undefined) =>
+  const of = (scope: FreezeScope | undefined) =>
     new Set(scope ? matchingStages(scope, entity, stages) : []);
   const [was, is] = [of(before), of(after)];
   return stages

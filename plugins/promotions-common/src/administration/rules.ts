@@ -3,14 +3,15 @@ import {
   AutoPromotion,
   AutoRollback,
   Freeze,
+  FreezeScope,
   MandatoryGate,
   Policy,
-  RuleScope,
   Stage,
 } from '../model';
 import { own } from '../support/own';
 import { toEntityFilter } from './entityFilter';
 import { matchesGlob } from './glob';
+import { selectsEntity, selectsStage } from './selection';
 
 /**
  * What administrators say about one stage of one entity.
@@ -78,7 +79,7 @@ export function rulesForEntity(options: {
  * @public
  */
 export function matchingStages<T extends RuledStage>(
-  scope: RuleScope,
+  scope: FreezeScope,
   entity: Record<string, unknown>,
   stages: readonly T[],
 ): T[] {
@@ -86,17 +87,21 @@ export function matchingStages<T extends RuledStage>(
   return covered.length > 0 && selects(scope, entity) ? covered : [];
 }
 
-function selects(scope: RuleScope, entity: Record<string, unknown>): boolean {
+function selects(scope: FreezeScope, entity: Record<string, unknown>): boolean {
   // What is kept has been checked when it was made.
-  return toEntityFilter(scope.entities as FilterPredicate | undefined)(entity);
+  return (
+    selectsEntity(scope.selection, entity) &&
+    toEntityFilter(scope.entities as FilterPredicate | undefined)(entity)
+  );
 }
 
-function coversStage(scope: RuleScope, stage: RuledStage): boolean {
+function coversStage(scope: FreezeScope, stage: RuledStage): boolean {
   const { environments } = scope;
   return (
     (environments === undefined ||
       (stage.environment !== undefined &&
         environments.includes(stage.environment))) &&
+    selectsStage(scope.selection, stage) &&
     scope.stages.some(glob => matchesGlob(glob, stage.name)) &&
     Object.entries(scope.labels).every(
       ([label, value]) => own(stage.labels, label) === value,

@@ -1,3 +1,5 @@
+import { FreezeScopeRequest } from './schemas/administration';
+import { Calendar, CalendarQuery, FreezePreview } from './schemas/calendar';
 import { FleetChoices, MatrixPage, MatrixQuery } from './schemas/matrix';
 import { BulkQuery, BulkRow, VersionHit, VersionQuery } from './schemas/bulk';
 import {
@@ -34,6 +36,8 @@ export interface FleetApi {
   getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
   // The calendar, and what a freeze would hit
+  getCalendar(query?: CalendarQuery): Promise<Calendar>;
+  previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;
   // Pipeline templates
   listTemplates(): Promise<{ items: TemplateSummary[] }>;
   listTemplateAssignments(): Promise<{ items: TemplateAssignment[] }>;

@@ -28,10 +28,13 @@ export function gateFingerprint(gate: Gate): string {
  * @public
  */
 export function freezeFingerprint(
-  freeze: Pick<Freeze, 'windows' | 'entities' | 'stages' | 'labels'>,
+  freeze: Pick<
+    Freeze,
+    'windows' | 'entities' | 'stages' | 'labels' | 'selection'
+  >,
 ): string {
-  const { windows, entities, stages, labels } = freeze;
-  return fingerprint({ windows, entities, stages, labels });
+  const { windows, entities, stages, labels, selection } = freeze;
+  return fingerprint({ windows, entities, stages, labels, selection });
 }
 
 function fingerprint(value: unknown): string {

@@ -80,11 +80,33 @@ export const policySchema: Schema<Policy> = z.object(policyFields);
 const timeWindow: Schema<TimeWindow> = gates.timeWindowSchema;
 
 /** @public */
+export const freezeSelectionFields = {
+  entityRefs: z.array(text).optional(),
+  owners: z
+    .array(text)
+    .optional()
+    .describe('What they own is meant in addition to `entityRefs`.'),
+  environments: z
+    .array(text)
+    .optional()
+    .describe('A stage without an environment counts under its own name.'),
+};
+
+/** What a freeze is narrowed to, in the terms of the fleet. @public */
+export type FreezeSelection = Fields<typeof freezeSelectionFields>;
+
+const selection: Schema<FreezeSelection> = z.object(freezeSelectionFields);
+
+/** Which stages of which entities a freeze is about. @public */
+export type FreezeScope = RuleScope & { selection?: FreezeSelection };
+
+/** @public */
 export const freezeFields = {
   id,
   name: text,
   reason: text,
   ...ruleScopeFields,
+  selection: selection.optional(),
   windows: z.array(timeWindow),
   ...origin,
 };

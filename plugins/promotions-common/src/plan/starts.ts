@@ -74,7 +74,10 @@ export function planStarts(context: PassContext): PassChanges {
         supersede(changes, context, running, promotion);
       }
       const message = moved ? toldMoved(stage) : whyPending(stage, decision);
-      if (promotion.message !== message) {
+      if (
+        promotion.message !== message ||
+        (decision && waitsUntil(decision) !== waitsUntil(promotion.decision))
+      ) {
         // The sentence and what it is about belong together.
         changes.promotionsUpdated.push({
           id: promotion.id,
@@ -85,6 +88,11 @@ export function planStarts(context: PassContext): PassChanges {
     }
   }
   return changes;
+}
+
+/** When time alone lets in what waits; null where that is not known. @public */
+export function waitsUntil({ verdict, eligibleAt }: Decision): string | null {
+  return verdict === 'Waiting' ? eligibleAt : null;
 }
 
 function toldMoved(stage: string): string {

@@ -58,7 +58,7 @@ export function findNextChange(
 }
 
 /** What the windows say together, and until when that is sure. */
-function stateAt(
+export function stateAt(
   { allow, deny }: CompiledWindows,
   instant: number,
 ): WindowState {

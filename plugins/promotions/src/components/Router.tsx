@@ -2,6 +2,7 @@ import { Route, Routes } from 'react-router-dom';
 import { NotFoundErrorPage } from '@backstage/frontend-plugin-api';
 import {
   approvalsRouteRef,
+  calendarRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
   metricsRouteRef,
@@ -11,6 +12,7 @@ import {
 } from '../routes';
 import { ApprovalsPage } from './ApprovalsPage';
 import { MetricsPage } from './Delivery';
+import { CalendarPage } from './CalendarPage';
 import { EnvironmentsPage } from './EnvironmentsPage';
 import { FleetPage } from './FleetPage';
 import { FreezesPage } from './FreezesPage';
@@ -27,6 +29,7 @@ export function Router() {
         <Route index element={<PipelinesPage />} />
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
         <Route path={versionsRouteRef.path} element={<VersionsPage />} />
+        <Route path={calendarRouteRef.path} element={<CalendarPage />} />
         <Route path={freezesRouteRef.path} element={<FreezesPage />} />
         <Route path={metricsRouteRef.path} element={<MetricsPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />

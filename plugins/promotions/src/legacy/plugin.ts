@@ -3,6 +3,7 @@ import { createPlugin } from '@backstage/core-plugin-api';
 import { fleetApiFactory, promotionsApiFactory } from '../api';
 import {
   approvalsRouteRef,
+  calendarRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
   metricsRouteRef,
@@ -25,6 +26,7 @@ export const promotionsPlugin = createPlugin({
     run: convertLegacyRouteRef(runRouteRef),
     versions: convertLegacyRouteRef(versionsRouteRef),
     approvals: convertLegacyRouteRef(approvalsRouteRef),
+    calendar: convertLegacyRouteRef(calendarRouteRef),
     freezes: convertLegacyRouteRef(freezesRouteRef),
     metrics: convertLegacyRouteRef(metricsRouteRef),
     policies: convertLegacyRouteRef(policiesRouteRef),

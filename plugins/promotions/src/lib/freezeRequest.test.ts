@@ -5,10 +5,11 @@ const now = new Date('2026-12-01T12:00:00.000Z');
 const fields: FreezeFields = {
   name: ' year-end ',
   reason: ' Nobody is there. ',
-  environments: 'production, payments',
+  environments: ['production', 'payments'],
   stages: 'prod, prod-*',
   labels: '',
-  entities: '',
+  entityRefs: [],
+  owners: [],
   kind: 'absolute',
   from: '',
   to: '',
@@ -28,7 +29,7 @@ describe('the form of a freeze', () => {
       request: {
         name: 'year-end',
         reason: 'Nobody is there.',
-        environments: ['production', 'payments'],
+        selection: { environments: ['production', 'payments'] },
         stages: ['prod', 'prod-*'],
         windows: [
           {
@@ -46,7 +47,7 @@ describe('the form of a freeze', () => {
     });
   });
 
-  it('reads a window that recurs, labels and entities', () => {
+  it('reads a window that recurs, labels and owners', () => {
     expect(
       freezeRequest(
         {
@@ -55,14 +56,14 @@ describe('the form of a freeze', () => {
           schedule: '0 17 * * 5',
           duration: '2d',
           labels: 'risk=high, tier = 1',
-          entities: '{"spec.type": "service"}',
+          owners: ['group:default/web'],
         },
         now,
       ),
     ).toMatchObject({
       request: {
         labels: { risk: 'high', tier: '1' },
-        entities: { 'spec.type': 'service' },
+        selection: { owners: ['group:default/web'] },
         windows: [
           { schedule: '0 17 * * 5', duration: '2d', timeZone: 'Europe/Berlin' },
         ],
@@ -72,7 +73,11 @@ describe('the form of a freeze', () => {
 
   it.each<[string, Partial<FreezeFields>, string]>([
     ['labels without a value', { labels: 'risk' }, 'labels'],
-    ['entities that are not JSON', { entities: '{' }, 'entities'],
+    [
+      'too many components',
+      { entityRefs: Array(2001).fill('component:default/a') },
+      'tooMany',
+    ],
     ['an end that has passed', { to: '2026-11-30T12:00' }, 'to'],
     [
       'an end before the beginning',

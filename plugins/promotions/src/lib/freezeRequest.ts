@@ -1,20 +1,22 @@
 import {
+  apiLimits,
   FreezeRequest,
+  FreezeScopeRequest,
   parseDuration,
   scheduleProblem,
   TimeWindowInput,
 } from '@promotions/backstage-plugin-promotions-common';
-import { JsonValue } from '@backstage/types';
 import { instantOf } from './localTime';
 
 /** What the fields of the form hold, as they are written. */
 export interface FreezeFields {
   name: string;
   reason: string;
-  environments: string;
+  entityRefs: string[];
+  owners: string[];
+  environments: string[];
   stages: string;
   labels: string;
-  entities: string;
   kind: 'absolute' | 'recurring';
   from: string;
   to: string;
@@ -26,7 +28,7 @@ export interface FreezeFields {
 /** A field whose text cannot be what it stands for. */
 export type FreezeMistake =
   | 'labels'
-  | 'entities'
+  | 'tooMany'
   | 'schedule'
   | 'duration'
   | 'to';
@@ -36,34 +38,43 @@ export function freezeRequest(
   fields: FreezeFields,
   now: Date,
 ): { request: FreezeRequest } | { mistakes: FreezeMistake[] } {
-  const labels = readLabels(fields.labels);
-  const entities = readPredicate(fields.entities);
+  const scope = freezeScope(fields);
   const window = readWindow(fields, now);
-  const mistakes: FreezeMistake[] = [];
-  if (!labels) {
-    mistakes.push('labels');
+  if (typeof scope === 'string' || typeof window === 'string') {
+    return {
+      mistakes: [scope, window].filter(read => typeof read === 'string'),
+    };
   }
-  if (!entities) {
-    mistakes.push('entities');
-  }
-  if (typeof window === 'string') {
-    mistakes.push(window);
-  }
-  if (!labels || !entities || typeof window === 'string') {
-    return { mistakes };
-  }
-  const stages = list(fields.stages);
-  const environments = list(fields.environments);
   return {
     request: {
       name: fields.name.trim(),
       reason: fields.reason.trim(),
       windows: [window],
-      ...(environments.length > 0 && { environments }),
-      ...(stages.length > 0 && { stages }),
-      ...(Object.keys(labels).length > 0 && { labels }),
-      ...entities,
+      ...scope,
     },
+  };
+}
+
+/** What the freeze applies to: the same for its preview and for itself. */
+export function freezeScope(
+  fields: FreezeFields,
+): FreezeScopeRequest | FreezeMistake {
+  const { entityRefs, owners, environments } = fields;
+  const labels = readLabels(fields.labels);
+  if (!labels) {
+    return 'labels';
+  }
+  if (entityRefs.length > apiLimits.freezeEntities) {
+    return 'tooMany';
+  }
+  const stages = list(fields.stages);
+  const chosen = Object.entries({ entityRefs, owners, environments }).filter(
+    ([, values]) => values.length > 0,
+  );
+  return {
+    ...(chosen.length > 0 && { selection: Object.fromEntries(chosen) }),
+    ...(stages.length > 0 && { stages }),
+    ...(Object.keys(labels).length > 0 && { labels }),
   };
 }
 
@@ -82,17 +93,6 @@ function readLabels(text: string): Record<string, string> | undefined {
         pairs.map(([key, value]) => [key.trim(), value.trim()]),
       )
     : undefined;
-}
-
-function readPredicate(text: string): { entities?: JsonValue } | undefined {
-  if (!text.trim()) {
-    return {};
-  }
-  try {
-    return { entities: JSON.parse(text) };
-  } catch {
-    return undefined;
-  }
 }
 
 function readWindow(

@@ -102,6 +102,7 @@ export const fleetTexts = {
     created: 'The freeze {{name}} was created.',
     more: 'Load more',
   },
+  // Those about environments and entities stay for translations that name them.
   newFreeze: {
     title: 'New freeze',
     name: 'Name',

@@ -82,7 +82,7 @@ function narrowStage(
  * that have nothing to do with this one.
  */
 function narrowFreeze(freeze: Freeze, stage: string): Freeze {
-  const { entities: _entities, ...rest } = freeze;
+  const { entities: _entities, selection: _selection, ...rest } = freeze;
   return {
     ...rest,
     stages: freeze.stages.filter(pattern => matchesGlob(pattern, stage)),

@@ -2,6 +2,7 @@ import { administrationOperations } from './administration';
 import { approvalOperations } from './approvals';
 import { bulkOperations } from './bulk';
 import { deliveryOperations } from './delivery';
+import { calendarOperations } from './calendar';
 import { freightOperations } from './freight';
 import { logOperations } from './logs';
 import { matrixOperations } from './matrix';
@@ -30,6 +31,7 @@ export const operations = {
   ...bulkOperations,
   ...stageOperations,
   ...deliveryOperations,
+  ...calendarOperations,
   ...administrationOperations,
   ...templateOperations,
   ...serviceOperations,

@@ -1,5 +1,7 @@
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { JsonValue } from '@backstage/types';
 import { z } from 'zod';
+import { FreezeSelection } from '../../model/administration';
 import { OwnedPlaces } from '../../model/environment';
 import { Fields, flag, Schema } from '../../model/fields';
 import { jsonOf, labels } from './metadata';
@@ -111,11 +113,53 @@ const anyWindow = jsonOf<TimeWindowInput>({
   depth: 2,
 }).meta(windowShape);
 
+const fullRef = entityRef.transform((ref, context) => {
+  try {
+    return stringifyEntityRef(parseEntityRef(ref));
+  } catch {
+    context.addIssue('must be an entity reference, as in group:default/web');
+    return z.NEVER;
+  }
+});
+
+/** An empty list could mean all or none, so it is refused. */
+const chosen = (value: z.ZodType<string, string>, most: number) =>
+  z
+    .array(value)
+    .min(1, 'must not be empty. Leave it out instead')
+    .max(most, `must have at most ${most} entries. Create several freezes`)
+    .optional();
+
+/** Gives entity references in full and in lower case. @public */
+export const freezeSelectionInputSchema: Schema<FreezeSelection> =
+  z.strictObject({
+    entityRefs: chosen(fullRef, apiLimits.freezeEntities),
+    owners: chosen(fullRef, apiLimits.scope),
+    environments: chosen(name, apiLimits.scope),
+  });
+
+/** @public */
+export const freezeScopeRequestFields = {
+  ...scopeInput,
+  selection: freezeSelectionInputSchema
+    .optional()
+    .describe(
+      'Only the `entityRefs` and what the `owners` own, and only in the `environments`. Here, a stage without an environment counts under its own name.',
+    ),
+};
+
+/** What a freeze is to apply to. @public */
+export type FreezeScopeRequest = Fields<typeof freezeScopeRequestFields>;
+
+/** @internal */
+export const freezeScopeRequestSchema: Schema<FreezeScopeRequest> =
+  z.strictObject(freezeScopeRequestFields);
+
 /** @public */
 export const freezeRequestFields = {
   name,
   reason: why,
-  ...scopeInput,
+  ...freezeScopeRequestFields,
   windows: z.array(anyWindow).min(1).max(apiLimits.windows),
 };
 

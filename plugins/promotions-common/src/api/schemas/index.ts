@@ -2,6 +2,7 @@ export * from './administration';
 export * from './board';
 export * from './bulk';
 export * from './changes';
+export * from './calendar';
 export * from './clearance';
 export * from './delivery';
 export * from './deploymentEvent';

@@ -73,6 +73,8 @@ export const apiLimits = {
   gates: 50,
   /** Names of stages in the scope of a policy or a freeze. */
   scope: 100,
+  /** Entities that one freeze names. */
+  freezeEntities: 2000,
   windows: 50,
   windowBytes: 1024,
   position: 1_000_000,

@@ -12,6 +12,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { FILTER_KEYS, queryOf } from '../../lib/fleetFilter';
 import {
   approvalsRouteRef,
+  calendarRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
   metricsRouteRef,
@@ -27,6 +28,7 @@ export function FleetNav() {
   const root = useRouteRef(rootRouteRef);
   const versions = useRouteRef(versionsRouteRef);
   const approvals = useRouteRef(approvalsRouteRef);
+  const calendar = useRouteRef(calendarRouteRef);
   const freezes = useRouteRef(freezesRouteRef);
   const metrics = useRouteRef(metricsRouteRef);
   const policies = useRouteRef(policiesRouteRef);
@@ -41,6 +43,7 @@ export function FleetNav() {
   const links = [
     { href: root?.(), label: t('nav.pipelines'), filtered: true },
     { href: versions?.(), label: t('versions.nav') },
+    { href: calendar?.(), label: t('calendar.title'), filtered: true },
     {
       href: approvals?.(),
       label:

@@ -1,9 +1,11 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { InputError, NotAllowedError } from '@backstage/errors';
+import { FleetApi } from '@promotions/backstage-plugin-promotions-common';
 import { ago, makeFreeze } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { renderPage } from '../../__testUtils__/render';
+import { renderOnEntity, renderPage } from '../../__testUtils__/render';
+import { NewFreezeDialog } from './NewFreezeDialog';
 
 function apiWith(...freezes: ReturnType<typeof makeFreeze>[]) {
   const api = new FakePromotionsApi();
@@ -11,7 +13,38 @@ function apiWith(...freezes: ReturnType<typeof makeFreeze>[]) {
   return api;
 }
 
-const open = (api: FakePromotionsApi) => renderPage('/promotions/freezes', api);
+const fleet = {
+  getFleetChoices: async () => ({
+    environments: [{ name: 'dev' }, { name: 'live' }],
+    owners: Array.from({ length: 2000 }, (_, n) => `group:default/team-${n}`),
+    systems: [],
+    domains: [],
+    types: [],
+    tags: [],
+  }),
+  getMatrix: async ({ name = '' } = {}) => ({
+    columns: [],
+    items: [
+      {
+        pipelineId: name,
+        name,
+        entityRef: `component:default/${name}`,
+        broken: false,
+        cells: [],
+      },
+    ],
+  }),
+  previewFreeze: async ({ selection }) => ({
+    pipelines: selection?.entityRefs?.length ?? 10_000,
+    stages: 4,
+    environments: selection?.environments ?? [],
+    items: [],
+    missed: [],
+  }),
+} satisfies Partial<FleetApi>;
+
+const open = (api: FakePromotionsApi) =>
+  renderPage('/promotions/freezes', api, {}, fleet);
 
 async function openForm(api: FakePromotionsApi) {
   open(api);
@@ -147,6 +180,49 @@ describe('a new freeze', () => {
     expect(
       await screen.findByRole('article', { name: 'year-end' }),
     ).toBeVisible();
+  });
+
+  it('is of the components, owners and environments that were chosen and previewed', async () => {
+    const api = apiWith();
+    const form = await openForm(api);
+    await userEvent.type(
+      form.getByLabelText('Search components'),
+      'shop{Enter}',
+    );
+    expect(api.freezes).toEqual([]);
+    await userEvent.click(await form.findByRole('checkbox', { name: 'shop' }));
+    await userEvent.type(form.getByLabelText('Search owners'), '1999');
+    await userEvent.click(form.getByRole('checkbox', { name: 'team-1999' }));
+    await userEvent.click(form.getByRole('checkbox', { name: 'live' }));
+    await form.findByText('4 stages of 1 pipeline in live');
+    await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
+    expect(api.freezes[0].selection).toEqual({
+      entityRefs: ['component:default/shop'],
+      owners: ['group:default/team-1999'],
+      environments: ['live'],
+    });
+    expect(await screen.findByRole('article')).toHaveTextContent(
+      'ComponentsshopOwnersteam-1999Environmentslive',
+    );
+  });
+
+  it('begins with a thousand components', async () => {
+    const refs = Array.from(
+      { length: 1000 },
+      (_, n) => `component:default/c${n}`,
+    );
+    renderOnEntity(
+      <NewFreezeDialog
+        entityRefs={refs}
+        environments={['live']}
+        onClose={jest.fn()}
+        onCreated={jest.fn()}
+      />,
+      apiWith(),
+      { fleet },
+    );
+    await screen.findByText('4 stages of 1000 pipelines in live');
+    expect(screen.getByText('and 992 more')).toBeVisible();
   });
 
   it('holds again and again', async () => {

@@ -15,14 +15,20 @@ import {
   FreezeFields,
   FreezeMistake,
   freezeRequest,
+  freezeScope,
 } from '../../lib/freezeRequest';
 import { ownTimeZone } from '../../lib/localTime';
 import { ActionError, Dialog } from '../common';
+import { FreezeHits } from './FreezeHits';
+import { ScopeFields } from './ScopeFields';
 import { WindowFields } from './WindowFields';
-import styles from '../common/rules.module.css';
+import styles from './NewFreeze.module.css';
 
 /** A freeze with one window. Those with several are made through the API. */
 export function NewFreezeDialog(props: {
+  /** What is chosen at first. */
+  entityRefs?: string[];
+  environments?: string[];
   onClose(): void;
   onCreated(freeze: Freeze): void;
 }) {
@@ -34,10 +40,11 @@ export function NewFreezeDialog(props: {
   const [fields, setFields] = useState<FreezeFields>(() => ({
     name: '',
     reason: '',
-    environments: '',
+    entityRefs: props.entityRefs ?? [],
+    owners: [],
+    environments: props.environments ?? [],
     stages: '*',
     labels: '',
-    entities: '',
     kind: 'absolute',
     from: '',
     to: '',
@@ -49,7 +56,7 @@ export function NewFreezeDialog(props: {
     setFields(known => ({ ...known, ...changes }));
     setMistakes([]);
   };
-  const text = (key: keyof FreezeFields) => ({
+  const text = (key: 'name' | 'reason') => ({
     value: fields[key],
     onChange: (value: string) => change({ [key]: value }),
   });
@@ -71,56 +78,31 @@ export function NewFreezeDialog(props: {
       isOpen
       isDismissable={!busy}
       onOpenChange={open => !open && props.onClose()}
-      width={560}
+      width={920}
     >
       <DialogHeader>{t('newFreeze.title')}</DialogHeader>
       <DialogBody>
         <form id={formId} className={styles.form} onSubmit={submit}>
-          <TextField
-            label={t('newFreeze.name')}
-            description={t('newFreeze.nameHelp')}
-            isRequired
-            {...text('name')}
-          />
-          <TextField
-            label={t('newFreeze.reason')}
-            description={t('newFreeze.reasonHelp')}
-            isRequired
-            {...text('reason')}
-          />
-          <WindowFields fields={fields} change={change} mistakes={mistakes} />
-          <TextField
-            label={t('newFreeze.environments')}
-            description={t('newFreeze.environmentsHelp')}
-            {...text('environments')}
-          />
-          <TextField
-            label={t('newFreeze.stages')}
-            description={t('newFreeze.stagesHelp')}
-            isRequired
-            {...text('stages')}
-          />
-          <TextField
-            label={t('newFreeze.labels')}
-            description={t(
-              mistakes.includes('labels')
-                ? 'newFreeze.labelsWrong'
-                : 'newFreeze.labelsHelp',
-            )}
-            isInvalid={mistakes.includes('labels')}
-            {...text('labels')}
-          />
-          <TextField
-            label={t('newFreeze.entities')}
-            description={t(
-              mistakes.includes('entities')
-                ? 'newFreeze.entitiesWrong'
-                : 'newFreeze.entitiesHelp',
-            )}
-            isInvalid={mistakes.includes('entities')}
-            {...text('entities')}
-          />
-          <ActionError error={error} title={t('newFreeze.failed')} />
+          <div className={styles.column}>
+            <ScopeFields fields={fields} change={change} mistakes={mistakes} />
+          </div>
+          <div className={styles.column}>
+            <TextField
+              label={t('newFreeze.name')}
+              description={t('newFreeze.nameHelp')}
+              isRequired
+              {...text('name')}
+            />
+            <TextField
+              label={t('newFreeze.reason')}
+              description={t('newFreeze.reasonHelp')}
+              isRequired
+              {...text('reason')}
+            />
+            <WindowFields fields={fields} change={change} mistakes={mistakes} />
+            <ActionError error={error} title={t('newFreeze.failed')} />
+            <FreezeHits scope={freezeScope(fields)} />
+          </div>
         </form>
       </DialogBody>
       <DialogFooter>

@@ -1,1 +1,2 @@
 export { FreezesPage } from './FreezesPage';
+export { NewFreezeDialog } from './NewFreezeDialog';

@@ -1,25 +1,28 @@
 import { ReactNode } from 'react';
 import {
   Freeze,
-  RuleScope,
+  FreezeScope,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
+import { SelectionFacts } from './SelectionFacts';
 import styles from './ScopeFacts.module.css';
 
 /** Which stages of which entities a rule is about, and where it comes from. */
 export function ScopeFacts(props: {
-  scope: RuleScope;
+  scope: FreezeScope;
   source: Freeze['source'];
   /** Further facts. */
   children?: ReactNode;
 }) {
   const t = useTexts();
-  const { stages, labels, entities, environments } = props.scope;
+  const { stages, labels, entities, environments, selection } = props.scope;
   const everywhere = stages.length === 1 && stages[0] === '*';
+  const namesEntities = selection?.entityRefs ?? selection?.owners;
   const wanted = Object.entries(labels);
   return (
     <Facts>
       {props.children}
+      {selection && <SelectionFacts selection={selection} />}
       {environments && (
         <div>
           <dt>{t('scope.environments')}</dt>
@@ -36,16 +39,18 @@ export function ScopeFacts(props: {
           <dd>{wanted.map(([key, value]) => `${key}=${value}`).join(', ')}</dd>
         </div>
       )}
-      <div>
-        <dt>{t('scope.entities')}</dt>
-        <dd>
-          {entities === undefined ? (
-            t('scope.allEntities')
-          ) : (
-            <code className={styles.code}>{JSON.stringify(entities)}</code>
-          )}
-        </dd>
-      </div>
+      {(entities !== undefined || !namesEntities) && (
+        <div>
+          <dt>{t('scope.entities')}</dt>
+          <dd>
+            {entities === undefined ? (
+              t('scope.allEntities')
+            ) : (
+              <code className={styles.code}>{JSON.stringify(entities)}</code>
+            )}
+          </dd>
+        </div>
+      )}
       <SourceFact source={props.source} />
     </Facts>
   );

@@ -1,1 +1,2 @@
 export * from './ScopeFacts';
+export * from './ReachFold';

@@ -1,0 +1,86 @@
+import {
+  Calendar,
+  CalendarQuery,
+  FreezePreview,
+  FreezeScopeRequest,
+  matchingStages,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  dateIn,
+  daysOfMonth,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { parseFreezeScope } from '../../administration';
+import { PipelineAccess } from '../../engine/changePipeline';
+import { orThrow } from '../../engine/declarations';
+import { Caller } from '../../permissions/Caller';
+import { CalendarStore } from '../../store/calendar/CalendarStore';
+import { Fleet } from '../scope';
+import { MonthReleases } from './MonthReleases';
+import { MonthRules } from './MonthRules';
+import { Reach } from './Reach';
+import { RuledPipelines } from './RuledPipelines';
+
+const PREVIEWED_PIPELINES = 100;
+
+/** When and where versions may go, and went, as far as a caller may see. */
+export class FleetCalendar {
+  readonly #store: CalendarStore;
+  readonly #pipelines: RuledPipelines;
+
+  constructor(
+    private readonly fleet: Fleet,
+    private readonly access: Pick<PipelineAccess, 'configured' | 'now'>,
+  ) {
+    this.#store = new CalendarStore(fleet.database);
+    this.#pipelines = new RuledPipelines(this.#store);
+  }
+
+  /** @throws InputError */
+  async month(caller: Caller, query: CalendarQuery): Promise<Calendar> {
+    const { configured, now } = this.access;
+    const { timeZone = 'UTC', month, ...filter } = query;
+    const today = dateIn(timeZone, now().getTime());
+    const days = daysOfMonth(month ?? today.slice(0, 7), timeZone);
+    const range = { from: days[0].from, to: days[days.length - 1].to };
+    const scope = await this.fleet.scope(caller, filter);
+    const stored = await this.#store.rules(range.from);
+    const rules = new MonthRules(
+      {
+        policies: [...configured.policies, ...stored.policies],
+        freezes: [...configured.freezes, ...stored.freezes],
+      },
+      range,
+    );
+    const releases = new MonthReleases(this.#store, days);
+    for await (const batch of this.#pipelines.within(scope)) {
+      batch.forEach(pipeline => rules.add(pipeline));
+      await releases.add(batch);
+    }
+    return { timeZone, days: releases.result(), ...(await rules.result()) };
+  }
+
+  /** @throws InputError for what a freeze would be refused for */
+  async previewFreeze(
+    caller: Caller,
+    request: FreezeScopeRequest,
+  ): Promise<FreezePreview> {
+    const freeze = orThrow(parseFreezeScope(request));
+    const { entityRefs, owners } = freeze.selection ?? {};
+    // Only saves work. A filter cannot say "these, or what those own".
+    const filter =
+      entityRefs && owners ? {} : { entityRef: entityRefs, owner: owners };
+    const scope = await this.fleet.scope(caller, filter);
+    const reach = new Reach(PREVIEWED_PIPELINES);
+    const missed = new Set(entityRefs);
+    for await (const batch of this.#pipelines.within(scope)) {
+      for (const pipeline of batch) {
+        const stages = matchingStages(freeze, pipeline.entity, pipeline.stages);
+        reach.add(pipeline, stages);
+        if (stages.length > 0) {
+          missed.delete(pipeline.entityRef);
+        }
+      }
+    }
+    return { ...reach.result(), missed: [...missed] };
+  }
+}

@@ -1,0 +1,88 @@
+import {
+  CalendarDay,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  Span,
+  waitsUntil,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { CalendarStore } from '../../store/calendar/CalendarStore';
+import { toIso } from '../../store/rows';
+import { ScopedPipeline } from '../scope';
+
+const PLANNED_A_DAY = 100;
+
+type Pipelines = Map<string, ScopedPipeline>;
+
+/** Gathers what pipelines have released on each day, and what they will. */
+export class MonthReleases {
+  readonly #days: Omit<CalendarDay, 'planned'>[];
+
+  constructor(
+    private readonly store: CalendarStore,
+    private readonly spans: Array<Span & { date: string }>,
+  ) {
+    this.#days = spans.map(({ date, from, to }) => ({
+      date,
+      from: toIso(from),
+      to: toIso(to),
+      deployments: 0,
+      failures: 0,
+      plannedItems: [],
+    }));
+  }
+
+  async add(batch: ScopedPipeline[]): Promise<void> {
+    const pipelines = new Map(batch.map(pipeline => [pipeline.id, pipeline]));
+    await this.#addPast(pipelines);
+    await this.#addPlanned(pipelines);
+  }
+
+  result(): CalendarDay[] {
+    return this.#days.map(({ plannedItems, ...day }) => ({
+      ...day,
+      planned: plannedItems.length,
+      plannedItems: plannedItems
+        .sort(
+          (a, b) =>
+            a.at.localeCompare(b.at) ||
+            a.promotionId.localeCompare(b.promotionId),
+        )
+        .slice(0, PLANNED_A_DAY),
+    }));
+  }
+
+  async #addPast(pipelines: Pipelines): Promise<void> {
+    const ids = [...pipelines.keys()];
+    for (const count of await this.store.deployments(ids, this.spans)) {
+      if (pipelines.get(count.pipelineId)?.environmentOf(count.stage)) {
+        this.#days[count.day].deployments += count.deployments;
+        this.#days[count.day].failures += count.failures;
+      }
+    }
+  }
+
+  async #addPlanned(pipelines: Pipelines): Promise<void> {
+    const ids = [...pipelines.keys()];
+    for (const { promotion, freight } of await this.store.requests(ids)) {
+      const { id, pipelineId, stage, environment, decision } = promotion;
+      const pipeline = pipelines.get(pipelineId);
+      const at = waitsUntil(decision);
+      // It never starts if its stage is gone, or is in another environment.
+      const canStart = pipeline?.stages.some(
+        one => one.name === stage && one.environment === environment,
+      );
+      if (pipeline && canStart && at) {
+        const day = this.#days.find(({ from, to }) => from <= at && at < to);
+        day?.plannedItems.push({
+          promotionId: id,
+          pipelineId,
+          entityRef: pipeline.entityRef,
+          stage,
+          version: freightVersion(freight),
+          at,
+        });
+      }
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import {
+  fleetEnvironment,
+  RuledStage,
+  RuleReach,
+} from '@promotions/backstage-plugin-promotions-common';
+import { ScopedPipeline } from '../scope';
+
+/** Counts all that a rule applies to, and names the first of it. */
+export class Reach {
+  stages = 0;
+  #pipelines = 0;
+  readonly #environments = new Set<string>();
+  readonly #items: RuleReach['items'] = [];
+
+  constructor(private readonly named: number) {}
+
+  /** Once for each pipeline. */
+  add({ id, entityRef, name }: ScopedPipeline, stages: RuledStage[]): void {
+    if (stages.length === 0) {
+      return;
+    }
+    this.#pipelines++;
+    this.stages += stages.length;
+    stages.forEach(stage => this.#environments.add(fleetEnvironment(stage)));
+    if (this.#items.length < this.named) {
+      this.#items.push({
+        id,
+        entityRef,
+        name,
+        stages: stages.map(stage => stage.name),
+      });
+    }
+  }
+
+  result(): RuleReach {
+    return {
+      pipelines: this.#pipelines,
+      stages: this.stages,
+      environments: [...this.#environments],
+      items: this.#items,
+    };
+  }
+}

@@ -1,0 +1,48 @@
+import { TimeWindow } from '../model';
+import { compileWindow } from './compile';
+import { stateAt } from './findNextChange';
+
+/** Milliseconds since 1970; `to` is not included. @public */
+export interface Span {
+  from: number;
+  to: number;
+}
+
+/** Enough for a month of a window that opens every hour. */
+const MAX_SPANS = 750;
+
+/** Enough for a month of two windows that relieve each other every minute. */
+const MAX_QUESTIONS = 100_000;
+
+/**
+ * When, within a range, `evaluateWindows` says that the windows are open. Where
+ * they change too often, nothing is told from `cutAt` on.
+ *
+ * @throws InputError where a window cannot be read
+ * @public
+ */
+export function openSpans(
+  windows: { allow: readonly TimeWindow[]; deny: readonly TimeWindow[] },
+  range: Span,
+): { spans: Span[]; cutAt?: number } {
+  const allow = windows.allow.map(compileWindow);
+  const deny = windows.deny.map(compileWindow);
+  const spans: Span[] = [];
+  let asked = 0;
+  for (let at = range.from; at < range.to; ) {
+    asked += allow.length + deny.length;
+    if (spans.length >= MAX_SPANS || asked > MAX_QUESTIONS) {
+      return { spans, cutAt: at };
+    }
+    const { open, until } = stateAt({ allow, deny }, at);
+    const to = Math.min(until, range.to);
+    const last = spans[spans.length - 1];
+    if (open && last?.to === at) {
+      last.to = to;
+    } else if (open) {
+      spans.push({ from: at, to });
+    }
+    at = to;
+  }
+  return { spans };
+}

@@ -1,0 +1,54 @@
+import {
+  CalendarDay,
+  CalendarRule,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { DayRule, rulesOn } from '../../lib/calendar';
+import styles from './Calendar.module.css';
+
+const RULES = 3;
+const COUNTS = ['deployments', 'failures', 'planned'] as const;
+
+/** A few words, in the colour of what they are about. */
+export function Mark(props: {
+  kind: DayRule['state'] | (typeof COUNTS)[number];
+  children: string;
+}) {
+  return (
+    <span className={styles.mark} data-kind={props.kind} title={props.children}>
+      {props.children}
+    </span>
+  );
+}
+
+/** A day at a glance. */
+export function DayMarks(props: { day: CalendarDay; rules: CalendarRule[] }) {
+  const t = useTexts();
+  const { day } = props;
+  // What reads the same is there once, such as a freeze that was changed.
+  const rules = new Map(
+    rulesOn(day, props.rules).map(({ state, rule }) => [
+      t(`calendar.${state}`, { name: rule.name }),
+      state,
+    ]),
+  );
+  return (
+    <span className={styles.marks}>
+      {[...rules].slice(0, RULES).map(([text, state]) => (
+        <Mark key={text} kind={state}>
+          {text}
+        </Mark>
+      ))}
+      {rules.size > RULES && (
+        <span>{t('reach.more', { number: String(rules.size - RULES) })}</span>
+      )}
+      {COUNTS.filter(kind => day[kind] > 0).map(kind => (
+        <Mark key={kind} kind={kind}>
+          {kind === 'deployments'
+            ? t('calendar.deployments', { count: day[kind] })
+            : t(`calendar.${kind}`, { number: String(day[kind]) })}
+        </Mark>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,104 @@
+import { ReactNode } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { Button, Link, Text } from '@backstage/ui';
+import {
+  CalendarDay,
+  PlannedRelease,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
+import { useFleetFilter } from '../../hooks/useFleetFilter';
+import { usePages } from '../../hooks/usePages';
+import { useRunHref } from '../../hooks/useRunHref';
+import { useTexts } from '../../hooks/useTexts';
+import { shortRef } from '../../lib/fleetFilter';
+import { Loading, Problem } from '../common';
+import { Mark } from './DayMarks';
+import styles from './Calendar.module.css';
+
+/** Tells the time of the day. */
+export type Clock = (at: string) => string;
+
+interface Props {
+  day: CalendarDay;
+  clock: Clock;
+}
+
+const PAGE = 15;
+
+/** Requests that time alone lets in on the day. */
+export function PlannedReleases({ day, clock }: Props) {
+  const t = useTexts();
+  const more = day.planned - day.plannedItems.length;
+  return (
+    <>
+      <Text as="h3" weight="bold">
+        {t('calendar.plannedTitle')}
+      </Text>
+      <ul className={styles.releases}>
+        {day.plannedItems.map(one => (
+          <Release key={one.promotionId} release={one} clock={clock} />
+        ))}
+        {more > 0 && <li>{t('reach.more', { number: String(more) })}</li>}
+      </ul>
+    </>
+  );
+}
+
+/** The deployments of the day, the latest first. */
+export function PastReleases({ day, clock }: Props) {
+  const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
+  const [filter] = useFleetFilter();
+  const query = { ...filter, from: day.from, to: day.to };
+  const { data, error, loading, refresh, loadMore } = usePages(
+    page => api.listDeployments({ ...query, ...page }),
+    { key: JSON.stringify(query), size: PAGE },
+  );
+  return (
+    <>
+      <Text as="h3" weight="bold">
+        {t('calendar.releasesTitle')}
+      </Text>
+      {error && <Problem error={error} onRetry={refresh} />}
+      {loading && <Loading heights={[20, 20]} />}
+      <ul className={styles.releases}>
+        {data?.items.map(one => (
+          <Release key={one.promotionId} release={one} clock={clock}>
+            {one.kind === 'rollback' && (
+              <Mark kind="closed">{t('calendar.rollback')}</Mark>
+            )}
+            {one.failure && <Mark kind="failures">{t('calendar.failed')}</Mark>}
+          </Release>
+        ))}
+      </ul>
+      {loadMore && (
+        <Button variant="secondary" onPress={loadMore}>
+          {t('calendar.loadMore')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Release(props: {
+  release: PlannedRelease;
+  clock: Clock;
+  children?: ReactNode;
+}) {
+  const t = useTexts();
+  const hrefOf = useRunHref();
+  const { at, promotionId, entityRef, version, stage } = props.release;
+  return (
+    <li>
+      <time dateTime={at}>{props.clock(at)}</time>
+      <Link href={hrefOf(promotionId)}>
+        {t('calendar.release', {
+          component: shortRef(entityRef),
+          version,
+          stage,
+        })}
+      </Link>
+      {props.children}
+    </li>
+  );
+}

@@ -1,0 +1,37 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { dateIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionsFleetApiRef } from '../../api';
+import { useAddress } from '../../hooks/useAddress';
+import { useFleetFilter } from '../../hooks/useFleetFilter';
+import { usePolling } from '../../hooks/usePolling';
+import { isDate, monthOf } from '../../lib/calendar';
+import { ownTimeZone } from '../../lib/localTime';
+
+const EVERY = 60_000;
+
+/** The day and time zone that the address names, and the month around it. */
+export function useCalendar() {
+  const api = useApi(promotionsFleetApiRef);
+  const [filter] = useFleetFilter();
+  const [params, change] = useAddress();
+  const timeZone = params.get('timeZone') || ownTimeZone();
+  const today = todayIn(timeZone);
+  const asked = params.get('day') ?? '';
+  const date = isDate(asked) ? asked : today;
+  const query = { ...filter, month: monthOf(date), timeZone };
+  const polled = usePolling({
+    key: JSON.stringify(query),
+    load: () => api.getCalendar(query),
+    interval: () => EVERY,
+  });
+  return { ...polled, date, today, timeZone, change };
+}
+
+function todayIn(timeZone: string): string {
+  try {
+    return dateIn(timeZone, Date.now());
+  } catch {
+    // The backend says what is wrong with the zone.
+    return dateIn('UTC', Date.now());
+  }
+}

@@ -1,0 +1,120 @@
+import { ComponentProps, useState } from 'react';
+import {
+  Button,
+  Checkbox,
+  Tag,
+  TagGroup,
+  Text,
+  TextField,
+} from '@backstage/ui';
+import { FreezeSelection } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { shortRef } from '../../lib/fleetFilter';
+import styles from './NewFreeze.module.css';
+
+/** Of what matches, and of what is chosen. The rest is found by searching. */
+const SHOWN = 8;
+
+/** Chooses several of thousands. */
+export function Picker(props: {
+  of: keyof FreezeSelection;
+  /** Left out where all that there is can be shown. */
+  search?: { value: string; onChange(text: string): void };
+  /** Undefined until they are known. */
+  matches?: string[];
+  value: string[];
+  onChange(value: string[]): void;
+}) {
+  const t = useTexts();
+  const { of, search, matches, value, onChange } = props;
+  const offered = (matches ?? []).slice(0, SHOWN);
+  const tagged = search ? value : value.filter(id => !offered.includes(id));
+  const note = (text: string) => (
+    <Text variant="body-small" color="secondary">
+      {text}
+    </Text>
+  );
+  return (
+    <fieldset className={styles.picker}>
+      <legend>{t(`freezeScope.${of}`)}</legend>
+      {note(t(`freezeScope.${of}Help`))}
+      {search && (
+        <TextField
+          aria-label={t(`freezeScope.${of}Search`)}
+          placeholder={t(`freezeScope.${of}Search`)}
+          autoComplete="off"
+          // Enter would send the form, and freeze everything.
+          onKeyDown={event =>
+            event.key === 'Enter'
+              ? event.preventDefault()
+              : event.continuePropagation()
+          }
+          {...search}
+        />
+      )}
+      <div className={styles.choices}>
+        {offered.map(id => (
+          <Checkbox
+            key={id}
+            isSelected={value.includes(id)}
+            onChange={on =>
+              onChange(on ? [...value, id] : value.filter(one => one !== id))
+            }
+          >
+            {shortRef(id)}
+          </Checkbox>
+        ))}
+      </div>
+      {matches?.length === 0 && note(t('freezeScope.noMatch'))}
+      {matches && matches.length > SHOWN && note(t('freezeScope.moreMatches'))}
+      {tagged.length > 0 && (
+        <div className={styles.choices}>
+          <TagGroup
+            aria-label={t(`freezeScope.${of}`)}
+            onRemove={ids => onChange(value.filter(id => !ids.has(id)))}
+          >
+            {tagged.slice(-SHOWN).map(id => (
+              <Tag key={id} id={id}>
+                {shortRef(id)}
+              </Tag>
+            ))}
+          </TagGroup>
+          {tagged.length > SHOWN && (
+            <>
+              {note(t('reach.more', { number: String(tagged.length - SHOWN) }))}
+              <Button variant="tertiary" onPress={() => onChange([])}>
+                {t(`freezeScope.${of}Clear`)}
+              </Button>
+            </>
+          )}
+        </div>
+      )}
+    </fieldset>
+  );
+}
+
+/** A picker of what is all known already. */
+export function ListPicker({
+  all,
+  ...props
+}: Omit<ComponentProps<typeof Picker>, 'search' | 'matches'> & {
+  all?: string[];
+}) {
+  const [value, onChange] = useState('');
+  const wanted = value.trim().toLocaleLowerCase('en-US');
+  const matches = all?.filter(id => shortRef(id).includes(wanted));
+  return (
+    <Picker
+      {...props}
+      search={all && all.length > SHOWN ? { value, onChange } : undefined}
+      matches={matches && wanted ? closestFirst(matches) : matches}
+    />
+  );
+}
+
+/** So that `api` is found among `billing-api` and a hundred like it. */
+export function closestFirst(matches: string[]): string[] {
+  return [...new Set(matches)].sort(
+    (a, b) => shortRef(a).length - shortRef(b).length,
+  );
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { TextField } from '@backstage/ui';
+import {
+  FleetApi,
+  FreezeSelection,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
+import { useFleetChoices } from '../../hooks/useFleetChoices';
+import { useTexts } from '../../hooks/useTexts';
+import { useWhenTyped } from '../../hooks/useWhenTyped';
+import { FreezeFields, FreezeMistake } from '../../lib/freezeRequest';
+import { Problem } from '../common';
+import { closestFirst, ListPicker, Picker } from './Picker';
+
+const SEARCHED = 50;
+
+/** What a freeze applies to. */
+export function ScopeFields(props: {
+  fields: FreezeFields;
+  change(changes: Partial<FreezeFields>): void;
+  mistakes: FreezeMistake[];
+}) {
+  const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
+  const { fields, change, mistakes } = props;
+  const choices = useFleetChoices();
+  const [search, setSearch] = useState('');
+  const name = search.trim();
+  const found = useWhenTyped(name, () => findComponents(api, name));
+  const chosen = (of: keyof FreezeSelection) => ({
+    of,
+    value: fields[of],
+    onChange: (value: string[]) => change({ [of]: value }),
+  });
+  return (
+    <>
+      <Picker
+        {...chosen('entityRefs')}
+        search={{ value: search, onChange: setSearch }}
+        matches={found.data}
+      />
+      {found.error && <Problem error={found.error} onRetry={found.refresh} />}
+      <ListPicker {...chosen('owners')} all={choices.data?.owners} />
+      <ListPicker
+        {...chosen('environments')}
+        all={choices.data?.environments.map(one => one.name)}
+      />
+      {choices.error && (
+        <Problem error={choices.error} onRetry={choices.refresh} />
+      )}
+      <TextField
+        label={t('newFreeze.stages')}
+        description={t('newFreeze.stagesHelp')}
+        value={fields.stages}
+        onChange={stages => change({ stages })}
+      />
+      <TextField
+        label={t('newFreeze.labels')}
+        description={t('newFreeze.labelsHelp')}
+        isInvalid={mistakes.includes('labels')}
+        value={fields.labels}
+        onChange={labels => change({ labels })}
+      />
+    </>
+  );
+}
+
+async function findComponents(api: FleetApi, name: string): Promise<string[]> {
+  const { items, nextCursor } = await api.getMatrix({ name, limit: SEARCHED });
+  // The one of that very name may come after many that only contain it.
+  const exact =
+    nextCursor && /^[\w.-]+$/.test(name)
+      ? (await api.getMatrix({ entityRef: [`component:${name}`] })).items
+      : [];
+  return closestFirst([...exact, ...items].map(row => row.entityRef));
+}

@@ -1,0 +1,50 @@
+import { Link } from '@backstage/ui';
+import { RuleReach } from '@promotions/backstage-plugin-promotions-common';
+import { usePipelineHref } from '../../hooks/usePipelineHref';
+import { useShortList } from '../../hooks/useShortList';
+import { useTexts } from '../../hooks/useTexts';
+import { shortRef } from '../../lib/fleetFilter';
+import { Fold } from '../common';
+import styles from './ScopeFacts.module.css';
+
+/** How many stages a rule applies to and, once opened, which. */
+export function ReachFold(props: {
+  reach: RuleReach;
+  /** Open at once, and without links, which would leave the form. */
+  inForm?: boolean;
+}) {
+  const t = useTexts();
+  const short = useShortList();
+  const hrefOf = usePipelineHref();
+  const { stages, pipelines, environments, items } = props.reach;
+  const more = pipelines - items.length;
+  return (
+    <Fold
+      open={props.inForm}
+      title={t('reach.summary', {
+        stages: t('reach.stages', { count: stages }),
+        pipelines: t('reach.pipelines', { count: pipelines }),
+        environments: short(environments),
+      })}
+    >
+      <ul className={styles.reach} aria-live="off">
+        {items.map(item => {
+          const entity = shortRef(item.entityRef);
+          const name =
+            entity === item.name ? entity : `${entity} (${item.name})`;
+          return (
+            <li key={item.id}>
+              {props.inForm ? (
+                <strong>{name}</strong>
+              ) : (
+                <Link href={hrefOf(item)}>{name}</Link>
+              )}
+              {`: ${item.stages.join(', ')}`}
+            </li>
+          );
+        })}
+        {more > 0 && <li>{t('reach.more', { number: String(more) })}</li>}
+      </ul>
+    </Fold>
+  );
+}

@@ -1,0 +1,31 @@
+import { useEffect, useRef, useState } from 'react';
+import { Polled, usePolling } from './usePolling';
+
+const PAUSE = 250;
+
+/**
+ * Asks once somebody has stopped typing; nothing for an empty key. While it is
+ * `loading`, the data is the answer to an earlier question.
+ */
+export function useWhenTyped<T>(
+  key: string,
+  load: () => Promise<T>,
+): Polled<T> {
+  const [settled, setSettled] = useState(key);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(key), PAUSE);
+    return () => clearTimeout(timer);
+  }, [key]);
+  const polled = usePolling({
+    key,
+    load,
+    enabled: key !== '' && key === settled,
+    interval: () => undefined,
+  });
+  const loading = key !== '' && polled.data === undefined && !polled.error;
+  const shown = useRef<T>();
+  if (!loading) {
+    shown.current = polled.data;
+  }
+  return { ...polled, data: shown.current, loading };
+}
