@@ -46,7 +46,7 @@ permission:
 catalog:
   processingInterval: { minutes: 5 }
   rules:
-    - allow: [API, Component, Group, Location, Resource, System, User]
+    - allow: [API, Component, Domain, Group, Location, Resource, System, User]
   locations:
     - type: file
       target: ../../demo/catalog/org.yaml

@@ -13,6 +13,8 @@ catalog:
     - type: file
       target: ../../demo/catalog/org.yaml
     - type: file
+      target: ../../demo/catalog/systems.yaml
+    - type: file
       target: ../../demo/catalog/handbook.yaml
     - type: file
       target: ../../demo/catalog/fleet.yaml

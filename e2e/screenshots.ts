@@ -45,6 +45,14 @@ async function main() {
       await rita.page.setViewportSize({ width: 1280, height: 1700 });
       await openRunOfSearch(demo, rita);
       await rita.screenshot(path.join(images, `run-${colorScheme}.png`), false);
+      await rita.page.setViewportSize({ width: 1600, height: 900 });
+      await rita.open('/promotions');
+      await rita.page.getByRole('grid').waitFor();
+      await rita.page.waitForTimeout(1500);
+      await rita.screenshot(
+        path.join(images, `matrix-${colorScheme}.png`),
+        false,
+      );
       await rita.leave();
     }
     const rolf = await browser.person('rolf', { width: 1280, height: 860 });

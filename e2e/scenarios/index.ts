@@ -10,6 +10,7 @@ import { goingBack, losingHealth } from './goingBack';
 import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
 import { metrics } from './metrics';
+import { matrix } from './matrix';
 import { people } from './people';
 import { promoting } from './promoting';
 import { refused } from './refused';
@@ -20,6 +21,7 @@ export const scenarios: Scenario[] = [
   ...promoting,
   ...diamond,
   ...people,
+  matrix,
   ...environments,
   ...byEitherInput(approving),
   ...tasks,

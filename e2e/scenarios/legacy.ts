@@ -39,7 +39,7 @@ export const legacy: Scenario[] = [
       });
 
       await link('Promotions').click();
-      await link('Podinfo').waitFor();
+      await rita.page.getByRole('grid').getByText('Billing').first().waitFor();
       const { current } = await demo.stage('podinfo', 'staging');
       await rita.page.goto(
         `${demo.url}/promotions/runs/${current[0].promotionId}`,

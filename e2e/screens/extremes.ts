@@ -39,7 +39,7 @@ export const extremeScreens: Screen[] = [
   },
   {
     name: 'long names pipelines',
-    path: longNames('/promotions'),
+    path: longNames('/promotions?name=delivery-'),
     ready: 'main >> text=delivery-',
   },
   {

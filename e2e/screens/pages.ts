@@ -9,7 +9,32 @@ const running = eventful(made => `/promotions/runs/${made.running}`);
 
 /** The plugin's own pages, with their dialogs. */
 export const pageScreens: Screen[] = [
-  { name: 'pipelines', path: '/promotions', ready: 'main >> text=podinfo' },
+  {
+    name: 'pipelines',
+    path: everyday('/promotions'),
+    ready: 'text=Needs approval:',
+  },
+  {
+    name: 'pipelines grouped and selected',
+    path: everyday('/promotions?group=system&tag=java,go'),
+    act: page => page.getByRole('link', { name: 'Billing' }).press('Space'),
+    ready: 'text=1 selected',
+  },
+  {
+    name: 'pipelines filter',
+    path: '/promotions',
+    act: press('State'),
+    ready: '[role=listbox]',
+  },
+  {
+    name: 'dialog save view',
+    path: '/promotions',
+    async act(page) {
+      await press('Views')(page);
+      await page.getByRole('menuitem', { name: 'Save this view' }).click();
+    },
+    ready: 'text=A view keeps',
+  },
   {
     name: 'inbox',
     path: everyday('/promotions/approvals'),

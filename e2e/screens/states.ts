@@ -40,7 +40,10 @@ function empty(page: string, path: string, text: string): Screen {
   return {
     name: `${page} empty`,
     path,
-    answer: route => route.fulfill({ json: { items: [] } }),
+    answer: route =>
+      route.request().url().endsWith('/fleet/choices')
+        ? route.continue()
+        : route.fulfill({ json: { items: [] } }),
     ready: `text=${text}`,
   };
 }

@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { brokenBoard, straightBoard } from './__testUtils__/boards';
+import { straightBoard } from './__testUtils__/boards';
+import { FakeMatrix, makeRow } from './__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 import { renderLegacyApp } from './__testUtils__/legacyApp';
 
@@ -44,12 +45,13 @@ describe('an app on the old frontend system', () => {
   it('has the pages, with links from each to the others', async () => {
     renderLegacyApp(
       '/promotions',
-      new FakePromotionsApi(straightBoard(), brokenBoard()),
+      new FakePromotionsApi(),
+      new FakeMatrix([makeRow('broken', { broken: true, cells: [] })]),
     );
-    const row = within(await screen.findByRole('row', { name: /^broken/ }));
+    const row = within(await screen.findByRole('row', { name: /broken/ }));
     expect(row.getByRole('link', { name: 'broken' })).toHaveAttribute(
       'href',
-      `${PODINFO}/promotions?pipeline=pipeline-broken`,
+      '/catalog/default/component/broken/promotions?pipeline=pipeline-broken',
     );
     for (const [name, path] of [
       ['Pipelines', '/promotions'],

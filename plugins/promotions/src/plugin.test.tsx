@@ -17,14 +17,15 @@ import {
   promotionsEntityCard,
   promotionsEntityContent,
 } from './extensions/entity';
-import { brokenBoard, straightBoard } from './__testUtils__/boards';
+import { straightBoard } from './__testUtils__/boards';
 import { podinfo } from './__testUtils__/entity';
+import { FakeMatrix, makeRow } from './__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 
-const apis = (api: FakePromotionsApi) =>
+const apis = (api: FakePromotionsApi, fleet = new FakeMatrix()) =>
   [
     [promotionsApiRef, api] as const,
-    [promotionsFleetApiRef, {}] as const,
+    [promotionsFleetApiRef, fleet] as const,
     catalogApiMock(),
   ] as const;
 const plain: Entity = {
@@ -108,15 +109,20 @@ describe('the plugin', () => {
   it('lists all pipelines on a page of its own', async () => {
     renderTestApp({
       features: [plugin],
-      apis: [...apis(new FakePromotionsApi(straightBoard(), brokenBoard()))],
+      apis: [
+        ...apis(
+          new FakePromotionsApi(),
+          new FakeMatrix([makeRow('broken', { broken: true, cells: [] })]),
+        ),
+      ],
       mountedRoutes,
       initialRouteEntries: ['/promotions'],
     });
-    const row = within(await screen.findByRole('row', { name: /^broken/ }));
+    const row = within(await screen.findByRole('row', { name: /broken/ }));
     expect(row.getByText('Document has errors')).toBeVisible();
     expect(row.getByRole('link', { name: 'broken' })).toHaveAttribute(
       'href',
-      '/catalog/default/component/podinfo/promotions?pipeline=pipeline-broken',
+      '/catalog/default/component/broken/promotions?pipeline=pipeline-broken',
     );
   });
 

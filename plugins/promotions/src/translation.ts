@@ -7,6 +7,7 @@ import { filterTexts } from './texts/filters';
 import { deliveryTexts } from './texts/delivery';
 import { fleetTexts } from './texts/fleet';
 import { historyTexts } from './texts/history';
+import { matrixTexts } from './texts/matrix';
 import { pageTexts } from './texts/pages';
 import { promotionTexts } from './texts/promotion';
 import { stageTexts } from './texts/stage';
@@ -26,6 +27,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...calendarTexts,
     ...changesTexts,
     ...deliveryTexts,
+    ...matrixTexts,
     ...pageTexts,
     ...filterTexts,
     ...fleetTexts,

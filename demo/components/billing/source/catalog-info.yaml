@@ -4,6 +4,7 @@ metadata:
   name: billing
   title: Billing
   description: Sends the invoices. Two release managers approve what goes to production.
+  tags: [java, pci]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/billing/main/promotions.yaml
   links:
@@ -16,4 +17,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: payments
   owner: team-payments

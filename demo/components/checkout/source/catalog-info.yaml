@@ -4,6 +4,7 @@ metadata:
   name: checkout
   title: Checkout
   description: Takes the money. Two stagings have to agree before production.
+  tags: [go, pci]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/checkout/main/promotions.yaml
   links:
@@ -16,4 +17,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: payments
   owner: team-payments

@@ -4,6 +4,7 @@ metadata:
   name: ledger
   title: Ledger
   description: Keeps the books. A gate stands between staging and production.
+  tags: [java]
   annotations:
     promotions/pipeline-ref: url:http://localhost:7008/raw/ledger/main/promotions.yaml
   links:
@@ -16,4 +17,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: payments
   owner: team-payments

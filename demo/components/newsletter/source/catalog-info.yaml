@@ -4,6 +4,7 @@ metadata:
   name: newsletter
   title: Newsletter
   description: Its pipeline document has mistakes, to see how they are told.
+  tags: [node]
   annotations:
     promotions/pipeline-ref: dir:.
   links:
@@ -12,4 +13,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: storefront
   owner: team-web

@@ -4,6 +4,7 @@ metadata:
   name: podinfo
   title: Podinfo
   description: Says where it runs. Goes straight from dev over staging to production.
+  tags: [go]
   annotations:
     promotions/pipeline-ref: dir:.
   links:
@@ -16,4 +17,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: storefront
   owner: team-payments

@@ -4,6 +4,7 @@ metadata:
   name: search
   title: Search
   description: Finds things. Production is two places, and both have to report success.
+  tags: [java]
   annotations:
     promotions/pipeline-ref: dir:./deploy/promotions.yaml
   links:
@@ -16,4 +17,5 @@ metadata:
 spec:
   type: service
   lifecycle: production
+  system: storefront
   owner: team-web

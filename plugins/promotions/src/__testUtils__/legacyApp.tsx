@@ -11,10 +11,11 @@ import {
   EntityKindPicker,
 } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
+import { FleetApi } from '@promotions/backstage-plugin-promotions-common';
 import { render } from '@testing-library/react';
 import { PropsWithChildren } from 'react';
 import { MemoryRouter, Route } from 'react-router-dom';
-import { promotionsApiRef } from '../api';
+import { promotionsApiRef, promotionsFleetApiRef } from '../api';
 import {
   EntityPromotionsCard,
   EntityPromotionsContent,
@@ -24,6 +25,7 @@ import {
   PromotionsSidebarItem,
 } from '../legacy';
 import { people, podinfo } from './entity';
+import { FakeMatrix } from './fake/FakeMatrix';
 import { FakePromotionsApi } from './FakePromotionsApi';
 
 /** A component that has no pipeline. */
@@ -48,10 +50,15 @@ const entityPage = (
 );
 
 /** Renders an app on the old frontend system that has all of the plugin. */
-export function renderLegacyApp(path: string, api: FakePromotionsApi): void {
+export function renderLegacyApp(
+  path: string,
+  api: FakePromotionsApi,
+  fleet: Partial<FleetApi> = new FakeMatrix(),
+): void {
   const app = createApp({
     apis: [
       createApiFactory(promotionsApiRef, api),
+      createApiFactory(promotionsFleetApiRef, fleet as FleetApi),
       createApiFactory(
         catalogApiRef,
         catalogApiMock({ entities: [podinfo, handbook, ...people] }),

@@ -16,7 +16,7 @@ import { CalendarPage } from './CalendarPage';
 import { EnvironmentsPage } from './EnvironmentsPage';
 import { FleetPage } from './FleetPage';
 import { FreezesPage } from './FreezesPage';
-import { PipelinesPage } from './PipelinesPage';
+import { MatrixPage } from './MatrixPage';
 import { PoliciesPage } from './PoliciesPage';
 import { PromotionPage } from './PromotionPage';
 import { VersionsPage } from './VersionsPage';
@@ -26,7 +26,7 @@ export function Router() {
   return (
     <Routes>
       <Route element={<FleetPage />}>
-        <Route index element={<PipelinesPage />} />
+        <Route index element={<MatrixPage />} />
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
         <Route path={versionsRouteRef.path} element={<VersionsPage />} />
         <Route path={calendarRouteRef.path} element={<CalendarPage />} />

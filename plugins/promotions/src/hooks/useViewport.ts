@@ -4,8 +4,11 @@ import { Viewport } from '../lib/visibleRange';
 /** Assumed until the element has been measured. */
 const UNMEASURED = 1200;
 
-/** What can be seen of an element that scrolls sideways. */
-export function useViewport(ref: RefObject<HTMLElement>): Viewport {
+/** What can be seen of an element that scrolls. */
+export function useViewport(
+  ref: RefObject<HTMLElement>,
+  direction: 'sideways' | 'down' = 'sideways',
+): Viewport {
   const [viewport, setViewport] = useState<Viewport>({
     offset: 0,
     size: UNMEASURED,
@@ -17,8 +20,10 @@ export function useViewport(ref: RefObject<HTMLElement>): Viewport {
     }
     const measure = () =>
       setViewport({
-        offset: element.scrollLeft,
-        size: element.clientWidth || UNMEASURED,
+        offset: direction === 'down' ? element.scrollTop : element.scrollLeft,
+        size:
+          (direction === 'down' ? element.clientHeight : element.clientWidth) ||
+          UNMEASURED,
       });
     measure();
     element.addEventListener('scroll', measure, { passive: true });
@@ -31,6 +36,6 @@ export function useViewport(ref: RefObject<HTMLElement>): Viewport {
       element.removeEventListener('scroll', measure);
       observer?.disconnect();
     };
-  }, [ref]);
+  }, [ref, direction]);
   return viewport;
 }

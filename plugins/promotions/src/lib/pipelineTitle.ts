@@ -11,7 +11,10 @@ export function pipelineTitle(
   if (title) {
     return title;
   }
-  return name === document.ref
-    ? name.split(/[/:]/).filter(Boolean).pop() ?? name
-    : name;
+  return name === document.ref ? lastPart(name) : name;
+}
+
+/** Of a path or reference. */
+export function lastPart(name: string): string {
+  return name.split(/[/:]/).filter(Boolean).pop() ?? name;
 }

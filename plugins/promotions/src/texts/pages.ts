@@ -48,6 +48,7 @@ export const pageTexts = {
   catalog: {
     hasPipeline: 'Has a pipeline',
   },
+  // Apps may translate all of these keys, so those that no page shows stay.
   pipelines: {
     title: 'Pipelines',
     entity: 'Entity',

@@ -1,0 +1,97 @@
+import {
+  FleetChoices,
+  MatrixCell,
+  MatrixPage,
+  MatrixQuery,
+  MatrixRow,
+  MatrixStage,
+} from '@promotions/backstage-plugin-promotions-common';
+import { ago } from '../build';
+
+export function makeMatrixStage(
+  name: string,
+  given: Partial<MatrixStage> = {},
+  behind = 0,
+): MatrixStage {
+  return {
+    name,
+    state: 'verified',
+    current: [
+      {
+        freight: 'f1',
+        version: '1.0.0',
+        origin: 'app',
+        since: ago(180),
+        behind,
+      },
+    ],
+    incoming: [],
+    waiting: [],
+    ...given,
+  };
+}
+
+/** The last of the stages is the worst. */
+export function makeCell(
+  environment: string,
+  stages = [makeMatrixStage(environment)],
+): MatrixCell {
+  return { environment, state: stages[stages.length - 1].state, stages };
+}
+
+export function makeRow(
+  name: string,
+  given: Partial<MatrixRow> = {},
+): MatrixRow {
+  return {
+    pipelineId: `pipeline-${name}`,
+    name,
+    entityRef: `component:default/${name}`,
+    broken: false,
+    cells: [makeCell('dev'), makeCell('prod')],
+    ...given,
+  };
+}
+
+export const manyRows = (length: number) =>
+  Array.from({ length }, (_, index) =>
+    makeRow(`c${String(index).padStart(4, '0')}`),
+  );
+
+/** Pages through rows that are in the order of their names. Filters only by name. */
+export class FakeMatrix {
+  readonly asked: MatrixQuery[] = [];
+  error?: Error;
+  catchingUp?: boolean;
+
+  constructor(public rows: MatrixRow[] = []) {}
+
+  async getMatrix(query: MatrixQuery = {}): Promise<MatrixPage> {
+    this.asked.push(query);
+    if (this.error) {
+      throw this.error;
+    }
+    const rest = this.rows.filter(
+      ({ name }) =>
+        name > (query.cursor ?? '') && name.includes(query.name ?? ''),
+    );
+    const items = rest.slice(0, query.limit);
+    return {
+      items,
+      columns: [{ name: 'dev' }, { name: 'prod' }],
+      nextCursor: rest.length > items.length ? items.at(-1)?.name : undefined,
+      catchingUp: this.catchingUp,
+    };
+  }
+
+  async getFleetChoices(): Promise<FleetChoices> {
+    return {
+      environments: [{ name: 'prod', title: 'Production' }],
+      owners: ['group:default/web'],
+      systems: ['system:default/shop'],
+      domains: ['domain:default/sales'],
+      types: ['service'],
+      tags: ['go', 'java'],
+    };
+  }
+}

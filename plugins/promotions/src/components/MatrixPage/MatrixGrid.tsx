@@ -1,0 +1,181 @@
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { EntityDisplayName } from '@backstage/plugin-catalog-react';
+import { Checkbox } from '@backstage/ui';
+import {
+  MatrixColumn,
+  MatrixQuery,
+  MatrixRow,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useGridFocus } from '../../hooks/useGridFocus';
+import { useTexts } from '../../hooks/useTexts';
+import { useViewport } from '../../hooks/useViewport';
+import { RowRange } from '../../lib/matrix/pages';
+import { linesOf } from '../../lib/matrix/rows';
+import { visibleRange } from '../../lib/visibleRange';
+import { EnvironmentMark } from '../common';
+import { PipelineCells } from './PipelineCells';
+import styles from './MatrixPage.module.css';
+
+/** In pixels; it grows with the person's font. */
+const rowHeight = () =>
+  4.25 *
+  (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16);
+
+/** Draws only the rows in sight, and the one with the focus. */
+export function MatrixGrid(props: {
+  matrix: {
+    rows: MatrixRow[];
+    columns: MatrixColumn[];
+    order: MatrixQuery['order'];
+    more: boolean;
+  };
+  /** The rows are those of the previous filter. */
+  isBusy: boolean;
+  selected: ReadonlyMap<string, unknown>;
+  onSelect(rows: MatrixRow[], isSelected: boolean): void;
+  onSelectAll(isSelected: boolean): void;
+  onSight(range: RowRange): void;
+}) {
+  const { selected, onSight, isBusy } = props;
+  const { rows, columns, order, more } = props.matrix;
+  const onSelect = isBusy ? () => {} : props.onSelect;
+  const t = useTexts();
+  const keysId = useId();
+  const grid = useRef<HTMLDivElement>(null);
+  const [pitch] = useState(rowHeight);
+  const lines = useMemo(() => linesOf(rows, order), [rows, order]);
+  const viewport = useViewport(grid, 'down');
+  const { start, end } = visibleRange({
+    viewport,
+    pitch,
+    count: lines.length,
+    overscan: 5,
+  });
+  const first = lines.at(start)?.index ?? 0;
+  const last = lines[end - 1].index;
+  useEffect(
+    () => onSight({ start: first, end: last + 1 }),
+    [onSight, first, last],
+  );
+  const width = columns.length + 2;
+  const focus = useGridFocus({
+    grid,
+    rows,
+    width,
+    onToggle: row => onSelect([row], !selected.has(row.pipelineId)),
+    onSweep: swept => onSelect(swept, true),
+  });
+  const hasAll =
+    rows.every(row => selected.has(row.pipelineId)) &&
+    (!more || selected.size > rows.length);
+
+  function draw(place: number) {
+    const { row, index, heading } = lines[place];
+    const placed = {
+      'aria-rowindex': place + 2,
+      style: { top: place * pitch, height: pitch },
+    };
+    if (heading) {
+      const group = row[heading];
+      return (
+        <div
+          role="row"
+          key={`above ${row.pipelineId}`}
+          className={styles.group}
+          {...placed}
+        >
+          <div role="rowheader" aria-colspan={width}>
+            {group ? (
+              <EntityDisplayName
+                entityRef={group}
+                defaultKind={heading === 'owner' ? 'group' : 'system'}
+                disableTooltip
+              />
+            ) : (
+              t(`matrix.without.${heading}`)
+            )}
+          </div>
+        </div>
+      );
+    }
+    const isSelected = selected.has(row.pipelineId);
+    return (
+      <div
+        role="row"
+        key={row.pipelineId}
+        className={styles.row}
+        data-row={index}
+        aria-selected={isSelected}
+        {...placed}
+      >
+        <PipelineCells
+          row={row}
+          columns={columns}
+          tabStop={index === focus.row ? focus.column : undefined}
+          isSelected={isSelected}
+          onSelect={onSelect}
+        />
+      </div>
+    );
+  }
+
+  const minWidth = `calc(var(--fixed) + ${columns.length} * var(--column))`;
+  return (
+    <>
+      <div
+        ref={grid}
+        role="grid"
+        className={styles.grid}
+        aria-label={t('matrix.title')}
+        aria-describedby={keysId}
+        aria-rowcount={more ? -1 : lines.length + 1}
+        aria-multiselectable
+        aria-busy={isBusy}
+      >
+        <div
+          role="row"
+          aria-rowindex={1}
+          className={styles.head}
+          style={{ minWidth }}
+        >
+          <div role="gridcell" className={styles.check}>
+            <Checkbox
+              aria-label={t('matrix.selectAll')}
+              isSelected={hasAll}
+              isIndeterminate={!hasAll && selected.size > 0}
+              onChange={props.onSelectAll}
+            />
+          </div>
+          <div role="columnheader" className={styles.name}>
+            {t('matrix.component')}
+          </div>
+          {columns.map(column => (
+            <div
+              role="columnheader"
+              key={column.name}
+              className={styles.cell}
+              title={column.title ?? column.name}
+            >
+              <EnvironmentMark environment={column} />
+            </div>
+          ))}
+        </div>
+        <div
+          role="rowgroup"
+          className={styles.rows}
+          style={{ minWidth, height: lines.length * pitch }}
+          {...focus.handlers}
+        >
+          {lines.flatMap(({ index }, place) =>
+            (place >= start && place < end) || index === focus.row
+              ? draw(place)
+              : [],
+          )}
+        </div>
+      </div>
+      <p id={keysId} className={styles.keys}>
+        {t('matrix.keys')}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  FakeMatrix,
+  makeCell,
+  makeMatrixStage,
+  makeRow,
+  manyRows,
+} from '../../__testUtils__/fake/FakeMatrix';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderPage } from '../../__testUtils__/render';
+
+async function open(rows = manyRows(3), search = '') {
+  const fleet = new FakeMatrix(rows);
+  renderPage(`/promotions${search}`, new FakePromotionsApi(), {}, fleet);
+  await screen.findByText(rows[0].name);
+  return fleet;
+}
+
+const press = async (text: string) =>
+  userEvent.click(await screen.findByText(text));
+const comeBack = () => fireEvent(document, new Event('visibilitychange'));
+
+describe('the matrix', () => {
+  it('says what runs and what waits, and leads there', async () => {
+    const live = makeMatrixStage(
+      'live',
+      { waiting: [{ freight: 'f2', version: '1.2.0' }] },
+      2,
+    );
+    await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
+    const cell = screen.getByRole('link', {
+      name: /^1.0.0 3.*ago Verified 2 behind Needs approval: 1.2.0$/,
+    });
+    expect(cell).toHaveAttribute(
+      'href',
+      '/catalog/default/component/shop/promotions?pipeline=pipeline-shop&stage=live&freight=f2&view=approvals',
+    );
+  });
+
+  it('takes every filter from the address, and clears them', async () => {
+    const fleet = await open(
+      undefined,
+      '?owner=o&system=s&domain=d&type=t&tag=go,java&environment=prod&state=behind&mine=true&name=c',
+    );
+    expect(fleet.asked[0]).toEqual({
+      owner: ['o'],
+      system: ['s'],
+      domain: ['d'],
+      type: ['t'],
+      tag: ['go', 'java'],
+      environment: ['prod'],
+      state: ['behind'],
+      mine: true,
+      name: 'c',
+      limit: 100,
+    });
+    await screen.findByText('Environment: Production');
+    await press('Clear filters');
+    expect(fleet.asked.at(-1)).toEqual({ limit: 100 });
+  });
+
+  it('saves a view, opens it and deletes it', async () => {
+    const fleet = await open(undefined, '?tag=go');
+    await press('Views');
+    await press('Save this view');
+    await userEvent.type(screen.getByLabelText('Name'), 'Go{Enter}');
+    await press('Clear filters');
+    await press('Views');
+    await press('Go');
+    expect(fleet.asked.at(-1)?.tag).toEqual(['go']);
+    await press('Go');
+    await press('Delete this view');
+    expect(await screen.findByText('Views')).toBeVisible();
+  });
+
+  it.each(['owner', 'system'])('groups by %s', async group => {
+    const web = {
+      [group]: `${group === 'owner' ? 'group' : group}:default/web`,
+    };
+    const fleet = await open(
+      [makeRow('a', web), makeRow('b', web), makeRow('c')],
+      `?group=${group}`,
+    );
+    expect(fleet.asked[0].order).toBe(group);
+    expect(
+      screen
+        .getAllByRole('rowheader')
+        .map(cell => cell.firstChild?.textContent),
+    ).toEqual(['web', 'a', 'b', `No ${group}`, 'c']);
+  });
+
+  it('draws few of 5,000 rows, loads more on the way, and selects them all', async () => {
+    await open(manyRows(5000));
+    const grid = screen.getByRole('grid');
+    fireEvent.scroll(grid, { target: { scrollTop: 95 * 68 } });
+    await screen.findByText('c0105');
+    expect(grid.querySelectorAll('[role=row]').length).toBeLessThan(35);
+    await userEvent.click(screen.getByLabelText('Select all that match'));
+    await screen.findByText('5000 selected');
+    await userEvent.type(screen.getByPlaceholderText('Find a component'), 'x');
+    await screen.findByText('No pipeline matches');
+    expect(screen.queryByText(/selected$/)).toBeNull();
+  });
+
+  it('is worked by keys, and keeps rows, focus and selection while it changes or fails', async () => {
+    const fleet = await open();
+    await userEvent.click(screen.getByLabelText('Select c0000'));
+    await userEvent.keyboard(
+      '{ArrowRight} {ArrowDown}{Shift>}{ArrowDown}{/Shift}{End}',
+    );
+    const cell = document.activeElement;
+    expect(cell?.getAttribute('href')).toMatch(/c0002&stage=prod$/);
+    fleet.error = new Error('No database.');
+    comeBack();
+    await screen.findByText('These rows may be out of date');
+    fleet.error = undefined;
+    fleet.rows.unshift(makeRow('basket'));
+    comeBack();
+    await screen.findByText('basket');
+    expect(cell).toHaveFocus();
+    expect(screen.getByText('2 selected')).toBeVisible();
+    await userEvent.keyboard('{Control>}{Home}{/Control}{Home}');
+    await waitFor(() =>
+      expect(screen.getByLabelText('Select basket')).toHaveFocus(),
+    );
+  });
+});

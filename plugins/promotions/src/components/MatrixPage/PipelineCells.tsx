@@ -1,0 +1,84 @@
+import { memo } from 'react';
+import { Link } from 'react-router-dom';
+import { Checkbox, VisuallyHidden } from '@backstage/ui';
+import {
+  MatrixColumn,
+  MatrixRow,
+} from '@promotions/backstage-plugin-promotions-common';
+import { usePipelineHref } from '../../hooks/usePipelineHref';
+import { useTexts } from '../../hooks/useTexts';
+import { shortRef } from '../../lib/fleetFilter';
+import { namesOf } from '../../lib/matrix/rows';
+import { StatusBadge } from '../common';
+import { StageTile } from './StageTile';
+import styles from './MatrixPage.module.css';
+
+/** The cells of one row. Scrolling does not draw them again. */
+export const PipelineCells = memo(function Cells(props: {
+  row: MatrixRow;
+  columns: MatrixColumn[];
+  /** The cell that Tab leads to, if it is in this row. */
+  tabStop?: number;
+  isSelected: boolean;
+  onSelect(rows: MatrixRow[], isSelected: boolean): void;
+}) {
+  const { row, tabStop } = props;
+  const t = useTexts();
+  const hrefOf = usePipelineHref();
+  const target = { id: row.pipelineId, entityRef: row.entityRef };
+  const { component, pipeline } = namesOf(row);
+  const about = [pipeline, row.owner && shortRef(row.owner)]
+    .filter(Boolean)
+    .join(' · ');
+  const tabIndex = (column: number) => (column === tabStop ? 0 : -1);
+  return (
+    <>
+      <div role="gridcell" className={styles.check}>
+        <Checkbox
+          aria-label={[t('matrix.select'), component, pipeline]
+            .join(' ')
+            .trim()}
+          excludeFromTabOrder={tabStop !== 0}
+          isSelected={props.isSelected}
+          onChange={isSelected => props.onSelect([row], isSelected)}
+        />
+      </div>
+      <div role="rowheader" className={styles.name}>
+        <Link
+          to={hrefOf(target) ?? ''}
+          tabIndex={tabIndex(1)}
+          title={component}
+        >
+          {component}
+        </Link>
+        <small title={about}>{about}</small>
+        {row.broken && (
+          <StatusBadge plain tone="danger">
+            {t('tab.document.Broken')}
+          </StatusBadge>
+        )}
+      </div>
+      {props.columns.map(({ name }, index) => {
+        const cell = row.cells.find(({ environment }) => environment === name);
+        return (
+          <div
+            role="gridcell"
+            key={name}
+            className={styles.cell}
+            tabIndex={cell ? undefined : tabIndex(index + 2)}
+          >
+            {cell ? (
+              <StageTile
+                cell={cell}
+                tabIndex={tabIndex(index + 2)}
+                hrefOf={state => hrefOf(target, state)}
+              />
+            ) : (
+              <VisuallyHidden>{t('matrix.noStage')}</VisuallyHidden>
+            )}
+          </div>
+        );
+      })}
+    </>
+  );
+});

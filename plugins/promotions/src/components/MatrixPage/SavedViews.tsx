@@ -1,0 +1,112 @@
+import { FormEvent, useId, useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
+import BookmarkBorderIcon from '@material-ui/icons/BookmarkBorder';
+import {
+  Button,
+  DialogBody,
+  DialogFooter,
+  DialogHeader,
+  Menu,
+  MenuItem,
+  MenuSeparator,
+  MenuTrigger,
+  TextField,
+} from '@backstage/ui';
+import { useAction } from '../../hooks/useAction';
+import { useSavedViews } from '../../hooks/useSavedViews';
+import { useTexts } from '../../hooks/useTexts';
+import { queryOf } from '../../lib/fleetFilter';
+import { VIEW_KEYS } from '../../lib/matrix/query';
+import { ActionError, Dialog } from '../common';
+
+const LONGEST_NAME = 32;
+
+/** Opens, saves and deletes views. The button names the one that is shown. */
+export function SavedViews() {
+  const t = useTexts();
+  const [params, setParams] = useSearchParams();
+  const { views, save, remove } = useSavedViews();
+  const [naming, setNaming] = useState(false);
+  const { error, run } = useAction();
+  const query = queryOf(params, VIEW_KEYS);
+  const shown = views.find(view => view.query === query);
+  return (
+    <>
+      <MenuTrigger>
+        <Button variant="tertiary" iconStart={<BookmarkBorderIcon />}>
+          {shown?.name ?? t('savedViews.title')}
+        </Button>
+        <Menu>
+          {views.map(view => (
+            <MenuItem key={view.name} onAction={() => setParams(view.query)}>
+              {view.name}
+            </MenuItem>
+          ))}
+          {views.length > 0 && <MenuSeparator />}
+          {shown ? (
+            <MenuItem onAction={() => run(() => remove(shown.name))}>
+              {t('savedViews.remove')}
+            </MenuItem>
+          ) : (
+            <MenuItem onAction={() => setNaming(true)}>
+              {t('savedViews.saveThis')}
+            </MenuItem>
+          )}
+        </Menu>
+      </MenuTrigger>
+      <ActionError error={error} title={t('savedViews.failed')} />
+      {naming && (
+        <NameDialog
+          taken={views.map(({ name }) => name)}
+          onSave={name => save({ name, query })}
+          onClose={() => setNaming(false)}
+        />
+      )}
+    </>
+  );
+}
+
+function NameDialog(props: {
+  taken: string[];
+  onSave(name: string): Promise<void>;
+  onClose(): void;
+}) {
+  const t = useTexts();
+  const formId = useId();
+  const [typed, setTyped] = useState('');
+  const { busy, error, run } = useAction();
+  const name = typed.trim();
+  async function submit(event: FormEvent) {
+    event.preventDefault();
+    if (name && (await run(() => props.onSave(name)))) {
+      props.onClose();
+    }
+  }
+  return (
+    <Dialog isOpen onOpenChange={open => !open && props.onClose()}>
+      <DialogHeader>{t('savedViews.saveThis')}</DialogHeader>
+      <DialogBody>
+        <form id={formId} onSubmit={submit}>
+          <TextField
+            label={t('savedViews.name')}
+            description={t('savedViews.help')}
+            maxLength={LONGEST_NAME}
+            value={typed}
+            onChange={setTyped}
+          />
+        </form>
+        <ActionError error={error} title={t('savedViews.failed')} />
+      </DialogBody>
+      <DialogFooter>
+        <Button variant="secondary" onPress={props.onClose}>
+          {t('savedViews.cancel')}
+        </Button>
+        <Button type="submit" form={formId} isDisabled={!name} isPending={busy}>
+          {props.taken.includes(name)
+            ? t('savedViews.replace')
+            : t('savedViews.save')}
+        </Button>
+      </DialogFooter>
+    </Dialog>
+  );
+}

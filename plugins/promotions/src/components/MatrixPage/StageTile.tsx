@@ -1,0 +1,95 @@
+import { Link } from 'react-router-dom';
+import {
+  MatrixCell,
+  MatrixStage,
+} from '@promotions/backstage-plugin-promotions-common';
+import { TabState } from '../../hooks/useTabState';
+import { Texts, useTexts } from '../../hooks/useTexts';
+import {
+  behindOf,
+  isTroubled,
+  leadingStage,
+  versionsOf,
+} from '../../lib/matrix/rows';
+import { STATUS_TONES } from '../../lib/stageStatus';
+import { RelativeTime, StatusBadge } from '../common';
+import styles from './StageTile.module.css';
+
+/** What a pipeline runs in an environment. Only what needs a person has a colour. */
+export function StageTile(props: {
+  cell: MatrixCell;
+  tabIndex: number;
+  hrefOf(state: TabState): string | undefined;
+}) {
+  const t = useTexts();
+  const { cell } = props;
+  const stage = leadingStage(cell);
+  const tone = STATUS_TONES[stage.state];
+  const asked = isTroubled(cell) ? undefined : stage.waiting.at(0);
+  const since = stage.current
+    .map(current => current.since)
+    .sort()
+    .at(-1);
+  const behind = behindOf(stage);
+  const note = newsOf(t, cell.stages);
+  const href = props.hrefOf({
+    stage: stage.name,
+    ...(asked && { freight: asked.freight, view: 'approvals' }),
+  });
+  return (
+    <Link
+      to={href ?? ''}
+      className={styles.tile}
+      data-tone={asked ? 'waiting' : tone}
+      tabIndex={props.tabIndex}
+      title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
+    >
+      {since && (
+        <div className={styles.line}>
+          <span className={styles.version}>{versionsOf(stage.current)}</span>{' '}
+          <small>
+            <RelativeTime at={since} narrow />
+          </small>
+        </div>
+      )}
+      <div className={styles.line}>
+        <StatusBadge plain tone={tone}>
+          {t(`stageStatus.${stage.state}`)}
+        </StatusBadge>{' '}
+        {behind > 0 && (
+          <small className={styles.behind}>
+            {t('matrix.behind', { number: String(behind) })}
+          </small>
+        )}
+      </div>
+      {note && <div className={styles.news}>{note}</div>}
+      {!note && cell.stages.length > 1 && (
+        <small>
+          {t('matrix.stages', { number: String(cell.stages.length) })}{' '}
+          {stage.name}
+        </small>
+      )}
+    </Link>
+  );
+}
+
+function newsOf(t: Texts, stages: MatrixStage[]): string | undefined {
+  for (const kind of ['waiting', 'incoming'] as const) {
+    const versions = versionsOf(stages.flatMap(stage => stage[kind]));
+    if (versions) {
+      return `${t(`matrix.${kind}`)} ${versions}`;
+    }
+  }
+  return undefined;
+}
+
+function summaryOf(t: Texts, stage: MatrixStage): string {
+  return [
+    stage.name,
+    versionsOf(stage.current),
+    t(`stageStatus.${stage.state}`),
+    newsOf(t, [stage]),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}

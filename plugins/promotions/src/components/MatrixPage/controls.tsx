@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'react';
+import { SearchField, Select } from '@backstage/ui';
+import {
+  apiLimits,
+  MatrixQuery,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useAddress } from '../../hooks/useAddress';
+import { useTexts } from '../../hooks/useTexts';
+import { ORDERS, OWN_FILTERS, STATES } from '../../lib/matrix/query';
+import { ChoiceMenu, FleetFilters } from '../FleetFilters';
+import styles from './MatrixPage.module.css';
+
+const TYPING_PAUSE = 200;
+
+export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
+  const t = useTexts();
+  const [, change] = useAddress();
+  return (
+    <FleetFilters alsoClears={OWN_FILTERS}>
+      <ChoiceMenu
+        label={t('matrix.state')}
+        options={STATES.map(id => ({
+          id,
+          label:
+            id === 'waiting' || id === 'behind'
+              ? t(`matrix.states.${id}`)
+              : t(`stageStatus.${id}`),
+        }))}
+        value={props.state ?? []}
+        onChange={state => change({ state })}
+      />
+    </FleetFilters>
+  );
+}
+
+export function NameSearch() {
+  const t = useTexts();
+  const [params, change] = useAddress();
+  const name = params.get('name') ?? '';
+  const [typed, setTyped] = useState<string>();
+  if (typed === name) {
+    setTyped(undefined);
+  }
+  useEffect(() => {
+    if (typed === undefined) {
+      return undefined;
+    }
+    const timer = setTimeout(() => change({ name: typed }), TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, [typed, change]);
+  return (
+    <SearchField
+      className={styles.search}
+      aria-label={t('matrix.find')}
+      placeholder={t('matrix.find')}
+      maxLength={apiLimits.reference}
+      value={typed ?? name}
+      onChange={setTyped}
+    />
+  );
+}
+
+export function Grouping(props: Pick<MatrixQuery, 'order'>) {
+  const t = useTexts();
+  const [, change] = useAddress();
+  return (
+    <Select
+      className={styles.grouping}
+      aria-label={t('matrix.grouping')}
+      value={props.order ?? 'name'}
+      onChange={order => change({ group: order !== 'name' && String(order) })}
+      options={ORDERS.map(value => ({
+        value,
+        label: t(`matrix.order.${value}`),
+      }))}
+    />
+  );
+}

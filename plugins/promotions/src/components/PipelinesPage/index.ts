@@ -1,1 +1,0 @@
-export { PipelinesPage } from './PipelinesPage';

@@ -1,0 +1,91 @@
+import {
+  FocusEvent,
+  KeyboardEvent,
+  RefObject,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
+
+const LEAP = 10;
+
+const MOVES: Record<string, [down: number, right: number] | undefined> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  PageUp: [-LEAP, 0],
+  PageDown: [LEAP, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+  'Control+Home': [-Infinity, 0],
+  'Control+End': [Infinity, 0],
+};
+
+const within = (index: number, count: number) =>
+  Math.max(0, Math.min(index, count - 1));
+
+/** One cell is the tab stop, and keys move it. It stays with its pipeline when rows move. */
+export function useGridFocus(options: {
+  grid: RefObject<HTMLElement>;
+  rows: MatrixRow[];
+  width: number;
+  onToggle(row: MatrixRow): void;
+  onSweep(rows: MatrixRow[]): void;
+}) {
+  const { grid, rows, width } = options;
+  const [place, setPlace] = useState({ id: '', row: 0, column: 1 });
+  const found = rows.findIndex(({ pipelineId }) => pipelineId === place.id);
+  const row = found < 0 ? within(place.row, rows.length) : found;
+  const column = within(place.column, width);
+  const moveTo = (to: number, toColumn: number) =>
+    setPlace({ id: rows[to].pipelineId, row: to, column: toColumn });
+
+  const byKey = useRef(false);
+  useLayoutEffect(() => {
+    if (byKey.current) {
+      byKey.current = false;
+      const cell = grid.current?.querySelector<HTMLElement>(
+        `[data-row="${row}"] > :nth-child(${column + 1})`,
+      );
+      (cell?.querySelector<HTMLElement>('a, input') ?? cell)?.focus({
+        preventScroll: true,
+      });
+      cell?.scrollIntoView?.({ block: 'nearest', inline: 'nearest' });
+    }
+  });
+
+  function onFocus({ target }: FocusEvent) {
+    const line = target.closest<HTMLElement>('[data-row]');
+    if (line) {
+      moveTo(
+        Number(line.dataset.row),
+        Array.from(line.children).findIndex(cell => cell.contains(target)),
+      );
+    }
+  }
+
+  function onKeyDownCapture(event: KeyboardEvent) {
+    const move =
+      MOVES[
+        event.ctrlKey || event.metaKey ? `Control+${event.key}` : event.key
+      ];
+    if (move && !event.altKey) {
+      event.preventDefault();
+      const to = within(row + move[0], rows.length);
+      if (event.shiftKey && to !== row) {
+        options.onSweep(rows.slice(Math.min(row, to), Math.max(row, to) + 1));
+      }
+      byKey.current = true;
+      moveTo(to, within(column + move[1], width));
+    } else if (
+      event.key === ' ' &&
+      !(event.target instanceof HTMLInputElement)
+    ) {
+      event.preventDefault();
+      options.onToggle(rows[row]);
+    }
+  }
+  return { row, column, handlers: { onFocus, onKeyDownCapture } };
+}

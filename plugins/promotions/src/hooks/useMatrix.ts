@@ -1,0 +1,88 @@
+import { useCallback, useMemo, useRef } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  MatrixPage,
+  MatrixQuery,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../api';
+import {
+  allRows,
+  columnsOf,
+  PAGE_ROWS,
+  refreshPages,
+  RowRange,
+  rowsOf,
+} from '../lib/matrix/pages';
+import { usePolling } from './usePolling';
+import { useTexts } from './useTexts';
+
+const EVERY = 5000;
+
+/**
+ * The rows as far as the person has scrolled. Those in sight are live. The rows
+ * of the previous query stay until the new ones are there.
+ */
+export function useMatrix(query: MatrixQuery) {
+  const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
+  const key = JSON.stringify(query);
+  const reading = useMemo(
+    () => ({
+      key,
+      pages: new Array<MatrixPage>(),
+      range: { start: 0, end: PAGE_ROWS },
+    }),
+    [key],
+  );
+  const { data, error, loading, refresh } = usePolling({
+    key,
+    load: async () => {
+      const known = reading.pages;
+      const pages = await refreshPages(api, query, known, reading.range);
+      reading.pages = pages;
+      return {
+        key,
+        order: query.order,
+        rows: rowsOf(pages),
+        columns: columnsOf(pages),
+        more: pages.at(-1)?.nextCursor !== undefined,
+        catchingUp: pages.some(
+          page => page.catchingUp && !known.includes(page),
+        ),
+      };
+    },
+    interval: () => EVERY,
+  });
+  const shown = useRef(data);
+  if (!loading) {
+    shown.current = data;
+  }
+
+  const onSight = useCallback(
+    ({ start, end }: RowRange) => {
+      const range = {
+        start: Math.floor(start / PAGE_ROWS) * PAGE_ROWS,
+        // Half a page ahead, so that scrolling does not wait.
+        end: Math.ceil(end / PAGE_ROWS + 0.5) * PAGE_ROWS,
+      };
+      const isNew =
+        range.start < reading.range.start || range.end > reading.range.end;
+      if (!loading) {
+        reading.range = range;
+        if (isNew) {
+          refresh();
+        }
+      }
+    },
+    [reading, loading, refresh],
+  );
+
+  async function loadAll() {
+    const rows = await allRows(api, query);
+    if (!rows) {
+      throw new Error(t('matrix.incomplete'));
+    }
+    return rows;
+  }
+  return { data: shown.current, error, loading, refresh, onSight, loadAll };
+}

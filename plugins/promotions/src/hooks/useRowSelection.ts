@@ -1,0 +1,36 @@
+import { useCallback, useState } from 'react';
+import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
+
+const NONE: ReadonlyMap<string, MatrixRow> = new Map();
+
+/** The selected rows by pipeline. Nothing stays selected behind another filter. */
+export function useRowSelection(filter: string) {
+  const [state, setState] = useState({ filter, rows: NONE });
+  if (state.filter !== filter) {
+    setState({ filter, rows: NONE });
+  }
+  const select = useCallback(
+    (rows: MatrixRow[], isSelected: boolean) =>
+      setState(known => {
+        // An answer may come after the filter has changed.
+        if (known.filter !== filter) {
+          return known;
+        }
+        const next = new Map(known.rows);
+        for (const row of rows) {
+          if (isSelected) {
+            next.set(row.pipelineId, row);
+          } else {
+            next.delete(row.pipelineId);
+          }
+        }
+        return { filter, rows: next };
+      }),
+    [filter],
+  );
+  return {
+    selected: state.rows,
+    select,
+    clear: () => setState({ filter, rows: NONE }),
+  };
+}

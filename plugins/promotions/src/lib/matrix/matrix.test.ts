@@ -1,0 +1,94 @@
+import {
+  FakeMatrix,
+  makeCell,
+  makeMatrixStage,
+  makeRow,
+  manyRows,
+} from '../../__testUtils__/fake/FakeMatrix';
+import { allRows, columnsOf, refreshPages, rowsOf } from './pages';
+import { leadingStage, sheetOf } from './rows';
+
+describe('the pages of the matrix', () => {
+  async function scrolled() {
+    const api = new FakeMatrix(manyRows(5000));
+    const known = await refreshPages(api, {}, [], { start: 0, end: 5000 });
+    api.asked.length = 0;
+    return { api, known };
+  }
+
+  it('are read again only where they are in sight', async () => {
+    const { api, known } = await scrolled();
+    api.rows[2050] = makeRow('c2050', { broken: true });
+    const pages = await refreshPages(api, {}, known, {
+      start: 2000,
+      end: 2100,
+    });
+    expect(api.asked).toHaveLength(1);
+    expect(rowsOf(pages)).toEqual(api.rows);
+  });
+
+  it.each([
+    ['comes', 0, [makeRow('c0149a')]],
+    ['goes', 1, []],
+  ])('skip and repeat nothing when a row %s', async (_, gone, added) => {
+    const { api, known } = await scrolled();
+    api.rows.splice(150, gone, ...added);
+    const pages = await refreshPages(api, {}, known, { start: 100, end: 200 });
+    const later = await refreshPages(api, {}, pages, { start: 400, end: 500 });
+    expect(rowsOf(later)).toEqual(api.rows.slice(0, 500));
+  });
+
+  it('give all rows or none', async () => {
+    const api = new FakeMatrix(manyRows(2500));
+    expect(await allRows(api, {})).toHaveLength(2500);
+    api.catchingUp = true;
+    expect(await allRows(api, {})).toBeUndefined();
+  });
+
+  it('put a new column at its place', () => {
+    const page = (...names: string[]) => ({
+      items: [makeRow('a')],
+      columns: names.map(name => ({ name })),
+    });
+    expect(columnsOf([page('dev', 'prod'), page('qa', 'prod', 'dr')])).toEqual(
+      page('dev', 'qa', 'prod', 'dr').columns,
+    );
+  });
+});
+
+describe('a cell with several stages', () => {
+  const stages = [
+    makeMatrixStage('fine'),
+    makeMatrixStage('behind', {}, 3),
+    makeMatrixStage('waiting', { waiting: [{ freight: 'f2', version: '2' }] }),
+    makeMatrixStage('failed', { state: 'deployFailed' }),
+  ];
+
+  it.each([
+    [2, 'behind'],
+    [3, 'waiting'],
+    [4, 'failed'],
+  ])('shows of %d the one that is %s', (count, name) => {
+    expect(leadingStage(makeCell('prod', stages.slice(0, count))).name).toBe(
+      name,
+    );
+  });
+
+  it('is exported with all of them, as is a pipeline without any', () => {
+    const [headings, ...lines] = sheetOf([
+      makeRow('a', { cells: [makeCell('prod', stages)] }),
+      makeRow('b', { cells: [], broken: true }),
+    ]);
+    expect(
+      lines.map(line =>
+        Object.fromEntries(headings.map((name, at) => [name, line[at]])),
+      ),
+    ).toMatchObject([
+      { environment: 'prod', stage: 'fine', version: '1.0.0' },
+      { behind: 3 },
+      { waiting: '2' },
+      { state: 'deployFailed' },
+      { pipeline: 'b', broken: true },
+    ]);
+  });
+});

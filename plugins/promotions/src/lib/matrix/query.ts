@@ -1,0 +1,23 @@
+import {
+  MatrixQuery,
+  STAGE_STATUSES,
+} from '@promotions/backstage-plugin-promotions-common';
+import { FILTER_KEYS, filterIn, listIn } from '../fleetFilter';
+
+export const STATES = ['waiting', 'behind', ...STAGE_STATUSES] as const;
+export const ORDERS = ['name', 'owner', 'system'] as const;
+export const OWN_FILTERS = ['name', 'state'];
+/** The parameters that make up a view. */
+export const VIEW_KEYS = [...FILTER_KEYS, ...OWN_FILTERS, 'group'];
+
+/** What the address asks for. */
+export function matrixQueryIn(params: URLSearchParams): MatrixQuery {
+  const asked = listIn(params, 'state');
+  const state = STATES.filter(known => asked.includes(known));
+  return {
+    ...filterIn(params),
+    name: params.get('name')?.trim() || undefined,
+    state: state.length > 0 ? state : undefined,
+    order: ORDERS.find(order => order === params.get('group')),
+  };
+}

@@ -1,0 +1,116 @@
+import {
+  CsvRows,
+  MatrixCell,
+  MatrixQuery,
+  MatrixRow,
+  MatrixStage,
+} from '@promotions/backstage-plugin-promotions-common';
+import { shortRef } from '../fleetFilter';
+import { lastPart } from '../pipelineTitle';
+import { STATUS_TONES } from '../stageStatus';
+
+/** A row of the grid: a pipeline, or the heading of the group that begins with it. */
+export interface Line {
+  row: MatrixRow;
+  /** Of the pipeline among the pipelines. */
+  index: number;
+  heading?: 'owner' | 'system';
+}
+
+export function linesOf(
+  rows: MatrixRow[],
+  order: MatrixQuery['order'] = 'name',
+): Line[] {
+  return rows.flatMap((row, index) =>
+    order !== 'name' && (index === 0 || rows[index - 1][order] !== row[order])
+      ? [
+          { row, index, heading: order },
+          { row, index },
+        ]
+      : [{ row, index }],
+  );
+}
+
+/** The pipeline is named only where that tells more than the component. */
+export function namesOf(row: MatrixRow): {
+  component: string;
+  pipeline?: string;
+} {
+  return {
+    component: row.entityTitle ?? shortRef(row.entityRef),
+    pipeline:
+      row.name === lastPart(row.entityRef)
+        ? undefined
+        : row.title ?? lastPart(row.name),
+  };
+}
+
+export function isTroubled(cell: MatrixCell): boolean {
+  return ['danger', 'warning'].includes(STATUS_TONES[cell.state]);
+}
+
+export function behindOf(stage: MatrixStage): number {
+  return Math.max(0, ...stage.current.map(({ behind }) => behind));
+}
+
+/** The stage that a cell shows: the one in trouble, or waiting, or furthest behind. */
+export function leadingStage(cell: MatrixCell): MatrixStage {
+  const [worst] = cell.stages
+    .filter(({ state }) => state === cell.state)
+    .sort((a, b) => behindOf(b) - behindOf(a));
+  const waiting = cell.stages.find(stage => stage.waiting.length > 0);
+  return waiting && !isTroubled(cell) ? waiting : worst;
+}
+
+export function versionsOf(freight: Array<{ version: string }>): string {
+  return [...new Set(freight.map(({ version }) => version))].join(', ');
+}
+
+const HEADINGS = [
+  'entity',
+  'pipeline',
+  'owner',
+  'system',
+  'type',
+  'broken',
+  'environment',
+  'stage',
+  'state',
+  'origin',
+  'version',
+  'since',
+  'behind',
+  'incoming',
+  'waiting',
+];
+
+/** A line for each version in each stage, and one for what has none. */
+export function sheetOf(rows: MatrixRow[]): CsvRows {
+  const orBlank = <T>(list: T[]): Array<T | undefined> =>
+    list.length > 0 ? list : [undefined];
+  const lines = rows.flatMap(row => {
+    const stages = row.cells.flatMap(cell =>
+      cell.stages.map(stage => ({ ...stage, environment: cell.environment })),
+    );
+    return orBlank(stages).flatMap(stage =>
+      orBlank(stage?.current ?? []).map(current => [
+        row.entityRef,
+        row.name,
+        row.owner,
+        row.system,
+        row.type,
+        row.broken,
+        stage?.environment,
+        stage?.name,
+        stage?.state,
+        current?.origin,
+        current?.version,
+        current?.since,
+        current?.behind,
+        versionsOf(stage?.incoming ?? []),
+        versionsOf(stage?.waiting ?? []),
+      ]),
+    );
+  });
+  return [HEADINGS, ...lines];
+}
