@@ -15,6 +15,7 @@ import { people } from './people';
 import { promoting } from './promoting';
 import { refused } from './refused';
 import { tasks } from './tasks';
+import { templates } from './templates';
 
 /** In the order in which they run; each leaves the demo fit for the next. */
 export const scenarios: Scenario[] = [
@@ -34,6 +35,7 @@ export const scenarios: Scenario[] = [
   ...accessible,
   // The document of newsletter has no errors from then on.
   ...byEitherInput(lastMonth),
+  ...templates,
   ...crashes,
   // The backend serves another app from then on.
   ...legacy,

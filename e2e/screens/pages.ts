@@ -94,6 +94,16 @@ export const pageScreens: Screen[] = [
     act: press('New environment'),
     ready: DIALOG,
   },
+  { name: 'templates', user: 'pia', path: '/promotions/templates', ready: 'text=16 components' },
+  { name: 'dialog publish template', user: 'pia', path: '/promotions/templates', act: press('Publish a version'), ready: DIALOG },
+  { name: 'dialog roll out template', user: 'pia', path: '/promotions/templates',
+    async act(page) {
+      await page.getByText('16 components').waitFor();
+      await press('Roll out', /Version$/)(page);
+      await page.getByRole('option', { name: 'Version 2' }).click();
+      await press('Preview')(page);
+    },
+    ready: 'text=1 would break' },
   {
     name: 'promotion succeeded',
     path: everyday(made => `/promotions/runs/${made.succeeded}`),

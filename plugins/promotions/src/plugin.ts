@@ -16,6 +16,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  templatesRouteRef,
   versionsRouteRef,
 } from './routes';
 
@@ -36,6 +37,7 @@ export const promotionsPlugin = createFrontendPlugin({
     freezes: freezesRouteRef,
     metrics: metricsRouteRef,
     policies: policiesRouteRef,
+    templates: templatesRouteRef,
     environments: environmentsRouteRef,
   },
   extensions: [

@@ -48,6 +48,12 @@ export const policiesRouteRef = createSubRouteRef({
   path: '/policies',
 });
 
+/** One pipeline for many components. */
+export const templatesRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/templates',
+});
+
 /** What belongs to administrators. */
 export const environmentsRouteRef = createSubRouteRef({
   parent: rootRouteRef,

@@ -11,6 +11,7 @@ import { matrixTexts } from './texts/matrix';
 import { pageTexts } from './texts/pages';
 import { promotionTexts } from './texts/promotion';
 import { stageTexts } from './texts/stage';
+import { templateTexts } from './texts/templates';
 
 /**
  * All texts of the pages of Promotions.
@@ -23,6 +24,7 @@ export const promotionsTranslationRef = createTranslationRef({
     ...boardTexts,
     ...bulkTexts,
     ...stageTexts,
+    ...templateTexts,
     ...promotionTexts,
     ...calendarTexts,
     ...changesTexts,

@@ -16,7 +16,7 @@ import {
 import { declaresPipelines } from '../catalog/entities';
 import { toStoredEntity } from '../catalog/storedEntity';
 
-const KEPT_MS = 10_000;
+const KEPT_MS = 5_000;
 const ASSIGNED = 'assigned';
 
 /**

@@ -8,6 +8,7 @@ import {
   metricsRouteRef,
   policiesRouteRef,
   runRouteRef,
+  templatesRouteRef,
   versionsRouteRef,
 } from '../routes';
 import { ApprovalsPage } from './ApprovalsPage';
@@ -19,6 +20,7 @@ import { FreezesPage } from './FreezesPage';
 import { MatrixPage } from './MatrixPage';
 import { PoliciesPage } from './PoliciesPage';
 import { PromotionPage } from './PromotionPage';
+import { TemplatesPage } from './TemplatesPage';
 import { VersionsPage } from './VersionsPage';
 
 /** The pages of their own, below the one path of the plugin. */
@@ -33,6 +35,7 @@ export function Router() {
         <Route path={freezesRouteRef.path} element={<FreezesPage />} />
         <Route path={metricsRouteRef.path} element={<MetricsPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />
+<Route path={templatesRouteRef.path} element={<TemplatesPage />} />
         <Route
           path={environmentsRouteRef.path}
           element={<EnvironmentsPage />}

@@ -10,6 +10,7 @@ import {
   policiesRouteRef,
   rootRouteRef,
   runRouteRef,
+  templatesRouteRef,
   versionsRouteRef,
 } from '../routes';
 
@@ -30,6 +31,7 @@ export const promotionsPlugin = createPlugin({
     freezes: convertLegacyRouteRef(freezesRouteRef),
     metrics: convertLegacyRouteRef(metricsRouteRef),
     policies: convertLegacyRouteRef(policiesRouteRef),
+    templates: convertLegacyRouteRef(templatesRouteRef),
     environments: convertLegacyRouteRef(environmentsRouteRef),
   },
 });

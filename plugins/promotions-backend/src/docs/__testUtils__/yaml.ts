@@ -16,6 +16,8 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import { readConfig } from '../../config';
 import { Registry } from '../../engine/registry';
+import { checkedTemplate } from '../../templates/checks';
+import { readTemplates } from '../../templates/config';
 import { checkClusterObject, isOfCluster } from './kubernetes';
 import { Block, ROOT } from './pages';
 
@@ -73,6 +75,8 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     pipelineOf(document, checks.registry);
   } else if (value === null) {
     checkComment(block.text);
+  } else if (isObject(value) && value.kind === 'PipelineTemplate') {
+    checkTemplate(block.text, checks.registry);
   } else if (isObject(value) && isOfCluster(value)) {
     checkClusterObject(value);
   } else if (isObject(value) && 'apiVersion' in value) {
@@ -82,8 +86,19 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     }
   } else if (isObject(value)) {
     checkConfig(block.text, checks.configSchema);
+    readTemplates(new ConfigReader(readConfigBlock(block.text)), checks.registry);
   } else {
     throw new Error('Nobody knows what kind of YAML this is.');
+  }
+}
+
+/** It can be published, and works for a component that gives no parameters. */
+function checkTemplate(text: string, registry: Registry) {
+  const template = checkedTemplate(text, registry);
+  const entity = { kind: 'Component', metadata: { name: 'cart' } };
+  const errors = Array.isArray(template) ? template : template.fillIn(entity, registry).errors;
+  if (errors) {
+    throw new Error(JSON.stringify(errors));
   }
 }
 

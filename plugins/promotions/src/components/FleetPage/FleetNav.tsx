@@ -6,6 +6,7 @@ import {
   environmentManagePermission,
   freezeManagePermission,
   policyManagePermission,
+  templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useInbox } from '../../hooks/useInbox';
 import { useTexts } from '../../hooks/useTexts';
@@ -18,6 +19,7 @@ import {
   metricsRouteRef,
   policiesRouteRef,
   rootRouteRef,
+  templatesRouteRef,
   versionsRouteRef,
 } from '../../routes';
 import styles from './FleetPage.module.css';
@@ -39,6 +41,8 @@ export function FleetNav() {
   const maySetEnvironments = usePermission({
     permission: environmentManagePermission,
   });
+  const templates = useRouteRef(templatesRouteRef);
+  const maySetTemplates = usePermission({ permission: templateManagePermission });
   const count = inbox.data?.items.length ?? 0;
   const links = [
     { href: root?.(), label: t('nav.pipelines'), filtered: true },
@@ -62,6 +66,7 @@ export function FleetNav() {
       href: environments?.(),
       label: t('nav.environments'),
     },
+    maySetTemplates.allowed && { href: templates?.(), label: t('templates.title') },
   ];
   return (
     <nav aria-label={t('nav.label')} className={styles.nav}>

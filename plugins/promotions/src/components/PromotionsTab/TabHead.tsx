@@ -7,6 +7,7 @@ import RefreshIcon from '@material-ui/icons/Refresh';
 import {
   Board,
   PipelineSummary,
+  TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
@@ -48,6 +49,7 @@ export function TabHead(props: TabHeadProps) {
               {title}
             </Text>
           )}
+{document.ref.startsWith(TEMPLATE_REF_PREFIX) && (<StatusBadge tone="neutral">{t('templates.ofPipeline', { name: document.ref.slice(TEMPLATE_REF_PREFIX.length) })}</StatusBadge>)}
           {document.state === 'Broken' && (
             <StatusBadge tone="danger">{t('tab.document.Broken')}</StatusBadge>
           )}

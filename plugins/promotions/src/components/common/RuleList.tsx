@@ -13,7 +13,7 @@ import styles from './rules.module.css';
 /** Rules of administrators, or why they cannot be shown. */
 export function RuleList<T extends { id: string }>(props: {
   /** What the names of the texts begin with. */
-  texts: 'environments' | 'freezes' | 'policies';
+  texts: 'environments' | 'freezes' | 'policies' | 'templates';
   pages: Pages<T>;
   /** Whether their order matters. */
   isOrdered?: boolean;

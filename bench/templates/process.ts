@@ -1,0 +1,51 @@
+/* The plugin as it is shipped, beside a catalog that answers from memory. */
+import { createBackend } from '@backstage/backend-defaults';
+import { coreServices, createBackendPlugin } from '@backstage/backend-plugin-api';
+import express from 'express';
+import { quickRootLogger } from '../../faults/replica/rootLogger';
+import { entityOf, nameOf } from '../watch/pipelines';
+
+const entities = Array.from({ length: Number(process.env.COMPONENTS) }, (_, n) => {
+  const entity = entityOf(nameOf(n), { url: '', every: 0 });
+  const { 'promotions/pipeline-ref': _own, ...others } = entity.metadata.annotations ?? {};
+  entity.metadata.annotations = { ...others, 'promotions/pipeline': 'service' };
+  return entity;
+});
+const byRef = new Map(entities.map(each => [`component:default/${each.metadata.name}`, each]));
+
+const catalog = createBackendPlugin({
+  pluginId: 'catalog',
+  register(reg) {
+    reg.registerInit({
+      deps: { http: coreServices.httpRouter },
+      async init({ http }) {
+        const router = express.Router().use(express.json({ limit: '5mb' }));
+        router.get('/entities/by-query', ({ query }, response) => {
+          const from = Number(query.cursor ?? 0);
+          const to = from + Number(query.limit);
+          response.json({
+            items: entities.slice(from, to),
+            pageInfo: to < entities.length ? { nextCursor: String(to) } : {},
+          });
+        });
+        router.post('/entities/by-refs', ({ body }, response) => {
+          response.json({ items: body.entityRefs.map((ref: string) => byRef.get(ref)) });
+        });
+        http.use(router);
+      },
+    });
+  },
+});
+
+process.on('disconnect', () => process.exit(1));
+process.on('message', ask => {
+  const { user, system } = process.cpuUsage();
+  process.send?.({ ask, rss: process.memoryUsage.rss(), cpuMs: (user + system) / 1e3 });
+});
+
+const backend = createBackend();
+backend.add(quickRootLogger);
+backend.add(catalog);
+backend.add(import('@backstage/plugin-events-backend'));
+backend.add(import('@promotions/backstage-plugin-promotions-backend'));
+backend.start().then(() => process.send?.({ ask: 'ready' }));

@@ -1,0 +1,81 @@
+import { useState } from 'react';
+import { Button, Card, CardBody, Text } from '@backstage/ui';
+import { TemplateRollout, TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { toFilterForm } from '../../lib/rolloutForm';
+import { Actor, Fold, Hint, RelativeTime, StatusBadge } from '../common';
+import { Facts } from '../ScopeFacts';
+import { EffectList } from './EffectList';
+import { RolloutDialog } from './RolloutDialog';
+import { VersionList } from './VersionList';
+import rules from '../common/rules.module.css';
+import styles from './TemplatesPage.module.css';
+
+/** One template: its versions, how far its roll-out is, and whom it breaks. */
+export function TemplateCard(props: { template: TemplateSummary; onChanged(): void }) {
+  const t = useTexts();
+  const { template } = props;
+  const { name, rollout, previous, components, rollingOut, broken, changedBy, changedAt } = template;
+  const [dialog, setDialog] = useState<{ backTo?: TemplateRollout }>();
+  const done = components - template.pending;
+  return (
+    <Card aria-label={name}>
+      <CardBody>
+        <div className={rules.card}>
+          <div className={styles.line}>
+            <Text as="h3" variant="body-large" weight="bold">{name}</Text>
+            <span role="status">
+              <StatusBadge tone={rollingOut ? 'info' : 'success'}>
+                {rollingOut ? t('templates.rollingOut', { done: String(done), total: String(components) }) : t('templates.rolledOut')}
+              </StatusBadge>
+            </span>
+            <div className={styles.actions}>
+              {previous && (
+                <Button variant="secondary" onPress={() => setDialog({ backTo: previous })}>{t('templates.takeBack')}</Button>
+              )}
+              <Button variant="secondary" onPress={() => setDialog({})}>
+                {t(template.rolloutSource === 'configuration' ? 'rollout.preview' : 'templates.rollOut')}
+              </Button>
+            </div>
+          </div>
+          {rollingOut && <progress className={styles.progress} aria-label={t('templates.progress')} value={done} max={components || 1} />}
+          <VersionList template={template} />
+          {broken > 0 && (
+            <Fold title={<StatusBadge tone="danger">{t('templates.broken', { count: broken })}</StatusBadge>}>
+              <EffectList effects={template.failures} total={broken} />
+            </Fold>
+          )}
+          <Facts>
+            <FilterFact label={t('templates.assigned')} filter={rollout.assign} />
+            {rollout.next?.entities !== undefined && (
+              <FilterFact label={t('templates.only', { version: String(rollout.next.version) })} filter={rollout.next.entities} />
+            )}
+            {changedBy && changedAt && (
+              <div>
+                <dt>{t('templates.changed')}</dt>
+                <dd><Actor actor={changedBy} />, <RelativeTime at={changedAt} /></dd>
+              </div>
+            )}
+          </Facts>
+          {template.rolloutSource === 'configuration' && <Hint>{t('templates.configured')}</Hint>}
+        </div>
+        {dialog && <RolloutDialog {...dialog} template={template} onClose={() => setDialog(undefined)} onStarted={props.onChanged} />}
+      </CardBody>
+    </Card>
+  );
+}
+
+function FilterFact(props: { label: string; filter: TemplateRollout['assign'] }) {
+  const t = useTexts();
+  const { by, values, kept } = toFilterForm(props.filter);
+  return (
+    <div>
+      <dt>{props.label}</dt>
+      <dd>
+        {by === 'none' && t('rollout.nobody')}
+        {by === 'kept' && <code>{JSON.stringify(kept)}</code>}
+        {by !== 'none' && by !== 'kept' && `${t(`rollout.values.${by}`)}: ${values}`}
+      </dd>
+    </div>
+  );
+}

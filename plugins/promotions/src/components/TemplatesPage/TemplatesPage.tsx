@@ -1,0 +1,34 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { promotionsFleetApiRef } from '../../api';
+import { usePolling } from '../../hooks/usePolling';
+import { useTexts } from '../../hooks/useTexts';
+import { RuleList } from '../common';
+import { PublishDialog } from './PublishDialog';
+import { TemplateCard } from './TemplateCard';
+
+const WHILE_ROLLING_OUT = 2_000;
+const AT_REST = 30_000;
+
+/** The pipeline templates, and who runs on which version. */
+export function TemplatesPage() {
+  const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
+  const [publishing, setPublishing] = useState(false);
+  const templates = usePolling({
+    key: 'templates',
+    load: async () => {
+      const { items } = await api.listTemplates();
+      return { items: items.map(each => ({ ...each, id: each.name })), more: false };
+    },
+    interval: data => (data?.items.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST),
+  });
+  return (
+    <>
+      <RuleList texts="templates" pages={templates} create={{ label: t('publishTemplate.open'), onPress: () => setPublishing(true) }}>
+        {template => <TemplateCard template={template} onChanged={templates.refresh} />}
+      </RuleList>
+      {publishing && <PublishDialog onClose={() => setPublishing(false)} onPublished={templates.refresh} />}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import { TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { Fold, Hint, StatusBadge } from '../common';
+import styles from './TemplatesPage.module.css';
+
+/** The newest first, each with its part of the fleet and its document. */
+export function VersionList({ template }: { template: TemplateSummary }) {
+  const t = useTexts();
+  const { version: usual, next } = template.rollout;
+  return (
+    <ul className={styles.rows}>
+      {[...template.versions].reverse().map(({ version, components, description, document }) => (
+        <li key={version}>
+          <div className={styles.line}>
+            <strong>{t('templates.version', { version: String(version) })}</strong>
+            {version === usual && <StatusBadge tone="neutral">{t('templates.usual')}</StatusBadge>}
+            {version === next?.version && (
+              <StatusBadge tone="info">
+                {t(next.entities === undefined ? 'templates.share' : 'templates.shareOf', { share: String(next.share ?? 100) })}
+              </StatusBadge>
+            )}
+            <span className={styles.actions}>
+              {t('templates.components', { count: components })}
+              <span className={styles.bar} aria-hidden>
+                <span style={{ width: `${(100 * components) / (template.components || 1)}%` }} />
+              </span>
+            </span>
+          </div>
+          {description && <Hint>{description}</Hint>}
+          <Fold title={t('publishTemplate.document')}>
+            <pre className={styles.document}>{document}</pre>
+          </Fold>
+        </li>
+      ))}
+    </ul>
+  );
+}
