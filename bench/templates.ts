@@ -22,10 +22,24 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
 function start(database: BenchDatabase, port: number): Promise<Backend> {
   process.env.COMPONENTS = String(COMPONENTS);
-  process.env.APP_CONFIG_backend_auth_externalAccess = JSON.stringify([{ type: 'static', options: { token: TOKEN, subject: 'bench' } }]);
-  const documents = [1, 2].map(version => fs.readFileSync(path.join(__dirname, `../demo/templates/service-${version}.yaml`), 'utf8'));
-  const environments = ['development', 'staging', 'production'].map(name => ({ name }));
-  return Backend.start(database, { templates: { documents }, environments }, port, path.join(__dirname, 'templates/process.ts'));
+  process.env.APP_CONFIG_backend_auth_externalAccess = JSON.stringify([
+    { type: 'static', options: { token: TOKEN, subject: 'bench' } },
+  ]);
+  const documents = [1, 2].map(version =>
+    fs.readFileSync(
+      path.join(__dirname, `../demo/templates/service-${version}.yaml`),
+      'utf8',
+    ),
+  );
+  const environments = ['development', 'staging', 'production'].map(name => ({
+    name,
+  }));
+  return Backend.start(
+    database,
+    { templates: { documents }, environments },
+    port,
+    path.join(__dirname, 'templates/process.ts'),
+  );
 }
 
 async function measure(database: BenchDatabase): Promise<void> {
@@ -33,37 +47,64 @@ async function measure(database: BenchDatabase): Promise<void> {
   const backend = await start(database, port);
   const knex = database.connect();
   const client = new PromotionsClient({
-    discoveryApi: { getBaseUrl: async () => `http://127.0.0.1:${port}/api/promotions` },
+    discoveryApi: {
+      getBaseUrl: async () => `http://127.0.0.1:${port}/api/promotions`,
+    },
     token: async () => TOKEN,
   });
   const say = (text: string) => console.log(`${database.name}: ${text}`);
   const isOn = async (version: number) => {
-    const [{ n }] = await knex('template_uses').where({ in_force: `service@${version}` }).count({ n: '*' });
+    const [{ n }] = await knex('template_uses')
+      .where({ in_force: `service@${version}` })
+      .count({ n: '*' });
     return Number(n) === COMPONENTS;
   };
-  const isAtRest = async () => !(await knex('pipelines').whereNull('archived_at').where('wake_at', '<=', Date.now()).first('id'));
+  const isAtRest = async () =>
+    !(await knex('pipelines')
+      .whereNull('archived_at')
+      .where('wake_at', '<=', Date.now())
+      .first('id'));
   try {
     await until(async () => (await isOn(1)) && isAtRest());
     const { id } = await knex('pipelines').first('id');
-    for (const [what, version] of [['out', 2], ['back', 1]] as const) {
+    for (const [what, version] of [
+      ['out', 2],
+      ['back', 1],
+    ] as const) {
       const answers: number[] = [];
       const before = await backend.ask('memory');
       await client.setTemplateRollout('service', { version });
       const wave = await until(async () => {
         const asked = Date.now();
-        await client.createFreight(id, { artifacts: [{ kind: 'generic', name: 'app', version: String(asked) }] });
+        await client.createFreight(id, {
+          artifacts: [{ kind: 'generic', name: 'app', version: String(asked) }],
+        });
         answers.push(Date.now() - asked);
         return isOn(version);
       });
       const { cpuMs } = await backend.ask('memory');
       const behind = await until(isAtRest);
       answers.sort((a, b) => a - b);
-      say(`${COMPONENTS} ${what} in ${seconds(wave)}, ${(wave / LIMIT_MS).toFixed(2)} of the limit (processor: ${seconds(cpuMs - before.cpuMs)})`);
-      say(`  the engine caught up ${seconds(behind)} later; creating freight took ${answers[answers.length >> 1]} ms, at most ${answers.at(-1)} ms`);
+      say(
+        `${COMPONENTS} ${what} in ${seconds(wave)}, ${(wave / LIMIT_MS).toFixed(
+          2,
+        )} of the limit (processor: ${seconds(cpuMs - before.cpuMs)})`,
+      );
+      say(
+        `  the engine caught up ${seconds(
+          behind,
+        )} later; creating freight took ${
+          answers[answers.length >> 1]
+        } ms, at most ${answers.at(-1)} ms`,
+      );
     }
     const asked = Date.now();
-    const { counts } = await client.previewTemplateRollout('service', { version: 2 });
-    say(`preview of ${counts.changed} changes in ${seconds(Date.now() - asked)}`);
+    const { counts } = await client.previewTemplateRollout('service', {
+      version: 2,
+    });
+    say(
+      `preview of ${counts.changed} changes in ${seconds(Date.now() - asked)}`,
+    );
   } finally {
     await backend.stop();
     await knex.destroy();

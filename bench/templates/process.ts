@@ -1,17 +1,29 @@
 /* The plugin as it is shipped, beside a catalog that answers from memory. */
 import { createBackend } from '@backstage/backend-defaults';
-import { coreServices, createBackendPlugin } from '@backstage/backend-plugin-api';
+import {
+  coreServices,
+  createBackendPlugin,
+} from '@backstage/backend-plugin-api';
 import express from 'express';
 import { quickRootLogger } from '../../faults/replica/rootLogger';
 import { entityOf, nameOf } from '../watch/pipelines';
 
-const entities = Array.from({ length: Number(process.env.COMPONENTS) }, (_, n) => {
-  const entity = entityOf(nameOf(n), { url: '', every: 0 });
-  const { 'promotions/pipeline-ref': _own, ...others } = entity.metadata.annotations ?? {};
-  entity.metadata.annotations = { ...others, 'promotions/pipeline': 'service' };
-  return entity;
-});
-const byRef = new Map(entities.map(each => [`component:default/${each.metadata.name}`, each]));
+const entities = Array.from(
+  { length: Number(process.env.COMPONENTS) },
+  (_, n) => {
+    const entity = entityOf(nameOf(n), { url: '', every: 0 });
+    const { 'promotions/pipeline-ref': _own, ...others } =
+      entity.metadata.annotations ?? {};
+    entity.metadata.annotations = {
+      ...others,
+      'promotions/pipeline': 'service',
+    };
+    return entity;
+  },
+);
+const byRef = new Map(
+  entities.map(each => [`component:default/${each.metadata.name}`, each]),
+);
 
 const catalog = createBackendPlugin({
   pluginId: 'catalog',
@@ -29,7 +41,9 @@ const catalog = createBackendPlugin({
           });
         });
         router.post('/entities/by-refs', ({ body }, response) => {
-          response.json({ items: body.entityRefs.map((ref: string) => byRef.get(ref)) });
+          response.json({
+            items: body.entityRefs.map((ref: string) => byRef.get(ref)),
+          });
         });
         http.use(router);
       },
@@ -40,7 +54,11 @@ const catalog = createBackendPlugin({
 process.on('disconnect', () => process.exit(1));
 process.on('message', ask => {
   const { user, system } = process.cpuUsage();
-  process.send?.({ ask, rss: process.memoryUsage.rss(), cpuMs: (user + system) / 1e3 });
+  process.send?.({
+    ask,
+    rss: process.memoryUsage.rss(),
+    cpuMs: (user + system) / 1e3,
+  });
 });
 
 const backend = createBackend();

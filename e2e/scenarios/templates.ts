@@ -13,29 +13,53 @@ export const templates: Scenario[] = [
     async run({ demo, person }) {
       const { id } = await demo.pipeline('inventory');
       const { body } = await demo.api('pia', '/templates');
-      expectEqual((await demo.api('ada', '/templates')).status, 403, 'status for an owner');
+      expectEqual(
+        (await demo.api('ada', '/templates')).status,
+        403,
+        'status for an owner',
+      );
       const pia = await person('pia');
       const { page } = pia;
       const dialog = page.getByRole('dialog');
-      const inDialog = (name: string) => dialog.getByRole('button', { name, exact: true });
+      const inDialog = (name: string) =>
+        dialog.getByRole('button', { name, exact: true });
       const third = page.locator('li li', { hasText: 'Version 3' });
       await pia.open('/promotions/templates');
 
       await pia.press(pia.button('Publish a version'));
-      await dialog.getByLabel('Document').fill(body.items[0].versions[1].document.replace('version: 2', 'version: 3'));
+      await dialog
+        .getByLabel('Document')
+        .fill(
+          body.items[0].versions[1].document.replace(
+            'version: 2',
+            'version: 3',
+          ),
+        );
       await pia.press(inDialog('Publish'));
       await third.getByText('0 components').waitFor();
 
       await pia.press(pia.button('Roll out'));
-      await choose(pia, dialog.getByRole('button', { name: /Version$/ }), 'Version 3');
+      await choose(
+        pia,
+        dialog.getByRole('button', { name: /Version$/ }),
+        'Version 3',
+      );
       await pia.press(inDialog('Preview'));
       await dialog.getByText('1 would break').waitFor();
       await dialog.getByText(/must be at least 2/).waitFor();
 
       await dialog.getByLabel('Share in percent').fill('10');
-      await choose(pia, dialog.getByRole('button', { name: /Assign without/ }), 'Components by name');
+      await choose(
+        pia,
+        dialog.getByRole('button', { name: /Assign without/ }),
+        'Components by name',
+      );
       await dialog.getByLabel('Names').fill('handbook');
-      expectEqual(await inDialog('Roll out').isDisabled(), true, 'disabled without a preview');
+      expectEqual(
+        await inDialog('Roll out').isDisabled(),
+        true,
+        'disabled without a preview',
+      );
       await pia.press(inDialog('Preview'));
       await dialog.getByText('3 would change').waitFor();
       await dialog.getByText('spec.stages.prod.gates').waitFor();
@@ -45,7 +69,11 @@ export const templates: Scenario[] = [
       await pia.press(inDialog('Roll out'));
       await third.getByText('3 components').waitFor();
       const { pipeline } = await demo.board('inventory');
-      expectEqual(`${pipeline.id} ${pipeline.document.ref}`, `${id} template:service@3`, 'the pipeline');
+      expectEqual(
+        `${pipeline.id} ${pipeline.document.ref}`,
+        `${id} template:service@3`,
+        'the pipeline',
+      );
 
       await untilHandbookIsMarked(demo, true);
       await pia.openPromotions('handbook');
@@ -69,8 +97,15 @@ async function choose(person: Person, select: Locator, name: string) {
 function untilHandbookIsMarked(demo: Demo, isMarked: boolean) {
   const plugin = 'catalog';
   return until('the catalog knows of the assignment', async () => {
-    await demo.api('pia', '/refresh', { plugin, body: { entityRef: 'component:default/handbook' } });
-    const { body } = await demo.api('pia', '/entities/by-name/component/default/handbook', { plugin });
+    await demo.api('pia', '/refresh', {
+      plugin,
+      body: { entityRef: 'component:default/handbook' },
+    });
+    const { body } = await demo.api(
+      'pia',
+      '/entities/by-name/component/default/handbook',
+      { plugin },
+    );
     return 'promotions/pipeline-ref' in body.metadata.annotations === isMarked;
   });
 }

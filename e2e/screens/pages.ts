@@ -76,7 +76,11 @@ export const pageScreens: Screen[] = [
     path: scene(deliverLastQuarter)('/promotions/metrics?range=lastQuarter'),
     ready: 'text=2.0.0 to live',
   },
-  { name: 'metrics of a group', path: eventful('/catalog/default/group/team-web'), ready: 'text=Change failure rate' },
+  {
+    name: 'metrics of a group',
+    path: eventful('/catalog/default/group/team-web'),
+    ready: 'text=Change failure rate',
+  },
   {
     name: 'policies',
     user: 'pia',
@@ -94,16 +98,31 @@ export const pageScreens: Screen[] = [
     act: press('New environment'),
     ready: DIALOG,
   },
-  { name: 'templates', user: 'pia', path: '/promotions/templates', ready: 'text=16 components' },
-  { name: 'dialog publish template', user: 'pia', path: '/promotions/templates', act: press('Publish a version'), ready: DIALOG },
-  { name: 'dialog roll out template', user: 'pia', path: '/promotions/templates',
+  {
+    name: 'templates',
+    user: 'pia',
+    path: '/promotions/templates',
+    ready: 'text=16 components',
+  },
+  {
+    name: 'dialog publish template',
+    user: 'pia',
+    path: '/promotions/templates',
+    act: press('Publish a version'),
+    ready: DIALOG,
+  },
+  {
+    name: 'dialog roll out template',
+    user: 'pia',
+    path: '/promotions/templates',
     async act(page) {
       await page.getByText('16 components').waitFor();
       await press('Roll out', /Version$/)(page);
       await page.getByRole('option', { name: 'Version 2' }).click();
       await press('Preview')(page);
     },
-    ready: 'text=1 would break' },
+    ready: 'text=1 would break',
+  },
   {
     name: 'promotion succeeded',
     path: everyday(made => `/promotions/runs/${made.succeeded}`),

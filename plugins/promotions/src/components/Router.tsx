@@ -35,7 +35,7 @@ export function Router() {
         <Route path={freezesRouteRef.path} element={<FreezesPage />} />
         <Route path={metricsRouteRef.path} element={<MetricsPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />
-<Route path={templatesRouteRef.path} element={<TemplatesPage />} />
+        <Route path={templatesRouteRef.path} element={<TemplatesPage />} />
         <Route
           path={environmentsRouteRef.path}
           element={<EnvironmentsPage />}

@@ -7,7 +7,11 @@ describe('the form of a roll-out', () => {
   it('keeps a filter that it cannot show', () => {
     const rollout = {
       version: 1,
-      next: { version: 2, share: 0.5, entities: { 'spec.type': { $in: ['a', 'b'] } } },
+      next: {
+        version: 2,
+        share: 0.5,
+        entities: { 'spec.type': { $in: ['a', 'b'] } },
+      },
       assign: { $not: { 'spec.type': 'library' } },
     };
 
@@ -20,10 +24,17 @@ describe('the form of a roll-out', () => {
   });
 
   it('selects by any of some tags', () => {
-    const rollout = toRollout({ ...form, only: { by: 'tag', values: 'go, java' } });
-    const selects = toEntityFilter(rollout?.next?.entities as Parameters<typeof toEntityFilter>[0]);
+    const rollout = toRollout({
+      ...form,
+      only: { by: 'tag', values: 'go, java' },
+    });
+    const selects = toEntityFilter(
+      rollout?.next?.entities as Parameters<typeof toEntityFilter>[0],
+    );
 
-    expect([['web', 'java'], ['web']].map(tags => selects({ metadata: { tags } }))).toEqual([true, false]);
+    expect(
+      [['web', 'java'], ['web']].map(tags => selects({ metadata: { tags } })),
+    ).toEqual([true, false]);
   });
 
   it.each(['', '101', '-1', 'half'])('takes no share of %j', share => {

@@ -30,7 +30,11 @@ export interface RolloutForm {
   assign: FilterForm;
 }
 
-export function toForm({ version, next, assign }: TemplateRollout): RolloutForm {
+export function toForm({
+  version,
+  next,
+  assign,
+}: TemplateRollout): RolloutForm {
   return {
     version: next?.version ?? version,
     share: String(next?.share ?? 100),
@@ -79,5 +83,7 @@ function toPredicate({ by, values, kept }: FilterForm): Predicate {
 }
 
 function textsIn(value: unknown): string[] {
-  return typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(textsIn);
+  return typeof value === 'string'
+    ? [value]
+    : Object.values(value ?? {}).flatMap(textsIn);
 }

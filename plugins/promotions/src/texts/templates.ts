@@ -4,7 +4,8 @@ export const templateTexts = {
     title: 'Templates',
     help: 'One pipeline for many components. Publish a new version, see what it would change, and roll it out step by step.',
     empty: 'No templates',
-    emptyHint: 'Publish one. Components then use it with the annotation promotions/pipeline.',
+    emptyHint:
+      'Publish one. Components then use it with the annotation promotions/pipeline.',
     version: 'Version {{version}}',
     components_one: '{{count}} component',
     components_other: '{{count}} components',
@@ -44,7 +45,8 @@ export const templateTexts = {
     assign: 'Assign without an annotation to',
     nobody: 'No components',
     preview: 'Preview',
-    previewFirst: 'Preview the roll-out to see who would change. Then you can start it.',
+    previewFirst:
+      'Preview the roll-out to see who would change. Then you can start it.',
     failed: 'Nothing was rolled out',
     stays: 'stays on {{from}}',
     without: 'has no working pipeline',

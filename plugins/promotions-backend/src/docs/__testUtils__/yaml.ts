@@ -86,7 +86,10 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     }
   } else if (isObject(value)) {
     checkConfig(block.text, checks.configSchema);
-    readTemplates(new ConfigReader(readConfigBlock(block.text)), checks.registry);
+    readTemplates(
+      new ConfigReader(readConfigBlock(block.text)),
+      checks.registry,
+    );
   } else {
     throw new Error('Nobody knows what kind of YAML this is.');
   }
@@ -96,7 +99,9 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
 function checkTemplate(text: string, registry: Registry) {
   const template = checkedTemplate(text, registry);
   const entity = { kind: 'Component', metadata: { name: 'cart' } };
-  const errors = Array.isArray(template) ? template : template.fillIn(entity, registry).errors;
+  const errors = Array.isArray(template)
+    ? template
+    : template.fillIn(entity, registry).errors;
   if (errors) {
     throw new Error(JSON.stringify(errors));
   }

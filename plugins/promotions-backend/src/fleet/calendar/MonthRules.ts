@@ -87,11 +87,7 @@ export class MonthRules {
     return { rules, moreRules: freezes.length + groups.length - rules.length };
   }
 
-  #gatesOf({
-    entity,
-    stages,
-    windows,
-  }: RuledPipeline): Array<{
+  #gatesOf({ entity, stages, windows }: RuledPipeline): Array<{
     gate: WindowGate;
     stage: RuledStage;
     policy?: string;

@@ -18,7 +18,11 @@ const total = {
 it('the tab asks for metrics once its stages are shown, and says what is unknown', async () => {
   const asked: object[] = [];
   const getDeliveryMetrics = async (query?: DeliveryQuery) => {
-    asked.push({ ...query, stages: screen.queryAllByRole('article', { name: /^(dev|staging|prod)$/ }).length });
+    asked.push({
+      ...query,
+      stages: screen.queryAllByRole('article', { name: /^(dev|staging|prod)$/ })
+        .length,
+    });
     return { from: '', to: '', total, periods: [], groups: [total] };
   };
   renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()), {

@@ -42,7 +42,9 @@ export function FleetNav() {
     permission: environmentManagePermission,
   });
   const templates = useRouteRef(templatesRouteRef);
-  const maySetTemplates = usePermission({ permission: templateManagePermission });
+  const maySetTemplates = usePermission({
+    permission: templateManagePermission,
+  });
   const count = inbox.data?.items.length ?? 0;
   const links = [
     { href: root?.(), label: t('nav.pipelines'), filtered: true },
@@ -66,7 +68,10 @@ export function FleetNav() {
       href: environments?.(),
       label: t('nav.environments'),
     },
-    maySetTemplates.allowed && { href: templates?.(), label: t('templates.title') },
+    maySetTemplates.allowed && {
+      href: templates?.(),
+      label: t('templates.title'),
+    },
   ];
   return (
     <nav aria-label={t('nav.label')} className={styles.nav}>

@@ -49,7 +49,13 @@ export function TabHead(props: TabHeadProps) {
               {title}
             </Text>
           )}
-{document.ref.startsWith(TEMPLATE_REF_PREFIX) && (<StatusBadge tone="neutral">{t('templates.ofPipeline', { name: document.ref.slice(TEMPLATE_REF_PREFIX.length) })}</StatusBadge>)}
+          {document.ref.startsWith(TEMPLATE_REF_PREFIX) && (
+            <StatusBadge tone="neutral">
+              {t('templates.ofPipeline', {
+                name: document.ref.slice(TEMPLATE_REF_PREFIX.length),
+              })}
+            </StatusBadge>
+          )}
           {document.state === 'Broken' && (
             <StatusBadge tone="danger">{t('tab.document.Broken')}</StatusBadge>
           )}

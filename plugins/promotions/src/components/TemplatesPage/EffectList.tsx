@@ -6,7 +6,10 @@ import { Hint, Sentence } from '../common';
 import styles from './TemplatesPage.module.css';
 
 /** Components and what happens to them; those that fare alike stand together. */
-export function EffectList(props: { effects: TemplateEffect[]; total: number }) {
+export function EffectList(props: {
+  effects: TemplateEffect[];
+  total: number;
+}) {
   const t = useTexts();
   const alike = new Map<string, TemplateEffect[]>();
   for (const effect of props.effects) {
@@ -18,7 +21,10 @@ export function EffectList(props: { effects: TemplateEffect[]; total: number }) 
     if (outcome === 'broken') {
       return from ? t('rollout.stays', { from }) : t('rollout.without');
     }
-    return to && (from ? t('rollout.moves', { from, to }) : t('rollout.gets', { to }));
+    return (
+      to &&
+      (from ? t('rollout.moves', { from, to }) : t('rollout.gets', { to }))
+    );
   };
   return (
     <>
@@ -27,7 +33,13 @@ export function EffectList(props: { effects: TemplateEffect[]; total: number }) 
           <li key={key}>
             <div className={styles.line}>
               {effects.map(({ entityRef }) => (
-                <EntityRefLink key={entityRef} entityRef={entityRef} defaultKind="component" hideIcon target="_blank" />
+                <EntityRefLink
+                  key={entityRef}
+                  entityRef={entityRef}
+                  defaultKind="component"
+                  hideIcon
+                  target="_blank"
+                />
               ))}
               <Hint>{move(effects[0])}</Hint>
             </div>
@@ -46,8 +58,18 @@ function Details({ effect }: { effect: TemplateEffect }) {
     <>
       {effect.errors.map(({ path, line, column, message }) => (
         <Fragment key={`${path} ${message}`}>
-          {line > 0 && <code>{t('tab.errorAt', { path, line: String(line), column: String(column) })}</code>}
-          <span><Sentence text={message} /></span>
+          {line > 0 && (
+            <code>
+              {t('tab.errorAt', {
+                path,
+                line: String(line),
+                column: String(column),
+              })}
+            </code>
+          )}
+          <span>
+            <Sentence text={message} />
+          </span>
         </Fragment>
       ))}
       {effect.differences.map(difference => (

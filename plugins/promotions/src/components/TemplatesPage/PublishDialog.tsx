@@ -22,19 +22,39 @@ export function PublishDialog(props: { onClose(): void; onPublished(): void }) {
     }
   };
   return (
-    <Dialog isOpen isDismissable={document === ''} onOpenChange={open => !open && props.onClose()} width={720}>
+    <Dialog
+      isOpen
+      isDismissable={document === ''}
+      onOpenChange={open => !open && props.onClose()}
+      width={720}
+    >
       <DialogHeader>{t('publishTemplate.open')}</DialogHeader>
       <DialogBody>
         <div className={rules.card}>
           <label htmlFor={id}>{t('publishTemplate.document')}</label>
           <Hint>{t('publishTemplate.help')}</Hint>
-          <textarea id={id} className={styles.document} rows={16} spellCheck={false} value={document} onChange={event => setDocument(event.target.value)} />
+          <textarea
+            id={id}
+            className={styles.document}
+            rows={16}
+            spellCheck={false}
+            value={document}
+            onChange={event => setDocument(event.target.value)}
+          />
           <ActionError error={error} title={t('publishTemplate.failed')} />
         </div>
       </DialogBody>
       <DialogFooter>
-        <Button variant="secondary" isDisabled={busy} onPress={props.onClose}>{t('templates.cancel')}</Button>
-        <Button isDisabled={document.trim() === ''} isPending={busy} onPress={publish}>{t('publishTemplate.publish')}</Button>
+        <Button variant="secondary" isDisabled={busy} onPress={props.onClose}>
+          {t('templates.cancel')}
+        </Button>
+        <Button
+          isDisabled={document.trim() === ''}
+          isPending={busy}
+          onPress={publish}
+        >
+          {t('publishTemplate.publish')}
+        </Button>
       </DialogFooter>
     </Dialog>
   );

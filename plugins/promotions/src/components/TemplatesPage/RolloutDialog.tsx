@@ -1,7 +1,11 @@
 import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button, DialogBody, DialogFooter, DialogHeader } from '@backstage/ui';
-import { TemplatePreview, TemplateRollout, TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import {
+  TemplatePreview,
+  TemplateRollout,
+  TemplateSummary,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
@@ -19,14 +23,22 @@ const OUTCOMES = [
 ] as const;
 
 /** Rolls out what was previewed. Only the way back needs no preview. */
-export function RolloutDialog(props: { template: TemplateSummary; backTo?: TemplateRollout; onClose(): void; onStarted(): void }) {
+export function RolloutDialog(props: {
+  template: TemplateSummary;
+  backTo?: TemplateRollout;
+  onClose(): void;
+  onStarted(): void;
+}) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
   const { template, backTo } = props;
   const { name } = template;
   const [first] = useState(() => toForm(backTo ?? template.rollout));
   const [form, setForm] = useState(first);
-  const [seen, setSeen] = useState<{ form: RolloutForm; preview: TemplatePreview }>();
+  const [seen, setSeen] = useState<{
+    form: RolloutForm;
+    preview: TemplatePreview;
+  }>();
   const previewing = useAction();
   const starting = useAction();
   const rollout = toRollout(form);
@@ -35,33 +47,81 @@ export function RolloutDialog(props: { template: TemplateSummary; backTo?: Templ
   const isConfigured = template.rolloutSource === 'configuration';
 
   const look = () =>
-    rollout && previewing.run(async () => setSeen({ form, preview: await api.previewTemplateRollout(name, rollout) }));
+    rollout &&
+    previewing.run(async () =>
+      setSeen({
+        form,
+        preview: await api.previewTemplateRollout(name, rollout),
+      }),
+    );
   const start = async () => {
-    if (rollout && (await starting.run(() => api.setTemplateRollout(name, rollout)))) {
+    if (
+      rollout &&
+      (await starting.run(() => api.setTemplateRollout(name, rollout)))
+    ) {
       props.onStarted();
       props.onClose();
     }
   };
 
   return (
-    <Dialog isOpen isDismissable={!starting.busy} onOpenChange={open => !open && props.onClose()} width={720}>
-      <DialogHeader>{t(backTo ? 'rollout.backHeading' : 'rollout.heading', { name })}</DialogHeader>
+    <Dialog
+      isOpen
+      isDismissable={!starting.busy}
+      onOpenChange={open => !open && props.onClose()}
+      width={720}
+    >
+      <DialogHeader>
+        {t(backTo ? 'rollout.backHeading' : 'rollout.heading', { name })}
+      </DialogHeader>
       <DialogBody>
         <div className={rules.form}>
-          <RolloutFields versions={template.versions.map(({ version }) => version).reverse()} form={form} onChange={setForm} />
+          <RolloutFields
+            versions={template.versions.map(({ version }) => version).reverse()}
+            form={form}
+            onChange={setForm}
+          />
           <div className={rules.card} aria-live="polite">
             {preview && <Preview preview={preview} />}
             {!rollout && <Hint>{t('rollout.shareInvalid')}</Hint>}
-            {rollout && !preview && !isBack && <Hint>{t(isConfigured ? 'templates.configured' : 'rollout.previewFirst')}</Hint>}
+            {rollout && !preview && !isBack && (
+              <Hint>
+                {t(
+                  isConfigured
+                    ? 'templates.configured'
+                    : 'rollout.previewFirst',
+                )}
+              </Hint>
+            )}
           </div>
-          <ActionError error={starting.error ?? previewing.error} title={t('rollout.failed')} />
+          <ActionError
+            error={starting.error ?? previewing.error}
+            title={t('rollout.failed')}
+          />
         </div>
       </DialogBody>
       <DialogFooter>
-        <Button variant="tertiary" isDisabled={starting.busy} onPress={props.onClose}>{t('templates.cancel')}</Button>
-        <Button variant="secondary" isDisabled={!rollout} isPending={previewing.busy} onPress={look}>{t('rollout.preview')}</Button>
+        <Button
+          variant="tertiary"
+          isDisabled={starting.busy}
+          onPress={props.onClose}
+        >
+          {t('templates.cancel')}
+        </Button>
+        <Button
+          variant="secondary"
+          isDisabled={!rollout}
+          isPending={previewing.busy}
+          onPress={look}
+        >
+          {t('rollout.preview')}
+        </Button>
         {!isConfigured && (
-          <Button isDisabled={!preview && !isBack} isPending={starting.busy} onPress={start}>
+          <Button
+            isDisabled={!preview && !isBack}
+            isPending={starting.busy}
+            onPress={start}
+          >
             {t(isBack ? 'templates.takeBack' : 'templates.rollOut')}
           </Button>
         )}
@@ -70,16 +130,30 @@ export function RolloutDialog(props: { template: TemplateSummary; backTo?: Templ
   );
 }
 
-function Preview({ preview: { counts, effects } }: { preview: TemplatePreview }) {
+function Preview({
+  preview: { counts, effects },
+}: {
+  preview: TemplatePreview;
+}) {
   const t = useTexts();
-  const counted = (outcome: keyof typeof counts) => t(`rollout.outcome.${outcome}`, { number: String(counts[outcome]) });
+  const counted = (outcome: keyof typeof counts) =>
+    t(`rollout.outcome.${outcome}`, { number: String(counts[outcome]) });
   return (
     <>
-      {OUTCOMES.filter(([outcome]) => counts[outcome] > 0).map(([outcome, tone]) => (
-        <Fold key={outcome} open title={<StatusBadge tone={tone}>{counted(outcome)}</StatusBadge>}>
-          <EffectList effects={effects.filter(effect => effect.outcome === outcome)} total={counts[outcome]} />
-        </Fold>
-      ))}
+      {OUTCOMES.filter(([outcome]) => counts[outcome] > 0).map(
+        ([outcome, tone]) => (
+          <Fold
+            key={outcome}
+            open
+            title={<StatusBadge tone={tone}>{counted(outcome)}</StatusBadge>}
+          >
+            <EffectList
+              effects={effects.filter(effect => effect.outcome === outcome)}
+              total={counts[outcome]}
+            />
+          </Fold>
+        ),
+      )}
       <Hint>{counted('unchanged')}</Hint>
     </>
   );

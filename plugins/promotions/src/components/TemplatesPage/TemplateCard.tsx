@@ -1,6 +1,9 @@
 import { useState } from 'react';
 import { Button, Card, CardBody, Text } from '@backstage/ui';
-import { TemplateRollout, TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import {
+  TemplateRollout,
+  TemplateSummary,
+} from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { toFilterForm } from '../../lib/rolloutForm';
 import { Actor, Fold, Hint, RelativeTime, StatusBadge } from '../common';
@@ -12,10 +15,22 @@ import rules from '../common/rules.module.css';
 import styles from './TemplatesPage.module.css';
 
 /** One template: its versions, how far its roll-out is, and whom it breaks. */
-export function TemplateCard(props: { template: TemplateSummary; onChanged(): void }) {
+export function TemplateCard(props: {
+  template: TemplateSummary;
+  onChanged(): void;
+}) {
   const t = useTexts();
   const { template } = props;
-  const { name, rollout, previous, components, rollingOut, broken, changedBy, changedAt } = template;
+  const {
+    name,
+    rollout,
+    previous,
+    components,
+    rollingOut,
+    broken,
+    changedBy,
+    changedAt,
+  } = template;
   const [dialog, setDialog] = useState<{ backTo?: TemplateRollout }>();
   const done = components - template.pending;
   return (
@@ -23,49 +38,100 @@ export function TemplateCard(props: { template: TemplateSummary; onChanged(): vo
       <CardBody>
         <div className={rules.card}>
           <div className={styles.line}>
-            <Text as="h3" variant="body-large" weight="bold">{name}</Text>
+            <Text as="h3" variant="body-large" weight="bold">
+              {name}
+            </Text>
             <span role="status">
               <StatusBadge tone={rollingOut ? 'info' : 'success'}>
-                {rollingOut ? t('templates.rollingOut', { done: String(done), total: String(components) }) : t('templates.rolledOut')}
+                {rollingOut
+                  ? t('templates.rollingOut', {
+                      done: String(done),
+                      total: String(components),
+                    })
+                  : t('templates.rolledOut')}
               </StatusBadge>
             </span>
             <div className={styles.actions}>
               {previous && (
-                <Button variant="secondary" onPress={() => setDialog({ backTo: previous })}>{t('templates.takeBack')}</Button>
+                <Button
+                  variant="secondary"
+                  onPress={() => setDialog({ backTo: previous })}
+                >
+                  {t('templates.takeBack')}
+                </Button>
               )}
               <Button variant="secondary" onPress={() => setDialog({})}>
-                {t(template.rolloutSource === 'configuration' ? 'rollout.preview' : 'templates.rollOut')}
+                {t(
+                  template.rolloutSource === 'configuration'
+                    ? 'rollout.preview'
+                    : 'templates.rollOut',
+                )}
               </Button>
             </div>
           </div>
-          {rollingOut && <progress className={styles.progress} aria-label={t('templates.progress')} value={done} max={components || 1} />}
+          {rollingOut && (
+            <progress
+              className={styles.progress}
+              aria-label={t('templates.progress')}
+              value={done}
+              max={components || 1}
+            />
+          )}
           <VersionList template={template} />
           {broken > 0 && (
-            <Fold title={<StatusBadge tone="danger">{t('templates.broken', { count: broken })}</StatusBadge>}>
+            <Fold
+              title={
+                <StatusBadge tone="danger">
+                  {t('templates.broken', { count: broken })}
+                </StatusBadge>
+              }
+            >
               <EffectList effects={template.failures} total={broken} />
             </Fold>
           )}
           <Facts>
-            <FilterFact label={t('templates.assigned')} filter={rollout.assign} />
+            <FilterFact
+              label={t('templates.assigned')}
+              filter={rollout.assign}
+            />
             {rollout.next?.entities !== undefined && (
-              <FilterFact label={t('templates.only', { version: String(rollout.next.version) })} filter={rollout.next.entities} />
+              <FilterFact
+                label={t('templates.only', {
+                  version: String(rollout.next.version),
+                })}
+                filter={rollout.next.entities}
+              />
             )}
             {changedBy && changedAt && (
               <div>
                 <dt>{t('templates.changed')}</dt>
-                <dd><Actor actor={changedBy} />, <RelativeTime at={changedAt} /></dd>
+                <dd>
+                  <Actor actor={changedBy} />, <RelativeTime at={changedAt} />
+                </dd>
               </div>
             )}
           </Facts>
-          {template.rolloutSource === 'configuration' && <Hint>{t('templates.configured')}</Hint>}
+          {template.rolloutSource === 'configuration' && (
+            <Hint>{t('templates.configured')}</Hint>
+          )}
         </div>
-        {dialog && <RolloutDialog {...dialog} template={template} onClose={() => setDialog(undefined)} onStarted={props.onChanged} />}
+        {dialog && (
+          <RolloutDialog
+            {...dialog}
+            template={template}
+            onClose={() => setDialog(undefined)}
+            onStarted={props.onChanged}
+          />
+        )}
       </CardBody>
     </Card>
   );
 }
 
-function FilterFact(props: { label: string; filter: TemplateRollout['assign'] }) {
+function FilterFact(props: {
+  label: string;
+  filter: TemplateRollout['assign'];
+}) {
   const t = useTexts();
   const { by, values, kept } = toFilterForm(props.filter);
   return (
@@ -74,7 +140,9 @@ function FilterFact(props: { label: string; filter: TemplateRollout['assign'] })
       <dd>
         {by === 'none' && t('rollout.nobody')}
         {by === 'kept' && <code>{JSON.stringify(kept)}</code>}
-        {by !== 'none' && by !== 'kept' && `${t(`rollout.values.${by}`)}: ${values}`}
+        {by !== 'none' &&
+          by !== 'kept' &&
+          `${t(`rollout.values.${by}`)}: ${values}`}
       </dd>
     </div>
   );

@@ -19,16 +19,34 @@ export function TemplatesPage() {
     key: 'templates',
     load: async () => {
       const { items } = await api.listTemplates();
-      return { items: items.map(each => ({ ...each, id: each.name })), more: false };
+      return {
+        items: items.map(each => ({ ...each, id: each.name })),
+        more: false,
+      };
     },
-    interval: data => (data?.items.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST),
+    interval: data =>
+      data?.items.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST,
   });
   return (
     <>
-      <RuleList texts="templates" pages={templates} create={{ label: t('publishTemplate.open'), onPress: () => setPublishing(true) }}>
-        {template => <TemplateCard template={template} onChanged={templates.refresh} />}
+      <RuleList
+        texts="templates"
+        pages={templates}
+        create={{
+          label: t('publishTemplate.open'),
+          onPress: () => setPublishing(true),
+        }}
+      >
+        {template => (
+          <TemplateCard template={template} onChanged={templates.refresh} />
+        )}
       </RuleList>
-      {publishing && <PublishDialog onClose={() => setPublishing(false)} onPublished={templates.refresh} />}
+      {publishing && (
+        <PublishDialog
+          onClose={() => setPublishing(false)}
+          onPublished={templates.refresh}
+        />
+      )}
     </>
   );
 }

@@ -9,29 +9,46 @@ export function VersionList({ template }: { template: TemplateSummary }) {
   const { version: usual, next } = template.rollout;
   return (
     <ul className={styles.rows}>
-      {[...template.versions].reverse().map(({ version, components, description, document }) => (
-        <li key={version}>
-          <div className={styles.line}>
-            <strong>{t('templates.version', { version: String(version) })}</strong>
-            {version === usual && <StatusBadge tone="neutral">{t('templates.usual')}</StatusBadge>}
-            {version === next?.version && (
-              <StatusBadge tone="info">
-                {t(next.entities === undefined ? 'templates.share' : 'templates.shareOf', { share: String(next.share ?? 100) })}
-              </StatusBadge>
-            )}
-            <span className={styles.actions}>
-              {t('templates.components', { count: components })}
-              <span className={styles.bar} aria-hidden>
-                <span style={{ width: `${(100 * components) / (template.components || 1)}%` }} />
+      {[...template.versions]
+        .reverse()
+        .map(({ version, components, description, document }) => (
+          <li key={version}>
+            <div className={styles.line}>
+              <strong>
+                {t('templates.version', { version: String(version) })}
+              </strong>
+              {version === usual && (
+                <StatusBadge tone="neutral">{t('templates.usual')}</StatusBadge>
+              )}
+              {version === next?.version && (
+                <StatusBadge tone="info">
+                  {t(
+                    next.entities === undefined
+                      ? 'templates.share'
+                      : 'templates.shareOf',
+                    { share: String(next.share ?? 100) },
+                  )}
+                </StatusBadge>
+              )}
+              <span className={styles.actions}>
+                {t('templates.components', { count: components })}
+                <span className={styles.bar} aria-hidden>
+                  <span
+                    style={{
+                      width: `${
+                        (100 * components) / (template.components || 1)
+                      }%`,
+                    }}
+                  />
+                </span>
               </span>
-            </span>
-          </div>
-          {description && <Hint>{description}</Hint>}
-          <Fold title={t('publishTemplate.document')}>
-            <pre className={styles.document}>{document}</pre>
-          </Fold>
-        </li>
-      ))}
+            </div>
+            {description && <Hint>{description}</Hint>}
+            <Fold title={t('publishTemplate.document')}>
+              <pre className={styles.document}>{document}</pre>
+            </Fold>
+          </li>
+        ))}
     </ul>
   );
 }
