@@ -42,6 +42,14 @@ export class MadePipeline {
     name: string,
     stages: object[],
   ): Promise<MadePipeline> {
+    const known = await demo.api(
+      'rita',
+      `/entities/by-name/component/default/${name}`,
+      { plugin: 'catalog' },
+    );
+    if (known.status !== 404) {
+      throw new Error(`The demo has a component ${name}. Choose another name.`);
+    }
     const raw = `${demo.gitUrl}/raw/${REPOSITORY}/main`;
     const entity = {
       apiVersion: 'backstage.io/v1alpha1',

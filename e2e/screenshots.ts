@@ -2,6 +2,7 @@
  * Takes the pictures of the README from the running demo: yarn screenshots
  */
 import path from 'node:path';
+import { releaseFleet } from '../demo/src/releases/fleet';
 import { Browser, Person } from './Browser';
 import { Demo, importScript, until } from './Demo';
 
@@ -15,6 +16,7 @@ async function main() {
   });
   try {
     const browser = await Browser.launch(demo);
+    await releaseFleet(demo.url);
     await prepare(demo);
     for (const colorScheme of ['light', 'dark'] as const) {
       const rita = await browser.person('rita', { colorScheme, height: 1400 });

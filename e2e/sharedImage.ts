@@ -31,7 +31,7 @@ let shown: Promise<unknown> | undefined;
 /** The address of a search that finds an image in two components. */
 export async function foundImage(demo: Demo): Promise<string> {
   await (shown ??= shareImage(demo, 'ghcr.io/acme/agent', [
-    'coupons',
+    'discounts',
     'vouchers',
   ]));
   return '/promotions/versions?search=ghcr.io/acme/agent:2.0';

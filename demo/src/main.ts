@@ -7,6 +7,7 @@ import { SimulatedCluster } from './cluster/SimulatedCluster';
 import { findComponent } from './components';
 import { GitServer } from './git-server';
 import { Repositories } from './git-server/Repositories';
+import { releaseFleet } from './releases/fleet';
 import { release } from './releases/release';
 import { Releases } from './releases/Releases';
 import { seed } from './seed/seed';
@@ -49,6 +50,11 @@ async function main(): Promise<void> {
     onError: error => say(`no new version: ${error.message}`),
   });
   releases.start();
+  if (settings.releaseEvery > 0) {
+    releaseFleet(backend).catch(error =>
+      say(`no new version: ${error.message}`),
+    );
+  }
   say(`git repositories at ${git}, simulated cluster at ${cluster}`);
 
   const stop = async () => {

@@ -1,4 +1,5 @@
 import fs from 'node:fs/promises';
+import { releaseFleet } from '../../demo/src/releases/fleet';
 import { until } from '../Demo';
 import { expectMatch, expectTrue } from '../expect';
 import { Scenario } from '../Scenario';
@@ -10,15 +11,20 @@ export const matrix: Scenario = {
       'podinfo runs in dev',
       async () => (await demo.stage('podinfo', 'dev')).current.length > 0,
     );
+    await releaseFleet(demo.url);
     const pia = await person('pia');
     const { page } = pia;
     const link = (name: string) =>
       page.getByRole('grid').getByRole('link', { name, exact: true });
     await pia.open('/promotions');
     await link('Billing').waitFor();
+    expectMatch(
+      await page.getByRole('row', { name: /Accounts/ }).innerText(),
+      /1\.0\.1.*1\.0\.0.*behind/s,
+    );
     for (const [filter, name] of [
       ['System', 'storefront'],
-      ['Environment', 'dev'],
+      ['Environment', 'Development'],
     ]) {
       await pia.press(pia.button(filter));
       await page.getByRole('option', { name, exact: true }).click();
@@ -42,7 +48,10 @@ export const matrix: Scenario = {
       pia.press(pia.button('Export CSV')),
     ]);
     const csv = await fs.readFile(await download.path(), 'utf8');
-    expectMatch(csv, /^component:default\/podinfo,.*storefront,.*,dev,dev,/m);
+    expectMatch(
+      csv,
+      /^component:default\/podinfo,.*storefront,.*,development,dev,/m,
+    );
     expectTrue(!csv.includes('billing'), 'the export has only what matches');
 
     await link('Podinfo').press('Space');

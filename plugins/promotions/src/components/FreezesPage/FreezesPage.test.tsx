@@ -15,7 +15,10 @@ function apiWith(...freezes: ReturnType<typeof makeFreeze>[]) {
 
 const fleet = {
   getFleetChoices: async () => ({
-    environments: [{ name: 'dev' }, { name: 'live' }],
+    environments: [
+      ...Array.from({ length: 20 }, (_, n) => ({ name: `test-${n}` })),
+      { name: 'live' },
+    ],
     owners: Array.from({ length: 2000 }, (_, n) => `group:default/team-${n}`),
     systems: [],
     domains: [],

@@ -4,6 +4,7 @@ import { TextField } from '@backstage/ui';
 import {
   FleetApi,
   FreezeSelection,
+  MatrixColumn,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { useFleetChoices } from '../../hooks/useFleetChoices';
@@ -44,7 +45,7 @@ export function ScopeFields(props: {
       <ListPicker {...chosen('owners')} all={choices.data?.owners} />
       <ListPicker
         {...chosen('environments')}
-        all={choices.data?.environments.map(one => one.name)}
+        all={choices.data && likeliestFirst(choices.data.environments)}
       />
       {choices.error && (
         <Problem error={choices.error} onRetry={choices.refresh} />
@@ -64,6 +65,14 @@ export function ScopeFields(props: {
       />
     </>
   );
+}
+
+/** What administrators gave a title, and production before what leads there. */
+function likeliestFirst(upstreamFirst: MatrixColumn[]): string[] {
+  return [...upstreamFirst]
+    .reverse()
+    .sort((a, b) => Number(!a.title) - Number(!b.title))
+    .map(({ name }) => name);
 }
 
 async function findComponents(api: FleetApi, name: string): Promise<string[]> {
