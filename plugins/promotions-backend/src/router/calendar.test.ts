@@ -1,4 +1,5 @@
 import { Calendar, Gate } from '@promotions/backstage-plugin-promotions-common';
+import { keepPastFreeze } from '../store/calendar/pastFreezes';
 import { describeEachDatabase } from '../store/testDatabases';
 import { queriesOf } from '../store/testQueries';
 import { calendarWorld } from './__testUtils__/calendarWorld';
@@ -87,6 +88,25 @@ describeEachDatabase('the calendar', databases => {
       { reach: { pipelines: 2, stages: 2, environments: ['dev'] } },
     ]);
     expect((await calendar('month=2026-11')).rules).toEqual([]);
+  });
+
+  it('leaves out the oldest ended freezes, not what holds, where there are too many', async () => {
+    const { api, declare, freeze, calendar } = await setUp();
+    await declare('cart', mondays('office'));
+    const holding = await api.store.getFreeze(await freeze({}));
+    await api.knex.transaction(async tx => {
+      for (let n = 0; n < 200; n++) {
+        api.pass(HOUR);
+        await keepPastFreeze(tx, holding, api.state.now);
+      }
+    });
+
+    const { rules, moreRules } = await calendar();
+    expect(rules.filter(one => !one.endedAt)).toMatchObject([
+      { name: 'stop' },
+      { name: 'office' },
+    ]);
+    expect([rules[0].endedAt, moreRules]).toEqual([iso('12-01T15:00'), 2]);
   });
 
   it('plans requests that only wait for time, and moves them for a freeze', async () => {

@@ -83,7 +83,11 @@ export class MonthRules {
     const windows = await inTurns(
       eachInTurn(groups.slice(0, MAX_RULES), group => this.#ruleOf(group)),
     );
-    const rules = [...freezes, ...windows].slice(0, MAX_RULES);
+    // Every change of a freeze ends one; those must not crowd out what holds.
+    const holding = [...freezes.filter(one => !one.endedAt), ...windows];
+    const ended = freezes.filter(one => one.endedAt).reverse();
+    const shown = new Set([...holding, ...ended].slice(0, MAX_RULES));
+    const rules = [...freezes, ...windows].filter(rule => shown.has(rule));
     return { rules, moreRules: freezes.length + groups.length - rules.length };
   }
 

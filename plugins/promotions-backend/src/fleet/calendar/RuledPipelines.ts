@@ -45,8 +45,8 @@ export class RuledPipelines {
       .filter(({ id, declared }) => this.#known.get(id)?.declared !== declared)
       .map(({ id }) => id);
     const read = stale.length > 0 ? await this.store.documents(stale) : [];
-    for (const { id, declared, entity, document } of read) {
-      const windows = (document?.stages ?? []).flatMap(({ name, gates }) =>
+    for (const { id, declared, entity, pipeline } of read) {
+      const windows = (pipeline?.stages ?? []).flatMap(({ name, gates }) =>
         gates.filter(isWindow).map(gate => ({ stage: name, gate })),
       );
       this.#known.set(id, { declared, entity, windows });

@@ -1,17 +1,17 @@
 import {
   Freight,
-  Pipeline,
   Policy,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Span } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Database } from '../database';
+import { readDeclared } from '../declared';
 import { keyIn } from '../dialect';
 import { FreezeRow, toFreezes } from '../freezes';
 import { FreightRow, toFreight } from '../freight';
 import { PipelineRow } from '../pipelines';
 import { PolicyRow, toPolicies } from '../policies';
-import { fromJson, fromOptionalJson } from '../rows';
+import { DeclaredPipeline } from '../Store';
 import { promotions } from '../tables/promotions';
 import { DatedFreeze, freezesEndedAfter } from './pastFreezes';
 
@@ -51,17 +51,8 @@ export class CalendarStore {
     );
   }
 
-  async documents(ids: string[]) {
-    const rows = await this.database.single(async knex =>
-      knex<PipelineRow>('pipelines')
-        .where(keyIn(knex, 'id', ids))
-        .select('id', 'declared', 'entity', 'document'),
-    );
-    return rows.map(row => ({
-      ...row,
-      entity: fromJson<Record<string, unknown>>(row.entity),
-      document: fromOptionalJson<Pipeline>(row.document),
-    }));
+  documents(ids: string[]): Promise<DeclaredPipeline[]> {
+    return this.database.single(knex => readDeclared(knex, ids));
   }
 
   /** The promotions that have not started, each with its freight. */

@@ -4,6 +4,7 @@ import {
   Calendar,
   CalendarQuery,
   CalendarRule,
+  Deployment,
 } from '@promotions/backstage-plugin-promotions-common';
 import { daysOfMonth } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -34,7 +35,7 @@ const request = {
   at: iso('2026-10-26T08:00Z'),
 };
 
-function open(query: string) {
+function open(query: string, deployed: Deployment[] = []) {
   const getCalendar = jest.fn(
     async ({
       month = '',
@@ -47,7 +48,7 @@ function open(query: string) {
           date,
           from: iso(from),
           to: iso(to),
-          deployments: 0,
+          deployments: deployed.filter(one => one.at.startsWith(date)).length,
           failures: 0,
           planned: plannedItems.length,
           plannedItems,
@@ -64,7 +65,7 @@ function open(query: string) {
     `/promotions/calendar?timeZone=Europe/Berlin&${query}`,
     new FakePromotionsApi(),
     {},
-    { getCalendar },
+    { getCalendar, listDeployments: async () => ({ items: deployed }) },
   );
   return getCalendar;
 }
@@ -92,6 +93,24 @@ describe('the calendar', () => {
     // It closes at midnight, so nothing of it is on the next day.
     await userEvent.keyboard('{ArrowRight}');
     expect(await details()).toHaveTextContent(/^Closed: officeAll day/);
+  });
+
+  it('leads to the version of a release whose promotion is archived', async () => {
+    const release: Deployment = {
+      ...request,
+      at: iso('2026-10-02T08:00Z'),
+      environment: 'prod',
+      final: true,
+      freight: 'f1',
+      kind: 'change',
+      archived: false,
+    };
+    open('day=2026-10-02', [release, { ...release, promotionId: 'P0', archived: true }]);
+    const links = await screen.findAllByText('shop 2.0.0 to prod');
+    expect(links.map(link => link.getAttribute('href'))).toEqual([
+      '/promotions/runs/P1',
+      '/catalog/default/component/shop/promotions?pipeline=p&freight=f1',
+    ]);
   });
 
   it('is walked by keys, across months', async () => {

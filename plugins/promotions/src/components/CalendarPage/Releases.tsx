@@ -6,6 +6,7 @@ import {
   PlannedRelease,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
+import { useDeploymentHref } from '../../hooks/useDeploymentHref';
 import { useFleetFilter } from '../../hooks/useFleetFilter';
 import { usePages } from '../../hooks/usePages';
 import { useRunHref } from '../../hooks/useRunHref';
@@ -28,6 +29,7 @@ const PAGE = 15;
 /** Requests that time alone lets in on the day. */
 export function PlannedReleases({ day, clock }: Props) {
   const t = useTexts();
+  const hrefOf = useRunHref();
   const more = day.planned - day.plannedItems.length;
   return (
     <>
@@ -36,7 +38,7 @@ export function PlannedReleases({ day, clock }: Props) {
       </Text>
       <ul className={styles.releases}>
         {day.plannedItems.map(one => (
-          <Release key={one.promotionId} release={one} clock={clock} />
+          <Release key={one.promotionId} release={one} href={hrefOf(one.promotionId)} clock={clock} />
         ))}
         {more > 0 && <li>{t('reach.more', { number: String(more) })}</li>}
       </ul>
@@ -48,6 +50,7 @@ export function PlannedReleases({ day, clock }: Props) {
 export function PastReleases({ day, clock }: Props) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
+  const hrefOf = useDeploymentHref();
   const [filter] = useFleetFilter();
   const query = { ...filter, from: day.from, to: day.to };
   const { data, error, loading, refresh, loadMore } = usePages(
@@ -63,7 +66,7 @@ export function PastReleases({ day, clock }: Props) {
       {loading && <Loading heights={[20, 20]} />}
       <ul className={styles.releases}>
         {data?.items.map(one => (
-          <Release key={one.promotionId} release={one} clock={clock}>
+          <Release key={one.promotionId} release={one} href={hrefOf(one)} clock={clock}>
             {one.kind === 'rollback' && (
               <Mark kind="closed">{t('calendar.rollback')}</Mark>
             )}
@@ -82,16 +85,16 @@ export function PastReleases({ day, clock }: Props) {
 
 function Release(props: {
   release: PlannedRelease;
+  href?: string;
   clock: Clock;
   children?: ReactNode;
 }) {
   const t = useTexts();
-  const hrefOf = useRunHref();
-  const { at, promotionId, entityRef, version, stage } = props.release;
+  const { at, entityRef, version, stage } = props.release;
   return (
     <li>
       <time dateTime={at}>{props.clock(at)}</time>
-      <Link href={hrefOf(promotionId)}>
+      <Link href={props.href}>
         {t('calendar.release', {
           component: shortRef(entityRef),
           version,

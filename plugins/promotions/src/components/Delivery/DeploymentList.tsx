@@ -7,10 +7,9 @@ import {
   DeploymentQuery,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
+import { useDeploymentHref } from '../../hooks/useDeploymentHref';
 import { useLanguage } from '../../hooks/useLanguage';
 import { usePages } from '../../hooks/usePages';
-import { usePipelineHref } from '../../hooks/usePipelineHref';
-import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { durationText } from '../../lib/time';
 import { ExactTime, Hint, Loading, Problem, StatusBadge } from '../common';
@@ -96,6 +95,7 @@ export function DeploymentList(props: {
           },
         ]}
       />
+      {error && <Problem error={error} onRetry={refresh} />}
       {loadMore && (
         <Button variant="secondary" onPress={loadMore}>
           {t('delivery.list.more')}
@@ -105,28 +105,13 @@ export function DeploymentList(props: {
   );
 }
 
-/** An archived promotion has no page: its version is shown in its pipeline. */
 function Name({ deployment }: { deployment: Deployment }) {
   const t = useTexts();
-  const runHref = useRunHref();
-  const pipelineHref = usePipelineHref();
-  const {
-    pipelineId: id,
-    entityRef,
-    freight,
-    version,
-    stage,
-    archived,
-  } = deployment;
+  const hrefOf = useDeploymentHref();
+  const { version, stage, archived } = deployment;
   return (
     <>
-      <Link
-        href={
-          archived
-            ? pipelineHref({ id, entityRef }, { freight })
-            : runHref(deployment.promotionId)
-        }
-      >
+      <Link href={hrefOf(deployment)}>
         {t('delivery.list.name', { version, stage })}
       </Link>{' '}
       {archived && (
