@@ -34,7 +34,7 @@ exports.up = async function up(knex) {
     table.bigInteger('lead_ms');
     table.text('failure');
     table.bigInteger('restore_ms');
-    key(table, 'reached_id').comment('The newest freight that has been live');
+    key(table, 'reached_id').comment('The newest freight that was live before');
     table.boolean('is_final').notNullable().comment('The pipeline ended there');
     table.boolean('is_latest').notNullable();
     table.boolean('is_open').notNullable().comment('It may still change');

@@ -55,6 +55,27 @@ it('a rebuild of a delivered commit, and a commit from the future, have no lead 
   ]);
 });
 
+it('what a rollback brought live is not delivered again', () => {
+  const records = deploy(
+    [version(2, 1), version(6, 5), version(4, 3), version(8, 7)],
+    [GOOD, { live: false, verified: false }, GOOD, GOOD],
+  );
+  expect(records[3].committedAt).toBe(at(5));
+});
+
+it('of several repositories, the oldest new commit counts', () => {
+  const withChart = (app: Freight, committed: number): Freight => {
+    const chart = { ...app.artifacts[1], name: 'chart', createdAt: at(committed) };
+    return { ...app, artifacts: [...app.artifacts, chart] };
+  };
+  const records = deploy([
+    withChart(version(4, 3), 1),
+    withChart(version(6, 5), 2),
+    withChart(version(8, 7), 2),
+  ]);
+  expect(records.map(one => one.committedAt)).toEqual([3, 2, 7].map(at));
+});
+
 it('freight of another origin neither rolls back nor restores', () => {
   const bad = { live: true, verified: false, failure: 'verification' };
   expect(

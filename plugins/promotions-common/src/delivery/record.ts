@@ -10,7 +10,7 @@ export interface DeploymentRecord
     'pipelineId' | 'entityRef' | 'environment' | 'archived'
   > {
   origin: string;
-  /** The newest freight of the origin that has been live in the stage. */
+  /** The newest freight of the origin that was live in the stage before. */
   reached?: string;
   /** Nothing of its origin has been deployed to the stage since. */
   latest: boolean;
@@ -52,6 +52,11 @@ function isUnrestored({ failure, restoreTimeMs }: DeploymentRecord): boolean {
   return failure !== undefined && restoreTimeMs === undefined;
 }
 
+/** The newest of this freight is how far the stage has come. @public */
+export function liveFreight(latest: DeploymentRecord): string[] {
+  return [latest.reached ?? [], latest.liveAt ? latest.freight : []].flat();
+}
+
 /**
  * The deployments of a stage once a promotion has brought freight there.
  *
@@ -73,16 +78,11 @@ export function withDeployment(
   }
   const { origin } = freight;
   const previous = records.find(one => one.latest && one.origin === origin);
-  const reached = find(previous?.reached);
+  const reached = (previous ? liveFreight(previous) : [])
+    .flatMap(id => find(id) ?? [])
+    .sort(compareFreight)
+    .at(0);
   const kind = kindOf(freight, find(previous?.freight), reached);
-  const brought = reached
-    ? known.filter(
-        one =>
-          one.origin === origin &&
-          isNewer(one, reached) &&
-          !isNewer(one, freight),
-      )
-    : [freight];
   const replaced = (one: DeploymentRecord) => ({
     ...(kind === 'rollback' ? failed(one, 'rolledBack') : one),
     latest: false,
@@ -95,7 +95,7 @@ export function withDeployment(
       version: freightVersion(freight),
       kind,
       committedAt:
-        kind === 'change' ? oldestCommit(brought, reached) : undefined,
+        kind === 'change' ? oldestCommit(freight, known, reached) : undefined,
       reached: reached?.id,
       latest: true,
     },
@@ -132,18 +132,32 @@ function kindOf(
   return !reached || isNewer(freight, reached) ? 'change' : 'repeat';
 }
 
-/** A new image may come with a commit that was delivered long ago. */
-function oldestCommit(brought: Freight[], reached?: Freight) {
-  const delivered = (reached && commitTime(reached)) ?? '';
-  return brought
-    .flatMap(one => commitTime(one) ?? [])
-    .filter(at => at > delivered)
+/**
+ * Of what the stage has not had: a new image may come with a commit that was
+ * delivered long ago. Without anything to compare with, only the newest commit
+ * is surely new.
+ */
+function oldestCommit(freight: Freight, known: Freight[], reached?: Freight) {
+  if (!reached) {
+    return latestTime(commitsOf(freight));
+  }
+  const had = commitsOf(reached);
+  const deliveredUpTo = (name: string) =>
+    latestTime(had.filter(one => one.name === name)) ?? latestTime(had) ?? '';
+  return known
+    .filter(({ origin }) => origin === freight.origin)
+    .filter(one => isNewer(one, reached) && !isNewer(one, freight))
+    .flatMap(commitsOf)
+    .flatMap(commit => {
+      const at = latestTime([commit]);
+      return at && at > deliveredUpTo(commit.name) ? at : [];
+    })
     .sort()
     .at(0);
 }
 
-function commitTime({ artifacts }: Freight): string | undefined {
-  return latestTime(artifacts.filter(({ kind }) => kind === 'commit'));
+function commitsOf({ artifacts }: Freight) {
+  return artifacts.filter(({ kind }) => kind === 'commit');
 }
 
 function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
@@ -156,7 +170,6 @@ function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
       committedAt && committedAt <= liveAt
         ? between(committedAt, liveAt)
         : undefined,
-    reached: record.kind === 'change' ? record.freight : record.reached,
   };
 }
 

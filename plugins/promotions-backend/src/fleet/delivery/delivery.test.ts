@@ -6,6 +6,7 @@ import { ALLOW, BEN } from '../../router/__testUtils__/testApi';
 import { migrate } from '../../store/migrate';
 import { describeEachDatabase } from '../../store/testDatabases';
 import { downTo } from '../../store/testMigrations';
+import { queriesOf } from '../../store/testQueries';
 import { Telemetry } from '../../telemetry';
 import { Collector } from '../../telemetry/__testUtils__/Collector';
 import { openTelemetry } from '../../telemetry/services';
@@ -18,7 +19,7 @@ import {
 import { startDelivery } from './startDelivery';
 
 /** As the backend does; its job runs once. */
-function start({ api }: DeliveryWorld) {
+function start({ api }: DeliveryWorld, logger = mockServices.logger.mock()) {
   return startDelivery({
     ...api,
     jobs: { schedule: async ({ fn }) => fn(new AbortController().signal) },
@@ -27,7 +28,7 @@ function start({ api }: DeliveryWorld) {
       tracing: openTelemetry.tracing(),
     }),
     auth: mockServices.auth(),
-    logger: mockServices.logger.mock(),
+    logger,
     now: () => api.state.now,
   });
 }
@@ -100,6 +101,43 @@ describeEachDatabase('delivery metrics', databases => {
 
     expect(recorded.at(-1)).toMatchObject({ version: '1.0', archived: true });
     expect(await world.deployments()).toEqual(recorded);
+  });
+
+  it('are filled in around a pipeline that cannot be read, and for that one later', async () => {
+    const world = await setUp();
+    const { knex } = world.api;
+    const [cart, till] = world.pipelines;
+    await till.promote('prod', await till.build());
+    const recorded = await world.deployments();
+    await knex('deployments').delete();
+    await knex('deployments_to_fill').insert(
+      [cart, till].map(({ id }) => ({ pipeline_id: id })),
+    );
+    const row = () => knex('pipelines').where({ id: cart.id });
+    const whole = await row().first('document');
+    await row().update({ document: '{}' });
+    const logger = mockServices.logger.mock();
+
+    await start(world, logger);
+    await row().update(whole);
+
+    expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining(cart.id));
+    expect(await world.deployments()).toMatchObject([{ pipelineId: till.id }]);
+    await start(world);
+    expect(await world.deployments()).toEqual(recorded);
+  });
+
+  it('take no more queries for more components', async () => {
+    const world = await deliveryWorld(await databases.create());
+    for (const pipeline of world.pipelines) {
+      await pipeline.promote('prod', await pipeline.build());
+    }
+    expect(await world.deployments()).toHaveLength(3);
+    for (const ask of [world.metrics, world.deployments]) {
+      const cost = async (owner: string) =>
+        (await queriesOf(world.api.knex, () => ask({ owner }))).length;
+      expect(await cost('group:b')).toBe(await cost('group:a'));
+    }
   });
 
   it('leave out hidden components and stages, however much is deployed there', async () => {

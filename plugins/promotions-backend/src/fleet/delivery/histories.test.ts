@@ -28,7 +28,7 @@ const VIEWS = [
 describeEachDatabase(
   'a random history that is deleted afterwards',
   databases => {
-    it.each([1, 2])(
+    it.each([1, 4])(
       'has the metrics that its timeline told (seed %i)',
       async seed => {
         const world = await deliveryWorld(await databases.create());

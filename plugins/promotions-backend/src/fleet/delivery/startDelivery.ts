@@ -42,6 +42,6 @@ export async function startDelivery(options: {
     id: 'fill-deployments',
     frequency: { hours: 1 },
     timeout: { hours: 1 },
-    fn: signal => fillDeployments(fleet.database, signal),
+    fn: signal => fillDeployments(fleet.database, logger, signal),
   });
 }

@@ -1,6 +1,9 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   DeploymentRecord,
   finalStages,
+  Freight,
+  liveFreight,
   mayStillChange,
   progressOf,
   StageRun,
@@ -8,37 +11,46 @@ import {
   withProgress,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { messageOf } from '../../support/messageOf';
 import { Database } from '../database';
 import { isPostgres } from '../dialect';
 import { FreightRow, toFreight } from '../freight';
 import { fromJson } from '../rows';
 import { runs } from '../tables/runs';
 import { stays } from '../tables/stays';
+import { MOST_SKIPPED } from './record';
 import { saveDeployments } from './table';
 
 /** Records what was deployed before there was a record, a pipeline at a time. */
 export async function fillDeployments(
   database: Database,
-  signal?: AbortSignal,
+  logger: LoggerService,
+  signal: AbortSignal,
 ): Promise<void> {
   const ids: string[] = await database.single(knex =>
     knex('deployments_to_fill').pluck('pipeline_id'),
   );
   for (const id of ids) {
-    if (signal?.aborted) {
+    if (signal.aborted) {
       return;
     }
-    await database.write(async tx => {
-      // Changes of the pipeline take this lock first, too.
-      const { document } = await tx('pipelines')
-        .where({ id })
-        .forUpdate()
-        .first('document');
-      const finals = document ? finalStages(fromJson(document)) : [];
-      if (await tx('deployments_to_fill').where({ pipeline_id: id }).delete()) {
-        await saveDeployments(tx, id, await replay(tx, id, finals));
-      }
-    });
+    try {
+      await database.write(tx => fillPipeline(tx, id));
+    } catch (error) {
+      logger.warn(
+        `Earlier deployments of pipeline ${id} are missing from the metrics until the next attempt: ${messageOf(error)}`,
+      );
+    }
+  }
+}
+
+async function fillPipeline(tx: Knex, id: string): Promise<void> {
+  // Changes of the pipeline take this lock first, too.
+  const pipeline = await tx('pipelines').where({ id }).forUpdate().first('document');
+  if (await tx('deployments_to_fill').where({ pipeline_id: id }).delete()) {
+    const { document } = pipeline;
+    const finals = document ? finalStages(fromJson(document)) : [];
+    await saveDeployments(tx, id, await replay(tx, id, finals));
   }
 }
 
@@ -49,7 +61,7 @@ async function replay(
   finals: string[],
 ): Promise<DeploymentRecord[]> {
   const own = { pipeline_id: id };
-  const known = (await tx<FreightRow>('freight').where(own)).map(toFreight);
+  const around = await indexFreight(tx, id);
   const runOf = await runsByPromotion(tx, id);
   const closed: DeploymentRecord[] = [];
   const open = new Map<string, DeploymentRecord[]>();
@@ -58,8 +70,9 @@ async function replay(
     if (promotionId !== undefined) {
       const final = finals.includes(stage);
       const entered = { promotionId, stage, final, freight, at };
+      const before = open.get(stage) ?? [];
       const records = withEnd(
-        withDeployment(open.get(stage) ?? [], entered, known),
+        withDeployment(before, entered, around(freight, before)),
         entered,
         runOf.get(promotionId),
       );
@@ -68,6 +81,27 @@ async function replay(
     }
   }
   return [...closed, ...[...open.values()].flat()];
+}
+
+/** Finds what `withDeployment` needs without going through all freight each time. */
+async function indexFreight(tx: Knex, pipelineId: string) {
+  const rows = await tx<FreightRow>('freight')
+    .where({ pipeline_id: pipelineId })
+    .orderBy(['origin', 'sort_key']);
+  const all = rows.map(toFreight);
+  const places = new Map(all.map(({ id }, n) => [id, n]));
+  const from = (id: string, count: number) => {
+    const place = places.get(id) ?? all.length;
+    return all.slice(place, place + count);
+  };
+  return (id: string, records: DeploymentRecord[]): Freight[] => {
+    const latest = records.filter(record => record.latest);
+    return [
+      ...from(id, 1),
+      ...latest.flatMap(record => from(record.freight, 1)),
+      ...latest.flatMap(liveFreight).flatMap(live => from(live, 1 + MOST_SKIPPED)),
+    ];
+  };
 }
 
 /** A run keeps only how it ended. One that is gone counts as good at once. */

@@ -1,6 +1,7 @@
 import {
   DeploymentRecord,
   Freight,
+  liveFreight,
   progressOf,
   withDeployment,
   withProgress,
@@ -14,7 +15,7 @@ import { PipelineChanges } from '../Store';
 import { deployments, saveDeployments } from './table';
 
 /** Of the freight that a stage has skipped, so many of the oldest are read. */
-const SKIPPED = 50;
+export const MOST_SKIPPED = 50;
 
 /** Notes what runs tell of deployments. Other changes cost no query. */
 export async function recordDeployments(
@@ -67,19 +68,19 @@ async function freightAround(
   records: DeploymentRecord[],
 ): Promise<Freight[]> {
   const all = () => tx('freight').where({ pipeline_id: pipelineId });
-  const placeOf = (other: string) =>
-    all().where({ id: other }).select('sort_key');
+  const newestOf = (ids: string[]) => all().whereIn('id', ids).max('sort_key');
   const latest = records.filter(record => record.latest);
-  const named = latest.flatMap(one => [one.freight, one.reached ?? []].flat());
+  const named = latest.flatMap(one => [one.freight, ...liveFreight(one)]);
   const select = all().where(keyIn(tx, 'id', [id, ...named]));
-  for (const { origin, reached } of latest) {
-    if (reached !== undefined) {
+  for (const record of latest) {
+    const live = liveFreight(record);
+    if (live.length > 0) {
       const skipped = all()
-        .where({ origin })
-        .where('sort_key', '>', placeOf(reached))
-        .where('sort_key', '<', placeOf(id))
+        .where({ origin: record.origin })
+        .where('sort_key', '>', newestOf(live))
+        .where('sort_key', '<', newestOf([id]))
         .orderBy('sort_key')
-        .limit(SKIPPED);
+        .limit(MOST_SKIPPED);
       select.unionAll(tx.select('*').from(skipped.as('skipped')));
     }
   }

@@ -1,0 +1,23 @@
+import { aRequest, aStage } from '../__testUtils__/builders';
+import { Stage } from '../model';
+import { finalStages } from './finalStages';
+
+const deploys = (name: string, ...stages: string[]) =>
+  aStage(name, { freight: [aRequest({ stages })], targets: [name] });
+
+function passes(name: string, ...stages: string[]): Stage {
+  const stage = deploys(name, ...stages);
+  return { ...stage, targets: [], promotion: { ...stage.promotion, steps: [] } };
+}
+
+it('the last stage of each branch that deploys is final', () => {
+  const stages = [
+    deploys('dev'),
+    passes('tested', 'dev'),
+    passes('approved', 'tested'),
+    deploys('eu', 'approved'),
+    deploys('us', 'approved'),
+    passes('done', 'eu', 'us'),
+  ];
+  expect(finalStages({ stages })).toEqual(['eu', 'us']);
+});
