@@ -7,7 +7,11 @@ const deploys = (name: string, ...stages: string[]) =>
 
 function passes(name: string, ...stages: string[]): Stage {
   const stage = deploys(name, ...stages);
-  return { ...stage, targets: [], promotion: { ...stage.promotion, steps: [] } };
+  return {
+    ...stage,
+    targets: [],
+    promotion: { ...stage.promotion, steps: [] },
+  };
 }
 
 it('the last stage of each branch that deploys is final', () => {

@@ -65,7 +65,11 @@ it('what a rollback brought live is not delivered again', () => {
 
 it('of several repositories, the oldest new commit counts', () => {
   const withChart = (app: Freight, committed: number): Freight => {
-    const chart = { ...app.artifacts[1], name: 'chart', createdAt: at(committed) };
+    const chart = {
+      ...app.artifacts[1],
+      name: 'chart',
+      createdAt: at(committed),
+    };
     return { ...app, artifacts: [...app.artifacts, chart] };
   };
   const records = deploy([

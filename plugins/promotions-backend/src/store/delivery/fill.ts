@@ -38,7 +38,9 @@ export async function fillDeployments(
       await database.write(tx => fillPipeline(tx, id));
     } catch (error) {
       logger.warn(
-        `Earlier deployments of pipeline ${id} are missing from the metrics until the next attempt: ${messageOf(error)}`,
+        `Earlier deployments of pipeline ${id} are missing from the metrics until the next attempt: ${messageOf(
+          error,
+        )}`,
       );
     }
   }
@@ -46,7 +48,10 @@ export async function fillDeployments(
 
 async function fillPipeline(tx: Knex, id: string): Promise<void> {
   // Changes of the pipeline take this lock first, too.
-  const pipeline = await tx('pipelines').where({ id }).forUpdate().first('document');
+  const pipeline = await tx('pipelines')
+    .where({ id })
+    .forUpdate()
+    .first('document');
   if (await tx('deployments_to_fill').where({ pipeline_id: id }).delete()) {
     const { document } = pipeline;
     const finals = document ? finalStages(fromJson(document)) : [];
@@ -99,7 +104,9 @@ async function indexFreight(tx: Knex, pipelineId: string) {
     return [
       ...from(id, 1),
       ...latest.flatMap(record => from(record.freight, 1)),
-      ...latest.flatMap(liveFreight).flatMap(live => from(live, 1 + MOST_SKIPPED)),
+      ...latest
+        .flatMap(liveFreight)
+        .flatMap(live => from(live, 1 + MOST_SKIPPED)),
     ];
   };
 }

@@ -105,7 +105,10 @@ describe('the calendar', () => {
       kind: 'change',
       archived: false,
     };
-    open('day=2026-10-02', [release, { ...release, promotionId: 'P0', archived: true }]);
+    open('day=2026-10-02', [
+      release,
+      { ...release, promotionId: 'P0', archived: true },
+    ]);
     const links = await screen.findAllByText('shop 2.0.0 to prod');
     expect(links.map(link => link.getAttribute('href'))).toEqual([
       '/promotions/runs/P1',

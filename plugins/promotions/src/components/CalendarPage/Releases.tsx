@@ -38,7 +38,12 @@ export function PlannedReleases({ day, clock }: Props) {
       </Text>
       <ul className={styles.releases}>
         {day.plannedItems.map(one => (
-          <Release key={one.promotionId} release={one} href={hrefOf(one.promotionId)} clock={clock} />
+          <Release
+            key={one.promotionId}
+            release={one}
+            href={hrefOf(one.promotionId)}
+            clock={clock}
+          />
         ))}
         {more > 0 && <li>{t('reach.more', { number: String(more) })}</li>}
       </ul>
@@ -66,7 +71,12 @@ export function PastReleases({ day, clock }: Props) {
       {loading && <Loading heights={[20, 20]} />}
       <ul className={styles.releases}>
         {data?.items.map(one => (
-          <Release key={one.promotionId} release={one} href={hrefOf(one)} clock={clock}>
+          <Release
+            key={one.promotionId}
+            release={one}
+            href={hrefOf(one)}
+            clock={clock}
+          >
             {one.kind === 'rollback' && (
               <Mark kind="closed">{t('calendar.rollback')}</Mark>
             )}
