@@ -1,6 +1,6 @@
 /*
  * What a search over all pipelines finds freight by. The store adds the terms of
- * earlier freight when it connects.
+ * earlier freight in the background.
  */
 
 // @ts-check

@@ -1,88 +1,18 @@
-import {
-  BulkRow,
-  Gate,
-  VersionHit,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
 import { asking } from '../engine/__testUtils__/engineFixture';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { isPostgres, rowsOf } from '../store/dialect';
 import { describeEachDatabase } from '../store/testDatabases';
+import { brokenDocument, pendingEvent } from '../store/testFixtures';
 import { downTo } from '../store/testMigrations';
 import { termsFound } from '../store/versions/VersionStore';
-import {
-  ADA,
-  ALLOW,
-  BEN,
-  component,
-  createTestApi,
-  DENY,
-  withSteps,
-} from './__testUtils__/testApi';
+import { bulkWorld } from './__testUtils__/bulkWorld';
+import { ALLOW, BEN, component, DENY } from './__testUtils__/testApi';
 
 describeEachDatabase('many pipelines at once', databases => {
-  async function setUp(gates: Gate[] = []) {
-    const pipeline = withSteps();
-    pipeline.stages = pipeline.stages.map(stage => ({
-      ...stage,
-      targets: [],
-      requiredTargets: 0,
-      gates: stage.name === 'staging' ? gates : [],
-    }));
-    const database = await databases.create();
-    const api = await createTestApi(database, {
-      pipeline,
-      entities: ['podinfo', 'a', 'b'].map(name => component(name)),
-    });
-    const post = (what: string, body: object, id = api.id) =>
-      api.call('post', `/pipelines/${id}/${what}`).send(body);
-    const add = async (
-      version: string,
-      tag: string,
-      digest = 'a',
-      id = api.id,
-    ): Promise<string> => {
-      api.pass(1000);
-      const artifacts = [
-        { kind: 'generic', name: 'app', version },
-        {
-          kind: 'image',
-          repository: 'ghcr.io/acme/proxy',
-          tag,
-          digest: `sha256:${digest.repeat(64)}`,
-        },
-      ];
-      return (await post('freight', { artifacts }, id).expect(201)).body.id;
-    };
-    const ship = async (freight: string, phase?: 'Failed') => {
-      await post('promotions', { stage: 'dev', freight }).expect(201);
-      await api.finish(api.id, 'dev', phase);
-      await api.settle();
-      return freight;
-    };
-    const get = async (path: string, query: object, user = ADA) =>
-      (await api.call('get', `/fleet/${path}`, user).query(query).expect(200))
-        .body;
-    const where = async (search: string) => {
-      const hits: VersionHit[] = (await get('versions', { search })).items;
-      return hits
-        .flatMap(hit => hit.freight)
-        .map(({ version, places }) =>
-          [version, ...places.map(it => `${it.state} ${it.stage}`)].join(', '),
-        );
-    };
-    const plan = async (action: string, query: object, user = ADA) => {
-      const rows: BulkRow[] = (
-        await get('plan', { action, pipeline: api.id, ...query }, user)
-      ).items;
-      return rows.map(row =>
-        [row.offer, row.stage, row.freight?.version, row.gates, row.message]
-          .filter(Boolean)
-          .join(' '),
-      );
-    };
-    return { api, database, post, add, ship, get, where, plan };
-  }
+  const setUp = async (gates?: Gate[]) =>
+    bulkWorld(await databases.create(), gates);
   const dev = { environment: 'dev' };
   const staging = { environment: 'staging' };
   const bad = { search: 'proxy:bad' };
@@ -186,6 +116,62 @@ describeEachDatabase('many pipelines at once', databases => {
     const { add, plan, post } = await setUp();
     await post('promotions', { stage: 'dev', freight: await add('1', 'bad') });
     expect(await plan('rollBack', bad)).toEqual(one(/^refused dev.*Abort it/));
+  });
+
+  it('tells of a bad version that is requested, or that only a target has', async () => {
+    const { api, add, ship, post, plan, where } = await setUp([asking('ok')]);
+    const freight = await ship(await add('1', 'bad'));
+    await post('promotions', { stage: 'staging', freight, request: true });
+    await ship(await add('2', 'good', 'b'));
+    const at = api.state.now.toISOString();
+    const event = { at, receivedAt: at, stage: 'prod', target: 'prod' };
+    await api.store.takeEvents(
+      [pendingEvent(api.id, 1, { ...event, revision: 'bad' })],
+      api.state.now,
+    );
+    await api.settle();
+
+    expect(await where('proxy:bad')).toEqual([
+      '1, ran dev, waits staging, reported prod',
+    ]);
+    expect(await plan('rollBack', bad)).toEqual([
+      ...one(/^refused staging.*pending/),
+      ...one(/^refused prod.*last report of prod/),
+    ]);
+  });
+
+  it('finds what a replica of an earlier release adds meanwhile', async () => {
+    const { api, add, where } = await setUp();
+    await add('1', 'bad');
+    await api.knex('freight_terms').delete();
+    await api.knex('freight').update({ has_terms: false });
+    expect(await where('proxy:bad')).toEqual(['1']);
+  });
+
+  it('rejects versions that are older than the limit of freight', async () => {
+    const { api, add, plan } = await setUp();
+    await add('1', 'bad');
+    await add('2', 'good', 'b');
+    const read = api.store.readSnapshot.bind(api.store);
+    api.store.readSnapshot = (id, options) =>
+      read(id, { ...options, freightLimit: 1 });
+    expect(await plan('reject', bad)).toEqual(['go 1']);
+  });
+
+  it('does not name a pipeline after the place of a hidden document', async () => {
+    const { api, get } = await setUp();
+    const { id, entityRef } = await api.store.savePipelineDocument(
+      brokenDocument({ ref: 'url:https://git.example.com/hidden.yaml' }),
+      api.state.now,
+    );
+    api.state.policy = ({ name }) =>
+      name.endsWith('stage.read') ? DENY : ALLOW;
+    const { items } = await get('plan', {
+      action: 'promote',
+      pipeline: id,
+      ...dev,
+    });
+    expect(items).toMatchObject([{ pipeline: { name: entityRef } }]);
   });
 
   it('decides each row by gates, failures and permissions', async () => {

@@ -4,7 +4,6 @@ import { PipelineAccess } from '../engine/changePipeline';
 import { findVersions } from '../fleet/bulk/findVersions';
 import { planBulk } from '../fleet/bulk/planBulk';
 import { Fleet } from '../fleet/scope';
-import { VersionStore } from '../store/versions/VersionStore';
 import { RouterStore } from './lookUp';
 import { addRoute, RouteContext } from './route';
 
@@ -17,8 +16,7 @@ export function addBulkRoutes(
     changes: { access: PipelineAccess };
   },
 ): void {
-  const { store, changes } = context;
-  const versions = new VersionStore(context.fleet.database);
+  const { store, fleet, changes } = context;
 
   addRoute(
     router,
@@ -26,12 +24,14 @@ export function addBulkRoutes(
     operations.findVersions,
     async ({ caller, query }) => ({
       status: 200,
-      body: await findVersions({ store, versions }, caller, query),
+      body: await findVersions({ store, fleet }, caller, query),
     }),
   );
 
   addRoute(router, context, operations.planBulk, async ({ caller, query }) => ({
     status: 200,
-    body: { items: await planBulk(changes.access, caller, query) },
+    body: {
+      items: await planBulk({ access: changes.access, fleet }, caller, query),
+    },
   }));
 }

@@ -9,7 +9,6 @@ import { keepStatements } from './keptStatements';
 import { migrate } from './migrate';
 import { isNotPrepared, prepareWithin } from './prepared';
 import { Enqueue } from './Store';
-import { addMissingTerms } from './versions/terms';
 
 /**
  * The database of the plugin, and the transactions that the store works in.
@@ -41,7 +40,6 @@ export class Database {
       await migrate(knex);
     }
     await placeStoredFreight(knex);
-    await addMissingTerms(knex);
     if (!isPostgres(knex)) {
       await keepStatements(knex);
     }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { useBeforeUnload } from 'react-router-dom';
 import { useApi } from '@backstage/core-plugin-api';
 import {
   BulkRow,
@@ -30,6 +31,8 @@ export function useBulkRun(action: BulkAction) {
     waiting.current = [];
   };
   useEffect(() => stop, []);
+  // Rows that are not sent yet would be lost with the page.
+  useBeforeUnload(event => busy && event.preventDefault());
 
   async function work(reason: string) {
     while (waiting.current.length > 0) {

@@ -74,12 +74,14 @@ export const bulkTexts = {
     place: {
       runs: 'Runs in {{stage}}',
       arrives: 'On its way to {{stage}}',
+      reported: 'A target of {{stage}} reports it',
       waits: 'Waits for {{stage}}',
       ran: 'Ran in {{stage}}',
     },
     since: {
       runs: 'arrived',
       arrives: 'requested',
+      reported: 'last heard',
       waits: 'requested',
       ran: 'left',
     },

@@ -4,7 +4,6 @@ import {
   Page,
   PipelineName,
   Stage,
-  stageReadPermission,
   VersionHit,
   VersionPlace,
   VersionQuery,
@@ -16,7 +15,8 @@ import {
 import { Caller } from '../../permissions/Caller';
 import { RouterStore } from '../../router/lookUp';
 import { pageOfVisible } from '../../router/paging';
-import { StoredPlace, VersionStore } from '../../store/versions/VersionStore';
+import { StoredPlace } from '../../store/versions/VersionStore';
+import { Fleet } from '../scope';
 
 const DEFAULT_PAGE = 25;
 
@@ -25,12 +25,13 @@ const NEWEST = 10;
 
 /** Where what is searched for runs, ran and waits. @throws InputError */
 export async function findVersions(
-  { store, versions }: { store: RouterStore; versions: VersionStore },
+  { store, fleet }: { store: RouterStore; fleet: Fleet },
   caller: Caller,
   query: VersionQuery,
 ): Promise<Page<VersionHit>> {
   const search = new VersionSearch(query.search);
   const entityRefs = await caller.readableEntities();
+  const versions = await fleet.versions();
   const page = await pageOfVisible({
     limit: query.limit ?? DEFAULT_PAGE,
     cursor: query.cursor,
@@ -38,20 +39,19 @@ export async function findVersions(
     visible: items => caller.readable(items),
   });
   const seen = await withSeenStages(store, caller, page.items);
-  const found = await versions.found(
-    search,
-    page.items.map(({ id }) => id),
-  );
+  const ids = page.items.map(({ id }) => id);
+  const found = await versions.found(search, ids);
+  const present = await versions.places(ids);
   const details = await versions.details(
     seen.flatMap(({ pipeline, stages }) => {
-      const now = of(pipeline, found.places);
-      return of(pipeline, found.keys).filter(
+      const now = of(pipeline, present);
+      return of(pipeline, found).filter(
         ({ freight }, index) =>
           index < NEWEST || placesOf(freight, stages, now).length > 0,
       );
     }),
   );
-  const known = [...found.places, ...details.places];
+  const known = [...present, ...details.places];
   const items = seen.map(({ pipeline, stages }) => {
     const shown = of(pipeline, details.freight);
     const names = freightVersions(shown);
@@ -61,7 +61,7 @@ export async function findVersions(
     );
     return {
       pipeline,
-      total: of(pipeline, found.keys).length,
+      total: of(pipeline, found).length,
       freight: shown.map((freight, index) => ({
         id: freight.id,
         version: names[index],
@@ -91,6 +91,7 @@ function placesOf(
     const place = own.find(
       it =>
         it.stage === stage.name &&
+        (!it.target || stage.targets.some(({ name }) => name === it.target)) &&
         (it.state === 'waits' || !isControlFlow(stage)),
     );
     return place
@@ -114,12 +115,8 @@ async function withSeenStages(
     pipelines.map(async pipeline => {
       const document = declared.find(({ id }) => id === pipeline.id)?.pipeline;
       const all = await caller.stagesOf(pipeline, document);
-      const may = await Promise.all(
-        all.map(stage =>
-          caller.mayInStage(stageReadPermission, pipeline, stage),
-        ),
-      );
-      return { pipeline, stages: all.filter((_, index) => may[index]) };
+      const view = await caller.stageView(pipeline, all);
+      return { pipeline, stages: all.filter(({ name }) => view.sees(name)) };
     }),
   );
 }

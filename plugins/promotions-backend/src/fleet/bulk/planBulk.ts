@@ -20,6 +20,8 @@ import { inboxIn } from '../../engine/inbox';
 import { Caller } from '../../permissions/Caller';
 import { assertMayReject } from '../../router/freight';
 import { VisiblePipeline } from '../../router/visibility';
+import { narrowSummary } from '../../router/visibility/summary';
+import { Fleet } from '../scope';
 import {
   nothing,
   Proposal,
@@ -28,8 +30,8 @@ import {
   toPromote,
   toReject,
   toRollBack,
-  toTakeOut,
 } from './proposals';
+import { toTakeOut } from './toTakeOut';
 
 interface Asked extends Pick<BulkQuery, 'action' | 'environment'> {
   access: PipelineAccess;
@@ -44,7 +46,7 @@ interface Asked extends Pick<BulkQuery, 'action' | 'environment'> {
  * @throws InputError
  */
 export async function planBulk(
-  access: PipelineAccess,
+  { access, fleet }: { access: PipelineAccess; fleet: Fleet },
   caller: Caller,
   query: BulkQuery,
 ): Promise<BulkRow[]> {
@@ -58,11 +60,26 @@ export async function planBulk(
   const known = await Promise.all(
     [...new Set(query.pipeline)].map(id => store.getPipeline(id)),
   );
+  const readable = await caller.readable(known.filter(it => !!it));
+  const found = asked.search
+    ? await (
+        await fleet.versions()
+      ).found(
+        asked.search,
+        readable.map(({ id }) => id),
+      )
+    : [];
   const rows: BulkRow[] = [];
-  for (const summary of await caller.readable(known.filter(it => !!it))) {
-    const { id, entityRef, name, title } = summary;
+  for (const summary of readable) {
     const pipeline = await VisiblePipeline.of(store, caller, summary);
-    const proposals = await propose(asked, pipeline);
+    const { id, entityRef, name, title } = pipeline.view.everything
+      ? summary
+      : narrowSummary(summary);
+    const proposals = await propose(
+      asked,
+      pipeline,
+      found.filter(it => it.pipelineId === id).map(it => it.freight),
+    );
     const narrow = await pipeline.narrowing(proposals);
     for (const proposal of proposals) {
       const decision = proposal.decision && narrow.decision(proposal.decision);
@@ -88,11 +105,15 @@ function searchOf({ action, environment, search }: BulkQuery) {
   return search === undefined ? undefined : new VersionSearch(search);
 }
 
+/** @param freight - ids of what was found, which may be older than a snapshot reaches */
 async function propose(
   { access, caller, action, environment, search }: Asked,
   pipeline: VisiblePipeline,
+  freight: string[],
 ): Promise<Proposal[]> {
-  const snapshot = await readSnapshotIfDeclared(access, pipeline.id);
+  const snapshot = await readSnapshotIfDeclared(access, pipeline.id, {
+    freight,
+  });
   if (!snapshot || snapshot.summary.state === 'Archived') {
     return orNothing([], 'The pipeline is archived, or has no valid document.');
   }

@@ -11,8 +11,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightVersions,
-  versionIn,
-  VersionSearch,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { whyUnsettled } from '../../engine/commands/assertReplaces';
@@ -67,44 +65,6 @@ export function toRollBack(here: Situation): Proposal {
       };
 }
 
-/** The way back from all that is bad in the stage, to what is not. */
-export function toTakeOut(
-  here: Situation,
-  isBad: ReturnType<VersionSearch['taints']>,
-): Proposal[] {
-  const { snapshot } = here;
-  const stage = here.stage.name;
-  const bad = (ids: string[]) =>
-    snapshot.freight.filter(it => ids.includes(it.id) && isBad(it));
-  const stays = (id: string, message: string): Proposal => ({
-    stage,
-    offer: 'refused',
-    replaces: { id, version: versionIn(snapshot, id) },
-    message,
-  });
-  const current = snapshot.current.filter(it => it.stage === stage);
-  const running = snapshot.promotions.filter(
-    it => it.stage === stage && it.phase === 'Running',
-  );
-  return [
-    ...bad(current.map(it => it.freight)).map(({ id }) => {
-      const back = suggestRollback({ ...here, from: id, avoid: isBad });
-      return back
-        ? promotion(here, back)
-        : stays(
-            id,
-            'No earlier version is good in this stage and free of what you searched for. Promote a fixed version.',
-          );
-    }),
-    ...bad(running.flatMap(it => it.freight)).map(({ id }) =>
-      stays(
-        id,
-        'Its promotion is running. Abort it, or roll back when it has ended.',
-      ),
-    ),
-  ];
-}
-
 /** What waits in the inbox for the stage. */
 export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
   return inbox
@@ -119,9 +79,7 @@ export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
 /** What is requested for the stage, or else what would be promoted next. */
 export function toKeepOut(here: Situation): Proposal[] {
   const { snapshot, stage } = here;
-  const pending = snapshot.promotions
-    .filter(it => it.stage === stage.name && it.phase === 'Pending')
-    .flatMap(it => it.freight);
+  const pending = freightOfPromotions(here, 'Pending');
   if (pending.length > 0) {
     return toReject(
       snapshot.freight.filter(({ id }) => pending.includes(id)),
@@ -149,11 +107,20 @@ export function toReject(
   }));
 }
 
+export function freightOfPromotions(
+  { snapshot, stage }: Situation,
+  phase: 'Pending' | 'Running',
+): string[] {
+  return snapshot.promotions
+    .filter(it => it.stage === stage.name && it.phase === phase)
+    .flatMap(it => it.freight);
+}
+
 export function nothing({ stage }: Situation, message: string): Proposal {
   return { stage: stage.name, offer: 'nothing', message };
 }
 
-function promotion(here: Situation, decision: Decision): Proposal {
+export function promotion(here: Situation, decision: Decision): Proposal {
   const message = whyUnsettled(here.snapshot, decision);
   return {
     ...change(here, decision),

@@ -257,6 +257,7 @@ describePostgres('the rows of the matrix with two replicas', databases => {
         catchingUp: true,
       });
     });
+    await api.fleet.projector.catchUp();
     expect(await api.names('state=promoting')).toHaveLength(1);
   }, 30_000);
 });

@@ -25,7 +25,7 @@ export async function readMatrix(
 ): Promise<MatrixPage> {
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
-  const isCurrent = await endsInTime(fleet.projector.catchUp());
+  const isCurrent = await fleet.projector.catchUpWithin(PATIENCE_MS);
   const scope = await fleet.storedScope(caller, query, wantedStates(query));
   const name = query.name && comparable(query.name);
   const found: Array<{
@@ -93,11 +93,4 @@ function hasState({ cells }: MatrixRow, wanted: string[]): boolean {
       ),
     )
     .some(state => wanted.includes(state));
-}
-
-function endsInTime(work: Promise<void>): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(resolve, PATIENCE_MS, false);
-    work.then(() => resolve(true), reject).finally(() => clearTimeout(timer));
-  });
 }

@@ -9,8 +9,10 @@ import { Database } from '../../store/database';
 import { listEnvironments } from '../../store/environments';
 import { FleetStore, Wanted } from '../../store/fleet/FleetStore';
 import { ProjectionStore } from '../../store/fleet/ProjectionStore';
+import { VersionStore } from '../../store/versions/VersionStore';
+import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
-import { Projector } from './Projector';
+import { indexOldFreight, projectChanges } from './rounds';
 import { wantedBy } from './wanted';
 
 const ROUND = { seconds: 10 };
@@ -18,16 +20,21 @@ const ROUND = { seconds: 10 };
 /** All pipelines that are not archived, for views of many of them. */
 export class Fleet {
   readonly store: FleetStore;
-  readonly projector: Projector;
+  readonly projector: CatchUp;
+  readonly #versions: VersionStore;
+  readonly #indexer = new CatchUp(() => indexOldFreight(this.#versions));
 
   constructor(
     readonly database: Database,
     readonly environments: KnownEnvironments,
   ) {
     this.store = new FleetStore(database);
+    this.#versions = new VersionStore(database);
     // Read anew: a replica with older ones would undo the work of the others.
-    this.projector = new Projector(new ProjectionStore(database), async () =>
-      environments.from(await database.single(listEnvironments)),
+    this.projector = new CatchUp(() =>
+      projectChanges(new ProjectionStore(database), async () =>
+        environments.from(await database.single(listEnvironments)),
+      ),
     );
   }
 
@@ -42,11 +49,22 @@ export class Fleet {
         frequency: ROUND,
         timeout: { minutes: 10 },
         scope: 'local',
-        fn: () => this.projector.catchUp(),
+        fn: async () => {
+          await this.projector.catchUp();
+          await this.#indexer.catchUp();
+        },
       }),
     );
-    services.lifecycle.addShutdownHook(() => this.projector.stop());
+    services.lifecycle.addShutdownHook(async () => {
+      await Promise.all([this.projector.stop(), this.#indexer.stop()]);
+    });
     return this;
+  }
+
+  /** Finds all freight that was written before the call. */
+  async versions(): Promise<VersionStore> {
+    await this.#indexer.catchUp();
+    return this.#versions;
   }
 
   /** With all that was written before the call. @throws InputError */

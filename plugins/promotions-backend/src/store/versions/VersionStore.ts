@@ -10,14 +10,21 @@ import { keyIn, tableOfRows } from '../dialect';
 import { FreightRow, NEWEST_FIRST, toFreight } from '../freight';
 import { fromCursor, toPage } from '../paging';
 import { fromJson, Millis } from '../rows';
+import { TABLES } from '../tables';
 import { rejections } from '../tables/freightStatus';
+import { Row } from '../tables/Table';
+import { addMissingTerms, withoutTerms } from './terms';
 
 export interface FreightKey {
   pipelineId: string;
   freight: string;
 }
 
-export type StoredPlace = FreightKey & Omit<VersionPlace, 'environment'>;
+export type StoredPlace = FreightKey &
+  Omit<VersionPlace, 'environment'> & {
+    /** The one that has reported it. */
+    target?: string;
+  };
 
 type PlaceRow = FreightKey & { stage: string; since?: Millis | null };
 
@@ -33,6 +40,17 @@ const LAST = '\u{10FFFF}';
 /** Finds freight in all pipelines; no call asks more often for more of them. */
 export class VersionStore {
   constructor(private readonly database: Database) {}
+
+  /** Makes more freight of an earlier release findable; false if there is none. */
+  async indexMore(): Promise<boolean> {
+    const isLeft = await this.database.single(async tx =>
+      Boolean(await withoutTerms(tx).first()),
+    );
+    if (isLeft) {
+      await this.database.write(addMissingTerms);
+    }
+    return isLeft;
+  }
 
   /** Those with freight that is found, by name. */
   async pipelines(
@@ -67,19 +85,25 @@ export class VersionStore {
     });
   }
 
-  /** What is found in the pipelines, newest first, and where any freight of theirs is now. */
-  async found(search: VersionSearch, pipelineIds: string[]) {
-    return this.database.read(async tx => {
-      const theirs = keyIn(tx, 'pipeline_id', pipelineIds);
-      const keys: FreightKey[] = await tx('freight')
+  /** What is found in the pipelines, newest first. */
+  found(search: VersionSearch, pipelineIds: string[]): Promise<FreightKey[]> {
+    return this.database.single(async tx =>
+      tx('freight')
         .whereIn(
           ['pipeline_id', 'id'],
           termsFound(tx, search)
-            .where(theirs)
+            .where(keyIn(tx, 'pipeline_id', pipelineIds))
             .select('pipeline_id', 'freight_id'),
         )
         .orderBy(NEWEST_FIRST)
-        .select({ pipelineId: 'pipeline_id', freight: 'id' });
+        .select({ pipelineId: 'pipeline_id', freight: 'id' }),
+    );
+  }
+
+  /** Where any freight of the pipelines is now; what matters most comes first. */
+  places(pipelineIds: string[]): Promise<StoredPlace[]> {
+    return this.database.read(async tx => {
+      const theirs = keyIn(tx, 'pipeline_id', pipelineIds);
       const stays: PlaceRow[] = await tx('stays')
         .where(theirs)
         .whereRaw('is_current')
@@ -94,19 +118,22 @@ export class VersionStore {
           phase: 'phase',
         });
       const waits: PlaceRow[] = await tx('waits').where(theirs).select(PLACE);
-      const places = [
-        ...stays.map(row => toPlace(row, 'runs')),
-        ...open.flatMap(row =>
-          fromJson<string[]>(row.freight).map(freight =>
-            toPlace(
-              { ...row, freight },
-              row.phase === 'Running' ? 'arrives' : 'waits',
+      const targets: Row[] = await tx(TABLES.targets.name).where(theirs);
+      const promoted = (phase: string, state: StoredPlace['state']) =>
+        open
+          .filter(row => row.phase === phase)
+          .flatMap(row =>
+            fromJson<string[]>(row.freight).map(freight =>
+              toPlace({ ...row, freight }, state),
             ),
-          ),
-        ),
+          );
+      return [
+        ...stays.map(row => toPlace(row, 'runs')),
+        ...promoted('Running', 'arrives'),
+        ...targets.flatMap(toReported),
+        ...promoted('Pending', 'waits'),
         ...waits.map(row => toPlace(row, 'waits')),
       ];
-      return { keys, places };
     });
   }
 
@@ -154,6 +181,21 @@ export function termsFound(knex: Knex, { terms, prefixes }: VersionSearch) {
       any.orWhereBetween('term', [prefix, prefix + LAST]);
     }
   });
+}
+
+function toReported(row: Row): StoredPlace[] {
+  const {
+    stage,
+    target,
+    reports = [],
+    ...newest
+  } = TABLES.targets.fromRow(row);
+  const pipelineId = String(row.pipeline_id);
+  return [newest, ...reports].flatMap(({ freight, at: since }) =>
+    freight
+      ? { pipelineId, freight, stage, target, state: 'reported', since }
+      : [],
+  );
 }
 
 function toPlace(

@@ -1,7 +1,7 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { tableOfRows } from '../dialect';
+import { isPostgres, tableOfRows } from '../dialect';
 import { fromJson } from '../rows';
 
 /** So much freight gets its terms in one transaction. */
@@ -22,34 +22,31 @@ export async function saveTerms(
   );
 }
 
-/**
- * Lets searches find freight that an earlier release has written.
- *
- * @internal
- */
-export async function addMissingTerms(knex: Knex): Promise<void> {
-  let more = await knex.schema.hasTable('freight_terms');
-  while (more) {
-    more = await knex.transaction(async tx => {
-      const next = tx('freight')
-        .whereRaw('not has_terms')
-        .orderBy(['pipeline_id', 'id'])
-        .limit(AT_ONCE)
-        .forUpdate()
-        .select('pipeline_id', 'id');
-      const rows: Array<Record<string, string>> = await tx('freight')
-        .whereIn(['pipeline_id', 'id'], next)
-        .update({ has_terms: true })
-        .returning(['pipeline_id', 'id', 'artifacts']);
-      await saveTerms(
-        tx,
-        rows.map(row => ({
-          pipelineId: row.pipeline_id,
-          id: row.id,
-          artifacts: fromJson<Artifact[]>(row.artifacts),
-        })),
-      );
-      return rows.length > 0;
-    });
-  }
+/** Freight that an earlier release has written. @internal */
+export function withoutTerms(tx: Knex): Knex.QueryBuilder {
+  return tx('freight')
+    .whereRaw('not has_terms')
+    .orderBy(['pipeline_id', 'id'])
+    .select('pipeline_id', 'id');
+}
+
+/** For the next part of {@link withoutTerms}. @internal */
+export async function addMissingTerms(tx: Knex): Promise<void> {
+  const next = withoutTerms(tx).limit(AT_ONCE);
+  const rows: Array<Record<string, string>> = await tx('freight')
+    // This lock lets the engine go on writing rows that refer to the freight.
+    .whereIn(
+      ['pipeline_id', 'id'],
+      isPostgres(tx) ? next.forNoKeyUpdate() : next,
+    )
+    .update({ has_terms: true })
+    .returning(['pipeline_id', 'id', 'artifacts']);
+  await saveTerms(
+    tx,
+    rows.map(row => ({
+      pipelineId: row.pipeline_id,
+      id: row.id,
+      artifacts: fromJson<Artifact[]>(row.artifacts),
+    })),
+  );
 }

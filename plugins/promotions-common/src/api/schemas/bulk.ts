@@ -21,9 +21,9 @@ export const versionPlaceFields = {
   stage: text,
   environment: text,
   state: z
-    .enum(['runs', 'arrives', 'waits', 'ran'])
+    .enum(['runs', 'arrives', 'reported', 'waits', 'ran'])
     .describe(
-      '`arrives`: its promotion runs. `waits`: its promotion is pending, or a gate is asked about it.',
+      '`arrives`: its promotion runs. `reported`: the last report of a target names it, though it is not current. `waits`: its promotion is pending, or a gate is asked about it.',
     ),
   since: timestamp.optional().describe('Of `ran`: when it left.'),
 };
@@ -46,7 +46,7 @@ export const versionHitFields = {
       }),
     )
     .describe(
-      'Newest first: the newest ten, and all that runs, arrives or waits.',
+      'Newest first: the newest ten, and all that has a place other than `ran`.',
     ),
   total: z.number().describe('How much freight of the pipeline was found.'),
 };

@@ -21,6 +21,9 @@ const row = (id: string, more: Partial<BulkRow> = {}): BulkRow => ({
 const press = async (text: string) =>
   userEvent.click(await screen.findByText(text));
 
+const mayLeave = () =>
+  window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
 function select(items: BulkRow[], api: Partial<PromotionsApi>) {
   const selection = items.map(({ pipeline: { id, entityRef } }) => ({
     pipelineId: id,
@@ -86,9 +89,11 @@ describe('actions in bulk', () => {
     await press('Approve 6');
     answers[0]();
     await screen.findByText('1 of 6');
+    expect(mayLeave()).toBe(false);
     await press('Stop');
     answers.forEach(answer => answer());
     await screen.findByText('Accepted: 5');
+    await waitFor(() => expect(mayLeave()).toBe(true));
 
     expect(approve).toHaveBeenLastCalledWith('e', {
       stage: 'prod',
@@ -96,6 +101,32 @@ describe('actions in bulk', () => {
       gate: 'ok',
       decision: 'approve',
     });
+  });
+
+  it('reject at one gate, for a stage or everywhere, only with a reason', async () => {
+    const api = { approve: jest.fn(), rejectFreight: jest.fn() };
+    select(
+      [
+        row('a', { gates: ['qa', 'ops'] }),
+        row('b'),
+        row('c', { stage: undefined }),
+      ],
+      api,
+    );
+    await press('Reject');
+    await press('Reject 3');
+    expect(api.rejectFreight).not.toHaveBeenCalled();
+    await userEvent.type(screen.getByLabelText(/Reason/), 'Bad');
+    await press('Reject 3');
+    await screen.findByText('Accepted: 3');
+
+    expect(api.approve.mock.calls).toMatchObject([
+      ['a', { gate: 'qa', decision: 'reject', comment: 'Bad' }],
+    ]);
+    expect(api.rejectFreight.mock.calls).toEqual([
+      ['b', { stage: 'prod', freight: 'new', reason: 'Bad' }],
+      ['c', { freight: 'new', reason: 'Bad' }],
+    ]);
   });
 
   it('cover all pages of a search', async () => {

@@ -14,6 +14,7 @@ import styles from './VersionsPage.module.css';
 const TONES = {
   runs: 'success',
   arrives: 'info',
+  reported: 'warning',
   waits: 'waiting',
   ran: 'neutral',
 } as const;

@@ -1,0 +1,48 @@
+import { CatchUp } from './CatchUp';
+
+describe('catching up', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  function setUp() {
+    const ends: Array<() => void> = [];
+    const work = new CatchUp(async function* round() {
+      yield await new Promise<void>(resolve => ends.push(resolve));
+    });
+    return { work, ends };
+  }
+
+  it('lets only the first reader wait for a long round', async () => {
+    const { work, ends } = setUp();
+    const answers: boolean[] = [];
+    const ask = () => work.catchUpWithin(2000).then(it => answers.push(it));
+    ask();
+    await jest.advanceTimersByTimeAsync(1999);
+    expect(answers).toEqual([]);
+    await jest.advanceTimersByTimeAsync(1);
+    ask();
+    ask();
+    await jest.advanceTimersByTimeAsync(1);
+    expect(answers).toEqual([false, false, false]);
+
+    for (const round of [0, 1]) {
+      ends[round]();
+      await jest.advanceTimersByTimeAsync(1);
+    }
+    expect(ends).toHaveLength(2);
+    ask();
+    await jest.advanceTimersByTimeAsync(1999);
+    ends[2]();
+    await jest.advanceTimersByTimeAsync(0);
+    expect(answers[3]).toBe(true);
+  });
+
+  it('does not call a round complete that was stopped', async () => {
+    const { work, ends } = setUp();
+    const round = work.catchUp();
+    await jest.advanceTimersByTimeAsync(0);
+    ends[0]();
+    await work.stop();
+    await expect(round).rejects.toThrow('stopping');
+  });
+});

@@ -1,0 +1,35 @@
+import { createHash } from 'node:crypto';
+import { Environments } from '../../environments/Environments';
+import { ProjectionStore } from '../../store/fleet/ProjectionStore';
+import { VersionStore } from '../../store/versions/VersionStore';
+import { eachInTurn, inTurns } from '../../support/inTurns';
+import { project, PROJECTION_VERSION } from './project';
+
+/** Nobody has to tell of a change: each raises the revision of its pipeline. */
+export async function* projectChanges(
+  store: ProjectionStore,
+  readEnvironments: () => Promise<Environments>,
+): AsyncGenerator<void> {
+  const environments = await readEnvironments();
+  const basis = createHash('sha256')
+    .update(JSON.stringify([PROJECTION_VERSION, environments.all]))
+    .digest('base64url')
+    .slice(0, 16);
+  for await (const ids of store.stale(basis)) {
+    yield;
+    const sources = await store.read(ids);
+    const rows = await inTurns(
+      eachInTurn(sources, source => project(source, environments)),
+    );
+    await store.save(rows, basis);
+  }
+}
+
+/** During an upgrade, replicas of the earlier release go on adding freight. */
+export async function* indexOldFreight(
+  store: VersionStore,
+): AsyncGenerator<void> {
+  while (await store.indexMore()) {
+    yield;
+  }
+}

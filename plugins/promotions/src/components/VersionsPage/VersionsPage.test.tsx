@@ -1,0 +1,48 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  FleetApi,
+  VersionHit,
+} from '@promotions/backstage-plugin-promotions-common';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { VersionsPage } from './VersionsPage';
+
+const hit: VersionHit = {
+  pipeline: { id: 'p', name: 'api', entityRef: 'component:shop/api' },
+  total: 3,
+  freight: [
+    {
+      id: 'f',
+      version: '1.4.2',
+      artifacts: [],
+      rejections: [],
+      places: [
+        { stage: 'dev', environment: 'dev', state: 'runs' },
+        { stage: 'eu', environment: 'prod', state: 'reported' },
+      ],
+    },
+  ],
+};
+
+const findVersions: FleetApi['findVersions'] = async ({ search }) => ({
+  items: search === '1.4.2' ? [hit] : [],
+});
+
+describe('finding a version', () => {
+  it('shows the search of the address, and offers no action for an earlier one', async () => {
+    renderOnEntity(
+      <VersionsPage />,
+      {},
+      { search: '?search=1.4.2', fleet: { findVersions } },
+    );
+    const row = (await screen.findByText('shop/api')).closest('tr');
+    expect(row).toHaveTextContent('Runs in dev');
+    expect(row).toHaveTextContent('A target of eu (prod) reports it');
+    expect(row).toHaveTextContent('2 older versions');
+    expect(screen.getByText('Reject everywhere')).toBeInTheDocument();
+
+    await userEvent.type(screen.getByLabelText(/Version, commit/), '0{Enter}');
+    await screen.findByText('No version found');
+    expect(screen.queryByText('Reject everywhere')).not.toBeInTheDocument();
+  });
+});
