@@ -228,7 +228,10 @@ describeEachDatabase('the published calls', databases => {
         operationId,
         isPublic ? 200 : 401,
       ]);
-      expect(response.text).not.toMatch(/podinfo|1\.0\.0|user:default/);
+      // An error repeats the address that was asked for.
+      expect(response.text.replace(query, '')).not.toMatch(
+        /podinfo|1\.0\.0|user:default/,
+      );
     }
 
     expect(await contents(api)).toEqual(before);
@@ -243,6 +246,8 @@ describeEachDatabase('the published calls', databases => {
       getMatrix: 200,
       getFleetChoices: 200,
       getCalendar: 200,
+      getDeliveryMetrics: 200,
+      listDeployments: 200,
       listPipelines: 200,
       findVersions: 200,
       planBulk: 200,
@@ -439,8 +444,9 @@ describeEachDatabase('the published calls', databases => {
 
     for (const { path, method, operationId } of described.filter(
       ({ requestBody, operationId: called }) =>
-        // A hold needs no reason.
-        requestBody && !(called === 'setHold' && body === ''),
+        // A hold needs no reason, and a freeze without a scope hits everything.
+        requestBody &&
+        !(['setHold', 'previewFreeze'].includes(called) && body === ''),
     )) {
       const { params } = rightRequest(operationId, given);
       const response = await api
