@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { ensureKubernetesPrograms } from './kubernetesPrograms.mjs';
 import { cacheDir, fromRoot } from './root.mjs';
 
 const exists = path => existsSync(fromRoot(path));
@@ -90,6 +91,7 @@ const all = [
       ...['--json', `--outputFile=${jestReport}`],
     ],
     before: () => {
+      ensureKubernetesPrograms();
       mkdirSync(dirname(jestReport), { recursive: true });
       rmSync(jestReport, { force: true });
     },
