@@ -123,6 +123,20 @@ describeEachDatabase('the calls about templates', databases => {
     ]);
   });
 
+  it('stay closed under a permission policy that does not know templates', async () => {
+    const { api, publish, rollOut } = await setUp();
+    api.state.policy = ({ name }) =>
+      name === 'promotions.policy.manage' ? DENY : ALLOW;
+
+    const answers = [
+      await publish(service(3)),
+      await rollOut({ version: 2, assign: {} }),
+      await api.call('get', '/templates'),
+    ];
+
+    expect(answers.map(({ status }) => status)).toEqual([403, 403, 403]);
+  });
+
   it('tell nothing of hidden components and stages', async () => {
     const { api, summary, preview } = await setUp();
     api.state.hidden.set(ADA, 'component:default/tiny');

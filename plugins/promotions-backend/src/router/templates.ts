@@ -1,6 +1,7 @@
 import {
   Operation,
   operations,
+  policyManagePermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -21,6 +22,9 @@ export function addTemplateRoutes(
   ) =>
     addRoute(router, context, operation, async call => {
       await call.caller.assert(templateManagePermission);
+      // A permission policy often allows what it does not name, and a template
+      // runs with the grants of every component.
+      await call.caller.assert(policyManagePermission);
       return handler(call);
     });
 

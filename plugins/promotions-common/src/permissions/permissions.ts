@@ -139,7 +139,12 @@ export const environmentManagePermission = createPermission({
   attributes: { action: 'update' },
 });
 
-/** See, publish, assign and roll out pipeline templates. @public */
+/**
+ * See, publish, assign and roll out pipeline templates. It counts only together
+ * with {@link policyManagePermission}.
+ *
+ * @public
+ */
 export const templateManagePermission = createPermission({
   name: 'promotions.template.manage',
   attributes: { action: 'update' },

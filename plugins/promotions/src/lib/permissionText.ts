@@ -14,6 +14,7 @@ import {
   promotionAbortPermission,
   promotionCreatePermission,
   stageReadPermission,
+  templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 
 const TEXTS = {
@@ -32,6 +33,7 @@ const TEXTS = {
   [policyManagePermission.name]: 'actor.permissions.managePolicies',
   [environmentManagePermission.name]: 'actor.permissions.manageEnvironments',
   [holdManagePermission.name]: 'actor.permissions.manageHolds',
+  [templateManagePermission.name]: 'actor.permissions.manageTemplates',
 } as const;
 
 /** The key of the text that says what a permission lets one do, if it is known. */

@@ -97,6 +97,7 @@ export const pageTexts = {
       reportConditions: 'report conditions',
       manageFreezes: 'manage freezes',
       managePolicies: 'manage policies',
+      manageTemplates: 'manage templates',
       manageEnvironments: 'manage environments',
       manageHolds: 'manage holds',
     },

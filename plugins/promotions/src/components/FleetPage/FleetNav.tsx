@@ -68,7 +68,7 @@ export function FleetNav() {
       href: environments?.(),
       label: t('nav.environments'),
     },
-    maySetTemplates.allowed && {
+    maySetTemplates.allowed && maySetPolicies.allowed && {
       href: templates?.(),
       label: t('templates.title'),
     },
