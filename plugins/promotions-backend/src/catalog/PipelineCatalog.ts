@@ -16,7 +16,7 @@ import {
 } from './DocumentFiles';
 import { LocalFiles } from './LocalFiles';
 import { declaringEntities, declaresPipelines, findEntity } from './entities';
-import { isOfFile, pipelineRefs } from './pipelineRefs';
+import { isOfFile, pipelineRefs, refsAfterTemplate } from './pipelineRefs';
 import { addressOf, DocumentReference, documentReferences } from './references';
 import { SettledEntities } from './SettledEntities';
 import { toStoredEntity } from './storedEntity';
@@ -225,7 +225,7 @@ export class PipelineCatalog {
     }
   }
 
-  /** One that came from a template goes on with the first document. */
+  /** One that came from a template goes on with a document. */
   async #pipelinesOf(
     entityRef: string,
     references: DocumentReference[],
@@ -240,7 +240,7 @@ export class PipelineCatalog {
     if (!made || !templated) {
       return items;
     }
-    await templated.handOver(made, references[0]?.ref);
+    await templated.handOver(made, refsAfterTemplate(references.map(({ ref }) => ref), made.name));
     this.#files.forget(entityRef);
     return list();
   }

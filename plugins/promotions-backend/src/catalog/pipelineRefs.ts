@@ -29,6 +29,14 @@ export function pipelineRefs(
   );
 }
 
+/**
+ * The references that a pipeline of a template may go on under, the best first:
+ * that of a file, or else its own name beside the other pipelines of the first.
+ */
+export function refsAfterTemplate(fileRefs: string[], name: string): string[] {
+  return [...fileRefs, ...fileRefs.slice(0, 1).map(ref => namedRef(ref, name))];
+}
+
 /** Whether the pipeline comes from the file. */
 export function isOfFile(summary: PipelineSummary, fileRef: string): boolean {
   const { ref } = summary.document;

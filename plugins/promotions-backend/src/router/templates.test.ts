@@ -95,6 +95,7 @@ describeEachDatabase('the calls about templates', databases => {
       ],
     });
     expect(await api.store.getPipelineDocument(tiny.id)).toEqual(good);
+    expect((await pipelines())[1].document.ref).toBe('template:service@1');
 
     await rollOut((await summary()).previous);
     await wave();

@@ -67,19 +67,57 @@ describeEachDatabase('pipelines of templates', databases => {
     },
   );
 
-  it('go on with the pipeline of the same name, and archive the others', async () => {
+  it.each([
+    ['one file', ['/both.yaml'], {}],
+    ['two files', ['/jobs.yaml', '/shop.yaml'], {}],
+    ['a wrong parameter', ['/both.yaml'], { replicas: 0 }],
+  ])('go on with the pipeline of the same name, and give it back: %s', async (_, files, parameters) => {
     const { web, entities, pipelines, wave, list } = await published();
-    web.files.set('/p.yaml', `${good('jobs')}---${good('shop')}`);
-    entities[0] = component('shop', {
-      'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
+    web.files.set('/both.yaml', `${good('jobs')}---${good('shop')}`);
+    web.files.set('/jobs.yaml', good('jobs'));
+    web.files.set('/shop.yaml', good('shop'));
+    const ids = async () => Object.fromEntries((await list()).map(({ name, id }) => [name, id]));
+    const own = component('shop', {
+      'promotions/pipeline-ref': files.map(file => `url:${web.url(file)}`).join(),
     });
+    entities[0] = own;
     await pipelines.syncAll();
-    const [, { id }] = await list();
+    const before = await ids();
 
-    entities[0] = user('shop');
+    entities[0] = user('shop', parameters);
+    await wave();
+    expect(await ids()).toEqual({ shop: before.shop });
+
+    entities[0] = own;
+    await pipelines.syncAll();
+    expect(await ids()).toEqual(before);
+  });
+
+  it('come back after a replica that was behind has archived them', async () => {
+    const { entities, wave, list, store } = await published();
+    entities.push(user('shop'));
+    await wave();
+    const [{ id, entityRef }] = await list();
+
+    await store.archivePipelines(entityRef, [], new Date());
     await wave();
 
-    expect(await list()).toMatchObject([{ id }]);
+    expect(await list()).toMatchObject([{ id, state: 'Active' }]);
+  });
+
+  it('change once when two replicas run the same wave', async () => {
+    const { entities, library, wave, list, store, startTemplates, on } = await published();
+    entities.push(user('a'), user('b'));
+    const twice = () => Promise.all([wave(), startTemplates().pipelines.syncAll()]);
+    await twice();
+    await library.setRollout('service', { version: 2 }, PIA);
+    await twice();
+
+    expect(await on(2)).toBe(2);
+    for (const { id } of await list()) {
+      const { items } = await store.listTimeline(id, { limit: 10 });
+      expect(items).toHaveLength(2);
+    }
   });
 
   it('are archived with their assignment, but not while the catalog is down', async () => {

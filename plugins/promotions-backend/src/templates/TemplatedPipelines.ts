@@ -76,9 +76,9 @@ export class TemplatedPipelines {
     return new Set((await this.options.uses.list()).keys());
   }
 
-  /** The pipeline goes on with the document that has this reference. */
-  handOver(pipeline: PipelineSummary, ref: string | undefined): Promise<void> {
-    return this.options.uses.handOver(pipeline, ref);
+  /** The pipeline goes on with a document that has one of the references. */
+  handOver(pipeline: PipelineSummary, refs: string[]): Promise<void> {
+    return this.options.uses.handOver(pipeline, refs);
   }
 
   async #wave(
@@ -193,10 +193,10 @@ export class TemplatedPipelines {
 function make(plan: Plan, use: TemplateUse | undefined): MadePipeline {
   const { entityRef, entity, template, wanted, inputs, wave } = plan;
   const { pipeline, source, errors = [] } = plan.fill();
-  const ref = `${TEMPLATE_REF_PREFIX}${wanted}`;
+  const inForce = pipeline ? wanted : use?.inForce;
+  const ref = `${TEMPLATE_REF_PREFIX}${inForce ?? wanted}`;
   return {
-    ...{ template, inputs, wave },
-    inForce: pipeline ? wanted : use?.inForce,
+    ...{ template, inputs, wave, inForce },
     update: {
       ...{ entityRef, entity, ref, pipeline, source },
       status: { ref, state: pipeline ? 'Good' : 'Broken', errors },

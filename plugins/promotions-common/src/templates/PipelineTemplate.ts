@@ -20,7 +20,7 @@ import { Pipeline } from '../model';
 import { TEMPLATE_PARAMETERS_ANNOTATION } from '../pipelineRef';
 import { Blank, fill, findBlanks, reporting } from './blanks';
 import { parameterSchema, valuesSchema } from './parameters';
-import { annotationOf, pipelineNamesOf, placeOf } from './user';
+import { annotationOf, pipelineNamesOf, placeOf } from './entity';
 
 /** The rest of `spec` is checked as a pipeline. */
 const templateSchema = z.strictObject({

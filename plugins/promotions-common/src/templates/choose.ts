@@ -7,7 +7,7 @@ import {
   PIPELINE_REF_ANNOTATION,
   PIPELINE_TEMPLATE_ANNOTATION,
 } from '../pipelineRef';
-import { annotationOf, placeOf, refOf } from './user';
+import { annotationOf, placeOf, refOf } from './entity';
 
 /**
  * What the catalog writes into `promotions/pipeline-ref` of an entity that uses

@@ -1,3 +1,4 @@
 export * from './choose';
 export * from './differences';
+export { pipelineNamesOf } from './entity';
 export * from './PipelineTemplate';

@@ -3,6 +3,7 @@ import {
   PipelineSummary,
   TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
+import { pipelineNamesOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Database } from '../database';
 import { keyIn } from '../dialect';
 import { archivePipelines } from '../documents';
@@ -48,10 +49,13 @@ export type MadePipeline = Pick<
 export class TemplateUses {
   constructor(private readonly database: Database) {}
 
-  /** By entity; all, where none are named. */
+  /**
+   * By entity; all, where none are named. A replica that knew an older entity
+   * may have archived a pipeline: that one is left out, and so is made again.
+   */
   async list(entityRefs?: string[]): Promise<Map<string, TemplateUse>> {
     const rows = await this.database.single(async tx => {
-      const all = tx<UseRow>(USES).orderBy('entity_ref');
+      const all = tx<UseRow>(USES).whereExists(tx('pipelines').where('id', tx.ref(`${USES}.pipeline_id`)).whereNull('archived_at')).orderBy('entity_ref');
       return entityRefs ? all.where(keyIn(tx, 'entity_ref', entityRefs)) : all;
     });
     return new Map(
@@ -125,16 +129,18 @@ export class TemplateUses {
     });
   }
 
-  /** The pipeline goes on with the entity's own document, unless that has one. */
+  /** The pipeline goes on under the first of the references that is free. */
   handOver(
     { id, entityRef }: PipelineSummary,
-    ref: string | undefined,
+    refs: string[],
   ): Promise<void> {
     return this.database.write(async tx => {
       await lockEntityLinks(tx, entityRef);
       const pipelines = () =>
         tx<PipelineRow>('pipelines').where({ entity_ref: entityRef });
-      if (ref && !(await pipelines().where({ ref }).first('id'))) {
+      const taken = await pipelines().whereNot({ id }).pluck('ref');
+      const ref = refs.find(each => !taken.includes(each));
+      if (ref) {
         await pipelines().where({ id }).update({ ref });
       }
       await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
@@ -148,14 +154,14 @@ export class TemplateUses {
  */
 function continued(
   rows: PipelineRow[],
-  { pipeline }: PipelineDocumentUpdate,
+  { entity }: PipelineDocumentUpdate,
 ): PipelineRow | undefined {
   const until = (row: PipelineRow) => Number(row.archived_at ?? Infinity);
   const last = Math.max(...rows.map(until));
   const latest = rows.filter(row => until(row) === last);
   return (
     rows.find(({ ref }) => ref.startsWith(TEMPLATE_REF_PREFIX)) ??
-    latest.find(({ name }) => name === pipeline?.name) ??
+    latest.find(({ name }) => name === pipelineNamesOf(entity).name) ??
     latest[0]
   );
 }

@@ -2,31 +2,31 @@ import { ANNOTATION_LOCATION } from '@backstage/catalog-model';
 import { valueAt } from '../document/issues';
 
 /** An entity that uses a template, as far as it is stored. */
-type User = Record<string, unknown>;
+type StoredEntity = Record<string, unknown>;
 
-function textAt(entity: User, ...path: string[]): string | undefined {
+function textAt(entity: StoredEntity, ...path: string[]): string | undefined {
   const value = valueAt(entity, path);
   return typeof value === 'string' ? value : undefined;
 }
 
-export function annotationOf(entity: User, name: string): string | undefined {
+export function annotationOf(entity: StoredEntity, name: string): string | undefined {
   return textAt(entity, 'metadata', 'annotations', name);
 }
 
-export function refOf(entity: User): string {
+export function refOf(entity: StoredEntity): string {
   const namespace = textAt(entity, 'metadata', 'namespace') ?? 'default';
   const name = textAt(entity, 'metadata', 'name');
   return `${entity.kind}:${namespace}/${name}`.toLocaleLowerCase('en-US');
 }
 
 /** The entity and the file that declares it, for a sentence. */
-export function placeOf(entity: User): string {
+export function placeOf(entity: StoredEntity): string {
   const location = annotationOf(entity, ANNOTATION_LOCATION);
   return `\`${refOf(entity)}\`${location ? ` in \`${location}\`` : ''}`;
 }
 
-/** Its pipeline is called like it, with the characters that pipelines allow. */
-export function pipelineNamesOf(entity: User) {
+/** A template's pipeline is named after its entity, as far as names allow. @public */
+export function pipelineNamesOf(entity: Record<string, unknown>): { name: string; title?: string } {
   const title = textAt(entity, 'metadata', 'title');
   const name = (textAt(entity, 'metadata', 'name') ?? '')
     .toLocaleLowerCase('en-US')
