@@ -120,3 +120,23 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     expect(begun()).toBe(2);
   });
 });
+
+describe('work that is announced while its job ends', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  it('starts the job again', async () => {
+    const scheduler = mockServices.scheduler.mock();
+    scheduler.triggerTask.mockRejectedValueOnce(new Error('It is running.'));
+    const jobs = new SharedJobs({
+      scheduler,
+      store: { noteRunning: jest.fn(), listRunning: jest.fn(), forgetRunning: jest.fn() },
+      logger: mockServices.logger.mock(),
+    });
+
+    await jobs.announceWork('read');
+    await jest.runAllTimersAsync();
+
+    expect(scheduler.triggerTask.mock.calls).toEqual([['read'], ['read']]);
+  });
+});

@@ -12,6 +12,8 @@ import { messageOf } from '../support/messageOf';
 const BEAT_MS = 3_000;
 /** How often others look whether it has done so. */
 const LOOK_MS = 10_000;
+/** How long the scheduler may take to give back a job that has ended. */
+const ENDING_MS = 3_000;
 
 type Job = Omit<SchedulerServiceTaskScheduleDefinition, 'scope'> &
   SchedulerServiceTaskInvocationDefinition;
@@ -48,10 +50,17 @@ export class SharedJobs {
 
   /** Runs it now, unless it is running. */
   async trigger(id: string): Promise<void> {
-    const { scheduler, logger } = this.options;
-    await scheduler.triggerTask(id).catch(error => {
-      logger.debug(`${id} is already running: ${messageOf(error)}`);
-    });
+    await this.#start(id);
+  }
+
+  /**
+   * There is new work for a job that looks for more before it ends. A run may
+   * be past its last look, so it is asked once more when that would be over.
+   */
+  async announceWork(id: string): Promise<void> {
+    if (!(await this.#start(id))) {
+      setTimeout(() => this.#start(id), ENDING_MS).unref();
+    }
   }
 
   /** Looks after the jobs of all replicas from now on. */
@@ -64,6 +73,17 @@ export class SharedJobs {
       scope: 'local',
       fn: () => this.#restartAbandoned(),
     });
+  }
+
+  async #start(id: string): Promise<boolean> {
+    const { scheduler, logger } = this.options;
+    try {
+      await scheduler.triggerTask(id);
+      return true;
+    } catch (error) {
+      logger.debug(`${id} is already running: ${messageOf(error)}`);
+      return false;
+    }
   }
 
   async #run({ id: job, fn }: Job, signal: AbortSignal): Promise<void> {

@@ -27,8 +27,7 @@ export function createTemplates(
     configured: readTemplates(config, registry),
     registry,
     now,
-    // A wave that is under way finds out by itself.
-    changed: async () => scheduled?.trigger(JOB),
+    changed: async () => scheduled?.announceWork(JOB),
   });
   const parts = {
     library,
