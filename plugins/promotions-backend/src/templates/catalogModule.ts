@@ -2,8 +2,8 @@ import {
   coreServices,
   createBackendModule,
 } from '@backstage/backend-plugin-api';
-import { catalogProcessingExtensionPoint } from '@backstage/plugin-catalog-node';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { catalogProcessingExtensionPoint } from '../alpha';
 import { TemplateProcessor } from './TemplateProcessor';
 
 /** The catalog waits no longer for Promotions. */
