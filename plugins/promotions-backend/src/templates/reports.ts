@@ -91,15 +91,15 @@ export async function previewRollout(
           : [];
       }),
     );
-    const documents = await uses.documents(concerned.map(({ id }) => id));
     const results = await inTurns(
       eachInTurn(concerned, each => ({
         ...each,
         ...outcomeOf(each.use, each.plan),
       })),
     );
-    for (const { id, entityRef, use, plan, outcome, filled } of results) {
-      if (++counts[outcome] <= NAMED && outcome !== 'unchanged') {
+    const named = results.filter(({ outcome }) => ++counts[outcome] <= NAMED && outcome !== 'unchanged');
+    const documents = await uses.documents(named.map(({ id }) => id));
+    for (const { id, entityRef, use, plan, outcome, filled } of named) {
         // Only what a template has made is known to be JSON.
         const was = use?.inForce && documents.get(id)?.source;
         const is = filled?.source;
@@ -113,7 +113,6 @@ export async function previewRollout(
             errors: filled?.errors ?? [],
           }),
         );
-      }
     }
   }
   return { counts, effects };

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
+import { TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { usePolling } from '../../hooks/usePolling';
 import { useTexts } from '../../hooks/useTexts';
@@ -9,6 +10,15 @@ import { TemplateCard } from './TemplateCard';
 
 const WHILE_ROLLING_OUT = 2_000;
 const AT_REST = 30_000;
+/** For each answer, the catalog is asked who may see each component. */
+const PER_COMPONENT = 1;
+
+function intervalOf(templates: TemplateSummary[]): number {
+  return Math.max(
+    templates.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST,
+    templates.reduce((sum, each) => sum + each.components, 0) * PER_COMPONENT,
+  );
+}
 
 /** The pipeline templates, and who runs on which version. */
 export function TemplatesPage() {
@@ -24,8 +34,7 @@ export function TemplatesPage() {
         more: false,
       };
     },
-    interval: data =>
-      data?.items.some(each => each.rollingOut) ? WHILE_ROLLING_OUT : AT_REST,
+    interval: data => intervalOf(data?.items ?? []),
   });
   return (
     <>
