@@ -1,0 +1,62 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { TemplatePreview, TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderPage } from '../../__testUtils__/render';
+
+const service: TemplateSummary = {
+  name: 'service',
+  versions: [1, 2].map(version => ({ name: 'service', version, document: '', source: 'database', components: 1 })),
+  rollout: { version: 1, next: { version: 2, share: 1 } },
+  rolloutSource: 'database',
+  previous: { version: 1, assign: { $not: { 'spec.type': 'library' } } },
+  rollingOut: false,
+  components: 2,
+  pending: 0,
+  broken: 0,
+  failures: [],
+};
+
+const preview: TemplatePreview = {
+  counts: { broken: 1, removed: 0, added: 0, changed: 0, unchanged: 1 },
+  effects: [{ entityRef: 'component:default/shop', outcome: 'broken', from: 'service@1', differences: [], errors: [] }],
+};
+
+async function open(action: string) {
+  const setTemplateRollout = jest.fn(async (_name, rollout) => rollout);
+  renderPage('/promotions/templates', new FakePromotionsApi(), {}, {
+    listTemplates: async () => ({ items: [service] }),
+    previewTemplateRollout: async () => preview,
+    setTemplateRollout,
+  });
+  await userEvent.click(await screen.findByRole('button', { name: action }));
+  const dialog = within(await screen.findByRole('dialog'));
+  const button = (name: string) => dialog.getByRole('button', { name });
+  return { dialog, button, setTemplateRollout };
+}
+
+describe('the page of templates', () => {
+  it('rolls out only what was previewed', async () => {
+    const { dialog, button, setTemplateRollout } = await open('Roll out');
+    const look = async () => {
+      await userEvent.click(button('Preview'));
+      await dialog.findByText('stays on service@1');
+    };
+    await look();
+    await userEvent.type(dialog.getByLabelText('Share in percent'), '0');
+    expect(button('Roll out')).toBeDisabled();
+
+    await look();
+    await userEvent.click(button('Roll out'));
+
+    expect(setTemplateRollout).toHaveBeenCalledWith('service', { version: 1, next: { version: 2, share: 10 } });
+  });
+
+  it('takes a roll-out back without a preview', async () => {
+    const { button, setTemplateRollout } = await open('Take back');
+
+    await userEvent.click(button('Take back'));
+
+    expect(setTemplateRollout).toHaveBeenCalledWith('service', service.previous);
+  });
+});
