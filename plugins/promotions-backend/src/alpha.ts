@@ -14,4 +14,7 @@ export {
 } from '@backstage/backend-plugin-api/alpha';
 
 /** It is alpha before version 2 of its package. */
-export const { catalogProcessingExtensionPoint } = { ...(catalogAlpha as object), ...catalog };
+export const { catalogProcessingExtensionPoint } = {
+  ...(catalogAlpha as object),
+  ...catalog,
+};

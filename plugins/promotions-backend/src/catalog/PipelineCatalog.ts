@@ -240,7 +240,13 @@ export class PipelineCatalog {
     if (!made || !templated) {
       return items;
     }
-    await templated.handOver(made, refsAfterTemplate(references.map(({ ref }) => ref), made.name));
+    await templated.handOver(
+      made,
+      refsAfterTemplate(
+        references.map(({ ref }) => ref),
+        made.name,
+      ),
+    );
     this.#files.forget(entityRef);
     return list();
   }

@@ -130,7 +130,11 @@ describe('work that is announced while its job ends', () => {
     scheduler.triggerTask.mockRejectedValueOnce(new Error('It is running.'));
     const jobs = new SharedJobs({
       scheduler,
-      store: { noteRunning: jest.fn(), listRunning: jest.fn(), forgetRunning: jest.fn() },
+      store: {
+        noteRunning: jest.fn(),
+        listRunning: jest.fn(),
+        forgetRunning: jest.fn(),
+      },
       logger: mockServices.logger.mock(),
     });
 

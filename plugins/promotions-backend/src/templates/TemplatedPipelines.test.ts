@@ -71,27 +71,33 @@ describeEachDatabase('pipelines of templates', databases => {
     ['one file', ['/both.yaml'], {}],
     ['two files', ['/jobs.yaml', '/shop.yaml'], {}],
     ['a wrong parameter', ['/both.yaml'], { replicas: 0 }],
-  ])('go on with the pipeline of the same name, and give it back: %s', async (_, files, parameters) => {
-    const { web, entities, pipelines, wave, list } = await published();
-    web.files.set('/both.yaml', `${good('jobs')}---${good('shop')}`);
-    web.files.set('/jobs.yaml', good('jobs'));
-    web.files.set('/shop.yaml', good('shop'));
-    const ids = async () => Object.fromEntries((await list()).map(({ name, id }) => [name, id]));
-    const own = component('shop', {
-      'promotions/pipeline-ref': files.map(file => `url:${web.url(file)}`).join(),
-    });
-    entities[0] = own;
-    await pipelines.syncAll();
-    const before = await ids();
+  ])(
+    'go on with the pipeline of the same name, and give it back: %s',
+    async (_, files, parameters) => {
+      const { web, entities, pipelines, wave, list } = await published();
+      web.files.set('/both.yaml', `${good('jobs')}---${good('shop')}`);
+      web.files.set('/jobs.yaml', good('jobs'));
+      web.files.set('/shop.yaml', good('shop'));
+      const ids = async () =>
+        Object.fromEntries((await list()).map(({ name, id }) => [name, id]));
+      const own = component('shop', {
+        'promotions/pipeline-ref': files
+          .map(file => `url:${web.url(file)}`)
+          .join(),
+      });
+      entities[0] = own;
+      await pipelines.syncAll();
+      const before = await ids();
 
-    entities[0] = user('shop', parameters);
-    await wave();
-    expect(await ids()).toEqual({ shop: before.shop });
+      entities[0] = user('shop', parameters);
+      await wave();
+      expect(await ids()).toEqual({ shop: before.shop });
 
-    entities[0] = own;
-    await pipelines.syncAll();
-    expect(await ids()).toEqual(before);
-  });
+      entities[0] = own;
+      await pipelines.syncAll();
+      expect(await ids()).toEqual(before);
+    },
+  );
 
   it('come back after a replica that was behind has archived them', async () => {
     const { entities, wave, list, store } = await published();
@@ -106,9 +112,11 @@ describeEachDatabase('pipelines of templates', databases => {
   });
 
   it('change once when two replicas run the same wave', async () => {
-    const { entities, library, wave, list, store, startTemplates, on } = await published();
+    const { entities, library, wave, list, store, startTemplates, on } =
+      await published();
     entities.push(user('a'), user('b'));
-    const twice = () => Promise.all([wave(), startTemplates().pipelines.syncAll()]);
+    const twice = () =>
+      Promise.all([wave(), startTemplates().pipelines.syncAll()]);
     await twice();
     await library.setRollout('service', { version: 2 }, PIA);
     await twice();

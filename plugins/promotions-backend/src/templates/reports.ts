@@ -97,22 +97,24 @@ export async function previewRollout(
         ...outcomeOf(each.use, each.plan),
       })),
     );
-    const named = results.filter(({ outcome }) => ++counts[outcome] <= NAMED && outcome !== 'unchanged');
+    const named = results.filter(
+      ({ outcome }) => ++counts[outcome] <= NAMED && outcome !== 'unchanged',
+    );
     const documents = await uses.documents(named.map(({ id }) => id));
     for (const { id, entityRef, use, plan, outcome, filled } of named) {
-        // Only what a template has made is known to be JSON.
-        const was = use?.inForce && documents.get(id)?.source;
-        const is = filled?.source;
-        effects.push(
-          await toldTo(caller, id, {
-            ...{ entityRef, outcome, from: use?.inForce, to: plan?.wanted },
-            differences:
-              was && is
-                ? documentDifferences(JSON.parse(was), JSON.parse(is))
-                : [],
-            errors: filled?.errors ?? [],
-          }),
-        );
+      // Only what a template has made is known to be JSON.
+      const was = use?.inForce && documents.get(id)?.source;
+      const is = filled?.source;
+      effects.push(
+        await toldTo(caller, id, {
+          ...{ entityRef, outcome, from: use?.inForce, to: plan?.wanted },
+          differences:
+            was && is
+              ? documentDifferences(JSON.parse(was), JSON.parse(is))
+              : [],
+          errors: filled?.errors ?? [],
+        }),
+      );
     }
   }
   return { counts, effects };

@@ -9,7 +9,10 @@ function textAt(entity: StoredEntity, ...path: string[]): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-export function annotationOf(entity: StoredEntity, name: string): string | undefined {
+export function annotationOf(
+  entity: StoredEntity,
+  name: string,
+): string | undefined {
   return textAt(entity, 'metadata', 'annotations', name);
 }
 
@@ -26,7 +29,10 @@ export function placeOf(entity: StoredEntity): string {
 }
 
 /** A template's pipeline is named after its entity, as far as names allow. @public */
-export function pipelineNamesOf(entity: Record<string, unknown>): { name: string; title?: string } {
+export function pipelineNamesOf(entity: Record<string, unknown>): {
+  name: string;
+  title?: string;
+} {
   const title = textAt(entity, 'metadata', 'title');
   const name = (textAt(entity, 'metadata', 'name') ?? '')
     .toLocaleLowerCase('en-US')

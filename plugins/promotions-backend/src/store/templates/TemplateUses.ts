@@ -55,7 +55,13 @@ export class TemplateUses {
    */
   async list(entityRefs?: string[]): Promise<Map<string, TemplateUse>> {
     const rows = await this.database.single(async tx => {
-      const all = tx<UseRow>(USES).whereExists(tx('pipelines').where('id', tx.ref(`${USES}.pipeline_id`)).whereNull('archived_at')).orderBy('entity_ref');
+      const all = tx<UseRow>(USES)
+        .whereExists(
+          tx('pipelines')
+            .where('id', tx.ref(`${USES}.pipeline_id`))
+            .whereNull('archived_at'),
+        )
+        .orderBy('entity_ref');
       return entityRefs ? all.where(keyIn(tx, 'entity_ref', entityRefs)) : all;
     });
     return new Map(
@@ -130,10 +136,7 @@ export class TemplateUses {
   }
 
   /** The pipeline goes on under the first of the references that is free. */
-  handOver(
-    { id, entityRef }: PipelineSummary,
-    refs: string[],
-  ): Promise<void> {
+  handOver({ id, entityRef }: PipelineSummary, refs: string[]): Promise<void> {
     return this.database.write(async tx => {
       await lockEntityLinks(tx, entityRef);
       const pipelines = () =>

@@ -68,10 +68,11 @@ export function FleetNav() {
       href: environments?.(),
       label: t('nav.environments'),
     },
-    maySetTemplates.allowed && maySetPolicies.allowed && {
-      href: templates?.(),
-      label: t('templates.title'),
-    },
+    maySetTemplates.allowed &&
+      maySetPolicies.allowed && {
+        href: templates?.(),
+        label: t('templates.title'),
+      },
   ];
   return (
     <nav aria-label={t('nav.label')} className={styles.nav}>

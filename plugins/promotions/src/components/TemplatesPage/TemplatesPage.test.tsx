@@ -1,12 +1,21 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { TemplatePreview, TemplateSummary } from '@promotions/backstage-plugin-promotions-common';
+import {
+  TemplatePreview,
+  TemplateSummary,
+} from '@promotions/backstage-plugin-promotions-common';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
 const service: TemplateSummary = {
   name: 'service',
-  versions: [1, 2].map(version => ({ name: 'service', version, document: '', source: 'database', components: 1 })),
+  versions: [1, 2].map(version => ({
+    name: 'service',
+    version,
+    document: '',
+    source: 'database',
+    components: 1,
+  })),
   rollout: { version: 1, next: { version: 2, share: 1 } },
   rolloutSource: 'database',
   previous: { version: 1, assign: { $not: { 'spec.type': 'library' } } },
@@ -19,16 +28,29 @@ const service: TemplateSummary = {
 
 const preview: TemplatePreview = {
   counts: { broken: 1, removed: 0, added: 0, changed: 0, unchanged: 1 },
-  effects: [{ entityRef: 'component:default/shop', outcome: 'broken', from: 'service@1', differences: [], errors: [] }],
+  effects: [
+    {
+      entityRef: 'component:default/shop',
+      outcome: 'broken',
+      from: 'service@1',
+      differences: [],
+      errors: [],
+    },
+  ],
 };
 
 async function open(action: string) {
   const setTemplateRollout = jest.fn(async (_name, rollout) => rollout);
-  renderPage('/promotions/templates', new FakePromotionsApi(), {}, {
-    listTemplates: async () => ({ items: [service] }),
-    previewTemplateRollout: async () => preview,
-    setTemplateRollout,
-  });
+  renderPage(
+    '/promotions/templates',
+    new FakePromotionsApi(),
+    {},
+    {
+      listTemplates: async () => ({ items: [service] }),
+      previewTemplateRollout: async () => preview,
+      setTemplateRollout,
+    },
+  );
   await userEvent.click(await screen.findByRole('button', { name: action }));
   const dialog = within(await screen.findByRole('dialog'));
   const button = (name: string) => dialog.getByRole('button', { name });
@@ -49,7 +71,10 @@ describe('the page of templates', () => {
     await look();
     await userEvent.click(button('Roll out'));
 
-    expect(setTemplateRollout).toHaveBeenCalledWith('service', { version: 1, next: { version: 2, share: 10 } });
+    expect(setTemplateRollout).toHaveBeenCalledWith('service', {
+      version: 1,
+      next: { version: 2, share: 10 },
+    });
   });
 
   it('takes a roll-out back without a preview', async () => {
@@ -57,6 +82,9 @@ describe('the page of templates', () => {
 
     await userEvent.click(button('Take back'));
 
-    expect(setTemplateRollout).toHaveBeenCalledWith('service', service.previous);
+    expect(setTemplateRollout).toHaveBeenCalledWith(
+      'service',
+      service.previous,
+    );
   });
 });
