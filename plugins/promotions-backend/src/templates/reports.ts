@@ -97,8 +97,10 @@ export async function previewRollout(
         ...outcomeOf(each.use, each.plan),
       })),
     );
-    const named = results.filter(
-      ({ outcome }) => ++counts[outcome] <= NAMED && outcome !== 'unchanged',
+    const named = results.flatMap(({ outcome, ...each }) =>
+      ++counts[outcome] <= NAMED && outcome !== 'unchanged'
+        ? { outcome, ...each }
+        : [],
     );
     const documents = await uses.documents(named.map(({ id }) => id));
     for (const { id, entityRef, use, plan, outcome, filled } of named) {

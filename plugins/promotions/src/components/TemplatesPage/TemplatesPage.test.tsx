@@ -4,8 +4,8 @@ import {
   TemplatePreview,
   TemplateSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { renderPage } from '../../__testUtils__/render';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { TemplatesPage } from './TemplatesPage';
 
 const service: TemplateSummary = {
   name: 'service',
@@ -41,16 +41,12 @@ const preview: TemplatePreview = {
 
 async function open(action: string) {
   const setTemplateRollout = jest.fn(async (_name, rollout) => rollout);
-  renderPage(
-    '/promotions/templates',
-    new FakePromotionsApi(),
-    {},
-    {
-      listTemplates: async () => ({ items: [service] }),
-      previewTemplateRollout: async () => preview,
-      setTemplateRollout,
-    },
-  );
+  const fleet = {
+    listTemplates: async () => ({ items: [service] }),
+    previewTemplateRollout: async () => preview,
+    setTemplateRollout,
+  };
+  renderOnEntity(<TemplatesPage />, {}, { fleet });
   await userEvent.click(await screen.findByRole('button', { name: action }));
   const dialog = within(await screen.findByRole('dialog'));
   const button = (name: string) => dialog.getByRole('button', { name });
