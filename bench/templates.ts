@@ -62,7 +62,7 @@ async function measure(database: BenchDatabase): Promise<void> {
   const isAtRest = async () =>
     !(await knex('pipelines')
       .whereNull('archived_at')
-      .where('wake_at', '<=', Date.now())
+      .where('wake_at', '<=', Date.now() + GIVE_UP_MS)
       .first('id'));
   try {
     await until(async () => (await isOn(1)) && isAtRest());

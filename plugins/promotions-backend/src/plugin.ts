@@ -250,6 +250,7 @@ export const promotionsPlugin = createBackendPlugin({
           database: store.database,
           reachFor: outbounds.reachFor,
           saved: summary => watched.follow(summary, { isWoken: true }),
+          dueAt: at => queue.schedule(at),
         });
         const pipelines = new PipelineCatalog({
           templated: templates.pipelines,

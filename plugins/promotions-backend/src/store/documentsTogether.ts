@@ -21,6 +21,7 @@ import { appendTimelines } from './timeline';
  * which has only this pipeline from now on.
  *
  * @param continued - which of an entity's pipelines goes on with the document
+ * @param wakeAt - when the engine is to look at those that change
  * @returns in the order of the updates
  * @internal
  */
@@ -32,6 +33,7 @@ export async function saveOnlyDocuments(
     update: PipelineDocumentUpdate,
   ) => PipelineRow | undefined,
   now: Date,
+  wakeAt = now,
 ): Promise<PipelineSummary[]> {
   const entityRefs = updates.map(({ entityRef }) => entityRef);
   const dependents = await lockEntityLinks(tx, ...entityRefs);
@@ -44,7 +46,12 @@ export async function saveOnlyDocuments(
   const readings = updates.map(update => {
     const all = stored.filter(row => row.entity_ref === update.entityRef);
     const known = continued(all, update);
-    return { update, all, known, row: readingOf(update, known, now) };
+    const row = readingOf(update, known, now);
+    if (row.document !== null && isAnother(known, row)) {
+      const planned = Number(known?.wake_at ?? Infinity);
+      row.wake_at = Math.min(planned, wakeAt.getTime());
+    }
+    return { update, all, known, row };
   });
   const rows = readings.map(({ row }) => row);
   await tx('pipelines')
@@ -82,7 +89,9 @@ export async function saveOnlyDocuments(
     if (withConditions.includes(row.id)) {
       await deleteGoneConditions(tx, row.id, inForce);
     }
-    markDue(tx, [{ kind: 'pipeline', id: row.id }]);
+    if (wakeAt <= now) {
+      markDue(tx, [{ kind: 'pipeline', id: row.id }]);
+    }
   }
   await wakePipelines(tx, now, changed.length > 0 ? dependents : []);
   for (const { all, row } of readings) {

@@ -182,6 +182,19 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await library.all()).toMatchObject([{ isFinished: true }]);
   });
 
+  it('are in force at once in a large wave, and due a few at a time', async () => {
+    const { entities, startTemplates, knex } = await published();
+    entities.push(...Array.from({ length: 110 }, (_, n) => user(`s${n}`)));
+    const now = new Date('2026-12-01T12:00:00Z');
+    const dueAt = jest.fn();
+
+    await startTemplates({ now: () => now, dueAt }).pipelines.syncAll();
+
+    const wakes = await knex('pipelines').where({ state: 'Active' }).orderBy('wake_at').pluck('wake_at');
+    expect(wakes.map(at => Number(at) - now.getTime())).toEqual([...Array(100).fill(0), ...Array(10).fill(200)]);
+    expect(dueAt.mock.calls).toEqual([['2026-12-01T12:00:00.200Z']]);
+  });
+
   it('reach only what their own entity is granted', async () => {
     const { entities, startTemplates, list } = await setUp(databases);
     entities.push(user('a'), user('b'));

@@ -14,6 +14,7 @@ import {
 import { eachInTurn, inTurns } from '../support/inTurns';
 import { Plan, Planner } from './Planner';
 import { KnownTemplate, TemplateLibrary } from './TemplateLibrary';
+import { WakePace } from './WakePace';
 
 /** Pipelines of one transaction, which others may have to wait for. */
 const TOGETHER = 25;
@@ -31,6 +32,8 @@ export interface TemplatedPipelinesOptions {
   now(): Date;
   /** A pipeline was written, and is due if that changed it. */
   saved(summary: PipelineSummary): Promise<void>;
+  /** Pipelines become due then. */
+  dueAt?(at: string): void;
 }
 
 /**
@@ -39,6 +42,8 @@ export interface TemplatedPipelinesOptions {
  * after a restart and taking it back are the same as starting it.
  */
 export class TemplatedPipelines {
+  #pace = new WakePace();
+
   constructor(private readonly options: TemplatedPipelinesOptions) {}
 
   /** Ends when everybody has what the newest roll-outs say. */
@@ -87,6 +92,7 @@ export class TemplatedPipelines {
     signal?: AbortSignal,
   ): Promise<void> {
     const { planner } = this.options;
+    this.#pace = new WakePace();
     const unseen = await this.entityRefs();
     for await (const entities of planner.candidates(templates)) {
       if (await isOutdated()) {
@@ -164,7 +170,7 @@ export class TemplatedPipelines {
     known: Map<string, TemplateUse>,
   ): Promise<PipelineSummary[]> {
     try {
-      return await this.#save(plans, known);
+      return await this.#save(plans, known, this.#pace);
     } catch (error) {
       if (plans.length === 1) {
         this.options.logger.error(
@@ -181,12 +187,17 @@ export class TemplatedPipelines {
     }
   }
 
-  async #save(plans: Plan[], known: Map<string, TemplateUse>) {
-    const { uses, now } = this.options;
+  async #save(plans: Plan[], known: Map<string, TemplateUse>, pace?: WakePace) {
+    const { uses, now, dueAt } = this.options;
     const made = await inTurns(
       eachInTurn(plans, plan => make(plan, known.get(plan.entityRef))),
     );
-    return uses.save(made, now());
+    const wakeAt = pace?.book(made.length, now());
+    const saved = await uses.save(made, now(), wakeAt);
+    if (wakeAt) {
+      dueAt?.(wakeAt.toISOString());
+    }
+    return saved;
   }
 }
 

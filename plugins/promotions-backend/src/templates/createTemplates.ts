@@ -16,7 +16,7 @@ const JOB = 'roll-out-templates';
 /** Everything about pipeline templates, put together. */
 export function createTemplates(
   options: PlannerOptions &
-    Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved'> & {
+    Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved' | 'dueAt'> & {
       database: Database;
     },
 ) {
