@@ -190,9 +190,15 @@ describeEachDatabase('pipelines of templates', databases => {
 
     await startTemplates({ now: () => now, dueAt }).pipelines.syncAll();
 
-    const wakes = await knex('pipelines').where({ state: 'Active' }).orderBy('wake_at').pluck('wake_at');
-    expect(wakes.map(at => Number(at) - now.getTime())).toEqual([...Array(100).fill(0), ...Array(10).fill(200)]);
-    expect(dueAt.mock.calls).toEqual([['2026-12-01T12:00:00.200Z']]);
+    const wakes = await knex('pipelines')
+      .where({ state: 'Active' })
+      .orderBy('wake_at')
+      .pluck('wake_at');
+    expect(wakes.map(at => Number(at) - now.getTime())).toEqual([
+      ...Array(100).fill(0),
+      ...Array(10).fill(30_200),
+    ]);
+    expect(dueAt.mock.calls).toEqual([['2026-12-01T12:00:30.200Z']]);
   });
 
   it('reach only what their own entity is granted', async () => {

@@ -98,10 +98,20 @@ export class TemplateUses {
     );
   }
 
-  save(made: MadePipeline[], now: Date, wakeAt?: Date): Promise<PipelineSummary[]> {
+  save(
+    made: MadePipeline[],
+    now: Date,
+    wakeAt?: Date,
+  ): Promise<PipelineSummary[]> {
     return this.database.write(async tx => {
       const updates = made.map(({ update }) => update);
-      const saved = await saveOnlyDocuments(tx, updates, continued, now, wakeAt);
+      const saved = await saveOnlyDocuments(
+        tx,
+        updates,
+        continued,
+        now,
+        wakeAt,
+      );
       await tx<UseRow>(USES)
         .insert(
           made.map(({ update, template, inForce, inputs, wave }, index) => ({
