@@ -1,4 +1,5 @@
 import { createExtensionPoint } from '@backstage/backend-plugin-api';
+import { ForgeProvider } from './forges';
 import { CommitHistory } from './histories';
 import { ConditionSource, FreightSource } from './sources';
 import { StepRunner } from './steps';
@@ -14,6 +15,7 @@ export interface PromotionsExtensionPoint {
   addConditionSource(...sources: ConditionSource[]): void;
   addFreightSource(...sources: FreightSource[]): void;
   addCommitHistory?(history: CommitHistory): void;
+  addForge?(forge: ForgeProvider): void;
 }
 
 /** @public */

@@ -10,6 +10,7 @@ export * from './extensions';
 export * from './files/folders';
 export * from './files/textFile';
 export * from './files/walk';
+export * from './forges';
 export * from './histories';
 export * from './outbound';
 export * from './ownRepository';
