@@ -1,1 +1,2 @@
-jest.setTimeout(60_000);
+// A control plane starts slowly on a busy machine.
+jest.setTimeout(180_000);

@@ -1,3 +1,5 @@
+import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
+
 /**
  * What a pipeline may reach. The grants of an administrator, matched against
  * the pipeline's entity, stand behind it; see `promotions.grants` in the
@@ -23,6 +25,14 @@ export interface Outbound {
    * that is never allowed.
    */
   fetch(url: string, options: OutboundRequest): Promise<OutboundResponse>;
+  /**
+   * To be awaited before anything is read or changed in a Kubernetes cluster.
+   * Where it is absent, no cluster is granted.
+   *
+   * @throws TerminalError naming the grant that is missing, or the environment
+   * that owns the place.
+   */
+  cluster?(place: ClusterPlace): Promise<void>;
 }
 
 /** @public */
@@ -85,4 +95,6 @@ export interface OutboundNeeds {
   urls?: string[];
   /** Topics of the events service that are published to. */
   topics?: string[];
+  /** What is read or changed in Kubernetes clusters. */
+  clusters?: ClusterPlace[];
 }

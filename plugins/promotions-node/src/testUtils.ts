@@ -206,6 +206,8 @@ export function createMockOutbound(
     >;
     /** Address to the answer. */
     responses?: Record<string, Partial<OutboundResponse>>;
+    /** Namespaces of Kubernetes clusters. */
+clusters?: Array<{ cluster: string; namespace: string }>;
   } = {},
 ): Outbound {
   const refuse = (url: string) =>
@@ -217,6 +219,11 @@ export function createMockOutbound(
       }
       return { url, credentials: granted.repositories?.[url] };
     },
+async cluster({ cluster, namespace }) {
+if (!granted.clusters?.some(each => each.cluster === cluster && each.namespace === namespace)) {
+throw refuse(`${namespace} of ${cluster}`);
+}
+},
     async fetch(url) {
       if (!Object.hasOwn(granted.responses ?? {}, url)) {
         throw refuse(url);

@@ -5,6 +5,7 @@ import {
   NAME_PATTERN,
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
+import { ownedCluster } from '../outbound/clusters';
 import { host } from './host';
 import { errorsOf, Parsed } from './parse';
 
@@ -68,6 +69,7 @@ const environmentSchema = z.strictObject({
         )
         .max(MOST)
         .default([]),
+clusters: z.array(ownedCluster).max(MOST).optional(),
       secrets: names,
       topics: names,
       targets: names,

@@ -2,6 +2,7 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import {
   EntityFilter,
+ClusterPart,
   Environment,
   Freeze,
   ParseGatesOptions,
@@ -35,6 +36,7 @@ import {
   topics,
   withOwnSecrets,
 } from './senders';
+import { grantedCluster } from '../outbound/clusters';
 import { GRANTED_TOPIC_PATTERN, isOwnTopic } from '../outbound/topics';
 import { KnownSender } from '../senders/Sender';
 import { builtInConditionSources } from '../sources';
@@ -64,6 +66,7 @@ export interface Grant {
   secrets: string[];
   /** Topics of the events service that steps may publish to. */
   topics?: string[];
+clusters?: ClusterPart[];
 }
 
 /** Somebody who reports deployments. */
@@ -126,6 +129,7 @@ const grants = z.array(
       )
       .default([]),
     secrets: z.array(secretName).default([]),
+clusters: z.array(grantedCluster).optional(),
     topics: z
       .array(
         z

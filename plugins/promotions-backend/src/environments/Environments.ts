@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import {
+ClusterPlace,
   Environment,
   Pipeline,
   Stage,
@@ -9,8 +10,10 @@ import {
   listed,
   placesNamed,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { shownPlace } from '../outbound/clusters';
 import {
   ownsAnythingOn,
+ownsCluster,
   ownsPart,
   ownsRepository,
   ownsTopic,
@@ -57,6 +60,7 @@ export interface EnvironmentReach {
   change(change: RepositoryChange): Refusal;
   secret(name: string): Refusal;
   topic(topic: string): Refusal;
+cluster(place: ClusterPlace): Refusal;
 }
 
 /** Stages whose environment is remembered: of ten thousand pipelines. */
@@ -175,6 +179,7 @@ export class Environments {
         refuse(`The secret ${name}`, ({ owns }) => owns.secrets.includes(name)),
       topic: topic =>
         refuse(`The topic ${topic}`, each => ownsTopic(each, topic)),
+cluster: place => refuse(`The ${shownPlace(place)}`, each => ownsCluster(each, place)),
     };
   }
 }

@@ -1,10 +1,12 @@
 import {
+ClusterPlace,
   Environment,
   matchesGlob,
   OwnedRepository,
 } from '@promotions/backstage-plugin-promotions-common';
 import { NamedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
 import { minimatch } from 'minimatch';
+import { shownPlace, touchesCluster } from '../outbound/clusters';
 import { coversHost, coversRepository } from '../outbound/patterns';
 import { coversTopic } from '../outbound/topics';
 
@@ -35,6 +37,8 @@ export function placeNamed(
   if (secret !== undefined) {
     return `It uses the secret ${secret}`;
   }
+const place = named.clusters?.find(each => ownsCluster({ owns }, each));
+if (place) { return `It reaches the ${shownPlace(place)}`; }
   const texts = [...named.addresses];
   const topic = texts.find(text => ownsTopic({ owns }, text));
   if (topic !== undefined) {
@@ -63,6 +67,10 @@ export function ownsUrl({ owns }: Owner, url: URL): boolean {
       (paths === undefined ||
         paths.some(pattern => coversPath(pattern, url.pathname))),
   );
+}
+
+export function ownsCluster({ owns }: Owner, place: ClusterPlace): boolean {
+return owns.clusters?.some(part => touchesCluster(part, place)) ?? false;
 }
 
 export function ownsTopic({ owns }: Owner, topic: string): boolean {

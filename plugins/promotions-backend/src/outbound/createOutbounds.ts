@@ -174,6 +174,10 @@ export function createOutbounds(options: {
   return {
     outboundFor: (entity, { for: stages, beforeEffect } = {}) => ({
       repository: async url => repository(await reachOf(entity, stages), url),
+cluster: async place => {
+const { permissions, reach } = await reachOf(entity, stages);
+assertReached(permissions.clusterRefusal(place) ?? reach.cluster(place));
+},
       fetch: async (text, request) => {
         const { permissions, reach } = await reachOf(entity, stages);
         const { url, rules } = allowed(
@@ -204,6 +208,7 @@ export function createOutbounds(options: {
         url: url => refusalOf(permissions.url(url)),
         secret: permissions.secretRefusal,
         topic: permissions.topicRefusal,
+cluster: permissions.clusterRefusal,
       };
     },
     topicRefusal: async (entity, stages, topic) => {

@@ -1,5 +1,6 @@
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { ScmIntegrationRegistry } from '@backstage/integration';
+import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import { listed } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
@@ -7,6 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { PromotionsConfig } from '../config';
 import { AddressRules } from './addresses';
+import { coversCluster, shownPlace } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { forgeApi, isBelow } from './forgeApi';
 import { coversHost, coversRepository } from './patterns';
@@ -35,6 +37,8 @@ export interface Permissions {
   secretRefusal(name: string): string | undefined;
   /** The same of a topic of the events service. */
   topicRefusal(topic: string): string | undefined;
+  /** The same of a place in a Kubernetes cluster. */
+clusterRefusal(place: ClusterPlace): string | undefined;
 }
 
 /**
@@ -129,6 +133,7 @@ export function permissionsFor(
       options.secrets.has(name) && secretNames().has(name)
         ? undefined
         : lacks(`use the secret ${name}`, 'secrets'),
+clusterRefusal: place => grants.some(grant => grant.clusters?.some(part => coversCluster(part, place))) ? undefined : lacks(`reach the ${shownPlace(place)}`, 'clusters'),
     topicRefusal: topic => {
       if (isOwnTopic(topic)) {
         return `Pipelines may not publish to the topic ${topic}: it belongs to promotions themselves. Use another one.`;

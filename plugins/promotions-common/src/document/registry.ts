@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ClusterPlace } from '../model';
 
 /**
  * What a step, condition source or freight source will ask for with a
@@ -11,6 +12,7 @@ export interface DocumentNeeds {
   urls?: string[];
   /** Topics of the events service. */
   topics?: string[];
+  clusters?: ClusterPlace[];
 }
 
 /**
@@ -91,6 +93,8 @@ export interface DocumentReach {
   secret(name: string): string | undefined;
   /** Of the events service; left out where no step publishes to one. */
   topic?(topic: string): string | undefined;
+  /** Left out where nothing reaches a Kubernetes cluster. */
+  cluster?(place: ClusterPlace): string | undefined;
 }
 
 /** @public */

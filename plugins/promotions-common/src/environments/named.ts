@@ -2,7 +2,7 @@ import { fillIn } from '../document/checks/configuration';
 import { templateExpressions } from '../expression';
 import { pipelineContext, stageContext } from '../expression/gateContext';
 import { memberNames } from '../expression/uses';
-import { Pipeline, Stage, StepBundle, StepDefinition } from '../model';
+import { ClusterPlace, Pipeline, Stage, StepBundle, StepDefinition } from '../model';
 
 /** What a stage names, as far as its document tells. @public */
 export interface NamedPlaces {
@@ -14,6 +14,8 @@ export interface NamedPlaces {
   branches: ReadonlySet<string>;
   secrets: ReadonlySet<string>;
   targets: readonly string[];
+  /** Of configurations with the keys `cluster` and `namespace`. */
+  clusters?: readonly ClusterPlace[];
 }
 
 /** Keys whose texts are written or read somewhere, but lead nowhere. */
@@ -37,13 +39,16 @@ export function placesNamed(
   const paths = new Set<string>();
   const branches = new Set<string>();
   const secrets = new Set<string>();
+  const clusters: ClusterPlace[] = [];
   const known = {
     vars: stage.promotion.vars,
     stage: stageContext(stage),
     pipeline: pipelineContext(pipeline),
   };
   const add = (value: unknown, values: Record<string, unknown> = known) => {
-    for (const { key, text } of textsIn(fillIn(value, values))) {
+const filled = fillIn(value, values);
+clusters.push(...clusterIn(filled));
+for (const { key, text } of textsIn(filled)) {
       addresses.add(text);
       (/branch|tag$/i.test(key) ? branches : paths).add(text);
     }
@@ -83,6 +88,7 @@ export function placesNamed(
     paths,
     branches,
     secrets,
+clusters,
     targets: stage.targets.map(({ name }) => name),
   };
 }
@@ -111,6 +117,13 @@ function parametersOf(
     ...known,
     ...(outer && { parameters: outer }),
   }) as Record<string, unknown>;
+}
+
+function clusterIn(config: unknown): ClusterPlace[] {
+  const { cluster, namespace, name } = Object(config) as Record<string, unknown>;
+  return typeof cluster === 'string' && typeof namespace === 'string'
+    ? [{ cluster, namespace, ...(typeof name === 'string' && { name }) }]
+    : [];
 }
 
 function expressionsIn(value: unknown) {

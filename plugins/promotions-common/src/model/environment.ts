@@ -30,6 +30,25 @@ export const ownedHostFields = {
 /** A host, or a part of what it offers, that belongs to an environment. @public */
 export type OwnedHost = Fields<typeof ownedHostFields>;
 
+/** @public */
+export const clusterPartFields = {
+  cluster: text.describe('Name of a Kubernetes cluster, with the wildcards `*` and `?`.'),
+  namespaces: list('With the wildcards `*` and `?`. Default: all.').optional(),
+  names: list('Names of objects, with the wildcards `*` and `?`. Default: all.').optional(),
+};
+
+/** Kubernetes clusters, or a part of them, as granted or owned. @public */
+export type ClusterPart = Fields<typeof clusterPartFields>;
+
+/** What a step or source reaches in a Kubernetes cluster. @public */
+export interface ClusterPlace {
+  cluster: string;
+  namespace: string;
+  /** Of the one object; absent: anything in the namespace. */
+  name?: string;
+}
+
+const clusterPart: Schema<ClusterPart> = z.object(clusterPartFields);
 const ownedRepository: Schema<OwnedRepository> = z.object(
   ownedRepositoryFields,
 );
@@ -39,6 +58,7 @@ const ownedHost: Schema<OwnedHost> = z.object(ownedHostFields);
 export const ownedPlacesFields = {
   repositories: z.array(ownedRepository),
   hosts: z.array(ownedHost),
+  clusters: z.array(clusterPart).optional(),
   secrets: list('Names of secrets.'),
   topics: list('Topics of the events service.'),
   targets: list('Names of targets, with the wildcards `*` and `?`.'),

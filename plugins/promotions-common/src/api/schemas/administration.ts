@@ -193,7 +193,7 @@ export const environmentRequestFields = {
   owns: places
     .optional()
     .describe(
-      'What only its stages reach: `repositories`, `hosts`, `secrets`, `topics`, `targets` and `senders`, as in the configuration.',
+      'What only its stages reach: `repositories`, `hosts`, `clusters`, `secrets`, `topics`, `targets` and `senders`, as in the configuration.',
     ),
   position: z
     .number()

@@ -1,0 +1,165 @@
+import { mockServices, startTestBackend, TestBackend } from '@backstage/backend-test-utils';
+import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
+import { JsonObject } from '@backstage/types';
+import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:https';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { freePorts } from '../../../../faults/lib/ports';
+import { Cluster, Clusters } from '../cluster';
+import { Program } from './Program';
+import { until } from './until';
+
+/**
+ * Real etcd, API server and controllers behind Backstage's real Kubernetes
+ * plugin. There is no kubelet and no scheduler.
+ */
+export class ControlPlane {
+  /** By the name of the cluster. The user `limited` has no rights. */
+  readonly tokens = { test: randomUUID(), limited: randomUUID(), 'wrong-token': randomUUID() };
+  readonly clusters = new Clusters({
+    auth: mockServices.auth(),
+    discovery: mockServices.discovery.mock({
+      getBaseUrl: async plugin => `http://localhost:${this.#backend?.server.port()}/api/${plugin}`,
+    }),
+  });
+  readonly #folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
+  readonly #programs: Program[] = [];
+  #server?: Program;
+  #backend?: TestBackend;
+
+  private constructor(private readonly ports: Record<'api' | 'etcd' | 'peer', number>) {}
+
+  static async start(options: { controllers?: string[] } = {}): Promise<ControlPlane> {
+    const [api, etcd, peer] = await freePorts(3);
+    const plane = new ControlPlane({ api, etcd, peer });
+    try {
+      await plane.#start(options.controllers);
+    } catch (error) {
+      await plane.stop();
+      throw error;
+    }
+    return plane;
+  }
+
+  /** Of the key `kubernetes`. */
+  get config(): JsonObject {
+    const clusters = Object.entries(this.tokens).map(([name, token]) => ({
+      name, url: this.#url, authProvider: 'serviceAccount', serviceAccountToken: token, caFile: this.#file('cert'),
+    }));
+    return { serviceLocatorMethod: { type: 'multiTenant' }, clusterLocatorMethods: [{ type: 'config', clusters }] };
+  }
+
+  /** Good for 127.0.0.1. */
+  get tls(): { key: Buffer; cert: Buffer } {
+    return { key: readFileSync(this.#file('key')), cert: readFileSync(this.#file('cert')) };
+  }
+
+  admin(namespace?: string): Cluster {
+    return this.clusters.configured({ cluster: 'test', namespace });
+  }
+
+  /** Creates one, with the service account that pods need. */
+  async namespace(name = `n-${randomUUID().slice(0, 8)}`): Promise<string> {
+    await this.admin().create({ apiVersion: 'v1', plural: 'namespaces' }, { metadata: { name } });
+    await this.admin(name).create({ apiVersion: 'v1', plural: 'serviceaccounts' }, { metadata: { name: 'default' } });
+    return name;
+  }
+
+  /** Ends the API server without warning. */
+  async down(): Promise<void> {
+    await this.#server?.stop();
+  }
+
+  async up(): Promise<void> {
+    this.#server = this.#run('kube-apiserver', {
+      'etcd-servers': `http://127.0.0.1:${this.ports.etcd}`,
+      'bind-address': '127.0.0.1',
+      'advertise-address': '127.0.0.1',
+      'endpoint-reconciler-type': 'none',
+      'secure-port': this.ports.api,
+      'tls-cert-file': this.#file('cert'),
+      'tls-private-key-file': this.#file('key'),
+      'token-auth-file': this.#file('tokens'),
+      'authorization-mode': 'RBAC',
+      'service-account-issuer': this.#url,
+      'service-account-key-file': this.#file('key'),
+      'service-account-signing-key-file': this.#file('key'),
+      'service-cluster-ip-range': '10.0.0.0/24',
+      'enable-priority-and-fairness': false,
+    });
+    await until(() => this.#isReady());
+  }
+
+  async stop(): Promise<void> {
+    await this.#backend?.stop();
+    await Promise.all(this.#programs.map(program => program.stop()));
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  async #start(controllers: string[] = []) {
+    execFileSync('openssl',
+      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -out cert -subj /CN=test -addext subjectAltName=IP:127.0.0.1'.split(' '),
+      { cwd: this.#folder, stdio: 'pipe' });
+    const { test, limited } = this.tokens;
+    writeFileSync(this.#file('tokens'), `${test},admin,1,system:masters\n${limited},limited,2\n`);
+    const [clients, peers] = [this.ports.etcd, this.ports.peer].map(port => `http://127.0.0.1:${port}`);
+    this.#run('etcd', {
+      'data-dir': this.#file('etcd'),
+      'listen-client-urls': clients,
+      'advertise-client-urls': clients,
+      'listen-peer-urls': peers,
+      'initial-advertise-peer-urls': peers,
+      'initial-cluster': `default=${peers}`,
+      'unsafe-no-fsync': true,
+    });
+    await this.up();
+    if (controllers.length > 0) {
+      this.#runControllers(controllers);
+    }
+    this.#backend = await startTestBackend({
+      features: [kubernetesPlugin, catalogServiceMock.factory(), mockServices.rootConfig.factory({ data: { kubernetes: this.config } })],
+    });
+    // The plugin loads its libraries at the first request, which would time out on a busy machine.
+    await import('@kubernetes/client-node');
+    await until(() => this.#isReady());
+  }
+
+  #runControllers(controllers: string[]) {
+    const name = 'test';
+    const kubeconfig = this.#file('kubeconfig');
+    writeFileSync(kubeconfig, JSON.stringify({
+      apiVersion: 'v1', kind: 'Config', 'current-context': name,
+      contexts: [{ name, context: { cluster: name, user: name } }],
+      clusters: [{ name, cluster: { server: this.#url, 'certificate-authority': this.#file('cert') } }],
+      users: [{ name, user: { token: this.tokens.test } }],
+    }));
+    this.#run('kube-controller-manager', { kubeconfig, controllers: controllers.join(), 'leader-elect': false, 'secure-port': 0, 'kube-api-qps': 500 });
+  }
+
+  #run(...call: ConstructorParameters<typeof Program>): Program {
+    const program = new Program(...call);
+    this.#programs.push(program);
+    return program;
+  }
+
+  #isReady(): Promise<boolean> {
+    this.#programs.forEach(program => program.assertRunning());
+    const headers = { authorization: `Bearer ${this.tokens.test}` };
+    return new Promise(resolve => {
+      get(`${this.#url}/readyz`, { ca: this.tls.cert, headers }, response => resolve(response.resume().statusCode === 200)).on('error', () => resolve(false));
+    });
+  }
+
+  get #url(): string {
+    return `https://127.0.0.1:${this.ports.api}`;
+  }
+
+  #file(name: string): string {
+    return join(this.#folder, name);
+  }
+}

@@ -1,0 +1,123 @@
+import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { ClusterError, refusalOf } from './errors';
+
+export interface ProxyServices {
+  auth: AuthService;
+  discovery: DiscoveryService;
+}
+
+/** The way to one cluster, for one caller. */
+export interface Connection extends ProxyServices {
+  cluster: string;
+  signal?: AbortSignal;
+  beforeEffect?(): Promise<void>;
+}
+
+export interface Call {
+  path: string;
+  /** The kind, for messages. */
+  about: string;
+  query?: Record<string, string | number | boolean | undefined>;
+  change?: { method: string; body: unknown; type?: string };
+  timeoutMs?: number;
+}
+
+/** Of an answer, or of one event of a watch. */
+const MOST_MIB = 64;
+
+/** The answer of the cluster as it arrives, by the proxy of the Kubernetes plugin. */
+export async function* ask(connection: Connection, call: Call): AsyncGenerator<string> {
+  const { auth, discovery, cluster, signal } = connection;
+  const { path, about, query = {}, change, timeoutMs = 20_000 } = call;
+  const url = new URL(`${await discovery.getBaseUrl('kubernetes')}/proxy${path}`);
+  for (const [key, value] of Object.entries(query)) {
+    if (value !== undefined) {
+      url.searchParams.set(key, String(value));
+    }
+  }
+  const { token } = await auth.getPluginRequestToken({
+    onBehalfOf: await auth.getOwnServiceCredentials(),
+    targetPluginId: 'kubernetes',
+  });
+  if (change) {
+    await connection.beforeEffect?.();
+  }
+  signal?.throwIfAborted();
+  const over = new AbortController();
+  const end = () => over.abort();
+  const timer = setTimeout(end, timeoutMs);
+  signal?.addEventListener('abort', end);
+  try {
+    const response = await fetch(url, {
+      method: change?.method,
+      body: change && JSON.stringify(change.body),
+      headers: {
+        authorization: `Bearer ${token}`,
+        'backstage-kubernetes-cluster': cluster,
+        // Backstage would hold the events of a watch back to compress them.
+        'accept-encoding': 'identity',
+        ...(change && { 'content-type': change.type ?? 'application/json' }),
+      },
+      redirect: 'manual',
+      signal: over.signal,
+    });
+    if (!response.ok) {
+      const body = jsonOrText(await whole(cluster, partsOf(response)));
+      throw refusalOf(cluster, { status: response.status, body, about });
+    }
+    yield* partsOf(response);
+  } catch (error) {
+    signal?.throwIfAborted();
+    if (error instanceof ClusterError) {
+      throw error;
+    }
+    throw new ClusterError(over.signal.aborted
+      ? `The cluster ${cluster} did not answer within ${timeoutMs / 1000} seconds.`
+      : `The connection to the cluster ${cluster} through Backstage's Kubernetes plugin failed.`);
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', end);
+    end();
+  }
+}
+
+async function* partsOf({ body }: Response): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
+  for await (const bytes of (body ?? []) as AsyncIterable<Uint8Array>) {
+    yield decoder.decode(bytes, { stream: true });
+  }
+}
+
+export async function whole(cluster: string, parts: AsyncIterable<string>): Promise<string> {
+  let text = '';
+  for await (const part of parts) {
+    text = limited(cluster, text + part);
+  }
+  return text;
+}
+
+/** A last line without its end was cut off, and is left out. */
+export async function* lines(cluster: string, parts: AsyncIterable<string>): AsyncGenerator<string> {
+  let rest = '';
+  for await (const part of parts) {
+    const found = part.split('\n');
+    found[0] = limited(cluster, rest + found[0]);
+    rest = found.pop() ?? '';
+    yield* found.filter(Boolean);
+  }
+}
+
+function limited(cluster: string, text: string): string {
+  if (text.length > MOST_MIB * 2 ** 20) {
+    throw new ClusterError(`The cluster ${cluster} answers with more than ${MOST_MIB} MiB.`, { terminal: true });
+  }
+  return text;
+}
+
+export function jsonOrText(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
