@@ -88,15 +88,15 @@ export interface Config {
        * `deployments`, or `deployments.*` for everything below it.
        */
       topics?: string[];
-/** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
-clusters?: Array<{
-/** Its name in Backstage's Kubernetes plugin. */
-cluster: string;
-/** Its namespaces. */
-namespaces: string[];
-/** Only the objects with these names. Default: all. */
-names?: string[];
-}>;
+      /** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
+      clusters?: Array<{
+        /** Its name in Backstage's Kubernetes plugin. */
+        cluster: string;
+        /** Its namespaces. */
+        namespaces: string[];
+        /** Only the objects with these names. Default: all. */
+        names?: string[];
+      }>;
     }>;
     /**
      * Secrets that steps can use as `secrets.<name>` if a grant lists them.
@@ -259,15 +259,15 @@ names?: string[];
         }>;
         /** Names of secrets from `promotions.secrets`. */
         secrets?: string[];
-/** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
-clusters?: Array<{
-/** Its name in Backstage's Kubernetes plugin. */
-cluster: string;
-/** Default: all. */
-namespaces?: string[];
-/** Only the objects with these names. Default: all. */
-names?: string[];
-}>;
+        /** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
+        clusters?: Array<{
+          /** Its name in Backstage's Kubernetes plugin. */
+          cluster: string;
+          /** Default: all. */
+          namespaces?: string[];
+          /** Only the objects with these names. Default: all. */
+          names?: string[];
+        }>;
         /** Topics of the events service. */
         topics?: string[];
         /** Names of targets, with the wildcards * and ?. */

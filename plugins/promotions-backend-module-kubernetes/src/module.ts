@@ -1,4 +1,7 @@
-import { coreServices, createBackendModule } from '@backstage/backend-plugin-api';
+import {
+  coreServices,
+  createBackendModule,
+} from '@backstage/backend-plugin-api';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { Clusters } from './cluster';
 import { workloadSource } from './workloads/workloadSource';

@@ -207,7 +207,7 @@ export function createMockOutbound(
     /** Address to the answer. */
     responses?: Record<string, Partial<OutboundResponse>>;
     /** Namespaces of Kubernetes clusters. */
-clusters?: Array<{ cluster: string; namespace: string }>;
+    clusters?: Array<{ cluster: string; namespace: string }>;
   } = {},
 ): Outbound {
   const refuse = (url: string) =>
@@ -219,11 +219,15 @@ clusters?: Array<{ cluster: string; namespace: string }>;
       }
       return { url, credentials: granted.repositories?.[url] };
     },
-async cluster({ cluster, namespace }) {
-if (!granted.clusters?.some(each => each.cluster === cluster && each.namespace === namespace)) {
-throw refuse(`${namespace} of ${cluster}`);
-}
-},
+    async cluster({ cluster, namespace }) {
+      if (
+        !granted.clusters?.some(
+          each => each.cluster === cluster && each.namespace === namespace,
+        )
+      ) {
+        throw refuse(`${namespace} of ${cluster}`);
+      }
+    },
     async fetch(url) {
       if (!Object.hasOwn(granted.responses ?? {}, url)) {
         throw refuse(url);

@@ -1,4 +1,8 @@
-import { coreServices, createServiceFactory, DatabaseService } from '@backstage/backend-plugin-api';
+import {
+  coreServices,
+  createServiceFactory,
+  DatabaseService,
+} from '@backstage/backend-plugin-api';
 import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
@@ -26,7 +30,10 @@ const podinfo = {
   metadata: {
     name: 'podinfo',
     namespace: 'default',
-    annotations: { 'promotions/pipeline-ref': 'url:https://git.example.com/podinfo/pipeline.yaml' },
+    annotations: {
+      'promotions/pipeline-ref':
+        'url:https://git.example.com/podinfo/pipeline.yaml',
+    },
   },
   spec: { owner: 'group:default/team' },
 };
@@ -50,18 +57,42 @@ export async function startBackend(options: {
   const scheduler = mockServices.scheduler();
   const backend = await startTestBackend({
     features: [
-      promotionsPlugin, kubernetesPlugin, kubernetesModule,
-      createServiceFactory({ service: signalsServiceRef, deps: {}, factory: () => ({ publish: async () => {} }) }),
-      createServiceFactory({ service: coreServices.scheduler, deps: {}, factory: () => scheduler }),
-      ...(database ? [mockServices.database.mock({ getClient: async () => database }).factory] : []),
-      mockServices.urlReader.mock({ readUrl: async () => ({ buffer: async () => bytes, stream: () => Readable.from(bytes) }) }).factory,
+      promotionsPlugin,
+      kubernetesPlugin,
+      kubernetesModule,
+      createServiceFactory({
+        service: signalsServiceRef,
+        deps: {},
+        factory: () => ({ publish: async () => {} }),
+      }),
+      createServiceFactory({
+        service: coreServices.scheduler,
+        deps: {},
+        factory: () => scheduler,
+      }),
+      ...(database
+        ? [
+            mockServices.database.mock({ getClient: async () => database })
+              .factory,
+          ]
+        : []),
+      mockServices.urlReader.mock({
+        readUrl: async () => ({
+          buffer: async () => bytes,
+          stream: () => Readable.from(bytes),
+        }),
+      }).factory,
       catalogServiceMock.factory({ entities: [podinfo] }),
       mockServices.rootConfig.factory({
         data: {
           app: { baseUrl: 'http://localhost:3000' },
           backend: { baseUrl: 'http://localhost:7007' },
           kubernetes: plane.config,
-          promotions: { workingDirectory, limits: { drain: '1s' }, ...options.promotions },
+          promotions: {
+            workingDirectory,
+            limits: { drain: '1s' },
+            ...options.promotions,
+          },
         },
       }),
     ],
@@ -71,11 +102,16 @@ export async function startBackend(options: {
     await rm(workingDirectory, { recursive: true, force: true });
   };
   const client = new PromotionsClient({
-    discoveryApi: { getBaseUrl: async () => `http://localhost:${backend.server.port()}/api/promotions` },
+    discoveryApi: {
+      getBaseUrl: async () =>
+        `http://localhost:${backend.server.port()}/api/promotions`,
+    },
     fetchApi: { fetch },
   });
   await scheduler.triggerTask('read-documents');
-  const { id, document } = await until(async () => (await client.listPipelines({})).items[0]);
+  const { id, document } = await until(
+    async () => (await client.listPipelines({})).items[0],
+  );
   if (document.errors.length > 0) {
     await stop();
     throw new Error(JSON.stringify(document.errors));

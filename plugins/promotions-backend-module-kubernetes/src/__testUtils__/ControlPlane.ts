@@ -1,4 +1,8 @@
-import { mockServices, startTestBackend, TestBackend } from '@backstage/backend-test-utils';
+import {
+  mockServices,
+  startTestBackend,
+  TestBackend,
+} from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
 import { JsonObject } from '@backstage/types';
@@ -20,11 +24,16 @@ import { until } from './until';
  */
 export class ControlPlane {
   /** By the name of the cluster. The user `limited` has no rights. */
-  readonly tokens = { test: randomUUID(), limited: randomUUID(), 'wrong-token': randomUUID() };
+  readonly tokens = {
+    test: randomUUID(),
+    limited: randomUUID(),
+    'wrong-token': randomUUID(),
+  };
   readonly clusters = new Clusters({
     auth: mockServices.auth(),
     discovery: mockServices.discovery.mock({
-      getBaseUrl: async plugin => `http://localhost:${this.#backend?.server.port()}/api/${plugin}`,
+      getBaseUrl: async plugin =>
+        `http://localhost:${this.#backend?.server.port()}/api/${plugin}`,
     }),
   });
   readonly #folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
@@ -32,9 +41,13 @@ export class ControlPlane {
   #server?: Program;
   #backend?: TestBackend;
 
-  private constructor(private readonly ports: Record<'api' | 'etcd' | 'peer', number>) {}
+  private constructor(
+    private readonly ports: Record<'api' | 'etcd' | 'peer', number>,
+  ) {}
 
-  static async start(options: { controllers?: string[] } = {}): Promise<ControlPlane> {
+  static async start(
+    options: { controllers?: string[] } = {},
+  ): Promise<ControlPlane> {
     const [api, etcd, peer] = await freePorts(3);
     const plane = new ControlPlane({ api, etcd, peer });
     try {
@@ -49,14 +62,24 @@ export class ControlPlane {
   /** Of the key `kubernetes`. */
   get config(): JsonObject {
     const clusters = Object.entries(this.tokens).map(([name, token]) => ({
-      name, url: this.#url, authProvider: 'serviceAccount', serviceAccountToken: token, caFile: this.#file('cert'),
+      name,
+      url: this.#url,
+      authProvider: 'serviceAccount',
+      serviceAccountToken: token,
+      caFile: this.#file('cert'),
     }));
-    return { serviceLocatorMethod: { type: 'multiTenant' }, clusterLocatorMethods: [{ type: 'config', clusters }] };
+    return {
+      serviceLocatorMethod: { type: 'multiTenant' },
+      clusterLocatorMethods: [{ type: 'config', clusters }],
+    };
   }
 
   /** Good for 127.0.0.1. */
   get tls(): { key: Buffer; cert: Buffer } {
-    return { key: readFileSync(this.#file('key')), cert: readFileSync(this.#file('cert')) };
+    return {
+      key: readFileSync(this.#file('key')),
+      cert: readFileSync(this.#file('cert')),
+    };
   }
 
   admin(namespace?: string): Cluster {
@@ -65,8 +88,14 @@ export class ControlPlane {
 
   /** Creates one, with the service account that pods need. */
   async namespace(name = `n-${randomUUID().slice(0, 8)}`): Promise<string> {
-    await this.admin().create({ apiVersion: 'v1', plural: 'namespaces' }, { metadata: { name } });
-    await this.admin(name).create({ apiVersion: 'v1', plural: 'serviceaccounts' }, { metadata: { name: 'default' } });
+    await this.admin().create(
+      { apiVersion: 'v1', plural: 'namespaces' },
+      { metadata: { name } },
+    );
+    await this.admin(name).create(
+      { apiVersion: 'v1', plural: 'serviceaccounts' },
+      { metadata: { name: 'default' } },
+    );
     return name;
   }
 
@@ -87,7 +116,7 @@ export class ControlPlane {
       'token-auth-file': this.#file('tokens'),
       'authorization-mode': 'RBAC',
       'service-account-issuer': this.#url,
-      'service-account-key-file': this.#file('key'),
+      'service-account-key-file': this.#file('cert'),
       'service-account-signing-key-file': this.#file('key'),
       'service-cluster-ip-range': '10.0.0.0/24',
       'enable-priority-and-fairness': false,
@@ -102,12 +131,21 @@ export class ControlPlane {
   }
 
   async #start(controllers: string[] = []) {
-    execFileSync('openssl',
-      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -out cert -subj /CN=test -addext subjectAltName=IP:127.0.0.1'.split(' '),
-      { cwd: this.#folder, stdio: 'pipe' });
+    execFileSync(
+      'openssl',
+      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -out cert -subj /CN=test -addext subjectAltName=IP:127.0.0.1'.split(
+        ' ',
+      ),
+      { cwd: this.#folder, stdio: 'pipe' },
+    );
     const { test, limited } = this.tokens;
-    writeFileSync(this.#file('tokens'), `${test},admin,1,system:masters\n${limited},limited,2\n`);
-    const [clients, peers] = [this.ports.etcd, this.ports.peer].map(port => `http://127.0.0.1:${port}`);
+    writeFileSync(
+      this.#file('tokens'),
+      `${test},admin,1,system:masters\n${limited},limited,2\n`,
+    );
+    const [clients, peers] = [this.ports.etcd, this.ports.peer].map(
+      port => `http://127.0.0.1:${port}`,
+    );
     this.#run('etcd', {
       'data-dir': this.#file('etcd'),
       'listen-client-urls': clients,
@@ -122,7 +160,11 @@ export class ControlPlane {
       this.#runControllers(controllers);
     }
     this.#backend = await startTestBackend({
-      features: [kubernetesPlugin, catalogServiceMock.factory(), mockServices.rootConfig.factory({ data: { kubernetes: this.config } })],
+      features: [
+        kubernetesPlugin,
+        catalogServiceMock.factory(),
+        mockServices.rootConfig.factory({ data: { kubernetes: this.config } }),
+      ],
     });
     // The plugin loads its libraries at the first request, which would time out on a busy machine.
     await import('@kubernetes/client-node');
@@ -132,13 +174,32 @@ export class ControlPlane {
   #runControllers(controllers: string[]) {
     const name = 'test';
     const kubeconfig = this.#file('kubeconfig');
-    writeFileSync(kubeconfig, JSON.stringify({
-      apiVersion: 'v1', kind: 'Config', 'current-context': name,
-      contexts: [{ name, context: { cluster: name, user: name } }],
-      clusters: [{ name, cluster: { server: this.#url, 'certificate-authority': this.#file('cert') } }],
-      users: [{ name, user: { token: this.tokens.test } }],
-    }));
-    this.#run('kube-controller-manager', { kubeconfig, controllers: controllers.join(), 'leader-elect': false, 'secure-port': 0, 'kube-api-qps': 500 });
+    writeFileSync(
+      kubeconfig,
+      JSON.stringify({
+        apiVersion: 'v1',
+        kind: 'Config',
+        'current-context': name,
+        contexts: [{ name, context: { cluster: name, user: name } }],
+        clusters: [
+          {
+            name,
+            cluster: {
+              server: this.#url,
+              'certificate-authority': this.#file('cert'),
+            },
+          },
+        ],
+        users: [{ name, user: { token: this.tokens.test } }],
+      }),
+    );
+    this.#run('kube-controller-manager', {
+      kubeconfig,
+      controllers: controllers.join(),
+      'leader-elect': false,
+      'secure-port': 0,
+      'kube-api-qps': 500,
+    });
   }
 
   #run(...call: ConstructorParameters<typeof Program>): Program {
@@ -151,7 +212,9 @@ export class ControlPlane {
     this.#programs.forEach(program => program.assertRunning());
     const headers = { authorization: `Bearer ${this.tokens.test}` };
     return new Promise(resolve => {
-      get(`${this.#url}/readyz`, { ca: this.tls.cert, headers }, response => resolve(response.resume().statusCode === 200)).on('error', () => resolve(false));
+      get(`${this.#url}/readyz`, { ca: this.tls.cert, headers }, response =>
+        resolve(response.resume().statusCode === 200),
+      ).on('error', () => resolve(false));
     });
   }
 

@@ -6,11 +6,18 @@ export class Program {
   readonly #closed: Promise<unknown>;
   #output = '';
 
-  constructor(private readonly command: string, flags: Record<string, string | number | boolean>) {
-    this.#child = spawn(command, Object.entries(flags).map(([key, value]) => `--${key}=${value}`), {
-      env: { PATH: process.env.PATH, NODE_ENV: 'test' },
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
+  constructor(
+    private readonly command: string,
+    flags: Record<string, string | number | boolean>,
+  ) {
+    this.#child = spawn(
+      command,
+      Object.entries(flags).map(([key, value]) => `--${key}=${value}`),
+      {
+        env: { PATH: process.env.PATH, NODE_ENV: 'test' },
+        stdio: ['ignore', 'ignore', 'pipe'],
+      },
+    );
     this.#child.stderr?.on('data', text => {
       this.#output = (this.#output + text).slice(-3000);
     });

@@ -1,4 +1,7 @@
-import { createMockOutbound, createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import {
+  createMockOutbound,
+  createMockStepContext,
+} from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { patiently } from './errors';
 
@@ -16,9 +19,16 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     const cluster = plane.admin(await plane.namespace());
     await cluster.create(MAPS, named('a'));
     await cluster.patch(MAPS, 'a', { data: { one: 'ü' } });
-    await cluster.patch(MAPS, 'a', [{ op: 'add', path: '/data/two', value: '2' }]);
-    expect(await cluster.get(MAPS, 'a')).toMatchObject({ data: { one: 'ü', two: '2' } });
-    await expect(cluster.create(MAPS, named('a'))).rejects.toMatchObject({ reason: 'AlreadyExists', terminal: false });
+    await cluster.patch(MAPS, 'a', [
+      { op: 'add', path: '/data/two', value: '2' },
+    ]);
+    expect(await cluster.get(MAPS, 'a')).toMatchObject({
+      data: { one: 'ü', two: '2' },
+    });
+    await expect(cluster.create(MAPS, named('a'))).rejects.toMatchObject({
+      reason: 'AlreadyExists',
+      terminal: false,
+    });
     await cluster.delete(MAPS, 'a');
     await cluster.delete(MAPS, 'a');
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
@@ -35,7 +45,10 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
   it('hands on events while a watch is open, and ends with it', async () => {
     const cluster = plane.admin(await plane.namespace());
     const { resourceVersion } = await cluster.list(MAPS);
-    for await (const { type } of cluster.watch(MAPS, { resourceVersion, timeoutSeconds: 1 })) {
+    for await (const { type } of cluster.watch(MAPS, {
+      resourceVersion,
+      timeoutSeconds: 1,
+    })) {
       expect(type).toBe('BOOKMARK');
     }
     const events = cluster.watch(MAPS, { resourceVersion });
@@ -48,14 +61,30 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
 
   it.each([
     ['wrong-token', MAPS, 'a', /does not accept the credentials/],
-    ['limited', MAPS, 'a', /cannot get resource "configmaps".*Backstage's role/],
+    [
+      'limited',
+      MAPS,
+      'a',
+      /cannot get resource "configmaps".*Backstage's role/,
+    ],
     ['other', MAPS, 'a', /has no cluster other/],
-    ['test', { apiVersion: 'example.com/v1', plural: 'things' }, 'a', /does not know things of example.com/],
+    [
+      'test',
+      { apiVersion: 'example.com/v1', plural: 'things' },
+      'a',
+      /does not know things of example.com/,
+    ],
     ['test', { ...MAPS, plural: 'things' }, 'a', /does not know things of v1/],
     ['test', MAPS, '..', /is not a name/],
   ])('gives up at %s, %j, %s', async (cluster, kind, name, message) => {
-    await expect(plane.clusters.configured({ cluster, namespace: 'default' }).get(kind, name))
-      .rejects.toMatchObject({ terminal: true, message: expect.stringMatching(message) });
+    await expect(
+      plane.clusters
+        .configured({ cluster, namespace: 'default' })
+        .get(kind, name),
+    ).rejects.toMatchObject({
+      terminal: true,
+      message: expect.stringMatching(message),
+    });
   });
 
   it('is reached only by a grant, and changed only by who holds the work', async () => {
@@ -65,7 +94,9 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
       outbound: createMockOutbound({ clusters: [place] }),
       beforeEffect: () => Promise.reject(new Error('Overtaken')),
     });
-    await expect(plane.clusters.reach(context, { ...place, namespace: 'default' })).rejects.toThrow('No grant');
+    await expect(
+      plane.clusters.reach(context, { ...place, namespace: 'default' }),
+    ).rejects.toThrow('No grant');
     const cluster = await plane.clusters.reach(context, place);
     await expect(cluster.create(MAPS, named('a'))).rejects.toThrow('Overtaken');
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
@@ -73,14 +104,21 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
 
   it('makes a step wait while it is gone, and old watches list again', async () => {
     const cluster = plane.admin('default');
-    const step = () => patiently({ lastOutput: { kept: 1 } }, async () => {
-      await cluster.list(MAPS);
-      return { status: 'Succeeded' };
-    });
+    const step = () =>
+      patiently({ lastOutput: { kept: 1 } }, async () => {
+        await cluster.list(MAPS);
+        return { status: 'Succeeded' };
+      });
     await plane.down();
-    expect(await step()).toMatchObject({ status: 'Running', output: { kept: 1 }, message: expect.stringContaining('cannot reach the cluster test') });
+    expect(await step()).toMatchObject({
+      status: 'Running',
+      output: { kept: 1 },
+      message: expect.stringContaining('cannot reach the cluster test'),
+    });
     await plane.up();
     expect(await step()).toEqual({ status: 'Succeeded' });
-    await expect(cluster.watch(MAPS, { resourceVersion: '1' }).next()).rejects.toMatchObject({ status: 410, terminal: false });
+    await expect(
+      cluster.watch(MAPS, { resourceVersion: '1' }).next(),
+    ).rejects.toMatchObject({ status: 410, terminal: false });
   });
 });

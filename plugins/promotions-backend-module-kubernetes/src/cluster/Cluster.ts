@@ -13,14 +13,20 @@ export const PODS: Kind = { apiVersion: 'v1', plural: 'pods' };
 
 /** A namespace of a cluster, or all of it. What goes wrong is a `ClusterError`. */
 export class Cluster {
-  constructor(private readonly connection: Connection, private readonly namespace?: string) {}
+  constructor(
+    private readonly connection: Connection,
+    private readonly namespace?: string,
+  ) {}
 
   /** Undefined where there is no such object. */
   async get<T = KubeObject>(kind: Kind, name: string): Promise<T | undefined> {
     return this.#json<T>(this.#at(kind, name)).catch(unless('NotFound'));
   }
 
-  async list<T = KubeObject>(kind: Kind, selectors: Selectors = {}): Promise<{ items: T[]; resourceVersion: string }> {
+  async list<T = KubeObject>(
+    kind: Kind,
+    selectors: Selectors = {},
+  ): Promise<{ items: T[]; resourceVersion: string }> {
     const items: T[] = [];
     let page: Page<T> | undefined;
     do {
@@ -34,13 +40,26 @@ export class Cluster {
   }
 
   async create<T = KubeObject>(kind: Kind, object: object): Promise<T> {
-    return this.#json({ ...this.#at(kind), change: { method: 'POST', body: object } });
+    return this.#json({
+      ...this.#at(kind),
+      change: { method: 'POST', body: object },
+    });
   }
 
   /** @param patch - a list is a JSON patch, anything else a merge patch */
-  async patch<T = KubeObject>(kind: Kind, name: string, patch: object, options: { subresource?: 'status' } = {}): Promise<T> {
-    const type = `application/${Array.isArray(patch) ? 'json' : 'merge'}-patch+json`;
-    return this.#json({ ...this.#at(kind, name, options.subresource), change: { method: 'PATCH', body: patch, type } });
+  async patch<T = KubeObject>(
+    kind: Kind,
+    name: string,
+    patch: object,
+    options: { subresource?: 'status' } = {},
+  ): Promise<T> {
+    const type = `application/${
+      Array.isArray(patch) ? 'json' : 'merge'
+    }-patch+json`;
+    return this.#json({
+      ...this.#at(kind, name, options.subresource),
+      change: { method: 'PATCH', body: patch, type },
+    });
   }
 
   /** With what it owns: by default, a Job would leave its pods running. */
@@ -52,8 +71,19 @@ export class Cluster {
   }
 
   /** Up to 1 MiB. */
-  async logs(pod: string, options: { container?: string; tailLines?: number; timestamps?: boolean; sinceTime?: string }): Promise<string> {
-    return this.#text({ ...this.#at(PODS, pod, 'log'), query: { ...options, limitBytes: 2 ** 20 } });
+  async logs(
+    pod: string,
+    options: {
+      container?: string;
+      tailLines?: number;
+      timestamps?: boolean;
+      sinceTime?: string;
+    },
+  ): Promise<string> {
+    return this.#text({
+      ...this.#at(PODS, pod, 'log'),
+      query: { ...options, limitBytes: 2 ** 20 },
+    });
   }
 
   /**
@@ -62,18 +92,32 @@ export class Cluster {
    *
    * @throws ClusterError, with the status 410 where one has to list again
    */
-  async *watch<T = KubeObject>(kind: Kind, options: Selectors & { resourceVersion: string; timeoutSeconds?: number }): AsyncGenerator<WatchEvent<T>> {
+  async *watch<T = KubeObject>(
+    kind: Kind,
+    options: Selectors & { resourceVersion: string; timeoutSeconds?: number },
+  ): AsyncGenerator<WatchEvent<T>> {
     const { cluster } = this.connection;
     const { timeoutSeconds = 60 } = options;
     const call: Call = {
       ...this.#at(kind),
-      query: { ...options, timeoutSeconds, watch: true, allowWatchBookmarks: true },
+      query: {
+        ...options,
+        timeoutSeconds,
+        watch: true,
+        allowWatchBookmarks: true,
+      },
       timeoutMs: (timeoutSeconds + 10) * 1000,
     };
     for await (const line of lines(cluster, ask(this.connection, call))) {
-      const event = this.#read<WatchEvent<T> | { type: 'ERROR'; object: { code: number } }>(line, 'object');
+      const event = this.#read<
+        WatchEvent<T> | { type: 'ERROR'; object: { code: number } }
+      >(line, 'object');
       if (event.type === 'ERROR') {
-        throw refusalOf(cluster, { status: event.object.code, body: event.object, about: call.about });
+        throw refusalOf(cluster, {
+          status: event.object.code,
+          body: event.object,
+          about: call.about,
+        });
       }
       yield event;
     }
@@ -81,14 +125,25 @@ export class Cluster {
 
   #at({ apiVersion, plural }: Kind, name?: string, subresource?: string): Call {
     const { namespace } = this;
-    const parts = [...(namespace === undefined ? [] : ['namespaces', namespace]), plural, name, subresource].filter(part => part !== undefined);
+    const parts = [
+      ...(namespace === undefined ? [] : ['namespaces', namespace]),
+      plural,
+      name,
+      subresource,
+    ].filter(part => part !== undefined);
     // Encoding is not enough: `..` would still lead out of the namespace.
     const wrong = parts.find(part => !objectName.safeParse(part).success);
     if (wrong !== undefined) {
-      throw new ClusterError(`${JSON.stringify(wrong)} is not a name in Kubernetes.`, { terminal: true });
+      throw new ClusterError(
+        `${JSON.stringify(wrong)} is not a name in Kubernetes.`,
+        { terminal: true },
+      );
     }
     const root = apiVersion.includes('/') ? 'apis' : 'api';
-    return { path: `/${root}/${apiVersion}/${parts.join('/')}`, about: `${plural} of ${apiVersion}` };
+    return {
+      path: `/${root}/${apiVersion}/${parts.join('/')}`,
+      about: `${plural} of ${apiVersion}`,
+    };
   }
 
   #text(call: Call): Promise<string> {

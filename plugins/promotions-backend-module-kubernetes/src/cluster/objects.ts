@@ -34,14 +34,28 @@ export interface WatchEvent<T> {
   object: T;
 }
 
-export const objectName = z.string().regex(/^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/,
-  'must be a name in Kubernetes, of up to 253 lower-case letters, digits, dots and dashes');
+export const objectName = z
+  .string()
+  .regex(
+    /^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/,
+    'must be a name in Kubernetes, of up to 253 lower-case letters, digits, dots and dashes',
+  );
 
 /** By these keys, and `name`, a stage is found to belong to an environment. */
 export const placeFields = {
   // Headers lose spaces at their ends, which would lead to another cluster than was granted.
-  cluster: z.string().regex(/^[!-~](?:[ -~]{0,253}[!-~])?$/, 'must be the name of a cluster, in ASCII and without spaces around it')
+  cluster: z
+    .string()
+    .regex(
+      /^[!-~](?:[ -~]{0,253}[!-~])?$/,
+      'must be the name of a cluster, in ASCII and without spaces around it',
+    )
     .describe("Name of a cluster of Backstage's Kubernetes plugin."),
-  namespace: z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/, 'must be a namespace, of up to 63 lower-case letters, digits and dashes')
+  namespace: z
+    .string()
+    .regex(
+      /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/,
+      'must be a namespace, of up to 63 lower-case letters, digits and dashes',
+    )
     .describe('Namespace in the cluster.'),
 };

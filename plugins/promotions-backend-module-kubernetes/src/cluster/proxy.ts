@@ -26,10 +26,15 @@ export interface Call {
 const MOST_MIB = 64;
 
 /** The answer of the cluster as it arrives, by the proxy of the Kubernetes plugin. */
-export async function* ask(connection: Connection, call: Call): AsyncGenerator<string> {
+export async function* ask(
+  connection: Connection,
+  call: Call,
+): AsyncGenerator<string> {
   const { auth, discovery, cluster, signal } = connection;
   const { path, about, query = {}, change, timeoutMs = 20_000 } = call;
-  const url = new URL(`${await discovery.getBaseUrl('kubernetes')}/proxy${path}`);
+  const url = new URL(
+    `${await discovery.getBaseUrl('kubernetes')}/proxy${path}`,
+  );
   for (const [key, value] of Object.entries(query)) {
     if (value !== undefined) {
       url.searchParams.set(key, String(value));
@@ -71,9 +76,13 @@ export async function* ask(connection: Connection, call: Call): AsyncGenerator<s
     if (error instanceof ClusterError) {
       throw error;
     }
-    throw new ClusterError(over.signal.aborted
-      ? `The cluster ${cluster} did not answer within ${timeoutMs / 1000} seconds.`
-      : `The connection to the cluster ${cluster} through Backstage's Kubernetes plugin failed.`);
+    throw new ClusterError(
+      over.signal.aborted
+        ? `The cluster ${cluster} did not answer within ${
+            timeoutMs / 1000
+          } seconds.`
+        : `The connection to the cluster ${cluster} through Backstage's Kubernetes plugin failed.`,
+    );
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', end);
@@ -88,7 +97,10 @@ async function* partsOf({ body }: Response): AsyncGenerator<string> {
   }
 }
 
-export async function whole(cluster: string, parts: AsyncIterable<string>): Promise<string> {
+export async function whole(
+  cluster: string,
+  parts: AsyncIterable<string>,
+): Promise<string> {
   let text = '';
   for await (const part of parts) {
     text = limited(cluster, text + part);
@@ -97,7 +109,10 @@ export async function whole(cluster: string, parts: AsyncIterable<string>): Prom
 }
 
 /** A last line without its end was cut off, and is left out. */
-export async function* lines(cluster: string, parts: AsyncIterable<string>): AsyncGenerator<string> {
+export async function* lines(
+  cluster: string,
+  parts: AsyncIterable<string>,
+): AsyncGenerator<string> {
   let rest = '';
   for await (const part of parts) {
     const found = part.split('\n');
@@ -109,7 +124,10 @@ export async function* lines(cluster: string, parts: AsyncIterable<string>): Asy
 
 function limited(cluster: string, text: string): string {
   if (text.length > MOST_MIB * 2 ** 20) {
-    throw new ClusterError(`The cluster ${cluster} answers with more than ${MOST_MIB} MiB.`, { terminal: true });
+    throw new ClusterError(
+      `The cluster ${cluster} answers with more than ${MOST_MIB} MiB.`,
+      { terminal: true },
+    );
   }
   return text;
 }

@@ -1,4 +1,7 @@
-import { ConditionSource, createConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import {
+  ConditionSource,
+  createConditionSource,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters, objectName, placeFields } from '../cluster';
 import { rolloutOf, Workload } from './rollout';
@@ -6,19 +9,33 @@ import { rolloutOf, Workload } from './rollout';
 export function workloadSource(clusters: Clusters): ConditionSource {
   return createConditionSource({
     uses: 'kubernetes-workload',
-    description: 'Whether a Deployment, StatefulSet or DaemonSet is rolled out and ready.',
+    description:
+      'Whether a Deployment, StatefulSet or DaemonSet is rolled out and ready.',
     schema: z.strictObject({
       ...placeFields,
-      kind: z.enum(['Deployment', 'StatefulSet', 'DaemonSet']).default('Deployment').describe('Kind of the workload.'),
+      kind: z
+        .enum(['Deployment', 'StatefulSet', 'DaemonSet'])
+        .default('Deployment')
+        .describe('Kind of the workload.'),
       name: objectName.describe('Name of the workload.'),
     }),
-    needs: ({ cluster, namespace, name }) => ({ clusters: [{ cluster, namespace, name }] }),
+    needs: ({ cluster, namespace, name }) => ({
+      clusters: [{ cluster, namespace, name }],
+    }),
     async probe(context) {
       const { kind, namespace, name } = context.config;
       const cluster = await clusters.reach(context, context.config);
-      const workload = await cluster.get<Workload>({ apiVersion: 'apps/v1', plural: `${kind.toLowerCase()}s` }, name);
-      const { says, ...report } = workload ? rolloutOf(kind, workload) : { status: 'False', reason: 'NotFound', says: 'does not exist' };
-      return { ...report, message: `The ${kind} ${namespace}/${name} ${says}.` };
+      const workload = await cluster.get<Workload>(
+        { apiVersion: 'apps/v1', plural: `${kind.toLowerCase()}s` },
+        name,
+      );
+      const { says, ...report } = workload
+        ? rolloutOf(kind, workload)
+        : { status: 'False', reason: 'NotFound', says: 'does not exist' };
+      return {
+        ...report,
+        message: `The ${kind} ${namespace}/${name} ${says}.`,
+      };
     },
   });
 }

@@ -69,7 +69,7 @@ const environmentSchema = z.strictObject({
         )
         .max(MOST)
         .default([]),
-clusters: z.array(ownedCluster).max(MOST).optional(),
+      clusters: z.array(ownedCluster).max(MOST).optional(),
       secrets: names,
       topics: names,
       targets: names,

@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import {
   EntityFilter,
-ClusterPart,
+  ClusterPart,
   Environment,
   Freeze,
   ParseGatesOptions,
@@ -66,7 +66,7 @@ export interface Grant {
   secrets: string[];
   /** Topics of the events service that steps may publish to. */
   topics?: string[];
-clusters?: ClusterPart[];
+  clusters?: ClusterPart[];
 }
 
 /** Somebody who reports deployments. */
@@ -129,7 +129,7 @@ const grants = z.array(
       )
       .default([]),
     secrets: z.array(secretName).default([]),
-clusters: z.array(grantedCluster).optional(),
+    clusters: z.array(grantedCluster).optional(),
     topics: z
       .array(
         z

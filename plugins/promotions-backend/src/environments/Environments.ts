@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import {
-ClusterPlace,
+  ClusterPlace,
   Environment,
   Pipeline,
   Stage,
@@ -13,7 +13,7 @@ import {
 import { shownPlace } from '../outbound/clusters';
 import {
   ownsAnythingOn,
-ownsCluster,
+  ownsCluster,
   ownsPart,
   ownsRepository,
   ownsTopic,
@@ -60,7 +60,7 @@ export interface EnvironmentReach {
   change(change: RepositoryChange): Refusal;
   secret(name: string): Refusal;
   topic(topic: string): Refusal;
-cluster(place: ClusterPlace): Refusal;
+  cluster(place: ClusterPlace): Refusal;
 }
 
 /** Stages whose environment is remembered: of ten thousand pipelines. */
@@ -179,7 +179,8 @@ export class Environments {
         refuse(`The secret ${name}`, ({ owns }) => owns.secrets.includes(name)),
       topic: topic =>
         refuse(`The topic ${topic}`, each => ownsTopic(each, topic)),
-cluster: place => refuse(`The ${shownPlace(place)}`, each => ownsCluster(each, place)),
+      cluster: place =>
+        refuse(`The ${shownPlace(place)}`, each => ownsCluster(each, place)),
     };
   }
 }

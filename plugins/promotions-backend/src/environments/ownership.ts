@@ -1,5 +1,5 @@
 import {
-ClusterPlace,
+  ClusterPlace,
   Environment,
   matchesGlob,
   OwnedRepository,
@@ -37,8 +37,10 @@ export function placeNamed(
   if (secret !== undefined) {
     return `It uses the secret ${secret}`;
   }
-const place = named.clusters?.find(each => ownsCluster({ owns }, each));
-if (place) { return `It reaches the ${shownPlace(place)}`; }
+  const place = named.clusters?.find(each => ownsCluster({ owns }, each));
+  if (place) {
+    return `It reaches the ${shownPlace(place)}`;
+  }
   const texts = [...named.addresses];
   const topic = texts.find(text => ownsTopic({ owns }, text));
   if (topic !== undefined) {
@@ -70,7 +72,7 @@ export function ownsUrl({ owns }: Owner, url: URL): boolean {
 }
 
 export function ownsCluster({ owns }: Owner, place: ClusterPlace): boolean {
-return owns.clusters?.some(part => touchesCluster(part, place)) ?? false;
+  return owns.clusters?.some(part => touchesCluster(part, place)) ?? false;
 }
 
 export function ownsTopic({ owns }: Owner, topic: string): boolean {

@@ -1,8 +1,21 @@
-import { ClusterPart, ClusterPlace, matchesGlob } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ClusterPart,
+  ClusterPlace,
+  matchesGlob,
+} from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 
-const patterns = z.array(z.string().regex(/^[a-z0-9.*?-]{1,253}$/,
- 'must be a name in Kubernetes, of lower-case letters, digits, dots and dashes, with the wildcards * and ?')).min(1).max(200);
+const patterns = z
+  .array(
+    z
+      .string()
+      .regex(
+        /^[a-z0-9.*?-]{1,253}$/,
+        'must be a name in Kubernetes, of lower-case letters, digits, dots and dashes, with the wildcards * and ?',
+      ),
+  )
+  .min(1)
+  .max(200);
 
 /** As an environment owns it. */
 export const ownedCluster = z.strictObject({
@@ -15,15 +28,25 @@ export const ownedCluster = z.strictObject({
 export const grantedCluster = ownedCluster.extend({ namespaces: patterns });
 
 /** Whether anything of the place lies in the part: enough to be owned. */
-export function touchesCluster(part: ClusterPart, place: ClusterPlace): boolean {
-  const among = (all: string[] | undefined, name: string) => all?.some(pattern => matchesGlob(pattern, name)) ?? true;
-  return matchesGlob(part.cluster, place.cluster) && among(part.namespaces, place.namespace) &&
-    (place.name === undefined || among(part.names, place.name));
+export function touchesCluster(
+  part: ClusterPart,
+  place: ClusterPlace,
+): boolean {
+  const among = (all: string[] | undefined, name: string) =>
+    all?.some(pattern => matchesGlob(pattern, name)) ?? true;
+  return (
+    matchesGlob(part.cluster, place.cluster) &&
+    among(part.namespaces, place.namespace) &&
+    (place.name === undefined || among(part.names, place.name))
+  );
 }
 
 /** Whether all of the place lies in the part: needed to be granted. */
 export function coversCluster(part: ClusterPart, place: ClusterPlace): boolean {
-  return touchesCluster(part, place) && (place.name !== undefined || part.names === undefined);
+  return (
+    touchesCluster(part, place) &&
+    (place.name !== undefined || part.names === undefined)
+  );
 }
 
 /** To follow "the". */

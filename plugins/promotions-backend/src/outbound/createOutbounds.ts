@@ -174,10 +174,12 @@ export function createOutbounds(options: {
   return {
     outboundFor: (entity, { for: stages, beforeEffect } = {}) => ({
       repository: async url => repository(await reachOf(entity, stages), url),
-cluster: async place => {
-const { permissions, reach } = await reachOf(entity, stages);
-assertReached(permissions.clusterRefusal(place) ?? reach.cluster(place));
-},
+      cluster: async place => {
+        const { permissions, reach } = await reachOf(entity, stages);
+        assertReached(
+          permissions.clusterRefusal(place) ?? reach.cluster(place),
+        );
+      },
       fetch: async (text, request) => {
         const { permissions, reach } = await reachOf(entity, stages);
         const { url, rules } = allowed(
@@ -208,7 +210,7 @@ assertReached(permissions.clusterRefusal(place) ?? reach.cluster(place));
         url: url => refusalOf(permissions.url(url)),
         secret: permissions.secretRefusal,
         topic: permissions.topicRefusal,
-cluster: permissions.clusterRefusal,
+        cluster: permissions.clusterRefusal,
       };
     },
     topicRefusal: async (entity, stages, topic) => {

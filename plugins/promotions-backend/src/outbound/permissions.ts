@@ -38,7 +38,7 @@ export interface Permissions {
   /** The same of a topic of the events service. */
   topicRefusal(topic: string): string | undefined;
   /** The same of a place in a Kubernetes cluster. */
-clusterRefusal(place: ClusterPlace): string | undefined;
+  clusterRefusal(place: ClusterPlace): string | undefined;
 }
 
 /**
@@ -133,7 +133,12 @@ export function permissionsFor(
       options.secrets.has(name) && secretNames().has(name)
         ? undefined
         : lacks(`use the secret ${name}`, 'secrets'),
-clusterRefusal: place => grants.some(grant => grant.clusters?.some(part => coversCluster(part, place))) ? undefined : lacks(`reach the ${shownPlace(place)}`, 'clusters'),
+    clusterRefusal: place =>
+      grants.some(grant =>
+        grant.clusters?.some(part => coversCluster(part, place)),
+      )
+        ? undefined
+        : lacks(`reach the ${shownPlace(place)}`, 'clusters'),
     topicRefusal: topic => {
       if (isOwnTopic(topic)) {
         return `Pipelines may not publish to the topic ${topic}: it belongs to promotions themselves. Use another one.`;

@@ -2,7 +2,13 @@ import { fillIn } from '../document/checks/configuration';
 import { templateExpressions } from '../expression';
 import { pipelineContext, stageContext } from '../expression/gateContext';
 import { memberNames } from '../expression/uses';
-import { ClusterPlace, Pipeline, Stage, StepBundle, StepDefinition } from '../model';
+import {
+  ClusterPlace,
+  Pipeline,
+  Stage,
+  StepBundle,
+  StepDefinition,
+} from '../model';
 
 /** What a stage names, as far as its document tells. @public */
 export interface NamedPlaces {
@@ -46,9 +52,9 @@ export function placesNamed(
     pipeline: pipelineContext(pipeline),
   };
   const add = (value: unknown, values: Record<string, unknown> = known) => {
-const filled = fillIn(value, values);
-clusters.push(...clusterIn(filled));
-for (const { key, text } of textsIn(filled)) {
+    const filled = fillIn(value, values);
+    clusters.push(...clusterIn(filled));
+    for (const { key, text } of textsIn(filled)) {
       addresses.add(text);
       (/branch|tag$/i.test(key) ? branches : paths).add(text);
     }
@@ -88,7 +94,7 @@ for (const { key, text } of textsIn(filled)) {
     paths,
     branches,
     secrets,
-clusters,
+    clusters,
     targets: stage.targets.map(({ name }) => name),
   };
 }
@@ -120,7 +126,10 @@ function parametersOf(
 }
 
 function clusterIn(config: unknown): ClusterPlace[] {
-  const { cluster, namespace, name } = Object(config) as Record<string, unknown>;
+  const { cluster, namespace, name } = Object(config) as Record<
+    string,
+    unknown
+  >;
   return typeof cluster === 'string' && typeof namespace === 'string'
     ? [{ cluster, namespace, ...(typeof name === 'string' && { name }) }]
     : [];

@@ -32,9 +32,13 @@ export type OwnedHost = Fields<typeof ownedHostFields>;
 
 /** @public */
 export const clusterPartFields = {
-  cluster: text.describe('Name of a Kubernetes cluster, with the wildcards `*` and `?`.'),
+  cluster: text.describe(
+    'Name of a Kubernetes cluster, with the wildcards `*` and `?`.',
+  ),
   namespaces: list('With the wildcards `*` and `?`. Default: all.').optional(),
-  names: list('Names of objects, with the wildcards `*` and `?`. Default: all.').optional(),
+  names: list(
+    'Names of objects, with the wildcards `*` and `?`. Default: all.',
+  ).optional(),
 };
 
 /** Kubernetes clusters, or a part of them, as granted or owned. @public */

@@ -58,10 +58,14 @@ function problemOf(
       parsed.error,
     )}`;
   }
-  const { repositories = [], urls = [], clusters = [] } = source.needs?.(parsed.data) ?? {};
+  const {
+    repositories = [],
+    urls = [],
+    clusters = [],
+  } = source.needs?.(parsed.data) ?? {};
   return [
     ...repositories.map(url => reach.repository(url)),
     ...urls.map(url => reach.url(url)),
-...clusters.map(place => reach.cluster?.(place)),
+    ...clusters.map(place => reach.cluster?.(place)),
   ].find(refusal => refusal !== undefined);
 }

@@ -125,7 +125,12 @@ function checkNeeds(
   if (!needs || !reach) {
     return;
   }
-  const { repositories = [], urls = [], topics = [], clusters = [] } = needs(data);
+  const {
+    repositories = [],
+    urls = [],
+    topics = [],
+    clusters = [],
+  } = needs(data);
   const refusals = [
     ...repositories.map(url => ({ url, message: ask(url, reach.repository) })),
     ...urls.map(url => ({ url, message: ask(url, reach.url) })),
@@ -133,8 +138,10 @@ function checkNeeds(
       url,
       message: reach.topic && ask(url, reach.topic),
     })),
-...clusters.map(place => ({
-url: place.namespace, message: hasTemplate(place) ? undefined : reach.cluster?.(place)})),
+    ...clusters.map(place => ({
+      url: place.namespace,
+      message: hasTemplate(place) ? undefined : reach.cluster?.(place),
+    })),
   ];
   for (const { url, message } of refusals) {
     if (message !== undefined) {

@@ -71,7 +71,9 @@ function placesOf(owns: OwnedPlaces): string[] {
       part(url, branches, paths),
     ),
     ...owns.hosts.map(({ host, paths }) => part(host, paths)),
-...(owns.clusters ?? []).map(({ cluster, namespaces, names }) => part(cluster, namespaces, names)),
+    ...(owns.clusters ?? []).map(({ cluster, namespaces, names }) =>
+      part(cluster, namespaces, names),
+    ),
     ...owns.secrets.map(name => `secrets.${name}`),
     ...owns.topics,
     ...owns.targets,
