@@ -5,7 +5,6 @@ import {
 } from '@backstage/backend-plugin-api';
 import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { JsonObject } from '@backstage/types';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
@@ -45,7 +44,7 @@ const podinfo = {
  * @throws Error with the errors of the document
  */
 export async function startBackend(options: {
-  plane: Pick<ControlPlane, 'config'>;
+  plane: Pick<ControlPlane, 'discovery'>;
   document: string;
   promotions?: JsonObject;
   /** Of a backend before this one. */
@@ -58,7 +57,7 @@ export async function startBackend(options: {
   const backend = await startTestBackend({
     features: [
       promotionsPlugin,
-      kubernetesPlugin,
+      plane.discovery.factory,
       kubernetesModule,
       createServiceFactory({
         service: signalsServiceRef,
@@ -87,8 +86,7 @@ export async function startBackend(options: {
         data: {
           app: { baseUrl: 'http://localhost:3000' },
           backend: { baseUrl: 'http://localhost:7007' },
-          kubernetes: plane.config,
-          promotions: {
+                    promotions: {
             workingDirectory,
             limits: { drain: '1s' },
             ...options.promotions,

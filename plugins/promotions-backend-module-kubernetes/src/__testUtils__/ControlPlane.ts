@@ -1,14 +1,8 @@
-import {
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
+import { mockServices } from '@backstage/backend-test-utils';
 import { JsonObject } from '@backstage/types';
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,17 +23,13 @@ export class ControlPlane {
     limited: randomUUID(),
     'wrong-token': randomUUID(),
   };
-  readonly clusters = new Clusters({
-    auth: mockServices.auth(),
-    discovery: mockServices.discovery.mock({
-      getBaseUrl: async plugin =>
-        `http://localhost:${this.#backend?.server.port()}/api/${plugin}`,
-    }),
-  });
+/** Leads to the Kubernetes plugin. */
+readonly discovery = mockServices.discovery.mock({ getBaseUrl: async plugin => `http://localhost:${this.#pluginPort}/api/${plugin}` });
+readonly clusters = new Clusters({ auth: mockServices.auth(), discovery: this.discovery });
   readonly #folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
   readonly #programs: Program[] = [];
   #server?: Program;
-  #backend?: TestBackend;
+  #pluginPort?: string;
 
   private constructor(
     private readonly ports: Record<'api' | 'etcd' | 'peer', number>,
@@ -125,7 +115,6 @@ export class ControlPlane {
   }
 
   async stop(): Promise<void> {
-    await this.#backend?.stop();
     await Promise.all(this.#programs.map(program => program.stop()));
     rmSync(this.#folder, { recursive: true, force: true });
   }
@@ -155,20 +144,13 @@ export class ControlPlane {
       'initial-cluster': `default=${peers}`,
       'unsafe-no-fsync': true,
     });
+const portFile = this.#file('port');
+this.#run(process.execPath, { config: JSON.stringify(this.config), portFile }, [join(__dirname, 'kubernetesPlugin.mjs')]);
     await this.up();
     if (controllers.length > 0) {
       this.#runControllers(controllers);
     }
-    this.#backend = await startTestBackend({
-      features: [
-        kubernetesPlugin,
-        catalogServiceMock.factory(),
-        mockServices.rootConfig.factory({ data: { kubernetes: this.config } }),
-      ],
-    });
-    // The plugin loads its libraries at the first request, which would time out on a busy machine.
-    await import('@kubernetes/client-node');
-    await until(() => this.#isReady());
+this.#pluginPort = await until(async () => (await this.#isReady()) && existsSync(portFile) && readFileSync(portFile, 'utf8'));
   }
 
   #runControllers(controllers: string[]) {

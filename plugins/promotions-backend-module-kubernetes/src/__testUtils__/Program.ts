@@ -8,11 +8,11 @@ export class Program {
 
   constructor(
     private readonly command: string,
-    flags: Record<string, string | number | boolean>,
+    flags: Record<string, string | number | boolean>, before: string[] = [],
   ) {
     this.#child = spawn(
       command,
-      Object.entries(flags).map(([key, value]) => `--${key}=${value}`),
+      [...before, ...Object.entries(flags).map(([key, value]) => `--${key}=${value}`)],
       {
         env: { PATH: process.env.PATH, NODE_ENV: 'test' },
         stdio: ['ignore', 'ignore', 'pipe'],
