@@ -86,7 +86,7 @@ export async function startBackend(options: {
         data: {
           app: { baseUrl: 'http://localhost:3000' },
           backend: { baseUrl: 'http://localhost:7007' },
-                    promotions: {
+          promotions: {
             workingDirectory,
             limits: { drain: '1s' },
             ...options.promotions,

@@ -2,7 +2,13 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { JsonObject } from '@backstage/types';
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,9 +29,15 @@ export class ControlPlane {
     limited: randomUUID(),
     'wrong-token': randomUUID(),
   };
-/** Leads to the Kubernetes plugin. */
-readonly discovery = mockServices.discovery.mock({ getBaseUrl: async plugin => `http://localhost:${this.#pluginPort}/api/${plugin}` });
-readonly clusters = new Clusters({ auth: mockServices.auth(), discovery: this.discovery });
+  /** Leads to the Kubernetes plugin. */
+  readonly discovery = mockServices.discovery.mock({
+    getBaseUrl: async plugin =>
+      `http://localhost:${this.#pluginPort}/api/${plugin}`,
+  });
+  readonly clusters = new Clusters({
+    auth: mockServices.auth(),
+    discovery: this.discovery,
+  });
   readonly #folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
   readonly #programs: Program[] = [];
   #server?: Program;
@@ -144,13 +156,22 @@ readonly clusters = new Clusters({ auth: mockServices.auth(), discovery: this.di
       'initial-cluster': `default=${peers}`,
       'unsafe-no-fsync': true,
     });
-const portFile = this.#file('port');
-this.#run(process.execPath, { config: JSON.stringify(this.config), portFile }, [join(__dirname, 'kubernetesPlugin.mjs')]);
+    const portFile = this.#file('port');
+    this.#run(
+      process.execPath,
+      { config: JSON.stringify(this.config), portFile },
+      [join(__dirname, 'kubernetesPlugin.mjs')],
+    );
     await this.up();
     if (controllers.length > 0) {
       this.#runControllers(controllers);
     }
-this.#pluginPort = await until(async () => (await this.#isReady()) && existsSync(portFile) && readFileSync(portFile, 'utf8'));
+    this.#pluginPort = await until(
+      async () =>
+        (await this.#isReady()) &&
+        existsSync(portFile) &&
+        readFileSync(portFile, 'utf8'),
+    );
   }
 
   #runControllers(controllers: string[]) {

@@ -8,11 +8,15 @@ export class Program {
 
   constructor(
     private readonly command: string,
-    flags: Record<string, string | number | boolean>, before: string[] = [],
+    flags: Record<string, string | number | boolean>,
+    before: string[] = [],
   ) {
     this.#child = spawn(
       command,
-      [...before, ...Object.entries(flags).map(([key, value]) => `--${key}=${value}`)],
+      [
+        ...before,
+        ...Object.entries(flags).map(([key, value]) => `--${key}=${value}`),
+      ],
       {
         env: { PATH: process.env.PATH, NODE_ENV: 'test' },
         stdio: ['ignore', 'ignore', 'pipe'],

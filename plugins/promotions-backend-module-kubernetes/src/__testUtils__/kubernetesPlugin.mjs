@@ -6,7 +6,11 @@ import { parseArgs } from 'node:util';
 import '@kubernetes/client-node';
 
 const require = createRequire(import.meta.url);
-const { mockServices, startTestBackend } = require('@backstage/backend-test-utils');
+const {
+  mockServices,
+  startTestBackend,
+} = require('@backstage/backend-test-utils');
+
 const { values } = parseArgs({ strict: false });
 
 // As a backend does outside tests.
@@ -15,7 +19,9 @@ process.on('uncaughtException', error => console.error(error));
 const { server } = await startTestBackend({
   features: [
     require('@backstage/plugin-kubernetes-backend').default,
-    mockServices.rootConfig.factory({ data: { kubernetes: JSON.parse(values.config) } }),
+    mockServices.rootConfig.factory({
+      data: { kubernetes: JSON.parse(values.config) },
+    }),
   ],
 });
 writeFileSync(values.portFile, String(server.port()));
