@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { pullRequestContract } from '@promotions/demo/forges';
 import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
 import { forgeCall } from './__testUtils__/forgeCall';
 import { GithubPullRequests } from './GithubPullRequests';
@@ -39,13 +39,18 @@ const open = (change = {}) =>
     body: 'Why',
     ...change,
   });
-const merge = async (
-  method: 'merge' | 'squash' | 'rebase' = 'merge',
-  change: { head?: string } = {},
-) => {
+const merge = async (method: 'merge' | 'squash' | 'rebase' = 'merge') => {
   const { number, head } = await provider.get(forgeCall(github), 1);
-  return provider.merge(forgeCall(github), { number, head, method, ...change });
+  return provider.merge(forgeCall(github), { number, head, method });
 };
+
+pullRequestContract(() => ({
+  forge: github,
+  provider,
+  call: forgeCall(github),
+  commentsOf: number =>
+    github.pulls[number - 1].comments.map(({ body }) => body),
+}));
 
 describe('pull requests on GitHub', () => {
   it('are for the hosts that administrators have configured', () => {
@@ -53,30 +58,6 @@ describe('pull requests on GitHub', () => {
     // That one is known to every Backstage.
     expect(provider.handles('https://github.com/acme/deploy')).toBe(true);
     expect(provider.handles('https://git.example.com/a/b.git')).toBe(false);
-  });
-
-  it('are opened, found by their branches in any state, and read', async () => {
-    expect(await provider.find(forgeCall(github), branches)).toEqual([]);
-    const opened = await open();
-    expect(opened).toEqual({
-      id: 'PR_1',
-      number: 1,
-      url: `${github.git.baseUrl}/git/deploy/pull/1`,
-      state: 'open',
-      title: 'Two',
-      body: 'Why',
-      ...branches,
-      head: await github.head('change/one'),
-    });
-    expect(await provider.get(forgeCall(github), 1)).toEqual(opened);
-    await github.close(1);
-    const second = await open({ title: 'Again' });
-    expect(await provider.find(forgeCall(github), branches)).toEqual([
-      second,
-      { ...opened, state: 'closed' },
-    ]);
-    const others = { ...branches, targetBranch: 'release' };
-    expect(await provider.find(forgeCall(github), others)).toEqual([]);
   });
 
   it('are asked for at the API of the integration, for their repository', async () => {
@@ -115,20 +96,6 @@ describe('pull requests on GitHub', () => {
 describe('a pull request is not merged', () => {
   beforeEach(() => open());
 
-  it('where it conflicts, for good', async () => {
-    await github.commit({ 'a.txt': 'a: 3\n' });
-    expect(await merge()).toEqual({
-      state: 'impossible',
-      message:
-        'Pull request #1 conflicts with branch "main". Promote again to start from its current state.',
-    });
-  });
-
-  it('where it was closed', async () => {
-    await github.close(1);
-    expect(await merge()).toMatchObject({ state: 'impossible' });
-  });
-
   it('where the repository does not allow the method', async () => {
     github.allowed = ['squash'];
     expect(await merge('rebase')).toMatchObject({
@@ -136,13 +103,6 @@ describe('a pull request is not merged', () => {
       message: expect.stringContaining('rebase merges are not allowed'),
     });
     expect(await merge('squash')).toMatchObject({ state: 'merged' });
-  });
-
-  it('while its newest commit is another one', async () => {
-    expect(await merge('merge', { head: 'a'.repeat(40) })).toMatchObject({
-      state: 'waiting',
-    });
-    expect(github.asked.some(asked => asked.startsWith('PUT'))).toBe(false);
   });
 
   it('while GitHub does not know yet whether it can be', async () => {
@@ -266,31 +226,8 @@ describe('a pull request is not merged', () => {
   });
 });
 
-describe('closing', () => {
-  const comment = 'Superseded by #2.';
-  const close = (number = 1) =>
-    provider.close(forgeCall(github), { number, comment });
-
-  beforeEach(async () => {
-    await open();
-  });
-
-  it('says why, once, however often it is done', async () => {
-    github.intercept = (moment, asked) =>
-      moment === 'after' && asked.startsWith('PATCH') ? 'cut' : undefined;
-    await expect(close()).rejects.toThrow();
-    github.pulls[0].state = 'open';
-    github.intercept = () => undefined;
-    expect(await close()).toMatchObject({ number: 1, state: 'closed' });
-    expect(await close()).toMatchObject({ state: 'closed' });
-    expect(github.pulls[0].comments).toEqual([{ id: 1, body: comment }]);
-  });
-
-  it('leaves alone what was merged', async () => {
-    await github.merge(1);
-    expect(await close()).toMatchObject({ state: 'merged' });
-    expect(github.pulls[0].comments).toEqual([]);
-  });
+describe('superseding', () => {
+  beforeEach(() => open());
 
   it('finds what is open, on as many pages as there are', async () => {
     const [first] = github.pulls;
@@ -314,7 +251,6 @@ describe('what GitHub answers otherwise', () => {
   };
 
   it.each([
-    [429, { 'retry-after': '7' }, {}, 7_000],
     [403, { 'retry-after': '120' }, {}, 120_000],
     [
       403,
@@ -327,8 +263,6 @@ describe('what GitHub answers otherwise', () => {
     ],
     [403, {}, { message: 'You have exceeded a secondary rate limit.' }, 60_000],
     [429, {}, {}, 60_000],
-    [429, { 'retry-after': '0' }, {}, 1_000],
-    [429, { 'retry-after': '999999' }, {}, 3_600_000],
   ])(
     'asks to come back later: %i %j %j',
     async (status, headers, body, retryAfterMs) => {
@@ -340,34 +274,9 @@ describe('what GitHub answers otherwise', () => {
     },
   );
 
-  it.each([
-    [401, 'does not accept the credentials'],
-    [403, 'do not allow this'],
-    [404, 'does not exist, or'],
-    [422, 'rejected the request'],
-  ])('is final: %i', async (status, message) => {
-    answering(status, {}, { message: `No, ${TOKEN}!` });
-    const refused = await get().catch(error => error);
-    expect(refused).toBeInstanceOf(TerminalError);
-    expect(refused.message).toContain(message);
-    expect(refused.message).not.toContain(TOKEN);
-  });
-
-  it.each([500, 502, 503])('may pass: %i', async status => {
-    answering(status);
-    const refused = await get().catch(error => error);
-    expect(refused).not.toBeInstanceOf(TerminalError);
-    expect(refused.message).toContain(`answered ${status}`);
-  });
-
   it('is no request opened, where it lists them instead', async () => {
     answering(200, {}, []);
     await expect(open()).rejects.toThrow('has moved');
-  });
-
-  it('is told where it is not what was expected', async () => {
-    answering(200, {}, { number: 'one' });
-    await expect(get()).rejects.toThrow('is not valid');
   });
 
   it('says why a request cannot be opened', async () => {
@@ -383,12 +292,6 @@ describe('what GitHub answers otherwise', () => {
 describe('a repository is not asked', () => {
   const find = (change: Parameters<typeof forgeCall>[1], by = provider) =>
     by.find(forgeCall(github, change), branches);
-
-  it('without credentials', async () => {
-    await expect(find({ token: null })).rejects.toThrow(
-      'There are no credentials for pull requests',
-    );
-  });
 
   it('whose address is not one of GitHub', async () => {
     await expect(

@@ -122,28 +122,14 @@ export class GithubPullRequests implements PullRequestProvider {
     targetBranch: string,
   ): Promise<PullRequest[]> {
     const api = GithubApi.of(call, this.options);
-    const found: PullRequest[] = [];
-    for (let page = 1; page <= OPEN.pages; page++) {
-      const listed = await api.ask(
-        {
-          path: '/pulls',
-          query: {
-            state: 'open',
-            base: targetBranch,
-            sort: 'created',
-            direction: 'desc',
-            per_page: String(OPEN.perPage),
-            page: String(page),
-          },
-        },
-        { status: 200, schema: listSchema },
-      );
-      found.push(...listed.map(toPullRequest));
-      if (listed.length < OPEN.perPage) {
-        break;
-      }
-    }
-    return found;
+    const query = {
+      state: 'open',
+      base: targetBranch,
+      sort: 'created',
+      direction: 'desc',
+    };
+    const found = await api.pages({ path: '/pulls', query }, listSchema, OPEN);
+    return found.map(toPullRequest);
   }
 
   async #change(

@@ -4,8 +4,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { refusalSchema } from './answers';
 
-const MAX_TEXT = 300;
-
 /** An answer that is none to what was asked, in plain words. */
 export function refusalOf(
   { status }: OutboundResponse,
@@ -50,7 +48,5 @@ export function refusalText(body: unknown): string {
     ...errors.map(error => (typeof error === 'string' ? error : error.message)),
   ]
     .filter(Boolean)
-    .join('; ')
-    .replace(/\p{Cc}/gu, ' ')
-    .slice(0, MAX_TEXT);
+    .join('; ');
 }

@@ -2,7 +2,7 @@ import { createMockDirectory } from '@backstage/backend-test-utils';
 import { readdirSync } from 'node:fs';
 import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
 import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
-import { mergeIn } from './__testUtils__/Scratch';
+import { mergeIn } from '@promotions/demo/forges';
 
 /** The machine may have other things to do. */
 jest.setTimeout(120_000);
@@ -141,7 +141,7 @@ it('tells which commits and pull requests come, and which a rollback takes back'
     {
       commit: merge,
       subject: 'Merge pull request #12 from ada/cart',
-      author: 'GitHub',
+      author: 'Forge',
       at: expect.any(String),
       url: `${page}/commit/${merge}`,
       changeRequest,
@@ -149,7 +149,7 @@ it('tells which commits and pull requests come, and which a rollback takes back'
     {
       commit: proposed,
       subject: 'Add a cart',
-      author: 'GitHub',
+      author: 'Forge',
       at: expect.any(String),
       url: `${page}/commit/${proposed}`,
       changeRequest,

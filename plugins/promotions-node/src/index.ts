@@ -11,6 +11,7 @@ export * from './files/folders';
 export * from './files/textFile';
 export * from './files/walk';
 export * from './forges';
+export * from './ForgeApi';
 export * from './histories';
 export * from './outbound';
 export * from './ownRepository';

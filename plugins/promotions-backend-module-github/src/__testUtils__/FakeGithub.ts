@@ -33,7 +33,7 @@ import {
   pageQuery,
   updateSchema,
 } from './requests';
-import { commitIn, git, mergeIn } from './Scratch';
+import { commitIn, git, mergeIn } from '@promotions/demo/forges';
 
 export const TOKEN = 'ghs_a-token-that-nobody-may-see';
 /** The repositories of the git server lie below it. */

@@ -57,11 +57,20 @@ describe('the API of a forge', () => {
     expect(status).toBe(200);
   });
 
+  it('may have names with encoded slashes', async () => {
+    const url = `${base()}/projects/team%2F.config/commits/release%2F1.2`;
+    expect(await outbound(base()).fetch(url, { forge })).toMatchObject({
+      status: 200,
+    });
+  });
+
   it.each([
     ['elsewhere', () => `http://${server.host}/api/v4/repos`],
     ['beside it', () => `http://${server.host}/api/v33`],
     ['above it', () => `${base()}/../v4`],
     ['above it, hidden', () => `${base()}/%2e%2e%2fv4`],
+    ['above it, by a hidden slash', () => `${base()}/..%2Fv4`],
+    ['above it, within a name', () => `${base()}/a%2f..%2f..`],
     ['on another host', () => 'https://example.com/api/v3/repos'],
   ])('is nothing that lies %s', async (_where, url) => {
     await expect(outbound(base()).fetch(url(), { forge })).rejects.toThrow(

@@ -23,7 +23,10 @@ export function isBelow(api: URL, url: URL): boolean {
   return (
     url.origin === api.origin &&
     (url.pathname === base || url.pathname.startsWith(`${base}/`)) &&
-    // Some servers would take these for dots and slashes of the path.
-    !/%(2e|2f|5c)/i.test(url.pathname.slice(base.length))
+    // Names of projects and branches have encoded slashes. Some servers decode
+    // them before they resolve dots, so no dots may stand alone between them.
+    !/%(2e|5c)|(\/|%2f)\.\.?($|[/;]|%2f|%3b)/i.test(
+      url.pathname.slice(base.length),
+    )
   );
 }

@@ -1,35 +1,23 @@
-import {
-  ForgeBusyError,
-  OutboundResponse,
-} from '@promotions/backstage-plugin-promotions-node';
+import { ForgeBusyError } from './pullRequests';
 
 const SHORTEST_MS = 1_000;
 const LONGEST_MS = 60 * 60 * 1000;
-/** What GitHub asks of whoever it has told nothing else. */
+/** Where the forge does not say how long. */
 const USUAL_MS = 60_000;
 
-/** When to come back, where GitHub accepts no more requests for a while. */
-export function busyUntil(
-  { status, headers, body }: OutboundResponse,
+/** When to come back, where a forge accepts no more requests for a while. */
+export function forgeBusy(
+  forge: string,
+  headers: Record<string, string>,
   now: Date,
-): ForgeBusyError | undefined {
-  if (status !== 403 && status !== 429) {
-    return undefined;
-  }
+): ForgeBusyError {
   const wait = waitOf(headers, now);
-  if (
-    wait === undefined &&
-    status === 403 &&
-    !/secondary rate limit|abuse detection/i.test(body)
-  ) {
-    return undefined;
-  }
   const milliseconds = Math.min(
     LONGEST_MS,
     Math.max(SHORTEST_MS, wait ?? USUAL_MS),
   );
   return new ForgeBusyError(
-    `GitHub accepts no more requests for ${Math.ceil(
+    `${forge} accepts no more requests for ${Math.ceil(
       milliseconds / 1000,
     )} s. The request is repeated then.`,
     milliseconds,
@@ -47,8 +35,10 @@ function waitOf(
       : Date.parse(after) - now.getTime();
     return Number.isNaN(wait) ? USUAL_MS : wait;
   }
-  if (headers['x-ratelimit-remaining'] === '0') {
-    const reset = Number(headers['x-ratelimit-reset']) * 1000;
+  const limit = (name: string) =>
+    headers[`x-ratelimit-${name}`] ?? headers[`ratelimit-${name}`];
+  if (limit('remaining') === '0') {
+    const reset = Number(limit('reset')) * 1000;
     return Number.isNaN(reset) ? USUAL_MS : reset - now.getTime();
   }
   return undefined;

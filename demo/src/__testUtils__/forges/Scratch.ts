@@ -10,10 +10,10 @@ const environment = {
   ...process.env,
   GIT_CONFIG_NOSYSTEM: '1',
   GIT_CONFIG_GLOBAL: '/dev/null',
-  GIT_AUTHOR_NAME: 'GitHub',
-  GIT_AUTHOR_EMAIL: 'noreply@github.example',
-  GIT_COMMITTER_NAME: 'GitHub',
-  GIT_COMMITTER_EMAIL: 'noreply@github.example',
+  GIT_AUTHOR_NAME: 'Forge',
+  GIT_AUTHOR_EMAIL: 'noreply@forge.example',
+  GIT_COMMITTER_NAME: 'Forge',
+  GIT_COMMITTER_EMAIL: 'noreply@forge.example',
 };
 
 export async function git(cwd: string, ...args: string[]): Promise<string> {
@@ -90,7 +90,7 @@ async function inClone<T>(
   branch: string | undefined,
   work: (dir: string) => Promise<T>,
 ): Promise<T> {
-  const dir = await mkdtemp(join(tmpdir(), 'promotions-github-'));
+  const dir = await mkdtemp(join(tmpdir(), 'promotions-forge-'));
   try {
     const of = branch ? ['--branch', branch] : [];
     await git(dir, 'clone', '--quiet', ...of, bare, '.');

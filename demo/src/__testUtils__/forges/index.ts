@@ -1,0 +1,3 @@
+export * from './grantedCall';
+export * from './pullRequestContract';
+export * from './Scratch';

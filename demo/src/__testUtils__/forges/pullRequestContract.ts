@@ -1,0 +1,192 @@
+/* eslint-disable jest/no-export -- the tests of each forge run these */
+import {
+  ForgeCall,
+  isTerminal,
+  PullRequestProvider,
+} from '@promotions/backstage-plugin-promotions-node';
+
+/** What a simulated forge answers. */
+export interface Answer {
+  status: number;
+  body?: unknown;
+  headers?: Record<string, string>;
+}
+
+/** A simulated forge with one repository, as the contract drives it. */
+export interface SimulatedForge {
+  commit(files: Record<string, string>): Promise<string>;
+  head(branch: string): Promise<string | undefined>;
+  file(path: string): Promise<string>;
+  /** As a person does. */
+  close(number: number): Promise<unknown>;
+  merge(number: number): Promise<unknown>;
+  intercept(
+    moment: 'before' | 'after',
+    request: string,
+  ): Answer | 'cut' | 'hang' | undefined;
+}
+
+/**
+ * What the steps rely on, whatever the forge. Before each test, `a.txt` has to
+ * be `a: 1` on `main` and `a: 2` on `change/one`, without any request.
+ */
+export function pullRequestContract(
+  current: () => {
+    forge: SimulatedForge;
+    provider: Required<PullRequestProvider>;
+    call: ForgeCall;
+    commentsOf(number: number): unknown[];
+  },
+): void {
+  describe('the contract of pull requests', () => {
+    const branches = { sourceBranch: 'change/one', targetBranch: 'main' };
+    let forge: SimulatedForge;
+    let provider: Required<PullRequestProvider>;
+    let call: ForgeCall;
+    const open = () =>
+      provider.open(call, { ...branches, title: 'Two', body: 'Why' });
+    const get = () => provider.get(call, 1);
+    const close = () => provider.close(call, { number: 1, comment: 'Old.' });
+    const merge = async (change = {}) =>
+      provider.merge(call, {
+        number: 1,
+        head: (await get()).head,
+        method: 'merge',
+        ...change,
+      });
+    const loseAnswerTo = (method: string) => {
+      forge.intercept = (moment, asked) =>
+        moment === 'after' && asked.startsWith(method) ? 'cut' : undefined;
+    };
+    const errorAt = (answer: Answer) => {
+      forge.intercept = () => answer;
+      return get().catch(error => error);
+    };
+
+    beforeEach(async () => {
+      ({ forge, provider, call } = current());
+      await open();
+    });
+
+    it('finds them by their branches in any state, newest first', async () => {
+      const first = await get();
+      expect(first).toEqual({
+        id: expect.any(String),
+        number: 1,
+        url: expect.stringMatching(/^http.*\/1$/),
+        state: 'open',
+        title: 'Two',
+        body: 'Why',
+        ...branches,
+        head: await forge.head('change/one'),
+      });
+      await forge.close(1);
+      const second = await open();
+      expect(await provider.find(call, branches)).toEqual([
+        second,
+        { ...first, state: 'closed' },
+      ]);
+      expect(await provider.findOpen(call, 'main')).toEqual([second]);
+      for (const other of [{ sourceBranch: 'x' }, { targetBranch: 'x' }]) {
+        expect(await provider.find(call, { ...branches, ...other })).toEqual(
+          [],
+        );
+      }
+    });
+
+    it('lets the step look again if another was quicker to open one', async () => {
+      const error = await open().catch(thrown => thrown);
+      expect(error.message).toContain('already exists');
+      expect(isTerminal(error)).toBe(false);
+    });
+
+    it('changes title and description', async () => {
+      const texts = { number: 1, title: 'Three', body: 'Ü <!-- mark -->' };
+      await provider.edit(call, texts);
+      expect(await get()).toMatchObject(texts);
+    });
+
+    it('merges once and tells the commit, also if the answer was lost', async () => {
+      loseAnswerTo('PUT');
+      await expect(merge()).rejects.toThrow();
+      const merged = { state: 'merged', mergeCommit: await forge.head('main') };
+      expect(await merge()).toEqual(merged);
+      expect(await get()).toMatchObject(merged);
+      expect(await forge.file('a.txt')).toBe('a: 2');
+    });
+
+    it('gives up on a conflict', async () => {
+      await forge.commit({ 'a.txt': 'a: 3\n' });
+      expect(await merge()).toEqual({
+        state: 'impossible',
+        message: expect.stringContaining(
+          '1 conflicts with branch "main". Promote again to start from its current state.',
+        ),
+      });
+    });
+
+    it('gives up on one that was closed', async () => {
+      await forge.close(1);
+      expect(await merge()).toMatchObject({ state: 'impossible' });
+    });
+
+    it('merges no other commit than it was asked to', async () => {
+      expect(await merge({ head: 'a'.repeat(40) })).toMatchObject({
+        state: 'waiting',
+      });
+      expect(await forge.file('a.txt')).toBe('a: 1');
+    });
+
+    it('says once why it closes, however often it is done', async () => {
+      loseAnswerTo('POST');
+      await expect(close()).rejects.toThrow();
+      expect(await close()).toMatchObject({ number: 1, state: 'closed' });
+      expect(await close()).toMatchObject({ state: 'closed' });
+      expect(current().commentsOf(1)).toEqual(['Old.']);
+    });
+
+    it('does not close what was merged', async () => {
+      await forge.merge(1);
+      expect(await close()).toMatchObject({ state: 'merged' });
+      expect(current().commentsOf(1)).toEqual([]);
+    });
+
+    it('tells refusals from outages, and shows no part of the token', async () => {
+      const token = call.repository.credentials!.password;
+      // The second one is where the text is cut off.
+      const body = { message: token.padEnd(290) + token };
+      for (const [status, message] of [
+        [401, 'does not accept the credentials'],
+        [403, 'do not allow this'],
+        [404, 'does not exist, or'],
+        [422, 'rejected the request'],
+        [500, 'answered 500'],
+        [503, 'answered 503'],
+        [200, 'is not valid'],
+      ] as const) {
+        const error = await errorAt({ status, body });
+        expect(error.message).toContain(message);
+        expect(error.message).not.toContain(token.slice(0, 8));
+        expect(isTerminal(error)).toBe(status >= 400 && status < 500);
+      }
+    });
+
+    it('comes back when it is asked to, within a second and an hour', async () => {
+      for (const [after, retryAfterMs] of [
+        ['7', 7_000],
+        ['0', 1_000],
+        ['999999', 3_600_000],
+        ['soon', 60_000],
+      ] as const) {
+        expect(
+          await errorAt({ status: 429, headers: { 'retry-after': after } }),
+        ).toMatchObject({ name: 'ForgeBusyError', retryAfterMs });
+      }
+    });
+
+    it('asks nothing without credentials', async () => {
+      call = { ...call, repository: { url: call.repository.url } };
+      await expect(get()).rejects.toThrow('There are no credentials');
+    });
+  });
+}
