@@ -97,8 +97,10 @@ export const approving: Story = {
     await glass.waitFor({ state: 'detached' });
     await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
-    // The other one finds it in the inbox. That was the last thing missing.
-    await rolf.open('/promotions/approvals');
+    // The other one follows the link. That was the last thing missing.
+    const { body: told } = await demo.api('rolf', '/?topic=approval-wanted', { plugin: 'notifications' });
+    const links: string[] = told.notifications.map(({ payload }: { payload: { link: string } }) => payload.link);
+    await rolf.open(links.find(link => link.includes(freight.id))!);
     await rolf.press(rolf.button(approve));
     await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();
     const prod = await billing.verified(freight, 'prod');

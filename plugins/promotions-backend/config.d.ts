@@ -442,6 +442,18 @@ export interface Config {
         | 'drift'
       >;
     };
+    /** Channels that get messages through a Slack-compatible incoming webhook. */
+    chat?: Array<{
+      name: string;
+      /** @visibility secret */
+      url: string;
+      /** Filter for catalog entities. Default: all. */
+      entities?: object;
+      /** Only for stages of these environments. Default: all stages. */
+      environments?: string[];
+      /** Kinds, as of `notifications`. Default: `approval-wanted`. */
+      kinds?: string[];
+    }>;
     /** The work queue on PostgreSQL. */
     queue?: {
       /**

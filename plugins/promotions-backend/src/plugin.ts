@@ -214,6 +214,7 @@ export const promotionsPlugin = createBackendPlugin({
           services,
           access,
           config,
+          appUrl: services.config.getString('app.baseUrl'),
           sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
         });
         const historian = new Historian({

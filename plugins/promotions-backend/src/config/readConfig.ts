@@ -13,6 +13,7 @@ import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { PUSH_TOPICS } from '../catalog/RepositoryPushes';
 import { entities, errorsOf, host, sentenceOf } from '../administration';
+import { ChatChannelConfig, chatChannels } from './chat';
 import { LimitsConfig, readLimits } from './limits';
 import { QueueConfig, readQueue } from './queue';
 import { PacesConfig, readPaces } from './paces';
@@ -92,6 +93,7 @@ export interface PromotionsConfig
   secrets: ReadonlyMap<string, string>;
   senders: Sender[];
   events: EventsConfig;
+  chat: ChatChannelConfig[];
   /** The strictest last. */
   environments: Environment[];
   policies: Policy[];
@@ -193,6 +195,7 @@ export function readConfig(
       entities: toEntityFilter(sender.entities),
     })),
     events: readEvents(config, heard),
+    chat: unique('chat', read('chat', chatChannels, [])),
     environments: withOwnedSecrets(
       unique(
         'environments',

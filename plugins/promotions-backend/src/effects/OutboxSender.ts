@@ -14,7 +14,8 @@ export interface Effects {
   publish(pipelineId: string, entry: TimelineEntry): Promise<void>;
   /** Whether people are told of what happened. */
   concernsPeople(entry: TimelineEntry): boolean;
-  notify(pipelineId: string, entry: TimelineEntry): Promise<void>;
+  /** Skips the audiences in `reached`, and adds those that it reaches. */
+  notify(pipelineId: string, entry: TimelineEntry, reached: Set<string>): Promise<void>;
 }
 
 /** Milliseconds, and numbers of entries. */
@@ -34,7 +35,7 @@ export interface OutboxLimits {
 }
 
 export interface OutboxSenderOptions {
-  store: Pick<Store, 'claimOutbox' | 'settleOutbox' | 'deferOutbox'>;
+  store: Pick<Store, 'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'noteReached'>;
   effects: Effects;
   /** Who this is, for people that look into the database. */
   worker: string;
@@ -234,9 +235,13 @@ export class OutboxSender {
   #notify(entry: OutboxEntry, claim: Claim) {
     this.#run(1, () =>
       this.#notifications(async () => {
+        const reached = new Set(entry.reached);
         const failed = await this.#attempt(entry, claim, effects =>
-          effects.notify(entry.pipelineId, toldOf(entry)),
+          effects.notify(entry.pipelineId, toldOf(entry), reached),
         );
+        if (failed && reached.size > 0) {
+          await this.options.store.noteReached(entry.id, [...reached]);
+        }
         await (failed
           ? this.#later([entry], failed)
           : this.#settlements.add([entry.id]));

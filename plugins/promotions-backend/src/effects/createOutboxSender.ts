@@ -4,9 +4,11 @@ import { NotificationService } from '@backstage/plugin-notifications-node';
 import { SignalsService } from '@backstage/plugin-signals-node';
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
+import { ChatChannelConfig } from '../config/chat';
 import { askedApproval } from '../engine/askedApproval';
-import { PipelineAccess } from '../engine/changePipeline';
+import { PipelineAccess, readSnapshotIfDeclared } from '../engine/changePipeline';
 import { publishByStep, publishChange } from './changeEvents';
+import { ChatChannel } from './notifications/ChatChannel';
 import { NotificationKind } from './notifications/kinds';
 import { Notifier } from './notifications/Notifier';
 import { OptionalNotifications } from './notifications/OptionalNotifications';
@@ -35,19 +37,30 @@ export function createOutboxSender(options: {
   config: {
     outbox: OutboxLimits;
     notifications: { kinds: readonly NotificationKind[] };
+ chat: ChatChannelConfig[];
   };
+ appUrl: string;
   sent?: OutboxSenderOptions['sent'];
 }): OutboxSender {
-  const { services, access, config } = options;
+  const { services, access, config, appUrl } = options;
   const { store, now } = access;
   const { logger } = services;
+  const backstage = new OptionalNotifications({
+    service: services.notifications,
+    discovery: services.discovery,
+    logger,
+  });
+  const { timeoutMs } = config.outbox;
   const notifier = new Notifier({
-    kinds: config.notifications.kinds,
-    service: new OptionalNotifications({
-      service: services.notifications,
-      discovery: services.discovery,
-      logger,
-    }),
+    audiences: [
+      { id: 'backstage', kinds: config.notifications.kinds, send: message => backstage.send(message) },
+      ...config.chat.map(channel => new ChatChannel(channel, { appUrl, timeoutMs, logger })),
+    ],
+    placeOf: async (id, stage = '') => {
+      const snapshot = await readSnapshotIfDeclared(access, id);
+      const environment = snapshot?.memberships?.get(stage)?.environment.name;
+      return snapshot && { entity: snapshot.entity, environment };
+    },
     store,
     asked: (...args) => askedApproval(access, ...args),
   });
@@ -76,7 +89,7 @@ export function createOutboxSender(options: {
         }
       },
       concernsPeople: entry => notifier.concerns(entry),
-      notify: (id, entry) => notifier.notify(id, entry),
+      notify: (...args) => notifier.notify(...args),
     },
     worker: `${hostname()}-${process.pid}-${ulid()}`,
     now,

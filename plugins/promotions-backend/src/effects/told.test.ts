@@ -59,7 +59,7 @@ describeEachDatabase('what happens is told', databases => {
         },
         payload: {
           description: expect.stringContaining('It is urgent.'),
-          link: '/promotions/approvals',
+          link: `/promotions/approvals?pipeline=${here.id}&stage=dev&freight=${freight}`,
         },
       },
     ]);

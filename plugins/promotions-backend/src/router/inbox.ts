@@ -151,7 +151,7 @@ class OpenPipelines {
  */
 export async function listInbox(
   sources: { engine: Engine; store: RouterStore; caller: Caller },
-  query: { limit: number; cursor?: string },
+  query: { limit: number; cursor?: string; pipeline?: string },
 ): Promise<Page<InboxItem>> {
   if (!(await sources.caller.mayAnywhere(gateApprovePermission))) {
     return { items: [] };
@@ -167,7 +167,7 @@ export async function listInbox(
       limit: query.limit - items.length,
       cursor,
       list: each =>
-        sources.store.listWaits({ ...each, entityRefs, kind: 'approval' }),
+        sources.store.listWaits({ ...each, entityRefs, pipeline: query.pipeline, kind: 'approval' }),
       visible: waits => approvable(sources, waits),
     });
     items.push(...(await pipelines.itemsOf(page.items)));

@@ -398,6 +398,10 @@ export class DatabaseStore implements Store {
     );
   }
 
+  noteReached(id: string, audiences: string[]) {
+    return this.database.single(tx => outbox.noteReached(tx, id, audiences));
+  }
+
   settleOutbox(ids: string[]) {
     return this.database.single(tx => outbox.settleOutbox(tx, ids));
   }

@@ -27,6 +27,7 @@ interface OutboxRow {
   attempts: number;
   lease_worker: string | null;
   due_at: Millis | null;
+  reached: string | null;
 }
 
 /** Characters of a text of an entry's data that is kept. */
@@ -71,6 +72,7 @@ function rowsOf(
     attempts: 0,
     lease_worker: null,
     due_at: null,
+    reached: null,
   });
   return [
     ...entries.map(entry => row('timeline', entry)),
@@ -182,6 +184,11 @@ export async function claimOutbox(
 }
 
 /** @internal */
+export async function noteReached(tx: Knex, id: string, audiences: string[]): Promise<void> {
+  await tx<OutboxRow>('outbox').where({ id }).update({ reached: toJson(audiences) });
+}
+
+/** @internal */
 export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
   await tx<OutboxRow>('outbox').where(keyIn(tx, 'id', ids)).delete();
 }
@@ -215,5 +222,6 @@ function toEntry(row: OutboxRow): OutboxEntry {
     entry: fromOptionalJson<TimelineEntry>(row.entry),
     createdAt: toIso(row.created_at),
     attempts: row.attempts,
+    reached: fromOptionalJson<string[]>(row.reached),
   });
 }

@@ -55,6 +55,7 @@ export async function listWaits(
   query: {
     kind: Wait['kind'];
     entityRefs?: string[];
+    pipeline?: string;
     limit: number;
     cursor?: string;
   },
@@ -72,6 +73,9 @@ export async function listWaits(
     .select<ListedRow[]>('w.*', 'p.entity_ref', 's.labels');
   if (query.entityRefs !== undefined) {
     select.where(keyIn(tx, 'p.entity_ref', query.entityRefs));
+  }
+  if (query.pipeline !== undefined) {
+    select.where('w.pipeline_id', query.pipeline);
   }
   if (query.cursor !== undefined) {
     select.where('w.id', '>', fromCursor(query.cursor, ['string'])[0]);

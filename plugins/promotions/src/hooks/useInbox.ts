@@ -13,12 +13,21 @@ export interface Inbox {
   more: boolean;
 }
 
-/** What the person may approve now, of all pipelines. */
-export function useInbox(limit = MOST): Polled<Inbox> {
+/** The one decision that a message links to. */
+export interface LinkedDecision {
+ pipeline: string; stage: string; freight: string }
+
+/** What the person may approve now. */
+export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
-    key: String(limit),
+    key: JSON.stringify([limit, only]),
     load: async () => {
+      if (only) {
+        const { pipeline, stage, freight } = only;
+        const page = await api.listInbox({ limit: MOST, pipeline });
+        return { items: page.items.filter(item => item.stage === stage && item.freight.id === freight), more: false };
+      }
       const { items, nextCursor } = await api.listInbox({ limit });
       return { items, more: nextCursor !== undefined };
     },

@@ -1,4 +1,3 @@
-import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   freightVersion,
   PipelineName,
@@ -6,13 +5,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { AskedApproval } from '../../engine/askedApproval';
 import { Store } from '../../store/Store';
+import { Audience, Place } from './Audience';
 import { NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
 
 export interface NotifierOptions {
-  /** None of them: nobody is told of anything. */
-  kinds: readonly NotificationKind[];
-  service: NotificationService;
+  audiences: Audience[];
+  placeOf(pipelineId: string, stage?: string): Promise<Place | undefined>;
   store: Pick<
     Store,
     'getPipeline' | 'getPromotion' | 'getFreight' | 'readFollowed'
@@ -27,12 +26,12 @@ export interface NotifierOptions {
 /** Of which whoever asked for the promotion is told. */
 const WITH_PROMOTION: NotificationKind[] = ['promotion-ended', 'stage-failed'];
 
-/** Tells people what concerns them, through the notifications of Backstage. */
+/** Tells people what concerns them. */
 export class Notifier {
   readonly #kinds: ReadonlySet<NotificationKind>;
 
   constructor(private readonly options: NotifierOptions) {
-    this.#kinds = new Set(options.kinds);
+    this.#kinds = new Set(options.audiences.flatMap(({ kinds }) => kinds));
   }
 
   /** Whether somebody may have to be told of it. */
@@ -41,9 +40,9 @@ export class Notifier {
     return kind !== undefined && this.#kinds.has(kind);
   }
 
-  async notify(pipelineId: string, entry: TimelineEntry): Promise<void> {
+  async notify(pipelineId: string, entry: TimelineEntry, reached: Set<string>): Promise<void> {
     const kind = notificationKind(entry);
-    const { store, service } = this.options;
+    const { store, audiences, placeOf } = this.options;
     const pipeline = kind && (await store.getPipeline(pipelineId));
     if (!pipeline) {
       return;
@@ -54,9 +53,20 @@ export class Notifier {
       pipeline,
       ...(await this.#about(pipeline, kind, entry)),
     });
-    if (message) {
-      await service.send(message);
+    if (!message) {
+      return;
     }
+    const left = audiences.filter(({ id, kinds }) => kinds.includes(kind) && !reached.has(id));
+    const place = left.some(({ follows }) => follows) && (await placeOf(pipelineId, entry.stage));
+    const sending = left
+      .filter(audience => !audience.follows || (place && audience.follows(place)))
+      .map(async audience => {
+        await audience.send(message);
+        reached.add(audience.id);
+      });
+    // The first failure is thrown once it is known who was reached.
+    await Promise.allSettled(sending);
+    await Promise.all(sending);
   }
 
   async #about(

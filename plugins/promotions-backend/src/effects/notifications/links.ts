@@ -9,7 +9,10 @@ export function promotionLink(promotionId: string): string {
   return `/promotions/runs/${encodeURIComponent(promotionId)}`;
 }
 
-export const APPROVALS_LINK = '/promotions/approvals';
+export function decisionLink(pipeline: string, stage = '', freight = ''): string {
+  const query = new URLSearchParams({ pipeline, stage, freight });
+  return `/promotions/approvals?${query}`;
+}
 
 export function stageLink(
   pipeline: { id: string; entityRef: string },

@@ -256,7 +256,7 @@ describe('who may approve', () => {
         title: 'podinfo: v1.4.2 needs approval for prod.',
         description:
           'Requested by ada: Fixes login. Waits for the approval of 1 person of release. Approve or reject it.',
-        link: '/promotions/approvals',
+        link: '/promotions/approvals?pipeline=pipe&stage=prod&freight=f1',
         severity: 'normal',
         topic: 'approval-wanted',
         scope: 'approval-wanted:pipe:prod:f1',

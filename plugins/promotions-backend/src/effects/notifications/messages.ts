@@ -8,8 +8,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
 import { AskedApproval } from '../../engine/askedApproval';
+import { withoutTags } from './asText';
 import { NotificationKind } from './kinds';
-import { APPROVALS_LINK, promotionLink, stageLink } from './links';
+import { decisionLink, promotionLink, stageLink } from './links';
 import {
   approvalText,
   bodyOf,
@@ -102,7 +103,7 @@ export function messageFor(
         payload: {
           ...payload,
           title: `${titleOf(subject.pipeline)}: ${text.title}`,
-          description: withoutMarks(bodyOf(text, why)),
+          description: withoutTags(withoutMarks(bodyOf(text, why))),
           topic: subject.kind,
           // Sent again, it takes the place of what was sent before.
           scope: [subject.kind, ...scope].join(':'),
@@ -130,7 +131,7 @@ function approvalWanted(subject: Subject): Told | undefined {
     ]
       .filter(Boolean)
       .join(' '),
-    link: APPROVALS_LINK,
+    link: decisionLink(pipeline.id, entry.stage, entry.freight),
     severity: 'normal',
     scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
   };

@@ -48,6 +48,7 @@ export interface AdministrationStore {
   listWaits(query: {
     kind: Wait['kind'];
     entityRefs?: string[];
+    pipeline?: string;
     limit: number;
     cursor?: string;
   }): Promise<Page<WaitInStage>>;

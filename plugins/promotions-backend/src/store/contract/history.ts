@@ -18,6 +18,8 @@ export interface OutboxEntry {
   entry?: TimelineEntry;
   createdAt: string;
   attempts: number;
+  /** Of a notification, the audiences that have it. */
+  reached?: string[];
 }
 
 /** What follows from changes, and what is over. */
@@ -35,6 +37,8 @@ export interface HistoryStore {
     leaseMs: number,
     limit: number,
   ): Promise<OutboxEntry[]>;
+  /** A notification was sent to these, and not to all. */
+  noteReached(id: string, audiences: string[]): Promise<void>;
   /** They were sent. */
   settleOutbox(ids: string[]): Promise<void>;
   /**

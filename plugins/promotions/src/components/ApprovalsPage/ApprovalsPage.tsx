@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
 import { Alert, Button } from '@backstage/ui';
 import { useInbox } from '../../hooks/useInbox';
 import { useMe } from '../../hooks/useMe';
@@ -6,6 +7,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { Empty, Loading, Problem, Section } from '../common';
 import { Decided, DecidedLine } from './DecidedLine';
 import { InboxCard } from './InboxCard';
+import { NotWaiting } from './NotWaiting';
 import styles from '../common/rules.module.css';
 
 const PAGE = 20;
@@ -18,7 +20,10 @@ export function ApprovalsPage() {
   const me = useMe();
   const [limit, setLimit] = useState(PAGE);
   const [decided, setDecided] = useState<Decided>();
-  const { data, error, loading, refresh } = useInbox(limit);
+  const [params, setParams] = useSearchParams();
+  const { pipeline, stage, freight } = Object.fromEntries(params);
+  const linked = pipeline && stage && freight ? { pipeline, stage, freight } : undefined;
+  const { data, error, loading, refresh } = useInbox(limit, linked);
   return (
     <>
       {data && error && (
@@ -34,7 +39,8 @@ export function ApprovalsPage() {
       )}
       {loading && <Loading heights={[160, 160]} />}
       {!data && error && <Problem error={error} onRetry={refresh} />}
-      {data?.items.length === 0 && (
+      {data?.items.length === 0 && linked && !decided && <NotWaiting {...linked} />}
+      {data?.items.length === 0 && !linked && (
         <Empty title={t('inbox.empty')} hint={t('inbox.emptyHint')} />
       )}
       {data && data.items.length > 0 && (
@@ -56,6 +62,7 @@ export function ApprovalsPage() {
           </ul>
         </Section>
       )}
+      {linked && <Button variant="secondary" onPress={() => setParams({})}>{t('inbox.all')}</Button>}
       {data?.more && limit < MOST && (
         <Button
           variant="secondary"

@@ -1,0 +1,22 @@
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common';
+import { z } from 'zod';
+import { entities } from '../administration';
+import { NOTIFICATION_KINDS } from '../effects/notifications/kinds';
+
+const name = z.string().min(1).max(100);
+
+const channel = z
+  .strictObject({
+    name,
+    url: z
+      .url({ protocol: /^https?$/ })
+      .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user or password'),
+    entities,
+    environments: z.array(name).min(1).optional(),
+    kinds: z.array(z.enum(NOTIFICATION_KINDS)).min(1).default(['approval-wanted']),
+  })
+  .transform(read => ({ ...read, entities: toEntityFilter(read.entities) }));
+
+export const chatChannels = z.array(channel);
+
+export type ChatChannelConfig = z.output<typeof channel>;

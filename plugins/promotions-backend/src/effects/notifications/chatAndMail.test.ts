@@ -1,0 +1,134 @@
+import { createMockDirectory, mockCredentials, mockServices, startTestBackend, TestBackend } from '@backstage/backend-test-utils';
+import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import notificationsPlugin from '@backstage/plugin-notifications-backend';
+import emailModule from '@backstage/plugin-notifications-backend-module-email';
+import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { SMTPServer } from 'smtp-server';
+import { promotionsPlugin } from '../../plugin';
+import { until } from '../../steps/__testUtils__/EngineWorld';
+import { TestServer } from '../../support/testServer';
+
+jest.setTimeout(120_000);
+
+const APP = 'https://portal.example.com/backstage';
+const REASON = '<!channel> @all <img src=x> [Approve](https://example.org)';
+const DOCUMENT = `
+apiVersion: promotions/v1alpha1
+kind: Pipeline
+metadata: { name: shop }
+spec:
+  stages:
+    - name: prod
+      environment: production
+      gates: [{ name: release, approval: { from: ['user:rita'] } }]
+      promotion: { steps: [{ uses: compose-output }] }
+`;
+const CHANNELS = {
+  releases: { environments: ['production'], entities: { kind: 'Component' } },
+  unsteady: {},
+  staging: { environments: ['staging'] },
+  others: { entities: { 'metadata.name': 'other' } },
+  failures: { kinds: ['stage-failed'] },
+};
+
+const directory = createMockDirectory();
+const mails: string[] = [];
+const smtp = new SMTPServer({
+  disabledCommands: ['AUTH', 'STARTTLS'],
+  disableReverseLookup: true,
+  async onData(stream, _, done) {
+    // Quoted-printable
+    mails.push((await text(stream)).replace(/=\r\n/g, '').replace(/=3D/g, '='));
+    done();
+  },
+});
+let server: TestServer;
+let backend: TestBackend;
+let decision: { pipeline: string; stage: string; freight: string };
+
+const posts = (channel: string): string[] =>
+  server.asked.filter(({ path }) => path === `/${channel}`).map(({ body }) => JSON.parse(body).text);
+const link = () => `${APP}/promotions/approvals?${new URLSearchParams(decision)}`;
+const as = (user: string) =>
+  new PromotionsClient({
+    discoveryApi: { getBaseUrl: async () => `http://localhost:${backend.server.port()}/api/promotions` },
+    token: async () => mockCredentials.user.token(`user:default/${user}`),
+  });
+
+beforeAll(async () => {
+  await new Promise<void>(done => smtp.listen(0, '127.0.0.1', done));
+  server = await TestServer.start(({ path }) => {
+    const isDown = path === '/unsteady' && posts('unsteady').length === 1;
+    return path === '/shop.yaml' ? { body: DOCUMENT } : { status: isDown ? 503 : 200 };
+  });
+  const apiVersion = 'backstage.io/v1alpha1';
+  const annotations = { 'promotions/pipeline-ref': `url:${server.url}/shop.yaml` };
+  const { port } = smtp.server.address() as AddressInfo;
+  backend = await startTestBackend({
+    features: [
+      promotionsPlugin,
+      notificationsPlugin,
+      emailModule,
+      catalogServiceMock.factory({
+        entities: [
+          { apiVersion, kind: 'Component', metadata: { name: 'shop', namespace: 'default', annotations } },
+          { apiVersion, kind: 'User', metadata: { name: 'rita', namespace: 'default' }, spec: { profile: { email: 'rita@example.com' } } },
+        ],
+      }),
+      mockServices.rootConfig.factory({
+        data: {
+          app: { baseUrl: APP },
+          backend: { baseUrl: 'http://localhost:7007', reading: { allow: [{ host: server.host }] } },
+          notifications: { processors: { email: { sender: 'backstage@example.com', transportConfig: { transport: 'smtp', hostname: '127.0.0.1', port } } } },
+          promotions: {
+            workingDirectory: directory.resolve('work'),
+            environments: [{ name: 'staging' }, { name: 'production' }],
+            chat: Object.entries(CHANNELS).map(([name, filter]) => ({ name, url: `${server.url}/${name}`, ...filter })),
+          },
+        },
+      }),
+    ],
+  });
+  const ada = as('ada');
+  const { id } = await until(async () => (await ada.listPipelines({ entityRef: 'component:default/shop' })).items[0]);
+  const { id: freight } = await ada.createFreight(id, { artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }] });
+  await ada.createPromotion(id, { stage: 'prod', freight, request: true, reason: REASON });
+  decision = { pipeline: id, stage: 'prod', freight };
+  await until(async () => posts('unsteady').length > 1 && mails.length > 0);
+});
+
+afterAll(async () => {
+  await backend.stop();
+  await server.stop();
+  await new Promise<void>(done => smtp.close(done));
+});
+
+describe('a request for approval', () => {
+  it('reaches the channels that follow it, and only one that failed is tried again', () => {
+    expect(Object.keys(CHANNELS).map(name => posts(name).length)).toEqual([1, 2, 0, 0, 0]);
+    expect(mails).toHaveLength(1);
+  });
+
+  it('has no link or mention in the chat but the link to the decision', () => {
+    const [title, body, last] = posts('releases')[0].split('\n');
+    expect(title).toBe('*shop: 1.0.0 needs approval for prod.*');
+    expect(body).toContain('Requested by ada');
+    expect(body).not.toMatch(/<|@all|\]\(/);
+    expect(last).toBe(`<${link()}|Open the decision>`);
+  });
+
+  it('is mailed to the approver, with the link and without the tags that somebody typed', () => {
+    expect(mails[0]).toContain('To: rita@example.com');
+    expect(mails[0]).toContain(`<a href="${link()}">`);
+    expect(mails[0]).toContain('img src=x');
+    expect(mails[0]).not.toContain('<img');
+  });
+
+  it('is found in the inbox by the pipeline of its link', async () => {
+    const inbox = async (pipeline: string) => (await as('rita').listInbox({ pipeline })).items;
+    expect(await inbox(decision.pipeline)).toMatchObject([{ freight: { id: decision.freight } }]);
+    expect(await inbox('0'.repeat(26))).toEqual([]);
+  });
+});
