@@ -98,8 +98,12 @@ export const approving: Story = {
     await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
     // The other one follows the link. That was the last thing missing.
-    const { body: told } = await demo.api('rolf', '/?topic=approval-wanted', { plugin: 'notifications' });
-    const links: string[] = told.notifications.map(({ payload }: { payload: { link: string } }) => payload.link);
+    const { body: told } = await demo.api('rolf', '/?topic=approval-wanted', {
+      plugin: 'notifications',
+    });
+    const links: string[] = told.notifications.map(
+      ({ payload }: { payload: { link: string } }) => payload.link,
+    );
     await rolf.open(links.find(link => link.includes(freight.id))!);
     await rolf.press(rolf.button(approve));
     await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();

@@ -16,7 +16,9 @@ export const metrics: Scenario = {
     await lead.open('/catalog/default/group/team-web');
     await page.getByRole('link', { name: 'Charts and deployments' }).click();
     await choose(/Range/, 'Last quarter');
-    const leadTime = page.getByRole('group', { name: 'Lead time for changes' });
+    const leadTime = page.getByRole('region', {
+      name: 'Lead time for changes',
+    });
     await leadTime
       .getByText(
         'Median of 5; 90% within 2 days 2 hr. 1 deployment has no commit time.',

@@ -7,10 +7,14 @@ import { resize, Scheme, WIDTHS } from './visit';
 /** In the page, once it has been put there. */
 declare const axe: typeof Axe;
 
-const CARD = '.bui-Card:has(> .bui-CardHeader h3:text-is("Promotions"))';
-
-/** What is around the pages and the card belongs to Backstage. */
-const ours = (page: Page) => page.locator(`main, ${CARD}, ${DIALOG}`).last();
+/** What is around the pages and the cards belongs to Backstage. */
+function ours(page: Page) {
+  const title = page.url().includes('/group/')
+    ? 'Delivery metrics'
+    : 'Promotions';
+  const card = `.bui-Card:has(> .bui-CardHeader h3:text-is("${title}"))`;
+  return page.locator(`main, ${card}, ${DIALOG}`).last();
+}
 
 /** What keeps somebody from using the screen that is open. */
 export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
@@ -63,13 +67,13 @@ function motion(page: Page): Promise<string[]> {
   );
 }
 
-/** Only the row of versions is meant to be scrolled sideways. */
+/** Only the row of versions and the matrix are meant to be scrolled sideways. */
 function overflow(page: Page): Promise<string[]> {
   return ours(page).evaluate(root => {
     const scrolling = [...root.querySelectorAll('*')].filter(
       element =>
         /auto|scroll/.test(getComputedStyle(element).overflowX) &&
-        !element.matches('[role=listbox], :has(> [role=listbox])'),
+        !element.matches('[role=grid], [role=listbox], :has(> [role=listbox])'),
     );
     return [document.documentElement, root, ...scrolling]
       .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1)

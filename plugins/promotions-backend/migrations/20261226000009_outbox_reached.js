@@ -7,7 +7,10 @@
  */
 exports.up = async function up(knex) {
   await knex.schema.alterTable('outbox', table => {
-    table.text('reached').nullable().comment('JSON: the audiences that have it');
+    table
+      .text('reached')
+      .nullable()
+      .comment('JSON: the audiences that have it');
   });
 };
 

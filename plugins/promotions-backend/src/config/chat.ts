@@ -13,7 +13,10 @@ const channel = z
       .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user or password'),
     entities,
     environments: z.array(name).min(1).optional(),
-    kinds: z.array(z.enum(NOTIFICATION_KINDS)).min(1).default(['approval-wanted']),
+    kinds: z
+      .array(z.enum(NOTIFICATION_KINDS))
+      .min(1)
+      .default(['approval-wanted']),
   })
   .transform(read => ({ ...read, entities: toEntityFilter(read.entities) }));
 

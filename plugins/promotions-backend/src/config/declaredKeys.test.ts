@@ -4,6 +4,8 @@ import path from 'node:path';
 import ts from 'typescript';
 import { readConfig } from './readConfig';
 import { NOTIFICATION_KINDS } from '../effects/notifications/kinds';
+import { createRegistry } from '../engine/registry';
+import { readTemplates } from '../templates/config';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';
 
@@ -61,7 +63,11 @@ const keys = declaredKeys();
 describe('the configuration that is declared', () => {
   it.each(keys)('is read: %s', key => {
     // Nothing that has a meaning anywhere.
-    expect(() => readConfig(withValue(key, [{ no: 'sense' }]))).toThrow(key);
+    const config = withValue(key, [{ no: 'sense' }]);
+    expect(() => {
+      readConfig(config);
+      readTemplates(config, createRegistry());
+    }).toThrow(key);
   });
 
   it('has every limit that is read', () => {

@@ -192,6 +192,7 @@ describeEachDatabase('what follows from a change', databases => {
     const ended = {
       claimOutbox: (...args: Parameters<DatabaseStore['claimOutbox']>) =>
         store.claimOutbox(args[0], args[1], 200, args[3]),
+      noteReached: () => new Promise<never>(() => {}),
       deferOutbox: async () => {
         throw new Error('The process has ended.');
       },

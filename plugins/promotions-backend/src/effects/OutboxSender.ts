@@ -15,7 +15,11 @@ export interface Effects {
   /** Whether people are told of what happened. */
   concernsPeople(entry: TimelineEntry): boolean;
   /** Skips the audiences in `reached`, and adds those that it reaches. */
-  notify(pipelineId: string, entry: TimelineEntry, reached: Set<string>): Promise<void>;
+  notify(
+    pipelineId: string,
+    entry: TimelineEntry,
+    reached: Set<string>,
+  ): Promise<void>;
 }
 
 /** Milliseconds, and numbers of entries. */
@@ -35,7 +39,10 @@ export interface OutboxLimits {
 }
 
 export interface OutboxSenderOptions {
-  store: Pick<Store, 'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'noteReached'>;
+  store: Pick<
+    Store,
+    'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'noteReached'
+  >;
   effects: Effects;
   /** Who this is, for people that look into the database. */
   worker: string;

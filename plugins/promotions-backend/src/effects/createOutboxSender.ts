@@ -6,7 +6,10 @@ import { hostname } from 'node:os';
 import { ulid } from 'ulid';
 import { ChatChannelConfig } from '../config/chat';
 import { askedApproval } from '../engine/askedApproval';
-import { PipelineAccess, readSnapshotIfDeclared } from '../engine/changePipeline';
+import {
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../engine/changePipeline';
 import { publishByStep, publishChange } from './changeEvents';
 import { ChatChannel } from './notifications/ChatChannel';
 import { NotificationKind } from './notifications/kinds';
@@ -37,9 +40,9 @@ export function createOutboxSender(options: {
   config: {
     outbox: OutboxLimits;
     notifications: { kinds: readonly NotificationKind[] };
- chat: ChatChannelConfig[];
+    chat: ChatChannelConfig[];
   };
- appUrl: string;
+  appUrl: string;
   sent?: OutboxSenderOptions['sent'];
 }): OutboxSender {
   const { services, access, config, appUrl } = options;
@@ -53,8 +56,14 @@ export function createOutboxSender(options: {
   const { timeoutMs } = config.outbox;
   const notifier = new Notifier({
     audiences: [
-      { id: 'backstage', kinds: config.notifications.kinds, send: message => backstage.send(message) },
-      ...config.chat.map(channel => new ChatChannel(channel, { appUrl, timeoutMs, logger })),
+      {
+        id: 'backstage',
+        kinds: config.notifications.kinds,
+        send: message => backstage.send(message),
+      },
+      ...config.chat.map(
+        channel => new ChatChannel(channel, { appUrl, timeoutMs, logger }),
+      ),
     ],
     placeOf: async (id, stage = '') => {
       const snapshot = await readSnapshotIfDeclared(access, id);

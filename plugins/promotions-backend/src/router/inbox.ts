@@ -167,7 +167,12 @@ export async function listInbox(
       limit: query.limit - items.length,
       cursor,
       list: each =>
-        sources.store.listWaits({ ...each, entityRefs, pipeline: query.pipeline, kind: 'approval' }),
+        sources.store.listWaits({
+          ...each,
+          entityRefs,
+          pipeline: query.pipeline,
+          kind: 'approval',
+        }),
       visible: waits => approvable(sources, waits),
     });
     items.push(...(await pipelines.itemsOf(page.items)));

@@ -13,7 +13,7 @@ describeSqlite('signals of what somebody may not see', databases => {
     );
     const sent: SignalPayload[] = [];
     const sender = createOutboxSender({
-appUrl: 'https://backstage.example.com',
+      appUrl: 'https://backstage.example.com',
       services: {
         discovery: mockServices.discovery(),
         events: { publish: async () => {}, subscribe: async () => {} },

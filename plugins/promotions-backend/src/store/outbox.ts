@@ -184,8 +184,14 @@ export async function claimOutbox(
 }
 
 /** @internal */
-export async function noteReached(tx: Knex, id: string, audiences: string[]): Promise<void> {
-  await tx<OutboxRow>('outbox').where({ id }).update({ reached: toJson(audiences) });
+export async function noteReached(
+  tx: Knex,
+  id: string,
+  audiences: string[],
+): Promise<void> {
+  await tx<OutboxRow>('outbox')
+    .where({ id })
+    .update({ reached: toJson(audiences) });
 }
 
 /** @internal */

@@ -1,7 +1,7 @@
 /** So many are due at once. */
 const AT_ONCE = 100;
 /** The others leave the processor to the wave first, and then come 50 a second. */
-const HEAD_START_MS = 30_000;
+const HEAD_START_MS = 60_000;
 const EACH_MS = 20;
 
 /**

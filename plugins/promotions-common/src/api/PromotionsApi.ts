@@ -160,7 +160,9 @@ export interface PromotionsApi {
     query?: PageQuery & { target?: string },
   ): Promise<Page<ConditionTransition>>;
   /** What the caller may approve now. */
-  listInbox(query?: PageQuery & { pipeline?: string }): Promise<Page<InboxItem>>;
+  listInbox(
+    query?: PageQuery & { pipeline?: string },
+  ): Promise<Page<InboxItem>>;
   /** Those of the configuration and of the database, in force or to come. */
   listFreezes(query?: PageQuery): Promise<Page<Freeze>>;
   createFreeze(request: FreezeRequest): Promise<Freeze>;

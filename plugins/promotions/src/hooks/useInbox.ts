@@ -15,7 +15,10 @@ export interface Inbox {
 
 /** The one decision that a message links to. */
 export interface LinkedDecision {
- pipeline: string; stage: string; freight: string }
+  pipeline: string;
+  stage: string;
+  freight: string;
+}
 
 /** What the person may approve now. */
 export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
@@ -26,7 +29,12 @@ export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
       if (only) {
         const { pipeline, stage, freight } = only;
         const page = await api.listInbox({ limit: MOST, pipeline });
-        return { items: page.items.filter(item => item.stage === stage && item.freight.id === freight), more: false };
+        return {
+          items: page.items.filter(
+            item => item.stage === stage && item.freight.id === freight,
+          ),
+          more: false,
+        };
       }
       const { items, nextCursor } = await api.listInbox({ limit });
       return { items, more: nextCursor !== undefined };

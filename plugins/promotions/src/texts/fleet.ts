@@ -14,7 +14,8 @@ export const fleetTexts = {
     empty: 'Nothing needs your approval',
     emptyHint: 'Promotions that need your approval appear here.',
     notWaiting: 'This does not wait for you',
-    notWaitingHint: 'It has been decided or withdrawn, or other people are asked.',
+    notWaitingHint:
+      'It has been decided or withdrawn, or other people are asked.',
     all: 'Show all that needs my approval',
     heading: '{{freight}} to {{stage}}',
     show: 'Show on the page of its pipeline',

@@ -47,9 +47,9 @@ export class Outside {
           giveUpAfterMs: 60_000,
         },
         notifications: { kinds: NOTIFICATION_KINDS },
- chat: [],
+        chat: [],
       },
- appUrl: 'https://backstage.example.com',
+      appUrl: 'https://backstage.example.com',
     });
     this.#sender.start();
   }

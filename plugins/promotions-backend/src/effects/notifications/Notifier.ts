@@ -40,7 +40,11 @@ export class Notifier {
     return kind !== undefined && this.#kinds.has(kind);
   }
 
-  async notify(pipelineId: string, entry: TimelineEntry, reached: Set<string>): Promise<void> {
+  async notify(
+    pipelineId: string,
+    entry: TimelineEntry,
+    reached: Set<string>,
+  ): Promise<void> {
     const kind = notificationKind(entry);
     const { store, audiences, placeOf } = this.options;
     const pipeline = kind && (await store.getPipeline(pipelineId));
@@ -56,10 +60,16 @@ export class Notifier {
     if (!message) {
       return;
     }
-    const left = audiences.filter(({ id, kinds }) => kinds.includes(kind) && !reached.has(id));
-    const place = left.some(({ follows }) => follows) && (await placeOf(pipelineId, entry.stage));
+    const left = audiences.filter(
+      ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
+    );
+    const place =
+      left.some(({ follows }) => follows) &&
+      (await placeOf(pipelineId, entry.stage));
     const sending = left
-      .filter(audience => !audience.follows || (place && audience.follows(place)))
+      .filter(
+        audience => !audience.follows || (place && audience.follows(place)),
+      )
       .map(async audience => {
         await audience.send(message);
         reached.add(audience.id);

@@ -1,4 +1,14 @@
-import { createMockDirectory, mockCredentials, mockServices, startTestBackend, TestBackend } from '@backstage/backend-test-utils';
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import {
+  createMockDirectory,
+  mockCredentials,
+  mockServices,
+  startTestBackend,
+  TestBackend,
+} from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
 import emailModule from '@backstage/plugin-notifications-backend-module-email';
@@ -49,11 +59,17 @@ let backend: TestBackend;
 let decision: { pipeline: string; stage: string; freight: string };
 
 const posts = (channel: string): string[] =>
-  server.asked.filter(({ path }) => path === `/${channel}`).map(({ body }) => JSON.parse(body).text);
-const link = () => `${APP}/promotions/approvals?${new URLSearchParams(decision)}`;
+  server.asked
+    .filter(({ path }) => path === `/${channel}`)
+    .map(({ body }) => JSON.parse(body).text);
+const link = () =>
+  `${APP}/promotions/approvals?${new URLSearchParams(decision)}`;
 const as = (user: string) =>
   new PromotionsClient({
-    discoveryApi: { getBaseUrl: async () => `http://localhost:${backend.server.port()}/api/promotions` },
+    discoveryApi: {
+      getBaseUrl: async () =>
+        `http://localhost:${backend.server.port()}/api/promotions`,
+    },
     token: async () => mockCredentials.user.token(`user:default/${user}`),
   });
 
@@ -61,40 +77,90 @@ beforeAll(async () => {
   await new Promise<void>(done => smtp.listen(0, '127.0.0.1', done));
   server = await TestServer.start(({ path }) => {
     const isDown = path === '/unsteady' && posts('unsteady').length === 1;
-    return path === '/shop.yaml' ? { body: DOCUMENT } : { status: isDown ? 503 : 200 };
+    return path === '/shop.yaml'
+      ? { body: DOCUMENT }
+      : { status: isDown ? 503 : 200 };
   });
   const apiVersion = 'backstage.io/v1alpha1';
-  const annotations = { 'promotions/pipeline-ref': `url:${server.url}/shop.yaml` };
+  const annotations = {
+    'promotions/pipeline-ref': `url:${server.url}/shop.yaml`,
+  };
   const { port } = smtp.server.address() as AddressInfo;
+  const scheduler = mockServices.scheduler();
   backend = await startTestBackend({
     features: [
       promotionsPlugin,
       notificationsPlugin,
       emailModule,
+      createServiceFactory({
+        service: coreServices.scheduler,
+        deps: {},
+        factory: () => scheduler,
+      }),
       catalogServiceMock.factory({
         entities: [
-          { apiVersion, kind: 'Component', metadata: { name: 'shop', namespace: 'default', annotations } },
-          { apiVersion, kind: 'User', metadata: { name: 'rita', namespace: 'default' }, spec: { profile: { email: 'rita@example.com' } } },
+          {
+            apiVersion,
+            kind: 'Component',
+            metadata: { name: 'shop', namespace: 'default', annotations },
+          },
+          {
+            apiVersion,
+            kind: 'User',
+            metadata: { name: 'rita', namespace: 'default' },
+            spec: { profile: { email: 'rita@example.com' } },
+          },
         ],
       }),
       mockServices.rootConfig.factory({
         data: {
           app: { baseUrl: APP },
-          backend: { baseUrl: 'http://localhost:7007', reading: { allow: [{ host: server.host }] } },
-          notifications: { processors: { email: { sender: 'backstage@example.com', transportConfig: { transport: 'smtp', hostname: '127.0.0.1', port } } } },
+          backend: {
+            baseUrl: 'http://localhost:7007',
+            reading: { allow: [{ host: server.host }] },
+          },
+          notifications: {
+            processors: {
+              email: {
+                sender: 'backstage@example.com',
+                transportConfig: {
+                  transport: 'smtp',
+                  hostname: '127.0.0.1',
+                  port,
+                },
+              },
+            },
+          },
           promotions: {
             workingDirectory: directory.resolve('work'),
             environments: [{ name: 'staging' }, { name: 'production' }],
-            chat: Object.entries(CHANNELS).map(([name, filter]) => ({ name, url: `${server.url}/${name}`, ...filter })),
+            chat: Object.entries(CHANNELS).map(([name, filter]) => ({
+              name,
+              url: `${server.url}/${name}`,
+              ...filter,
+            })),
           },
         },
       }),
     ],
   });
+  await scheduler.triggerTask('read-documents');
   const ada = as('ada');
-  const { id } = await until(async () => (await ada.listPipelines({ entityRef: 'component:default/shop' })).items[0]);
-  const { id: freight } = await ada.createFreight(id, { artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }] });
-  await ada.createPromotion(id, { stage: 'prod', freight, request: true, reason: REASON });
+  const { id } = await until(
+    async () =>
+      (
+        await ada.listPipelines({ entityRef: 'component:default/shop' })
+      ).items[0],
+  );
+  const { id: freight } = await ada.createFreight(id, {
+    artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
+  });
+  await ada.createPromotion(id, {
+    stage: 'prod',
+    freight,
+    request: true,
+    reason: REASON,
+  });
   decision = { pipeline: id, stage: 'prod', freight };
   await until(async () => posts('unsteady').length > 1 && mails.length > 0);
 });
@@ -107,7 +173,9 @@ afterAll(async () => {
 
 describe('a request for approval', () => {
   it('reaches the channels that follow it, and only one that failed is tried again', () => {
-    expect(Object.keys(CHANNELS).map(name => posts(name).length)).toEqual([1, 2, 0, 0, 0]);
+    expect(Object.keys(CHANNELS).map(name => posts(name).length)).toEqual([
+      1, 2, 0, 0, 0,
+    ]);
     expect(mails).toHaveLength(1);
   });
 
@@ -127,8 +195,11 @@ describe('a request for approval', () => {
   });
 
   it('is found in the inbox by the pipeline of its link', async () => {
-    const inbox = async (pipeline: string) => (await as('rita').listInbox({ pipeline })).items;
-    expect(await inbox(decision.pipeline)).toMatchObject([{ freight: { id: decision.freight } }]);
+    const inbox = async (pipeline: string) =>
+      (await as('rita').listInbox({ pipeline })).items;
+    expect(await inbox(decision.pipeline)).toMatchObject([
+      { freight: { id: decision.freight } },
+    ]);
     expect(await inbox('0'.repeat(26))).toEqual([]);
   });
 });

@@ -9,7 +9,11 @@ export function promotionLink(promotionId: string): string {
   return `/promotions/runs/${encodeURIComponent(promotionId)}`;
 }
 
-export function decisionLink(pipeline: string, stage = '', freight = ''): string {
+export function decisionLink(
+  pipeline: string,
+  stage = '',
+  freight = '',
+): string {
   const query = new URLSearchParams({ pipeline, stage, freight });
   return `/promotions/approvals?${query}`;
 }

@@ -32,7 +32,10 @@ export const approvalOperations = {
     description:
       'Requested promotions, and freight that a policy would promote, oldest first. A page can have fewer items than `limit`, or none. There are more as long as there is a nextCursor.',
     permission: gateApprovePermission,
-    query: z.strictObject({ pipeline: pipelineParams.shape.id.optional(), ...pageFields }),
+    query: z.strictObject({
+      pipeline: pipelineParams.shape.id.optional(),
+      ...pageFields,
+    }),
     result: inboxPageSchema,
     success: { 200: 'A page of the inbox.' },
   }),

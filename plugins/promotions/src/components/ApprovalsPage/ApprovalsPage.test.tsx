@@ -28,7 +28,8 @@ const item = async () =>
   within(await screen.findByRole('article', { name: HEADING }));
 
 describe('the link in a request for approval', () => {
-  const LINK = '/promotions/approvals?pipeline=pipeline-guarded&stage=prod&freight=id-of-calm-fox';
+  const LINK =
+    '/promotions/approvals?pipeline=pipeline-guarded&stage=prod&freight=id-of-calm-fox';
   const other = () => ({ ...makeInboxItem(), stage: 'staging' });
 
   it('opens that decision alone, and leads to the others', async () => {
@@ -36,12 +37,19 @@ describe('the link in a request for approval', () => {
     expect((await item()).getByRole('button', { name: APPROVE })).toBeVisible();
     expect(screen.getAllByRole('article')).toHaveLength(1);
     await userEvent.click(screen.getByText('Show all that needs my approval'));
-    expect(await screen.findByRole('article', { name: '6.6.0 to staging' })).toBeVisible();
+    expect(
+      await screen.findByRole('article', { name: '6.6.0 to staging' }),
+    ).toBeVisible();
   });
 
   it('leads to the pipeline when there is nothing to decide', async () => {
     renderPage(LINK, apiWith(other()));
-    expect(await screen.findByRole('link', { name: /page of its pipeline/ })).toHaveAttribute('href', expect.stringContaining('stage=prod&freight=id-of-calm-fox'));
+    expect(
+      await screen.findByRole('link', { name: /page of its pipeline/ }),
+    ).toHaveAttribute(
+      'href',
+      expect.stringContaining('stage=prod&freight=id-of-calm-fox'),
+    );
     expect(screen.getByText('This does not wait for you')).toBeVisible();
   });
 });

@@ -22,7 +22,8 @@ export function ApprovalsPage() {
   const [decided, setDecided] = useState<Decided>();
   const [params, setParams] = useSearchParams();
   const { pipeline, stage, freight } = Object.fromEntries(params);
-  const linked = pipeline && stage && freight ? { pipeline, stage, freight } : undefined;
+  const linked =
+    pipeline && stage && freight ? { pipeline, stage, freight } : undefined;
   const { data, error, loading, refresh } = useInbox(limit, linked);
   return (
     <>
@@ -39,7 +40,9 @@ export function ApprovalsPage() {
       )}
       {loading && <Loading heights={[160, 160]} />}
       {!data && error && <Problem error={error} onRetry={refresh} />}
-      {data?.items.length === 0 && linked && !decided && <NotWaiting {...linked} />}
+      {data?.items.length === 0 && linked && !decided && (
+        <NotWaiting {...linked} />
+      )}
       {data?.items.length === 0 && !linked && (
         <Empty title={t('inbox.empty')} hint={t('inbox.emptyHint')} />
       )}
@@ -62,7 +65,11 @@ export function ApprovalsPage() {
           </ul>
         </Section>
       )}
-      {linked && <Button variant="secondary" onPress={() => setParams({})}>{t('inbox.all')}</Button>}
+      {linked && (
+        <Button variant="secondary" onPress={() => setParams({})}>
+          {t('inbox.all')}
+        </Button>
+      )}
       {data?.more && limit < MOST && (
         <Button
           variant="secondary"

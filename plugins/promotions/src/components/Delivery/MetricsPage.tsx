@@ -53,7 +53,7 @@ export function MetricsPage() {
                 {METRICS.map(metric => (
                   <Card
                     key={metric}
-                    role="group"
+                    role="region"
                     aria-label={t(`delivery.metric.${metric}`)}
                   >
                     <CardBody className={styles.tile}>

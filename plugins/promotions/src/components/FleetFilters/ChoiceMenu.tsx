@@ -35,7 +35,8 @@ export function ChoiceMenu(props: {
       <MenuAutocompleteListbox
         aria-label={label}
         placeholder={t('filters.search')}
-        maxHeight="320px"
+        maxHeight="min(70vh, 560px)"
+        className={styles.menu}
         virtualized={options.length > MANY}
         selectionMode="multiple"
         escapeKeyBehavior="none"
