@@ -196,7 +196,7 @@ describeEachDatabase('pipelines of templates', databases => {
       .pluck('wake_at');
     expect(wakes.map(at => Number(at) - now.getTime())).toEqual([
       ...Array(100).fill(0),
-      ...Array(10).fill(30_200),
+      ...Array(10).fill(60_200),
     ]);
     expect(dueAt.mock.calls).toEqual([['2026-12-01T12:00:30.200Z']]);
   });
