@@ -237,11 +237,13 @@ export const promotionsPlugin = createBackendPlugin({
           discovery: {
             ...outside,
             source: uses => registry.freightSources.get(uses),
+            histories: registry.commitHistories,
             timeoutMs: config.discovery.timeoutMs,
           },
           discoveryIntervalMs: config.discovery.intervalMs,
           concurrency: config.limits.probes,
         });
+        registry.discoverBy(matches => watcher.discoverWhere(matches));
         const watched = new WatchedPipelines(store, watcher, id =>
           queue.wake({ kind: 'pipeline', id }),
         );

@@ -14,6 +14,13 @@ export interface PromotionsExtensionPoint {
   addStepRunner(...runners: StepRunner[]): void;
   addConditionSource(...sources: ConditionSource[]): void;
   addFreightSource(...sources: FreightSource[]): void;
+  /**
+   * Looks for freight at once in the pipelines that have such a subscription, as
+   * after a webhook. It does not wait for what is found.
+   */
+  discoverNow?(
+    matches: (subscription: { uses: string; config: unknown }) => boolean,
+  ): Promise<void>;
   addCommitHistory?(history: CommitHistory): void;
   addForge?(forge: ForgeProvider): void;
 }

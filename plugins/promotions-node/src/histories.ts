@@ -74,4 +74,12 @@ export interface CommitHistory {
    * @throws any error; the message of a terminal one is for people
    */
   compare?(query: ComparisonQuery): Promise<CommitComparison | undefined>;
+  /**
+   * One commit; undefined where the repository does not have it.
+   *
+   * @throws any error; the message of a terminal one is for people
+   */
+  describe?(
+    query: Omit<HistoryQuery, 'among'>,
+  ): Promise<Pick<ComparedCommit, 'subject' | 'author' | 'at'> | undefined>;
 }

@@ -72,6 +72,14 @@ export interface OutboundRequest {
    * integration that administrators have configured for the repository.
    */
   forge?: { repository: string };
+  /**
+   * A repository of images or charts that is read, with `GET` or `HEAD`. Its
+   * grant counts in place of one for the host: for its own server and, by https,
+   * for the domain above it and those below it, where token services are.
+   * Redirects to other hosts, where the content is stored, are followed without
+   * credentials. The path is not checked: never take it from a document as it is.
+   */
+  registry?: { repository: string };
 }
 
 /** @public */

@@ -54,13 +54,19 @@ export function createConditionSource<TConfig>(
 }
 
 /** @public */
+export type DiscoveredArtifact = Artifact & {
+  /** A git repository and a whole hash. The freight gets this commit as well. */
+  builtFrom?: { repository: string; commit: string };
+};
+
+/** @public */
 export interface Discovery {
   /**
    * Oldest first, and the newest that there is last; what has been returned
    * before may come again. Each that is new becomes freight. Of what is there
    * at the first look only the last one does.
    */
-  artifacts: Artifact[];
+  artifacts: DiscoveredArtifact[];
   /** Handed to the next call; must be JSON. */
   cursor?: unknown;
   /**

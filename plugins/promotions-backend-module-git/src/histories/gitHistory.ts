@@ -6,6 +6,7 @@ import {
 import { Access } from '../git/environment';
 import { GitCall, gitOutput } from '../git/Git';
 import { isUnknown, reach } from '../git/remote';
+import { COMMIT_FORMAT, readCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { compareCommits } from './compareCommits';
 import { createMemory } from './memory';
@@ -34,6 +35,19 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
         read(cache, access, query),
       );
       return among.filter(one => commits.has(one));
+    },
+    async describe({ commit, outbound, repository, signal }) {
+      const found = cache.fetch(
+        await reach(outbound, repository),
+        { ref: commit, detail: 'commits', signal },
+        async directory => {
+          const [{ subject, author, committedAt }] = readCommits(
+            await gitOutput(['log', '-z', '-1', COMMIT_FORMAT, commit, '--'], { cwd: directory, signal }),
+          );
+          return { subject, author, at: committedAt };
+        },
+      );
+      return unlessUnknown(found);
     },
     async compare(query) {
       const { from, to, limit, outbound, repository, signal } = query;

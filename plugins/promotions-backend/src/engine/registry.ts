@@ -12,6 +12,8 @@ import {
  * ones are registered like those of any module.
  */
 export interface Registry extends PromotionsExtensionPoint {
+  /** Says who looks for freight. Until then nothing is watched, and so nothing is woken. */
+  discoverBy(discover: PromotionsExtensionPoint['discoverNow']): void;
   readonly steps: ReadonlyMap<string, StepRunner>;
   readonly conditionSources: ReadonlyMap<string, ConditionSource>;
   readonly freightSources: ReadonlyMap<string, FreightSource>;
@@ -27,6 +29,7 @@ const NAME = /^[A-Za-z][\w.-]{0,99}$/;
  * that the backend does not start.
  */
 export function createRegistry(): Registry {
+  let discover: PromotionsExtensionPoint['discoverNow'];
   const steps = new Map<string, StepRunner>();
   const conditionSources = new Map<string, ConditionSource>();
   const freightSources = new Map<string, FreightSource>();
@@ -42,6 +45,10 @@ export function createRegistry(): Registry {
     },
     addConditionSource: (...sources) =>
       add(conditionSources, 'condition sources', sources),
+    discoverBy: given => {
+      discover = given;
+    },
+    discoverNow: async matches => discover?.(matches),
     addFreightSource: (...sources) =>
       add(freightSources, 'freight sources', sources),
     addCommitHistory: history => {

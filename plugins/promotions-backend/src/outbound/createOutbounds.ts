@@ -19,6 +19,7 @@ import {
 } from '../environments/Environments';
 import { Connections } from './Connections';
 import { checkedFetch } from './fetch';
+import { hostPermission } from './registries';
 import { HostLimits } from './HostLimits';
 import { integrationCredentials } from './integrationCredentials';
 import { checkedAddresses, LookupAll, systemLookup } from './lookup';
@@ -185,7 +186,7 @@ export function createOutbounds(options: {
         const { url, rules } = allowed(
           request.forge
             ? permissions.forge(text, request.forge.repository)
-            : permissions.url(text),
+            : hostPermission(permissions, text, request.registry),
         );
         // What a forge offers is reached by way of the repository.
         const check = (to: URL) =>

@@ -48,6 +48,9 @@ export async function checkedFetch(
     maxBytes: request.maxBytes ?? DEFAULT_MAX_BYTES,
     ca: options.ca,
   };
+  if (request.registry && !['GET', 'HEAD'].includes(prepared.method)) {
+    throw new TerminalError('Registries are only read. Use GET or HEAD.');
+  }
   return withDeadline(request, async signal => {
     let next: Prepared = { ...prepared, signal };
     for (let hops = 0; hops <= MAX_REDIRECTS; hops++) {
@@ -61,7 +64,7 @@ export async function checkedFetch(
       }
       signal.throwIfAborted();
       const response = await send({ ...next, ...route });
-      const target = redirectOf(next.url, response);
+      const target = redirectOf(next.url, response, Boolean(request.registry));
       if (!target) {
         return response;
       }
@@ -97,8 +100,11 @@ async function routeTo(
   };
 }
 
-/** Within the same origin only: another one would need a grant of its own. */
-function redirectOf(url: URL, response: OutboundResponse): URL | undefined {
+/**
+ * Within the same origin only: another one would need a grant of its own. But
+ * registries keep their content on hosts that nobody can list.
+ */
+function redirectOf(url: URL, response: OutboundResponse, toStorage: boolean): URL | undefined {
   const { status, headers } = response;
   if (![301, 302, 303, 307, 308].includes(status) || !headers.location) {
     return undefined;
@@ -106,6 +112,9 @@ function redirectOf(url: URL, response: OutboundResponse): URL | undefined {
   const target = URL.canParse(headers.location, url.href)
     ? parseHttpUrl(new URL(headers.location, url).href)
     : undefined;
+  if (toStorage && target && ['https:', url.protocol].includes(target.protocol)) {
+    return target;
+  }
   if (target?.origin !== url.origin) {
     throw new TerminalError(
       `The other system redirects to ${
@@ -120,6 +129,11 @@ function redirectOf(url: URL, response: OutboundResponse): URL | undefined {
 
 /** As browsers do: only 307 and 308 send the same request again. */
 function redirected(request: Prepared, url: URL, status: number): Prepared {
+  if (url.origin !== request.url.origin) {
+    const { accept = '*/*', 'if-none-match': etag } = request.headers;
+    const headers = checkHeaders({ accept, ...(etag && { 'if-none-match': etag }) });
+    return { ...request, url, headers, body: undefined };
+  }
   const same =
     status === 307 ||
     status === 308 ||

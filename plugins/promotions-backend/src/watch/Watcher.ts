@@ -28,6 +28,7 @@ const LONGEST_HOLD_MS = 60_000;
  * by one of them.
  */
 export class Watcher {
+  readonly #origins = new Map<string, Origin[]>();
   readonly #ticker: Ticker;
   readonly #shared: SharedLooks;
   readonly #turns: Turns;
@@ -78,6 +79,7 @@ export class Watcher {
       keys.add(key);
       this.#ticker.set(key, () => this.#probe(key, probe));
     }
+    this.#origins.set(pipelineId, pipeline.origins);
     for (const origin of pipeline.origins) {
       if (origin.subscriptions.length > 0) {
         const key = `${pipelineId}/origin/${origin.name}`;
@@ -90,6 +92,7 @@ export class Watcher {
 
   /** Stops watching anything of the pipeline. */
   forget(pipelineId: string) {
+    this.#origins.delete(pipelineId);
     this.#ticker.keepOnly(`${pipelineId}/`, new Set());
     this.#askers.forget(pipelineId);
   }
@@ -118,6 +121,17 @@ export class Watcher {
         ask.gate,
       ]);
       this.#ticker.set(key, () => this.#ask(pipelineId, ask));
+    }
+  }
+
+  /** Looks at the origins of all pipelines that have such a subscription. */
+  async discoverWhere(
+    matches: (subscription: Origin['subscriptions'][number]) => boolean,
+  ): Promise<void> {
+    for (const [pipelineId, origins] of this.#origins) {
+      if (origins.some(({ subscriptions }) => subscriptions.some(matches))) {
+        await this.discover(pipelineId);
+      }
     }
   }
 

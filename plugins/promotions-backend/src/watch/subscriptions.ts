@@ -5,18 +5,20 @@ import {
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
-import { FreightSource } from '@promotions/backstage-plugin-promotions-node';
+import { CommitHistory, FreightSource } from '@promotions/backstage-plugin-promotions-node';
 import { Outbounds, stagesOf } from '../outbound';
 import { PipelineAccess } from '../engine/changePipeline';
 import { createAllFreight } from '../engine/commands/createFreight';
 import { SubscriptionState } from '../store/Store';
 import { messageOf } from '../support/messageOf';
 import { AskingPipeline } from './askSource';
+import { withSourceCommits } from './sourceCommits';
 
 /** What looking for freight needs of its surroundings. */
 export interface DiscoveryContext {
   access: PipelineAccess;
   source(uses: string): FreightSource | undefined;
+  histories?: readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
   logger: LoggerService;
   /** Milliseconds for one look. */
@@ -62,8 +64,14 @@ export async function discoverOnce(
     };
     looks.push(await look(context, snapshot, subscription, before));
   }
-  const sets = origin.creation === 'Automatic' ? combine(looks) : [];
-  const notes = looks.flatMap(each => each.notes);
+  const { sets, unread } = await withSourceCommits(
+    origin.creation === 'Automatic' ? combine(looks) : [],
+    {
+      ...context,
+      outbound: context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
+    },
+  );
+  const notes = [...looks.flatMap(each => each.notes), ...unread];
   if (sets.length > 0 || notes.length > 0) {
     const ref = `origin:${origin.name}`;
     await createAllFreight(

@@ -19,6 +19,7 @@ export const imageArtifactFields = {
   repository: text,
   tag: text.optional(),
   digest: text.optional().describe('`sha256:…`'),
+  version: text.optional().describe('What the image says of itself.'),
   createdAt: builtAt,
 };
 

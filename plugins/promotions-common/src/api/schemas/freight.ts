@@ -27,6 +27,7 @@ const imageInput = z.strictObject({
   kind: z.literal('image'),
   repository: line(512),
   tag: line(128).optional(),
+  version: line(128).optional(),
   digest: z
     .string()
     .max(256)

@@ -1,0 +1,14 @@
+import { servesRegistry } from './registries';
+
+it.each([
+  ['https://registry-1.docker.example', 'https://docker.example', true],
+  ['https://gitlab.example', 'https://registry.gitlab.example', true],
+  ['https://git.acme.example', 'https://git.acme.example:5050', true],
+  ['http://registry.example:5000', 'http://registry.example:5000', true],
+  ['http://registry.example', 'https://registry.example', false],
+  ['https://other.cloud.example', 'https://acme.cloud.example', false],
+  ['https://notdocker.example', 'https://docker.example', false],
+  ['https://example', 'https://docker.example', false],
+])('%s is covered by the grant of a registry at %s: %s', (url, registry, is) => {
+  expect(servesRegistry(new URL(url), new URL(registry))).toBe(is);
+});
