@@ -4,6 +4,7 @@ import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotion
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
 import helmModule from '@promotions/backstage-plugin-promotions-backend-module-helm';
+import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import { createRegistry, Registry } from '../../engine/registry';
 import {
   builtInConditionSources,
@@ -27,7 +28,7 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [gitModule, githubModule, helmModule],
+    features: [gitModule, githubModule, helmModule, ociModule],
   });
   await backend.stop();
   return registry;

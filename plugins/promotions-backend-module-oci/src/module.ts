@@ -1,0 +1,33 @@
+import { coreServices, createBackendModule } from '@backstage/backend-plugin-api';
+import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
+import { ecrLogin } from './registry/ecr';
+import { Registries } from './registry/Registries';
+import { createChartSource } from './sources/chartSource';
+import { createImageSource } from './sources/imageSource';
+import { readSecrets } from './webhooks/authentication';
+import { createWebhookRouter, WEBHOOK_PATH } from './webhooks/router';
+
+/**
+ * Adds the freight sources `image` and `chart`, and the webhook of registries.
+ *
+ * @public
+ */
+export const promotionsModuleOci = createBackendModule({
+  pluginId: 'promotions',
+  moduleId: 'oci',
+  register(reg) {
+    reg.registerInit({
+      deps: {
+        config: coreServices.rootConfig,
+        httpRouter: coreServices.httpRouter,
+        promotions: promotionsExtensionPoint,
+      },
+      async init({ config, httpRouter, promotions }) {
+        const registries = new Registries(ecrLogin(config));
+        promotions.addFreightSource(createImageSource(registries), createChartSource(registries));
+        httpRouter.use(createWebhookRouter(readSecrets(config), promotions));
+        httpRouter.addAuthPolicy({ path: WEBHOOK_PATH, allow: 'unauthenticated' });
+      },
+    });
+  },
+});

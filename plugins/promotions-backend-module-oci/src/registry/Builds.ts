@@ -1,0 +1,130 @@
+import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import { hash } from 'node:crypto';
+import { z } from 'zod';
+import { readJson } from './answers';
+import { annotations, Provenance, provenanceOf } from './provenance';
+import { Session } from './Session';
+
+/** What a tag stands for. */
+export interface Build extends Provenance {
+  digest: string;
+  kind: 'image' | 'chart' | 'other';
+  /** Such as `linux/arm/v7`. */
+  platforms: string[];
+}
+
+const headers = {
+  accept: [
+    'application/vnd.oci.image.index.v1+json',
+    'application/vnd.oci.image.manifest.v1+json',
+    'application/vnd.docker.distribution.manifest.list.v2+json',
+    'application/vnd.docker.distribution.manifest.v2+json',
+  ].join(', '),
+};
+
+const CHART = 'application/vnd.cncf.helm.config.v1+json';
+const IMAGES = ['application/vnd.oci.image.config.v1+json', 'application/vnd.docker.container.image.v1+json'];
+
+const text = z.string().optional().catch(undefined);
+const digestSchema = z.string().regex(/^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$/);
+const platformSchema = z.object({ os: text, architecture: text, variant: text });
+const manifestSchema = z.object({
+  schemaVersion: z.number(),
+  annotations,
+  config: z.object({ mediaType: z.string().catch(''), digest: digestSchema }).nullish(),
+  manifests: z.array(z.object({ digest: digestSchema, platform: platformSchema.nullish() })).nullish(),
+});
+const configSchema = platformSchema.extend({
+  created: text,
+  annotations,
+  config: z.object({ Labels: annotations }).nullish(),
+});
+
+/** The builds of one repository. Each is downloaded once, and its layers never. */
+export class Builds {
+  constructor(private readonly session: Session, private readonly api: string) {}
+
+  /** By `HEAD`, which Docker Hub does not count as a pull. */
+  async digestOf(tag: string): Promise<string | undefined> {
+    const url = `${this.api}/manifests/${tag}`;
+    const head = await this.session.find(url, { method: 'HEAD', headers });
+    const { data } = digestSchema.safeParse(head?.headers['docker-content-digest']);
+    if (!head || data) {
+      return data;
+    }
+    const whole = await this.session.find(url, { headers });
+    return whole && `sha256:${hash('sha256', whole.body)}`;
+  }
+
+  /** @returns undefined where it, or a part of it, is not there */
+  async read(digest: string): Promise<Build | undefined> {
+    const key = `${this.api}@${digest}`;
+    const build = this.session.memory.get<Build>(key) ?? (await this.#download(digest));
+    if (build) {
+      this.session.memory.set(key, build);
+    }
+    return build;
+  }
+
+  async #download(digest: string): Promise<Build | undefined> {
+    const top = await this.#manifest(digest);
+    // BuildKit lists its attestations as images for `unknown/unknown`.
+    const listed = top?.manifests?.filter(({ platform }) => platform?.os !== 'unknown') ?? [];
+    const manifest = listed.length > 0 ? await this.#manifest(listed[0].digest) : top;
+    if (!top || !manifest) {
+      return undefined;
+    }
+    if (!manifest.config) {
+      return { digest, kind: 'other', platforms: [] };
+    }
+    const { mediaType } = manifest.config;
+    // Other artifacts, such as those of Flux, have annotations alone.
+    const config = [CHART, ...IMAGES].includes(mediaType)
+      ? await this.#config(manifest.config.digest)
+      : configSchema.parse({});
+    return (
+      config && {
+        digest,
+        kind: mediaType === CHART ? 'chart' : 'image',
+        platforms: [config, ...listed.flatMap(({ platform }) => platform ?? [])].map(platformName),
+        ...provenanceOf(
+          { ...config.config?.Labels, ...config.annotations, ...manifest.annotations, ...top.annotations },
+          config.created,
+        ),
+      }
+    );
+  }
+
+  async #manifest(digest: string) {
+    const response = await this.session.find(`${this.api}/manifests/${digest}`, { headers });
+    const manifest = response && readJson(response, manifestSchema, 'a manifest');
+    // The digest of schema 1 leaves out its signatures; it counts as `other`.
+    if (response && (manifest?.config || manifest?.manifests)) {
+      verify(response, digest);
+    }
+    return manifest;
+  }
+
+  async #config(digest: string) {
+    const response = await this.session.find(`${this.api}/blobs/${digest}`);
+    if (!response) {
+      return undefined;
+    }
+    const config = readJson(response, configSchema, 'the labels of a build');
+    verify(response, digest);
+    return config;
+  }
+}
+
+function verify({ body }: OutboundResponse, digest: string): void {
+  const [algorithm, hex] = digest.split(':');
+  if (hash(algorithm, body) !== hex) {
+    throw new Error(
+      `What the registry sent does not have the digest ${digest}. Check its storage, and that no proxy changes answers.`,
+    );
+  }
+}
+
+function platformName({ os, architecture, variant }: z.infer<typeof platformSchema>): string {
+  return [os, architecture, variant || (architecture === 'arm64' && 'v8')].filter(Boolean).join('/');
+}

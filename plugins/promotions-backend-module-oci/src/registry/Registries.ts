@@ -1,0 +1,45 @@
+import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
+import { LRUCache } from 'lru-cache';
+import { hash } from 'node:crypto';
+import { Session } from './Session';
+
+/** The `Authorization` that the backend itself has for a host, if any. */
+export type Login = (host: string, signal: AbortSignal) => Promise<string | undefined>;
+
+/** Opens repositories, and remembers tokens, pauses and answers between looks. */
+export class Registries {
+  readonly #kept = new LRUCache<string, string>({
+    maxSize: 32 * 1024 * 1024,
+    sizeCalculation: (value, key) => value.length + key.length,
+  });
+
+  constructor(private readonly login: Login) {}
+
+  /** @throws TerminalError that names the missing grant */
+  async open(
+    repository: string,
+    { outbound, signal }: Pick<SourceContext<unknown>, 'outbound' | 'signal'>,
+  ): Promise<Session> {
+    const { credentials } = await outbound.repository(repository);
+    const { protocol, host } = new URL(repository);
+    let basic: string | undefined;
+    if (credentials) {
+      const { username, password } = credentials;
+      basic = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+    } else if (protocol === 'https:') {
+      basic = await this.login(host, signal);
+    }
+    // What was learned with some credentials is not for those who have others.
+    const account = hash('sha256', `${host} ${basic}`, 'base64');
+    return new Session({
+      ...{ repository, outbound, signal, basic },
+      memory: {
+        get: key => {
+          const text = this.#kept.get(`${account} ${key}`);
+          return text && JSON.parse(text);
+        },
+        set: (key, value) => this.#kept.set(`${account} ${key}`, JSON.stringify(value)),
+      },
+    });
+  }
+}

@@ -1,0 +1,58 @@
+import { Sha256 } from '@aws-crypto/sha256-js';
+import { Config } from '@backstage/config';
+import { DefaultAwsCredentialsManager } from '@backstage/integration-aws-node';
+import { SignatureV4 } from '@smithy/signature-v4';
+import { z } from 'zod';
+import { Login } from './Registries';
+
+const HOST = /^(\d{12})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+)\.(amazonaws\.com(?:\.cn)?)$/;
+const SPARE_MS = 60 * 60_000;
+
+const answer = z.object({
+  authorizationData: z.array(z.object({ authorizationToken: z.string(), expiresAt: z.number() })).min(1),
+});
+
+/**
+ * Passwords of ECR last twelve hours, so that no grant can hold one. They are
+ * fetched with the `aws` configuration of Backstage.
+ */
+export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
+  const known = new Map<string, { basic: string; until: number }>();
+  return async (host, signal) => {
+    const [, accountId, region, domain] = HOST.exec(host) ?? [];
+    const kept = known.get(host);
+    if (!accountId || (kept && kept.until > Date.now())) {
+      return kept?.basic;
+    }
+    let status = '';
+    try {
+      const { sdkCredentialProvider: credentials } =
+        await DefaultAwsCredentialsManager.fromConfig(config).getCredentialProvider({ accountId });
+      const hostname = `api.ecr.${region}.${domain}`;
+      const signer = new SignatureV4({ service: 'ecr', region, credentials, sha256: Sha256 });
+      const { method, headers, body } = await signer.sign({
+        method: 'POST',
+        protocol: 'https:',
+        hostname,
+        path: '/',
+        headers: {
+          host: hostname,
+          'content-type': 'application/x-amz-json-1.1',
+          'x-amz-target': 'AmazonEC2ContainerRegistry_V20150921.GetAuthorizationToken',
+        },
+        body: '{}',
+      });
+      const response = await send(`https://${hostname}/`, { method, headers, body, signal });
+      status = ` (${response.status})`;
+      const [data] = answer.parse(await response.json()).authorizationData;
+      const basic = `Basic ${data.authorizationToken}`;
+      known.set(host, { basic, until: data.expiresAt * 1000 - SPARE_MS });
+      return basic;
+    } catch (error) {
+      throw new Error(
+        `AWS gave no password for the registry${status}. Ask an administrator to configure the account ${accountId} under \`aws\`, with the permission ecr:GetAuthorizationToken.`,
+        { cause: error },
+      );
+    }
+  };
+}

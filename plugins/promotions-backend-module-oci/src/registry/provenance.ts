@@ -1,0 +1,48 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { z } from 'zod';
+
+/** What a build says about itself. */
+export interface Provenance {
+  version?: string;
+  createdAt?: string;
+  source?: string;
+  commit?: string;
+}
+
+export const annotations = z.record(z.string(), z.string().catch('')).catch({});
+
+/**
+ * @param said - annotations and labels
+ * @param created - when the builder says that it wrote the content
+ */
+export function provenanceOf(said: Record<string, string>, created?: string): Provenance {
+  const value = (name: string, old: string) =>
+    said[`org.opencontainers.image.${name}`] || said[`org.label-schema.${old}`] || '';
+  const version = value('version', 'version');
+  return {
+    version: /^[!-~]{1,128}$/.test(version) ? version : undefined,
+    // The later: a label may come from the base image, the content from a cache.
+    createdAt: [value('created', 'build-date'), created].flatMap(instant).sort().at(-1),
+    source: repositoryOf(value('source', 'vcs-url')),
+    commit: commitOf(value('revision', 'vcs-ref').slice(0, 512)),
+  };
+}
+
+/** Reproducible builds say 0001, 1970 or 1980, which is no time. */
+function instant(text = ''): string[] {
+  const ms = /^2\d{3}-/.test(text) ? Date.parse(text) : NaN;
+  return Number.isNaN(ms) ? [] : [new Date(Math.min(ms, Date.now())).toISOString()];
+}
+
+/** To clone from; without the token that CI leaves in its address. */
+function repositoryOf(source: string): string | undefined {
+  const text = source
+    .replace(/^git\+/, '')
+    .replace(/^(?:ssh|git):\/\/([^/:]+)(?::\d+)?/, 'https://$1')
+    .replace(/^git@([^/:]+):/, 'https://$1/');
+  if (text.length > 512 || !/^https?:\/\//.test(text) || !URL.canParse(text)) {
+    return undefined;
+  }
+  const { origin, pathname } = new URL(text);
+  return origin + pathname.replace(/^(\/[^/]+\/.+?)\/(?:-|tree|blob)\/.*/, '$1').replace(/\/$/, '');
+}

@@ -1,0 +1,78 @@
+import { hash } from 'node:crypto';
+import { Selection } from './config';
+import { flawOf, Progress, Selected, Shelf, Tagged } from './Shelf';
+
+const PER_LOOK = 200;
+const TOGETHER = 4;
+/** So long after it was built, an image may still get its other platforms. */
+const UNFINISHED_MS = 6 * 60 * 60_000;
+
+const short = (tag: string) => hash('sha256', tag, 'base64').slice(0, 8);
+
+/**
+ * By the time of the build, which only the image itself tells. Each tag is read
+ * once, over several looks if need be; nothing is the newest until all are read.
+ */
+export async function selectByTime(
+  shelf: Shelf,
+  tags: string[],
+  selection: Selection,
+  { newest, seen = '', waiting = [] }: Progress,
+): Promise<Selected> {
+  const known = new Set(seen.match(/.{8}/g));
+  const unread = tags.filter(tag => tag === newest?.tag || !known.has(short(tag)));
+  const found = waiting.filter(({ tag }) => tags.includes(tag));
+  const unfinished: string[] = [];
+  let message: string | undefined;
+  let done = 0;
+
+  async function read(tag: string) {
+    const build = await shelf.build(tag, newest);
+    const flaw = flawOf(tag, build, selection);
+    if (!flaw && build?.createdAt) {
+      found.push({ ...build, tag });
+    } else if (flaw && (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)) {
+      unfinished.push(tag);
+      message = flaw;
+    }
+    known.add(short(tag));
+    done++;
+  }
+
+  let failure: Error | undefined;
+  while (!failure && done < Math.min(unread.length, PER_LOOK)) {
+    const results = await Promise.allSettled(unread.slice(done, done + TOGETHER).map(read));
+    failure = results.find(result => result.status === 'rejected')?.reason;
+  }
+  // Much that was read is worth keeping: a rate limit may end every look.
+  if (failure && done < TOGETHER) {
+    throw failure;
+  }
+  unfinished.slice(0, PER_LOOK / 4).forEach(tag => known.delete(short(tag)));
+  const stored = tags.map(short).filter(one => known.has(one)).join('');
+  const newer = newerThan(newest, found);
+  const builds = newer.slice(newest ? -selection.limit : -1);
+  if (done < unread.length) {
+    return {
+      builds: [],
+      seen: stored,
+      waiting: builds,
+      message: `To find the newest build, ${unread.length - done} more tags have to be read. ${
+        failure?.message ?? 'With `allow`, there are fewer.'
+      }`,
+    };
+  }
+  if (!newest && builds.length === 0) {
+    message ??= 'No image has the platforms and says when it was built. Set the label org.opencontainers.image.created, or select in another way.';
+  }
+  return { builds, seen: stored, message, isCut: newest && newer.length > builds.length };
+}
+
+/** Oldest first. Of the tags of one image the longest counts: `main` will move. */
+function newerThan(newest: Tagged | undefined, found: Tagged[]): Tagged[] {
+  const key = ({ createdAt, tag }: Tagged) => `${createdAt} ${String(tag.length).padStart(3)} ${tag}`;
+  const sorted = found
+    .filter(({ digest, createdAt = '' }) => digest !== newest?.digest && createdAt >= (newest?.createdAt ?? ''))
+    .sort((a, b) => (key(a) < key(b) ? -1 : 1));
+  return [...new Map(sorted.map(build => [build.digest, build])).values()];
+}

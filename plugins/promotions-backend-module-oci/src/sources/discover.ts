@@ -1,0 +1,65 @@
+import { Artifact } from '@promotions/backstage-plugin-promotions-common';
+import { Discovery } from '@promotions/backstage-plugin-promotions-node';
+import { selectByName } from './byName';
+import { selectByTime } from './byTime';
+import { candidates, whyNoneCounts } from './candidates';
+import { Selection } from './config';
+import { Progress, Shelf, Tagged } from './Shelf';
+
+type Cursor = Progress & { watched: string };
+
+/** One look at a repository of images or charts. */
+export async function discover(
+  shelf: Shelf,
+  selection: Selection,
+  stored: unknown,
+  artifactOf: (build: Tagged) => Artifact,
+): Promise<Discovery> {
+  const watched = JSON.stringify(selection, Object.keys(selection).sort());
+  const before = (stored as Cursor | undefined)?.watched === watched ? (stored as Cursor) : { watched };
+  const all = selection.tag ? [selection.tag] : await shelf.tags();
+  const tags = selection.tag ? all : candidates(all, selection);
+  if (tags.length === 0) {
+    return { artifacts: [], cursor: before, message: whyNoneCounts(all, selection) };
+  }
+  const select = selection.select === 'newest-build' ? selectByTime : selectByName;
+  const { builds: found, message, isCut, ...progress } = await select(shelf, tags, selection, before);
+  const { newest } = before;
+  const builds = inOrder(found, newest && tags.includes(newest.tag) ? newest : undefined);
+  const moved = builds.find(({ tag, digest }) => tag === newest?.tag && digest !== newest.digest);
+  return {
+    artifacts: builds.map(build => {
+      const { commit, createdAt } = build;
+      const repository = selection.source ?? build.source;
+      return {
+        ...artifactOf(build),
+        createdAt,
+        ...(repository && commit && { builtFrom: { repository, commit } }),
+      };
+    }),
+    cursor: { watched, ...progress, newest: builds.at(-1) ?? newest } satisfies Cursor,
+    message,
+    notes: [
+      ...(moved && !selection.tag ? [wasMoved(moved)] : []),
+      ...(isCut ? [`At most ${selection.limit} new versions are taken at once; older ones were left out.`] : []),
+    ],
+  };
+}
+
+/** Freight is ordered by time: an old build with a higher tag is not to be older. */
+function inOrder(builds: Tagged[], after: Tagged | undefined): Tagged[] {
+  let notBefore = after?.createdAt ?? '';
+  return builds.map(build => {
+    if (!build.createdAt) {
+      return build;
+    }
+    notBefore = build.createdAt > notBefore ? build.createdAt : notBefore;
+    return { ...build, createdAt: notBefore };
+  });
+}
+
+function wasMoved({ kind, tag }: Tagged): string {
+  return kind === 'chart'
+    ? `The chart ${tag} was overwritten. Whoever pulls it now gets other content than was verified. Publish changes under a new version.`
+    : `The tag ${tag} was moved to another image, which is a version of its own. The earlier version keeps its digest.`;
+}

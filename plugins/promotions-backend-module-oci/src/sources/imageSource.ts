@@ -1,0 +1,26 @@
+import { defaultArtifactName } from '@promotions/backstage-plugin-promotions-common';
+import { createFreightSource, FreightSource } from '@promotions/backstage-plugin-promotions-node';
+import { addressOf, withoutScheme } from '../registry/address';
+import { Registries } from '../registry/Registries';
+import { imageConfig } from './config';
+import { discover } from './discover';
+import { registryShelf } from './Shelf';
+
+/** The freight source `image`. */
+export function createImageSource(registries: Registries): FreightSource {
+  return createFreightSource({
+    uses: 'image',
+    description: 'Watches the images of a repository in an OCI registry',
+    schema: imageConfig,
+    needs: ({ repository, source }) => ({
+      repositories: [addressOf(repository).url, ...(source ? [source] : [])],
+    }),
+    async discover({ config, cursor, ...context }) {
+      const address = addressOf(config.repository);
+      const shelf = registryShelf(await registries.open(address.url, context), address);
+      const image = { kind: 'image', repository: withoutScheme(config.repository) } as const;
+      const name = config.name ?? defaultArtifactName(image);
+      return discover(shelf, { ...config, kind: 'image' }, cursor, ({ tag, digest, version }) => ({ ...image, name, tag, digest, version }));
+    },
+  });
+}
