@@ -1,1 +1,3 @@
 export * from './git-server';
+export * from './registry';
+export { git } from './shared/git';

@@ -1,0 +1,70 @@
+import { hash } from 'node:crypto';
+
+const OCI = 'application/vnd.oci.image';
+
+interface Descriptor {
+  mediaType: string;
+  digest: string;
+  size: number;
+}
+
+/** A tar archive without files. */
+const LAYER = '\0'.repeat(1024);
+
+/** Pushes as a builder does. The images are valid, and have no files. */
+export class ImageRepository {
+  /** @param api - such as `http://localhost:5000/v2/shop` */
+  constructor(readonly api: string) {}
+
+  async has(tag: string): Promise<boolean> {
+    const headers = { accept: `${OCI}.manifest.v1+json` };
+    return (await fetch(`${this.api}/manifests/${tag}`, { method: 'HEAD', headers })).ok;
+  }
+
+  /** @param tag - left out for a part of an index */
+  async image(
+    tag: string | undefined,
+    image: { created?: string; platform?: string; labels?: object; annotations?: object } = {},
+  ) {
+    const { created = new Date().toISOString(), labels = null, annotations } = image;
+    const [os, architecture, variant] = (image.platform ?? 'linux/amd64').split('/');
+    const platform = { os, architecture, variant };
+    const layer = await this.blob(`${OCI}.layer.v1.tar`, LAYER);
+    const config = await this.blob(
+      `${OCI}.config.v1+json`,
+      JSON.stringify({ ...platform, created, config: { Labels: labels }, rootfs: { type: 'layers', diff_ids: [layer.digest] } }),
+    );
+    return { ...(await this.manifest(tag, { config, layers: [layer], annotations })), platform };
+  }
+
+  /** An index, if it has `manifests`. */
+  async manifest(tag: string | undefined, content: object): Promise<Descriptor> {
+    const mediaType = `${OCI}.${'manifests' in content ? 'index' : 'manifest'}.v1+json`;
+    const body = JSON.stringify({ schemaVersion: 2, mediaType, ...content });
+    const described = describe(mediaType, body);
+    await send(`${this.api}/manifests/${tag ?? described.digest}`, 'PUT', body, mediaType);
+    return described;
+  }
+
+  async blob(mediaType: string, body: string): Promise<Descriptor> {
+    const described = describe(mediaType, body);
+    const { headers } = await send(`${this.api}/blobs/uploads/`, 'POST');
+    const upload = new URL(headers.get('location') ?? '', this.api);
+    upload.searchParams.set('digest', described.digest);
+    await send(upload.href, 'PUT', body);
+    return described;
+  }
+}
+
+function describe(mediaType: string, body: string): Descriptor {
+  return { mediaType, digest: `sha256:${hash('sha256', body)}`, size: Buffer.byteLength(body) };
+}
+
+async function send(url: string, method: string, body?: string, type = 'application/octet-stream') {
+  const response = await fetch(url, { method, body, headers: { 'content-type': type } });
+  const text = await response.text();
+  if (!response.ok) {
+    throw new Error(`The image was not pushed (${response.status}): ${text.trim()}`);
+  }
+  return response;
+}

@@ -1,0 +1,3 @@
+export { forward } from './forward';
+export { ImageRepository } from './ImageRepository';
+export { type RunningRegistry, startRegistry } from './startRegistry';

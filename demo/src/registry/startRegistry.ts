@@ -1,0 +1,60 @@
+import { spawn } from 'node:child_process';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { stringify } from 'yaml';
+
+export interface RunningRegistry {
+  url: string;
+  stop(): Promise<void>;
+}
+
+/** It ends when its input does, and so also if this process is killed. */
+const SCRIPT = `command -v docker-registry >/dev/null || exit 127
+exec 3<&0
+(read _ <&3; kill $$) >/dev/null 2>&1 &
+exec docker-registry serve config.yaml`;
+
+const MISSING = 'docker-registry is not on the PATH. Install it, on Debian or Ubuntu with `apt install docker-registry`.';
+
+/**
+ * Starts the real `docker-registry` on a free port of this machine.
+ *
+ * @param more - keys of its configuration
+ * @throws Error of one line
+ */
+export async function startRegistry(folder: string, more: object = {}): Promise<RunningRegistry> {
+  await mkdir(folder, { recursive: true });
+  await writeFile(
+    join(folder, 'config.yaml'),
+    stringify({
+      version: 0.1,
+      log: { level: 'info', accesslog: { disabled: true } },
+      storage: { filesystem: { rootdirectory: folder }, delete: { enabled: true } },
+      http: { addr: '127.0.0.1:0', relativeurls: true },
+      ...more,
+    }),
+  );
+  const child = spawn('/bin/sh', ['-c', SCRIPT], {
+    cwd: folder,
+    env: { PATH: process.env.PATH, NODE_ENV: process.env.NODE_ENV, OTEL_TRACES_EXPORTER: 'none' },
+    stdio: ['pipe', 'ignore', 'pipe'],
+  });
+  const ended = new Promise(resolve => child.once('close', resolve));
+  const stop = async () => {
+    child.stdin.destroy();
+    await ended;
+  };
+  return new Promise((resolve, reject) => {
+    let last = '';
+    createInterface(child.stderr).on('line', line => {
+      last = line || last;
+      const [, address] = /listening on ([\d.:]+)/.exec(line) ?? [];
+      if (address) {
+        resolve({ url: `http://${address}`, stop });
+      }
+    });
+    child.once('error', () => reject(new Error(MISSING)));
+    child.once('close', code => reject(new Error(code === 127 ? MISSING : `docker-registry ended: ${last}`)));
+  });
+}
