@@ -42,7 +42,7 @@ it('the example of the manual: a push becomes a version with its commits and a l
   ]);
 
   await world.call(`${pipeline}/promotions`, { stage: 'prod', freight: first.id });
-  const leadTimeMs = await until(async () => (await world.call('/delivery/deployments?stage=prod')).items[0]?.leadTimeMs);
+  const leadTimeMs = await until(async () => (await world.call('/fleet/deployments?final=true')).items[0]?.leadTimeMs);
   expect(leadTimeMs).toBeGreaterThanOrEqual(Date.parse(first.createdAt) - Date.parse(at));
   const values = await fetch(`${world.git.baseUrl}/raw/deploy/main/values.yaml`);
   expect(await values.text()).toContain(first.digest);

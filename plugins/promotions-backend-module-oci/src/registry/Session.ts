@@ -41,7 +41,9 @@ export class Session {
   /** @returns undefined where it is not there */
   async find(url: string, request: OutboundRequest = {}): Promise<OutboundResponse | undefined> {
     const { basic, repository } = this.options;
-    const pass = this.memory.get<Pass>(`token ${repository}`);
+    // Azure has one scope for listing and another for pulling.
+    const key = `token ${repository} ${url.includes('/tags/list?')}`;
+    const pass = this.memory.get<Pass>(key);
     const token = pass && pass.until > Date.now() ? pass.authorization : undefined;
     const takesBasic = this.memory.get(`basic ${repository}`);
     let response = await this.#send(url, request, takesBasic ? basic : token);
@@ -49,7 +51,7 @@ export class Session {
       const service = tokenService(response.headers['www-authenticate']);
       this.memory.set(`basic ${repository}`, !service);
       if (service) {
-        this.#signingIn ??= this.#signIn(service).finally(() => {
+        this.#signingIn ??= this.#signIn(service, key).finally(() => {
           this.#signingIn = undefined;
         });
         response = await this.#send(url, request, await this.#signingIn);
@@ -93,7 +95,7 @@ export class Session {
     return value;
   }
 
-  async #signIn(service: URL): Promise<string> {
+  async #signIn(service: URL, key: string): Promise<string> {
     const { basic, repository } = this.options;
     const { protocol, pathname } = new URL(repository);
     if (protocol === 'https:' && service.protocol !== 'https:') {
@@ -114,7 +116,7 @@ export class Session {
       authorization: `Bearer ${token}`,
       until: Date.now() + 0.9 * answer.expires_in * 1000,
     };
-    this.memory.set(`token ${repository}`, pass);
+    this.memory.set(key, pass);
     return pass.authorization;
   }
 

@@ -63,7 +63,7 @@ it.each(['token', 'access_token'])('keeps a token until it is refused, sent as %
   valid = 'second';
   expect(await look()).toMatchObject(found);
   expect(front.asked.filter(({ url }) => url.pathname === '/token').map(({ url }) => Object.fromEntries(url.searchParams))).toEqual(
-    Array(2).fill({ service: 'a, b', scope: 'repository:acme/app:pull' }),
+    Array(4).fill({ service: 'a, b', scope: 'repository:acme/app:pull' }),
   );
   await expect(subscribe('public/app')()).rejects.toThrow('wants credentials');
 });

@@ -1,4 +1,3 @@
-import { artifactInputSchema } from '@promotions/backstage-plugin-promotions-common';
 import { readVersionRange } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { readAddress } from '../registry/address';
@@ -12,7 +11,7 @@ const patterns = z
   .default([]);
 
 const shared = {
-  name: artifactInputSchema.options[0].shape.name.describe('Key in expressions. Default: the name of the image or chart'),
+  name: z.string().regex(/^\w[\w.-]{0,99}$/, 'Use up to 100 letters, digits, dots, dashes and underscores.').optional().describe('Key in expressions. Default: the name of the image or chart'),
   constraint: z
     .string()
     .max(200)
