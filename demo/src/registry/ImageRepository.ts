@@ -18,31 +18,62 @@ export class ImageRepository {
 
   async has(tag: string): Promise<boolean> {
     const headers = { accept: `${OCI}.manifest.v1+json` };
-    return (await fetch(`${this.api}/manifests/${tag}`, { method: 'HEAD', headers })).ok;
+    return (
+      await fetch(`${this.api}/manifests/${tag}`, { method: 'HEAD', headers })
+    ).ok;
   }
 
   /** @param tag - left out for a part of an index */
   async image(
     tag: string | undefined,
-    image: { created?: string; platform?: string; labels?: object; annotations?: object } = {},
+    image: {
+      created?: string;
+      platform?: string;
+      labels?: object;
+      annotations?: object;
+    } = {},
   ) {
-    const { created = new Date().toISOString(), labels = null, annotations } = image;
-    const [os, architecture, variant] = (image.platform ?? 'linux/amd64').split('/');
+    const {
+      created = new Date().toISOString(),
+      labels = null,
+      annotations,
+    } = image;
+    const [os, architecture, variant] = (image.platform ?? 'linux/amd64').split(
+      '/',
+    );
     const platform = { os, architecture, variant };
     const layer = await this.blob(`${OCI}.layer.v1.tar`, LAYER);
     const config = await this.blob(
       `${OCI}.config.v1+json`,
-      JSON.stringify({ ...platform, created, config: { Labels: labels }, rootfs: { type: 'layers', diff_ids: [layer.digest] } }),
+      JSON.stringify({
+        ...platform,
+        created,
+        config: { Labels: labels },
+        rootfs: { type: 'layers', diff_ids: [layer.digest] },
+      }),
     );
-    return { ...(await this.manifest(tag, { config, layers: [layer], annotations })), platform };
+    return {
+      ...(await this.manifest(tag, { config, layers: [layer], annotations })),
+      platform,
+    };
   }
 
   /** An index, if it has `manifests`. */
-  async manifest(tag: string | undefined, content: object): Promise<Descriptor> {
-    const mediaType = `${OCI}.${'manifests' in content ? 'index' : 'manifest'}.v1+json`;
+  async manifest(
+    tag: string | undefined,
+    content: object,
+  ): Promise<Descriptor> {
+    const mediaType = `${OCI}.${
+      'manifests' in content ? 'index' : 'manifest'
+    }.v1+json`;
     const body = JSON.stringify({ schemaVersion: 2, mediaType, ...content });
     const described = describe(mediaType, body);
-    await send(`${this.api}/manifests/${tag ?? described.digest}`, 'PUT', body, mediaType);
+    await send(
+      `${this.api}/manifests/${tag ?? described.digest}`,
+      'PUT',
+      body,
+      mediaType,
+    );
     return described;
   }
 
@@ -57,14 +88,29 @@ export class ImageRepository {
 }
 
 function describe(mediaType: string, body: string): Descriptor {
-  return { mediaType, digest: `sha256:${hash('sha256', body)}`, size: Buffer.byteLength(body) };
+  return {
+    mediaType,
+    digest: `sha256:${hash('sha256', body)}`,
+    size: Buffer.byteLength(body),
+  };
 }
 
-async function send(url: string, method: string, body?: string, type = 'application/octet-stream') {
-  const response = await fetch(url, { method, body, headers: { 'content-type': type } });
+async function send(
+  url: string,
+  method: string,
+  body?: string,
+  type = 'application/octet-stream',
+) {
+  const response = await fetch(url, {
+    method,
+    body,
+    headers: { 'content-type': type },
+  });
   const text = await response.text();
   if (!response.ok) {
-    throw new Error(`The image was not pushed (${response.status}): ${text.trim()}`);
+    throw new Error(
+      `The image was not pushed (${response.status}): ${text.trim()}`,
+    );
   }
   return response;
 }

@@ -15,7 +15,8 @@ exec 3<&0
 (read _ <&3; kill $$) >/dev/null 2>&1 &
 exec docker-registry serve config.yaml`;
 
-const MISSING = 'docker-registry is not on the PATH. Install it, on Debian or Ubuntu with `apt install docker-registry`.';
+const MISSING =
+  'docker-registry is not on the PATH. Install it, on Debian or Ubuntu with `apt install docker-registry`.';
 
 /**
  * Starts the real `docker-registry` on a free port of this machine.
@@ -23,21 +24,31 @@ const MISSING = 'docker-registry is not on the PATH. Install it, on Debian or Ub
  * @param more - keys of its configuration
  * @throws Error of one line
  */
-export async function startRegistry(folder: string, more: object = {}): Promise<RunningRegistry> {
+export async function startRegistry(
+  folder: string,
+  more: object = {},
+): Promise<RunningRegistry> {
   await mkdir(folder, { recursive: true });
   await writeFile(
     join(folder, 'config.yaml'),
     stringify({
       version: 0.1,
       log: { level: 'info', accesslog: { disabled: true } },
-      storage: { filesystem: { rootdirectory: folder }, delete: { enabled: true } },
+      storage: {
+        filesystem: { rootdirectory: folder },
+        delete: { enabled: true },
+      },
       http: { addr: '127.0.0.1:0', relativeurls: true },
       ...more,
     }),
   );
   const child = spawn('/bin/sh', ['-c', SCRIPT], {
     cwd: folder,
-    env: { PATH: process.env.PATH, NODE_ENV: process.env.NODE_ENV, OTEL_TRACES_EXPORTER: 'none' },
+    env: {
+      PATH: process.env.PATH,
+      NODE_ENV: process.env.NODE_ENV,
+      OTEL_TRACES_EXPORTER: 'none',
+    },
     stdio: ['pipe', 'ignore', 'pipe'],
   });
   const ended = new Promise(resolve => child.once('close', resolve));
@@ -55,6 +66,10 @@ export async function startRegistry(folder: string, more: object = {}): Promise<
       }
     });
     child.once('error', () => reject(new Error(MISSING)));
-    child.once('close', code => reject(new Error(code === 127 ? MISSING : `docker-registry ended: ${last}`)));
+    child.once('close', code =>
+      reject(
+        new Error(code === 127 ? MISSING : `docker-registry ended: ${last}`),
+      ),
+    );
   });
 }

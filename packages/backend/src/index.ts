@@ -24,7 +24,9 @@ backend.add(
 backend.add(
   import('@promotions/backstage-plugin-promotions-backend-module-helm'),
 );
-backend.add(import('@promotions/backstage-plugin-promotions-backend-module-oci'));
+backend.add(
+  import('@promotions/backstage-plugin-promotions-backend-module-oci'),
+);
 
 backend.add(demoAuthModule);
 backend.add(demoPolicyModule);

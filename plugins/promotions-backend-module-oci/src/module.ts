@@ -1,4 +1,7 @@
-import { coreServices, createBackendModule } from '@backstage/backend-plugin-api';
+import {
+  coreServices,
+  createBackendModule,
+} from '@backstage/backend-plugin-api';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { ecrLogin } from './registry/ecr';
 import { Registries } from './registry/Registries';
@@ -24,9 +27,15 @@ export const promotionsModuleOci = createBackendModule({
       },
       async init({ config, httpRouter, promotions }) {
         const registries = new Registries(ecrLogin(config));
-        promotions.addFreightSource(createImageSource(registries), createChartSource(registries));
+        promotions.addFreightSource(
+          createImageSource(registries),
+          createChartSource(registries),
+        );
         httpRouter.use(createWebhookRouter(readSecrets(config), promotions));
-        httpRouter.addAuthPolicy({ path: WEBHOOK_PATH, allow: 'unauthenticated' });
+        httpRouter.addAuthPolicy({
+          path: WEBHOOK_PATH,
+          allow: 'unauthenticated',
+        });
       },
     });
   },

@@ -42,7 +42,10 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
         { ref: commit, detail: 'commits', signal },
         async directory => {
           const [{ subject, author, committedAt }] = readCommits(
-            await gitOutput(['log', '-z', '-1', COMMIT_FORMAT, commit, '--'], { cwd: directory, signal }),
+            await gitOutput(['log', '-z', '-1', COMMIT_FORMAT, commit, '--'], {
+              cwd: directory,
+              signal,
+            }),
           );
           return { subject, author, at: committedAt };
         },

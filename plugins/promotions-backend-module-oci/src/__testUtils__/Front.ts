@@ -9,7 +9,11 @@ export interface Asked {
   headers: IncomingHttpHeaders;
 }
 
-type Answer = { status?: number; headers?: Record<string, string>; body?: unknown };
+type Answer = {
+  status?: number;
+  headers?: Record<string, string>;
+  body?: unknown;
+};
 
 /** Simulates what the real server behind it cannot do, and passes on the rest. */
 export class Front {
@@ -18,12 +22,18 @@ export class Front {
   plays?: (asked: Asked) => Answer | false;
 
   readonly #server = createServer((req, res) => {
-    const asked = { method: req.method, url: new URL(req.url!, this.url), headers: req.headers };
+    const asked = {
+      method: req.method,
+      url: new URL(req.url!, this.url),
+      headers: req.headers,
+    };
     this.asked.push(asked);
     const answer = this.plays?.(asked);
     if (answer) {
       const { status = 200, headers, body = '' } = answer;
-      res.writeHead(status, headers).end(typeof body === 'string' ? body : JSON.stringify(body));
+      res
+        .writeHead(status, headers)
+        .end(typeof body === 'string' ? body : JSON.stringify(body));
     } else {
       forward(req, res, this.behind);
     }

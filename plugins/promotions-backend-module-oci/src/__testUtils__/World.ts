@@ -1,11 +1,29 @@
-import { coreServices, createBackendModule, createServiceFactory } from '@backstage/backend-plugin-api';
-import { createMockDirectory, mockCredentials, mockServices, startTestBackend, TestBackend } from '@backstage/backend-test-utils';
+import {
+  coreServices,
+  createBackendModule,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import {
+  createMockDirectory,
+  mockCredentials,
+  mockServices,
+  startTestBackend,
+  TestBackend,
+} from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
-import { promotionsExtensionPoint, SourceContext } from '@promotions/backstage-plugin-promotions-node';
-import { GitServer, ImageRepository, RunningRegistry, startRegistry } from '@promotions/demo';
+import {
+  promotionsExtensionPoint,
+  SourceContext,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  GitServer,
+  ImageRepository,
+  RunningRegistry,
+  startRegistry,
+} from '@promotions/demo';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
@@ -44,16 +62,30 @@ export class World {
   }
 
   async start() {
-    await Promise.all([this.front, this.storage, this.#documents, this.git].map(one => one.start()));
-    const manual = readFileSync(require.resolve('../../../../docs/registries.md'), 'utf8');
+    await Promise.all(
+      [this.front, this.storage, this.#documents, this.git].map(one =>
+        one.start(),
+      ),
+    );
+    const manual = readFileSync(
+      require.resolve('../../../../docs/registries.md'),
+      'utf8',
+    );
     const example = /```yaml\n(.*?)```/s
       .exec(manual)![1]
       .replace('ghcr.io/acme/shop', `'${this.front.url}/acme/shop'`)
       .replace('https://github.com/acme', `${this.git.baseUrl}/git`);
-    this.#documents.plays = ({ url }) => ({ body: url.pathname === '/shop.yaml' ? example : LENDER });
+    this.#documents.plays = ({ url }) => ({
+      body: url.pathname === '/shop.yaml' ? example : LENDER,
+    });
     this.front.plays = () => ({ status: 404 });
     await this.#startBackend();
-    const webhook = { name: 'promotions', url: `${this.api}/registries/webhook`, headers: { Authorization: [`Bearer ${SECRET}`] }, timeout: '30s' };
+    const webhook = {
+      name: 'promotions',
+      url: `${this.api}/registries/webhook`,
+      headers: { Authorization: [`Bearer ${SECRET}`] },
+      timeout: '30s',
+    };
     this.#registry = await startRegistry(this.directory.resolve('registry'), {
       storage: { inmemory: {}, delete: { enabled: true } },
       notifications: { endpoints: [webhook] },
@@ -65,7 +97,11 @@ export class World {
   async stop() {
     await this.#registry?.stop();
     await this.#backend?.stop();
-    await Promise.all([this.front, this.storage, this.#documents, this.git].map(one => one.stop()));
+    await Promise.all(
+      [this.front, this.storage, this.#documents, this.git].map(one =>
+        one.stop(),
+      ),
+    );
   }
 
   repository(path: string) {
@@ -76,12 +112,23 @@ export class World {
   subscribe(uses: 'image' | 'chart', path: string, more: object = {}) {
     const create = uses === 'image' ? createImageSource : createChartSource;
     const source = create(new Registries(async () => undefined));
-    const config = source.schema.parse({ repository: `${this.front.url}/${path}`, ...more });
+    const config = source.schema.parse({
+      repository: `${this.front.url}/${path}`,
+      ...more,
+    });
     let cursor: unknown;
     return async () => {
-      const found = await source.discover({ ...this.#context!, signal: new AbortController().signal, config, cursor });
+      const found = await source.discover({
+        ...this.#context!,
+        signal: new AbortController().signal,
+        config,
+        cursor,
+      });
       cursor = JSON.parse(JSON.stringify(found.cursor));
-      return { ...found, tags: found.artifacts.map(one => 'tag' in one && one.tag) };
+      return {
+        ...found,
+        tags: found.artifacts.map(one => 'tag' in one && one.tag),
+      };
     };
   }
 
@@ -89,7 +136,10 @@ export class World {
     const response = await fetch(this.api + path, {
       method: body ? 'POST' : 'GET',
       body: JSON.stringify(body),
-      headers: { authorization: mockCredentials.user.header(), 'content-type': 'application/json' },
+      headers: {
+        authorization: mockCredentials.user.header(),
+        'content-type': 'application/json',
+      },
     });
     if (!response.ok) {
       throw new Error(await response.text());
@@ -125,26 +175,49 @@ export class World {
     this.#backend = await startTestBackend({
       features: [
         ...[promotionsPlugin, gitModule, ociModule, lender],
-        createServiceFactory({ service: signalsServiceRef, deps: {}, factory: () => ({ publish: async () => {} }) }),
-        createServiceFactory({ service: coreServices.scheduler, deps: {}, factory: () => scheduler }),
-        mockServices.httpAuth.factory({ defaultCredentials: mockCredentials.none() }),
+        createServiceFactory({
+          service: signalsServiceRef,
+          deps: {},
+          factory: () => ({ publish: async () => {} }),
+        }),
+        createServiceFactory({
+          service: coreServices.scheduler,
+          deps: {},
+          factory: () => scheduler,
+        }),
+        mockServices.httpAuth.factory({
+          defaultCredentials: mockCredentials.none(),
+        }),
         catalogServiceMock.factory({
           entities: ['shop', 'lender'].map(name => ({
             apiVersion: 'backstage.io/v1alpha1',
             kind: 'Component',
-            metadata: { name, namespace: 'default', annotations: { 'promotions/pipeline-ref': `url:${this.#documents.url}/${name}.yaml` } },
+            metadata: {
+              name,
+              namespace: 'default',
+              annotations: {
+                'promotions/pipeline-ref': `url:${
+                  this.#documents.url
+                }/${name}.yaml`,
+              },
+            },
           })),
         }),
         mockServices.rootConfig.factory({
           data: {
             app: { baseUrl: 'http://localhost:3000' },
-            backend: { baseUrl: 'http://localhost:7007', reading: { allow: [{ host: new URL(this.#documents.url).host }] } },
+            backend: {
+              baseUrl: 'http://localhost:7007',
+              reading: { allow: [{ host: new URL(this.#documents.url).host }] },
+            },
             promotions: {
               workingDirectory: this.directory.resolve('work'),
               // What is found, a webhook has asked for.
               discovery: { interval: '1h' },
               oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
-              grants: [{ name: 'all', entities: { kind: 'Component' }, repositories }],
+              grants: [
+                { name: 'all', entities: { kind: 'Component' }, repositories },
+              ],
             },
           },
         }),
@@ -166,7 +239,9 @@ export function createWorld(): World {
   return world;
 }
 
-export async function until<T>(look: () => Promise<T | undefined | false>): Promise<T> {
+export async function until<T>(
+  look: () => Promise<T | undefined | false>,
+): Promise<T> {
   for (let i = 0; i < 1000; i++) {
     const result = await look();
     if (result) {

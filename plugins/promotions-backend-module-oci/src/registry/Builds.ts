@@ -23,16 +23,31 @@ const headers = {
 };
 
 const CHART = 'application/vnd.cncf.helm.config.v1+json';
-const IMAGES = ['application/vnd.oci.image.config.v1+json', 'application/vnd.docker.container.image.v1+json'];
+const IMAGES = [
+  'application/vnd.oci.image.config.v1+json',
+  'application/vnd.docker.container.image.v1+json',
+];
 
 const text = z.string().optional().catch(undefined);
-const digestSchema = z.string().regex(/^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$/);
-const platformSchema = z.object({ os: text, architecture: text, variant: text });
+const digestSchema = z
+  .string()
+  .regex(/^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$/);
+const platformSchema = z.object({
+  os: text,
+  architecture: text,
+  variant: text,
+});
 const manifestSchema = z.object({
   schemaVersion: z.number(),
   annotations,
-  config: z.object({ mediaType: z.string().catch(''), digest: digestSchema }).nullish(),
-  manifests: z.array(z.object({ digest: digestSchema, platform: platformSchema.nullish() })).nullish(),
+  config: z
+    .object({ mediaType: z.string().catch(''), digest: digestSchema })
+    .nullish(),
+  manifests: z
+    .array(
+      z.object({ digest: digestSchema, platform: platformSchema.nullish() }),
+    )
+    .nullish(),
 });
 const configSchema = platformSchema.extend({
   created: text,
@@ -42,13 +57,18 @@ const configSchema = platformSchema.extend({
 
 /** The builds of one repository. Each is downloaded once, and its layers never. */
 export class Builds {
-  constructor(private readonly session: Session, private readonly api: string) {}
+  constructor(
+    private readonly session: Session,
+    private readonly api: string,
+  ) {}
 
   /** By `HEAD`, which Docker Hub does not count as a pull. */
   async digestOf(tag: string): Promise<string | undefined> {
     const url = `${this.api}/manifests/${tag}`;
     const head = await this.session.find(url, { method: 'HEAD', headers });
-    const { data } = digestSchema.safeParse(head?.headers['docker-content-digest']);
+    const { data } = digestSchema.safeParse(
+      head?.headers['docker-content-digest'],
+    );
     if (!head || data) {
       return data;
     }
@@ -59,7 +79,8 @@ export class Builds {
   /** @returns undefined where it, or a part of it, is not there */
   async read(digest: string): Promise<Build | undefined> {
     const key = `${this.api}@${digest}`;
-    const build = this.session.memory.get<Build>(key) ?? (await this.#download(digest));
+    const build =
+      this.session.memory.get<Build>(key) ?? (await this.#download(digest));
     if (build) {
       this.session.memory.set(key, build);
     }
@@ -69,8 +90,11 @@ export class Builds {
   async #download(digest: string): Promise<Build | undefined> {
     const top = await this.#manifest(digest);
     // BuildKit lists its attestations as images for `unknown/unknown`.
-    const listed = top?.manifests?.filter(({ platform }) => platform?.os !== 'unknown') ?? [];
-    const manifest = listed.length > 0 ? await this.#manifest(listed[0].digest) : top;
+    const listed =
+      top?.manifests?.filter(({ platform }) => platform?.os !== 'unknown') ??
+      [];
+    const manifest =
+      listed.length > 0 ? await this.#manifest(listed[0].digest) : top;
     if (!top || !manifest) {
       return undefined;
     }
@@ -86,9 +110,17 @@ export class Builds {
       config && {
         digest,
         kind: mediaType === CHART ? 'chart' : 'image',
-        platforms: [config, ...listed.flatMap(({ platform }) => platform ?? [])].map(platformName),
+        platforms: [
+          config,
+          ...listed.flatMap(({ platform }) => platform ?? []),
+        ].map(platformName),
         ...provenanceOf(
-          { ...config.config?.Labels, ...config.annotations, ...manifest.annotations, ...top.annotations },
+          {
+            ...config.config?.Labels,
+            ...config.annotations,
+            ...manifest.annotations,
+            ...top.annotations,
+          },
           config.created,
         ),
       }
@@ -96,8 +128,12 @@ export class Builds {
   }
 
   async #manifest(digest: string) {
-    const response = await this.session.find(`${this.api}/manifests/${digest}`, { headers });
-    const manifest = response && readJson(response, manifestSchema, 'a manifest');
+    const response = await this.session.find(
+      `${this.api}/manifests/${digest}`,
+      { headers },
+    );
+    const manifest =
+      response && readJson(response, manifestSchema, 'a manifest');
     // The digest of schema 1 leaves out its signatures; it counts as `other`.
     if (response && (manifest?.config || manifest?.manifests)) {
       verify(response, digest);
@@ -125,6 +161,12 @@ function verify({ body }: OutboundResponse, digest: string): void {
   }
 }
 
-function platformName({ os, architecture, variant }: z.infer<typeof platformSchema>): string {
-  return [os, architecture, variant || (architecture === 'arm64' && 'v8')].filter(Boolean).join('/');
+function platformName({
+  os,
+  architecture,
+  variant,
+}: z.infer<typeof platformSchema>): string {
+  return [os, architecture, variant || (architecture === 'arm64' && 'v8')]
+    .filter(Boolean)
+    .join('/');
 }

@@ -4,7 +4,10 @@ import { hash } from 'node:crypto';
 import { Session } from './Session';
 
 /** The `Authorization` that the backend itself has for a host, if any. */
-export type Login = (host: string, signal: AbortSignal) => Promise<string | undefined>;
+export type Login = (
+  host: string,
+  signal: AbortSignal,
+) => Promise<string | undefined>;
 
 /** Opens repositories, and remembers tokens, pauses and answers between looks. */
 export class Registries {
@@ -25,7 +28,9 @@ export class Registries {
     let basic: string | undefined;
     if (credentials) {
       const { username, password } = credentials;
-      basic = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+      basic = `Basic ${Buffer.from(`${username}:${password}`).toString(
+        'base64',
+      )}`;
     } else if (protocol === 'https:') {
       basic = await this.login(host, signal);
     }
@@ -38,7 +43,8 @@ export class Registries {
           const text = this.#kept.get(`${account} ${key}`);
           return text && JSON.parse(text);
         },
-        set: (key, value) => this.#kept.set(`${account} ${key}`, JSON.stringify(value)),
+        set: (key, value) =>
+          this.#kept.set(`${account} ${key}`, JSON.stringify(value)),
       },
     });
   }

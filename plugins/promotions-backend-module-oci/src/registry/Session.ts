@@ -1,6 +1,16 @@
-import { Outbound, OutboundRequest, OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import {
+  Outbound,
+  OutboundRequest,
+  OutboundResponse,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { notUnderstood, pauseOf, readJson, refusal, tokenService } from './answers';
+import {
+  notUnderstood,
+  pauseOf,
+  readJson,
+  refusal,
+  tokenService,
+} from './answers';
 
 /** Of one host and one set of credentials. It may forget at any time. */
 export interface Memory {
@@ -39,12 +49,16 @@ export class Session {
   }
 
   /** @returns undefined where it is not there */
-  async find(url: string, request: OutboundRequest = {}): Promise<OutboundResponse | undefined> {
+  async find(
+    url: string,
+    request: OutboundRequest = {},
+  ): Promise<OutboundResponse | undefined> {
     const { basic, repository } = this.options;
     // Azure has one scope for listing and another for pulling.
     const key = `token ${repository} ${url.includes('/tags/list?')}`;
     const pass = this.memory.get<Pass>(key);
-    const token = pass && pass.until > Date.now() ? pass.authorization : undefined;
+    const token =
+      pass && pass.until > Date.now() ? pass.authorization : undefined;
     const takesBasic = this.memory.get(`basic ${repository}`);
     let response = await this.#send(url, request, takesBasic ? basic : token);
     if (response.status === 401) {
@@ -127,7 +141,11 @@ export class Session {
     return response;
   }
 
-  async #send(url: string, request: OutboundRequest, authorization?: string): Promise<OutboundResponse> {
+  async #send(
+    url: string,
+    request: OutboundRequest,
+    authorization?: string,
+  ): Promise<OutboundResponse> {
     const { outbound, repository, signal } = this.options;
     this.#assertNoPause();
     const response = await outbound.fetch(url, {
@@ -149,8 +167,12 @@ export class Session {
     const until = this.memory.get<number>('pause') ?? 0;
     if (until > Date.now()) {
       const time = new Date(until).toISOString().slice(11, 19);
-      const mend = this.options.basic ? '' : ' With `credentials` in the grant, most registries allow more.';
-      throw new Error(`The registry limits the rate of requests. It is asked again after ${time} UTC.${mend}`);
+      const mend = this.options.basic
+        ? ''
+        : ' With `credentials` in the grant, most registries allow more.';
+      throw new Error(
+        `The registry limits the rate of requests. It is asked again after ${time} UTC.${mend}`,
+      );
     }
   }
 }

@@ -18,12 +18,18 @@ export function readAddress(repository: string): Address | undefined {
   const parts = name.split('/');
   const hasHost = name !== repository || /[.:]|^localhost$/.test(parts[0]);
   const [written] = hasHost ? parts.splice(0, 1) : ['docker.io'];
-  if (!HOST.test(written) || parts.length === 0 || !parts.every(part => PART.test(part))) {
+  if (
+    !HOST.test(written) ||
+    parts.length === 0 ||
+    !parts.every(part => PART.test(part))
+  ) {
     return undefined;
   }
   const host = written.toLowerCase().replace(HUB, 'docker.io');
   const isHub = host === 'docker.io';
-  const path = `${isHub && parts.length === 1 ? 'library/' : ''}${parts.join('/')}`;
+  const path = `${isHub && parts.length === 1 ? 'library/' : ''}${parts.join(
+    '/',
+  )}`;
   const scheme = repository.startsWith('http://') ? 'http' : 'https';
   return {
     url: `${scheme}://${host}/${path}`,

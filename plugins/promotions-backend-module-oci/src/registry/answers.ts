@@ -12,7 +12,11 @@ export function parseJson(text: string): unknown {
 }
 
 /** Whatever the content type says: ECR sends JSON as `text/plain`. */
-export function readJson<T>(response: OutboundResponse, schema: z.ZodType<T>, what: string): T {
+export function readJson<T>(
+  response: OutboundResponse,
+  schema: z.ZodType<T>,
+  what: string,
+): T {
   const { data } = schema.safeParse(parseJson(response.body));
   if (data === undefined) {
     throw notUnderstood(response, what);
@@ -46,12 +50,17 @@ export function refusal(status: number, hasCredentials: boolean): Error {
 const MINUTE = 60_000;
 
 /** How long a registry wants to be left alone; at most an hour. */
-export function pauseOf({ status, headers }: OutboundResponse): number | undefined {
+export function pauseOf({
+  status,
+  headers,
+}: OutboundResponse): number | undefined {
   const after = headers['retry-after'];
   if (status !== 429 && !(status === 503 && after)) {
     return undefined;
   }
-  const ms = /^\d+$/.test(after) ? Number(after) * 1000 : Date.parse(after) - Date.now();
+  const ms = /^\d+$/.test(after)
+    ? Number(after) * 1000
+    : Date.parse(after) - Date.now();
   return Number.isNaN(ms) ? MINUTE : Math.min(Math.max(ms, 1000), 60 * MINUTE);
 }
 
@@ -59,7 +68,10 @@ export function pauseOf({ status, headers }: OutboundResponse): number | undefin
 export function tokenService(header = ''): URL | undefined {
   const [, bearer = ''] = /(?:^|,)\s*Bearer\s(.*)/i.exec(header) ?? [];
   const parameter = (name: string) => {
-    const found = new RegExp(`(?:^|[\\s,])${name}=(?:"([^"]*)"|([^\\s,]*))`, 'i').exec(bearer);
+    const found = new RegExp(
+      `(?:^|[\\s,])${name}=(?:"([^"]*)"|([^\\s,]*))`,
+      'i',
+    ).exec(bearer);
     return found?.[1] ?? found?.[2] ?? '';
   };
   if (!URL.canParse(parameter('realm'))) {

@@ -5,11 +5,14 @@ import { SignatureV4 } from '@smithy/signature-v4';
 import { z } from 'zod';
 import { Login } from './Registries';
 
-const HOST = /^(\d{12})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+)\.(amazonaws\.com(?:\.cn)?)$/;
+const HOST =
+  /^(\d{12})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+)\.(amazonaws\.com(?:\.cn)?)$/;
 const SPARE_MS = 60 * 60_000;
 
 const answer = z.object({
-  authorizationData: z.array(z.object({ authorizationToken: z.string(), expiresAt: z.number() })).min(1),
+  authorizationData: z
+    .array(z.object({ authorizationToken: z.string(), expiresAt: z.number() }))
+    .min(1),
 });
 
 /**
@@ -27,9 +30,16 @@ export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
     let status = '';
     try {
       const { sdkCredentialProvider: credentials } =
-        await DefaultAwsCredentialsManager.fromConfig(config).getCredentialProvider({ accountId });
+        await DefaultAwsCredentialsManager.fromConfig(
+          config,
+        ).getCredentialProvider({ accountId });
       const hostname = `api.ecr.${region}.${domain}`;
-      const signer = new SignatureV4({ service: 'ecr', region, credentials, sha256: Sha256 });
+      const signer = new SignatureV4({
+        service: 'ecr',
+        region,
+        credentials,
+        sha256: Sha256,
+      });
       const { method, headers, body } = await signer.sign({
         method: 'POST',
         protocol: 'https:',
@@ -38,11 +48,17 @@ export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
         headers: {
           host: hostname,
           'content-type': 'application/x-amz-json-1.1',
-          'x-amz-target': 'AmazonEC2ContainerRegistry_V20150921.GetAuthorizationToken',
+          'x-amz-target':
+            'AmazonEC2ContainerRegistry_V20150921.GetAuthorizationToken',
         },
         body: '{}',
       });
-      const response = await send(`https://${hostname}/`, { method, headers, body, signal });
+      const response = await send(`https://${hostname}/`, {
+        method,
+        headers,
+        body,
+        signal,
+      });
       status = ` (${response.status})`;
       const [data] = answer.parse(await response.json()).authorizationData;
       const basic = `Basic ${data.authorizationToken}`;

@@ -15,14 +15,22 @@ export const annotations = z.record(z.string(), z.string().catch('')).catch({});
  * @param said - annotations and labels
  * @param created - when the builder says that it wrote the content
  */
-export function provenanceOf(said: Record<string, string>, created?: string): Provenance {
+export function provenanceOf(
+  said: Record<string, string>,
+  created?: string,
+): Provenance {
   const value = (name: string, old: string) =>
-    said[`org.opencontainers.image.${name}`] || said[`org.label-schema.${old}`] || '';
+    said[`org.opencontainers.image.${name}`] ||
+    said[`org.label-schema.${old}`] ||
+    '';
   const version = value('version', 'version');
   return {
     version: /^[!-~]{1,128}$/.test(version) ? version : undefined,
     // The later: a label may come from the base image, the content from a cache.
-    createdAt: [value('created', 'build-date'), created].flatMap(instant).sort().at(-1),
+    createdAt: [value('created', 'build-date'), created]
+      .flatMap(instant)
+      .sort()
+      .at(-1),
     source: repositoryOf(value('source', 'vcs-url')),
     commit: commitOf(value('revision', 'vcs-ref').slice(0, 512)),
   };
@@ -31,7 +39,9 @@ export function provenanceOf(said: Record<string, string>, created?: string): Pr
 /** Reproducible builds say 0001, 1970 or 1980, which is no time. */
 function instant(text = ''): string[] {
   const ms = /^2\d{3}-/.test(text) ? Date.parse(text) : NaN;
-  return Number.isNaN(ms) ? [] : [new Date(Math.min(ms, Date.now())).toISOString()];
+  return Number.isNaN(ms)
+    ? []
+    : [new Date(Math.min(ms, Date.now())).toISOString()];
 }
 
 /** To clone from; without the token that CI leaves in its address. */
@@ -44,5 +54,10 @@ function repositoryOf(source: string): string | undefined {
     return undefined;
   }
   const { origin, pathname } = new URL(text);
-  return origin + pathname.replace(/^(\/[^/]+\/.+?)\/(?:-|tree|blob)\/.*/, '$1').replace(/\/$/, '');
+  return (
+    origin +
+    pathname
+      .replace(/^(\/[^/]+\/.+?)\/(?:-|tree|blob)\/.*/, '$1')
+      .replace(/\/$/, '')
+  );
 }

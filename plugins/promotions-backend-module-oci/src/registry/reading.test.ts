@@ -2,12 +2,28 @@ import { chartConfig, imageConfig } from '../sources/config';
 import { readAddress } from './address';
 import { provenanceOf } from './provenance';
 
-it.each(['nginx', 'docker.io/nginx', 'library/nginx', 'oci://registry-1.docker.io/library/nginx'])('%s is on Docker Hub', name => {
-  expect(readAddress(name)).toMatchObject({ url: 'https://docker.io/library/nginx', api: 'https://registry-1.docker.io/v2/library/nginx' });
+it.each([
+  'nginx',
+  'docker.io/nginx',
+  'library/nginx',
+  'oci://registry-1.docker.io/library/nginx',
+])('%s is on Docker Hub', name => {
+  expect(readAddress(name)).toMatchObject({
+    url: 'https://docker.io/library/nginx',
+    api: 'https://registry-1.docker.io/v2/library/nginx',
+  });
 });
 
 it.each([
-  ...['nginx:1', 'r.example/a:1', 'r.example/a/../b', 'r.example/Acme', 'u:p@r.example/a', 'r.example/a?b', ''].map(repository => ({ repository })),
+  ...[
+    'nginx:1',
+    'r.example/a:1',
+    'r.example/a/../b',
+    'r.example/Acme',
+    'u:p@r.example/a',
+    'r.example/a?b',
+    '',
+  ].map(repository => ({ repository })),
   { tag: 'main' },
   { select: 'digest' },
   { select: 'digest', tag: '../a' },
@@ -15,11 +31,15 @@ it.each([
   { allow: ['^v\\d+$'] },
   { platforms: ['arm64'] },
 ])('an image with %j is refused', config => {
-  expect(imageConfig.safeParse({ repository: 'nginx', ...config }).success).toBe(false);
+  expect(
+    imageConfig.safeParse({ repository: 'nginx', ...config }).success,
+  ).toBe(false);
 });
 
 it('a classic repository needs the name of the chart', () => {
-  expect(() => chartConfig.parse({ repository: 'https://charts.example/stable' })).toThrow('with `chart`');
+  expect(() =>
+    chartConfig.parse({ repository: 'https://charts.example/stable' }),
+  ).toThrow('with `chart`');
 });
 
 it.each([
@@ -29,16 +49,23 @@ it.each([
   'https://git.example/acme/shop#abc:folder',
   'https://git.example/acme/shop/-/tree/main',
 ])('%s names the repository', source => {
-  expect(provenanceOf({ 'org.opencontainers.image.source': source }).source).toBe('https://git.example/acme/shop');
+  expect(
+    provenanceOf({ 'org.opencontainers.image.source': source }).source,
+  ).toBe('https://git.example/acme/shop');
 });
 
 it.each([
   [`main@sha1:${'a'.repeat(40)}`, 'a'.repeat(40)],
   ['abc1234', undefined],
 ])('the revision %s is the commit %s', (revision, commit) => {
-  expect(provenanceOf({ 'org.label-schema.vcs-ref': revision }).commit).toBe(commit);
+  expect(provenanceOf({ 'org.label-schema.vcs-ref': revision }).commit).toBe(
+    commit,
+  );
 });
 
-it.each(['0001-01-01T00:00:00Z', '1980-01-01T00:00:01Z', 'today'])('%s is no time of a build', created => {
-  expect(provenanceOf({}, created).createdAt).toBeUndefined();
-});
+it.each(['0001-01-01T00:00:00Z', '1980-01-01T00:00:01Z', 'today'])(
+  '%s is no time of a build',
+  created => {
+    expect(provenanceOf({}, created).createdAt).toBeUndefined();
+  },
+);

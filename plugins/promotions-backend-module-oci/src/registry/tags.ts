@@ -13,7 +13,10 @@ const MOST_TAGS = 100_000;
 const list = z.object({ tags: z.array(z.string()).nullable() });
 
 /** All tags of a repository, in no order. */
-export async function listTags(session: Session, api: string): Promise<string[]> {
+export async function listTags(
+  session: Session,
+  api: string,
+): Promise<string[]> {
   const all = new Set<string>();
   const asked = new Set<string>();
   let query: string | undefined = `?n=${PAGE}`;
@@ -45,7 +48,13 @@ interface Page {
 function readPage(response: OutboundResponse): Page {
   const tags = readJson(response, list, 'tags').tags ?? [];
   // The query alone: Artifactory and proxies get host and path wrong.
-  const [, linked] = /<[^<>?]*(\?[^<>]*)>[^,<]*\brel="?next/i.exec(response.headers.link ?? '') ?? [];
-  const after = tags.length === PAGE ? `?n=${PAGE}&last=${encodeURIComponent(tags[PAGE - 1])}` : undefined;
+  const [, linked] =
+    /<[^<>?]*(\?[^<>]*)>[^,<]*\brel="?next/i.exec(
+      response.headers.link ?? '',
+    ) ?? [];
+  const after =
+    tags.length === PAGE
+      ? `?n=${PAGE}&last=${encodeURIComponent(tags[PAGE - 1])}`
+      : undefined;
   return { tags, next: linked ?? after };
 }

@@ -49,13 +49,21 @@ export function registryShelf(session: Session, { api }: Address): Shelf {
 }
 
 /** Why what a tag stands for does not count, as a sentence. */
-export function flawOf(tag: string, build: Build | undefined, { kind, platforms }: Selection): string | undefined {
+export function flawOf(
+  tag: string,
+  build: Build | undefined,
+  { kind, platforms }: Selection,
+): string | undefined {
   if (!build) {
     return `The registry does not have the tag ${tag}, or not all of it.`;
   }
   if (build.kind !== kind) {
     return `The tag ${tag} is no ${kind}, or one in a format that is not read.`;
   }
-  const missing = platforms.filter(wanted => !build.platforms.some(has => `${has}/`.startsWith(`${wanted}/`)));
-  return missing.length > 0 ? `The tag ${tag} has no image for ${missing.join(', ')}.` : undefined;
+  const missing = platforms.filter(
+    wanted => !build.platforms.some(has => `${has}/`.startsWith(`${wanted}/`)),
+  );
+  return missing.length > 0
+    ? `The tag ${tag} has no image for ${missing.join(', ')}.`
+    : undefined;
 }

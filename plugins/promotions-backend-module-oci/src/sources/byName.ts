@@ -30,5 +30,9 @@ export async function selectByName(
       builds.unshift({ ...build, tag });
     }
   }
-  return { builds, message: flaws[0], isCut: builds.length === limit && reached > limit + flaws.length };
+  return {
+    builds,
+    message: flaws[0],
+    isCut: builds.length === limit && reached > limit + flaws.length,
+  };
 }

@@ -20,7 +20,9 @@ export async function selectByTime(
   { newest, seen = '', waiting = [] }: Progress,
 ): Promise<Selected> {
   const known = new Set(seen.match(/.{8}/g));
-  const unread = tags.filter(tag => tag === newest?.tag || !known.has(short(tag)));
+  const unread = tags.filter(
+    tag => tag === newest?.tag || !known.has(short(tag)),
+  );
   const found = waiting.filter(({ tag }) => tags.includes(tag));
   const unfinished: string[] = [];
   let message: string | undefined;
@@ -31,7 +33,10 @@ export async function selectByTime(
     const flaw = flawOf(tag, build, selection);
     if (!flaw && build?.createdAt) {
       found.push({ ...build, tag });
-    } else if (flaw && (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)) {
+    } else if (
+      flaw &&
+      (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)
+    ) {
       unfinished.push(tag);
       message = flaw;
     }
@@ -41,7 +46,9 @@ export async function selectByTime(
 
   let failure: Error | undefined;
   while (!failure && done < Math.min(unread.length, PER_LOOK)) {
-    const results = await Promise.allSettled(unread.slice(done, done + TOGETHER).map(read));
+    const results = await Promise.allSettled(
+      unread.slice(done, done + TOGETHER).map(read),
+    );
     failure = results.find(result => result.status === 'rejected')?.reason;
   }
   // Much that was read is worth keeping: a rate limit may end every look.
@@ -49,7 +56,10 @@ export async function selectByTime(
     throw failure;
   }
   unfinished.slice(0, PER_LOOK / 4).forEach(tag => known.delete(short(tag)));
-  const stored = tags.map(short).filter(one => known.has(one)).join('');
+  const stored = tags
+    .map(short)
+    .filter(one => known.has(one))
+    .join('');
   const newer = newerThan(newest, found);
   const builds = newer.slice(newest ? -selection.limit : -1);
   if (done < unread.length) {
@@ -57,22 +67,34 @@ export async function selectByTime(
       builds: [],
       seen: stored,
       waiting: builds,
-      message: `To find the newest build, ${unread.length - done} more tags have to be read. ${
+      message: `To find the newest build, ${
+        unread.length - done
+      } more tags have to be read. ${
         failure?.message ?? 'With `allow`, there are fewer.'
       }`,
     };
   }
   if (!newest && builds.length === 0) {
-    message ??= 'No image has the platforms and says when it was built. Set the label org.opencontainers.image.created, or select in another way.';
+    message ??=
+      'No image has the platforms and says when it was built. Set the label org.opencontainers.image.created, or select in another way.';
   }
-  return { builds, seen: stored, message, isCut: newest && newer.length > builds.length };
+  return {
+    builds,
+    seen: stored,
+    message,
+    isCut: newest && newer.length > builds.length,
+  };
 }
 
 /** Oldest first. Of the tags of one image the longest counts: `main` will move. */
 function newerThan(newest: Tagged | undefined, found: Tagged[]): Tagged[] {
-  const key = ({ createdAt, tag }: Tagged) => `${createdAt} ${String(tag.length).padStart(3)} ${tag}`;
+  const key = ({ createdAt, tag }: Tagged) =>
+    `${createdAt} ${String(tag.length).padStart(3)} ${tag}`;
   const sorted = found
-    .filter(({ digest, createdAt = '' }) => digest !== newest?.digest && createdAt >= (newest?.createdAt ?? ''))
+    .filter(
+      ({ digest, createdAt = '' }) =>
+        digest !== newest?.digest && createdAt >= (newest?.createdAt ?? ''),
+    )
     .sort((a, b) => (key(a) < key(b) ? -1 : 1));
   return [...new Map(sorted.map(build => [build.digest, build])).values()];
 }

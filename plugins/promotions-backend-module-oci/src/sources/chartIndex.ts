@@ -6,7 +6,9 @@ import { annotations, provenanceOf } from '../registry/provenance';
 import { Session } from '../registry/Session';
 import { Shelf, Tagged } from './Shelf';
 
-const indexSchema = z.object({ entries: z.record(z.string(), z.array(z.unknown()).catch([])).nullable() });
+const indexSchema = z.object({
+  entries: z.record(z.string(), z.array(z.unknown()).catch([])).nullable(),
+});
 const entrySchema = z.object({
   version: z.string().regex(/^[\w.+-]{1,128}$/),
   digest: z.string().max(200).catch(''),
@@ -17,7 +19,11 @@ const entrySchema = z.object({
 });
 
 /** The versions of a chart in the `index.yaml` of a classic repository. */
-export async function indexShelf(session: Session, url: string, chart: string): Promise<Shelf> {
+export async function indexShelf(
+  session: Session,
+  url: string,
+  chart: string,
+): Promise<Shelf> {
   session.sendCredentialsAtOnce();
   const charts = await session.poll(`${url}/index.yaml`, {
     maxBytes: 32 * 1024 * 1024,
@@ -26,7 +32,9 @@ export async function indexShelf(session: Session, url: string, chart: string): 
   });
   const versions = new Map(charts).get(chart);
   if (!versions) {
-    throw new Error(`The repository has no chart ${chart}. Check its name, or publish the first version.`);
+    throw new Error(
+      `The repository has no chart ${chart}. Check its name, or publish the first version.`,
+    );
   }
   return {
     tags: async () => [...new Set(versions.map(({ tag }) => tag))],
@@ -39,7 +47,10 @@ function readIndex(response: OutboundResponse): Array<[string, Tagged[]]> {
   if (!data) {
     throw notUnderstood(response, 'an index of charts');
   }
-  return Object.entries(data.entries ?? {}).map(([name, entries]) => [name, entries.flatMap(readEntry)]);
+  return Object.entries(data.entries ?? {}).map(([name, entries]) => [
+    name,
+    entries.flatMap(readEntry),
+  ]);
 }
 
 /** As Helm does, it leaves out an entry that is not valid. */
@@ -48,8 +59,19 @@ function readEntry(entry: unknown): Tagged[] {
   if (!data) {
     return [];
   }
-  const said = { 'org.opencontainers.image.source': data.sources[0], ...data.annotations };
-  return [{ kind: 'chart', tag: data.version, digest: data.digest, platforms: [], ...provenanceOf(said, data.created) }];
+  const said = {
+    'org.opencontainers.image.source': data.sources[0],
+    ...data.annotations,
+  };
+  return [
+    {
+      kind: 'chart',
+      tag: data.version,
+      digest: data.digest,
+      platforms: [],
+      ...provenanceOf(said, data.created),
+    },
+  ];
 }
 
 /** With js-yaml, which is several times as fast as yaml: indexes are large. */
@@ -66,6 +88,7 @@ function parseYaml(text: string): unknown {
 function hasAtMost(value: unknown, most: number): boolean {
   let left = most;
   const fits = (one: unknown): boolean =>
-    left-- > 0 && (typeof one !== 'object' || Object.values(one ?? {}).every(fits));
+    left-- > 0 &&
+    (typeof one !== 'object' || Object.values(one ?? {}).every(fits));
   return fits(value);
 }

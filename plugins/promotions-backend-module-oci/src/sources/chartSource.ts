@@ -1,5 +1,8 @@
 import { defaultArtifactName } from '@promotions/backstage-plugin-promotions-common';
-import { createFreightSource, FreightSource } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createFreightSource,
+  FreightSource,
+} from '@promotions/backstage-plugin-promotions-node';
 import { addressOf, withoutScheme } from '../registry/address';
 import { Registries } from '../registry/Registries';
 import { indexShelf } from './chartIndex';
@@ -11,25 +14,38 @@ import { registryShelf, Shelf } from './Shelf';
 export function createChartSource(registries: Registries): FreightSource {
   return createFreightSource({
     uses: 'chart',
-    description: 'Watches a Helm chart in an OCI registry or a chart repository',
+    description:
+      'Watches a Helm chart in an OCI registry or a chart repository',
     schema: chartConfig,
-    needs: config => ({ repositories: [urlOf(config), ...(config.source ? [config.source] : [])] }),
+    needs: config => ({
+      repositories: [urlOf(config), ...(config.source ? [config.source] : [])],
+    }),
     async discover({ config, cursor, ...context }) {
       const { chart } = config;
       const session = await registries.open(urlOf(config), context);
       const shelf = chart
         ? await indexShelf(session, urlOf(config), chart)
         : byVersion(registryShelf(session, addressOf(config.repository)));
-      const repository = chart ? config.repository : `oci://${withoutScheme(config.repository)}`;
+      const repository = chart
+        ? config.repository
+        : `oci://${withoutScheme(config.repository)}`;
       const kind = 'chart';
-      const name = config.name ?? chart ?? defaultArtifactName({ kind, repository });
-      return discover(shelf, { ...config, kind, select: 'semver', platforms: [] }, cursor, ({ tag }) => ({ kind, name, repository, version: tag }));
+      const name =
+        config.name ?? chart ?? defaultArtifactName({ kind, repository });
+      return discover(
+        shelf,
+        { ...config, kind, select: 'semver', platforms: [] },
+        cursor,
+        ({ tag }) => ({ kind, name, repository, version: tag }),
+      );
     },
   });
 }
 
 function urlOf({ repository, chart }: { repository: string; chart?: string }) {
-  return chart ? repository.replace(/\/(index\.yaml)?$/, '') : addressOf(repository).url;
+  return chart
+    ? repository.replace(/\/(index\.yaml)?$/, '')
+    : addressOf(repository).url;
 }
 
 /** A tag cannot have the `+` of a version, so Helm writes `_`. */

@@ -16,17 +16,35 @@ export async function discover(
   artifactOf: (build: Tagged) => Artifact,
 ): Promise<Discovery> {
   const watched = JSON.stringify(selection, Object.keys(selection).sort());
-  const before = (stored as Cursor | undefined)?.watched === watched ? (stored as Cursor) : { watched };
+  const before =
+    (stored as Cursor | undefined)?.watched === watched
+      ? (stored as Cursor)
+      : { watched };
   const all = selection.tag ? [selection.tag] : await shelf.tags();
   const tags = selection.tag ? all : candidates(all, selection);
   if (tags.length === 0) {
-    return { artifacts: [], cursor: before, message: whyNoneCounts(all, selection) };
+    return {
+      artifacts: [],
+      cursor: before,
+      message: whyNoneCounts(all, selection),
+    };
   }
-  const select = selection.select === 'newest-build' ? selectByTime : selectByName;
-  const { builds: found, message, isCut, ...progress } = await select(shelf, tags, selection, before);
+  const select =
+    selection.select === 'newest-build' ? selectByTime : selectByName;
+  const {
+    builds: found,
+    message,
+    isCut,
+    ...progress
+  } = await select(shelf, tags, selection, before);
   const { newest } = before;
-  const builds = inOrder(found, newest && tags.includes(newest.tag) ? newest : undefined);
-  const moved = builds.find(({ tag, digest }) => tag === newest?.tag && digest !== newest.digest);
+  const builds = inOrder(
+    found,
+    newest && tags.includes(newest.tag) ? newest : undefined,
+  );
+  const moved = builds.find(
+    ({ tag, digest }) => tag === newest?.tag && digest !== newest.digest,
+  );
   return {
     artifacts: builds.map(build => {
       const { commit, createdAt } = build;
@@ -37,11 +55,19 @@ export async function discover(
         ...(repository && commit && { builtFrom: { repository, commit } }),
       };
     }),
-    cursor: { watched, ...progress, newest: builds.at(-1) ?? newest } satisfies Cursor,
+    cursor: {
+      watched,
+      ...progress,
+      newest: builds.at(-1) ?? newest,
+    } satisfies Cursor,
     message,
     notes: [
       ...(moved && !selection.tag ? [wasMoved(moved)] : []),
-      ...(isCut ? [`At most ${selection.limit} new versions are taken at once; older ones were left out.`] : []),
+      ...(isCut
+        ? [
+            `At most ${selection.limit} new versions are taken at once; older ones were left out.`,
+          ]
+        : []),
     ],
   };
 }

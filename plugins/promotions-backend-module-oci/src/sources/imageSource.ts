@@ -1,5 +1,8 @@
 import { defaultArtifactName } from '@promotions/backstage-plugin-promotions-common';
-import { createFreightSource, FreightSource } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createFreightSource,
+  FreightSource,
+} from '@promotions/backstage-plugin-promotions-node';
 import { addressOf, withoutScheme } from '../registry/address';
 import { Registries } from '../registry/Registries';
 import { imageConfig } from './config';
@@ -17,10 +20,27 @@ export function createImageSource(registries: Registries): FreightSource {
     }),
     async discover({ config, cursor, ...context }) {
       const address = addressOf(config.repository);
-      const shelf = registryShelf(await registries.open(address.url, context), address);
-      const image = { kind: 'image', repository: withoutScheme(config.repository) } as const;
+      const shelf = registryShelf(
+        await registries.open(address.url, context),
+        address,
+      );
+      const image = {
+        kind: 'image',
+        repository: withoutScheme(config.repository),
+      } as const;
       const name = config.name ?? defaultArtifactName(image);
-      return discover(shelf, { ...config, kind: 'image' }, cursor, ({ tag, digest, version }) => ({ ...image, name, tag, digest, version }));
+      return discover(
+        shelf,
+        { ...config, kind: 'image' },
+        cursor,
+        ({ tag, digest, version }) => ({
+          ...image,
+          name,
+          tag,
+          digest,
+          version,
+        }),
+      );
     },
   });
 }

@@ -7,27 +7,41 @@ const KEY = 'promotions.oci.webhookSecrets';
 export function readSecrets(config: Config): string[] {
   const secrets = config.getOptionalStringArray(KEY) ?? [];
   if (secrets.some(secret => secret.length < 16)) {
-    throw new Error(`Each of ${KEY} needs at least 16 characters. Make one with \`openssl rand -hex 32\`.`);
+    throw new Error(
+      `Each of ${KEY} needs at least 16 characters. Make one with \`openssl rand -hex 32\`.`,
+    );
   }
   return secrets;
 }
 
 /** Whether the request has a secret, or is signed with one, as any registry does it. */
-export function isAuthentic(request: Request, body: Buffer, secrets: string[]): boolean {
+export function isAuthentic(
+  request: Request,
+  body: Buffer,
+  secrets: string[],
+): boolean {
   const authorization = request.get('authorization') ?? '';
   const offered = [
     /^Basic /i.test(authorization)
-      ? Buffer.from(authorization.slice(6), 'base64').toString().replace(/^[^:]*:/, '')
+      ? Buffer.from(authorization.slice(6), 'base64')
+          .toString()
+          .replace(/^[^:]*:/, '')
       : authorization.replace(/^Bearer /i, ''),
     request.get('x-hub-signature-256')?.replace(/^sha256=/, ''),
     request.get('x-jfrog-event-auth'),
     request.query.token,
   ].filter(value => typeof value === 'string');
   return secrets
-    .flatMap(secret => [secret, createHmac('sha256', secret).update(body).digest('hex')])
+    .flatMap(secret => [
+      secret,
+      createHmac('sha256', secret).update(body).digest('hex'),
+    ])
     .some(expected => offered.some(value => isSame(value, expected)));
 }
 
 function isSame(a: string, b: string): boolean {
-  return timingSafeEqual(hash('sha256', a, 'buffer'), hash('sha256', b, 'buffer'));
+  return timingSafeEqual(
+    hash('sha256', a, 'buffer'),
+    hash('sha256', b, 'buffer'),
+  );
 }

@@ -2,30 +2,57 @@ import { isAbout, pushedIn } from './pushes';
 
 const target = { repository: 'acme/shop', tag: '1.0.0' };
 const harbor = { repository: { name: 'shop', repo_full_name: 'acme/shop' } };
-const wakes = (event: unknown, repository: string) => isAbout(pushedIn(event), { uses: 'image', config: { repository } });
+const wakes = (event: unknown, repository: string) =>
+  isAbout(pushedIn(event), { uses: 'image', config: { repository } });
 
 it.each(
   Object.entries({
     GitLab: { events: [{ action: 'delete' }, { action: 'push', target }] },
     Azure: { action: 'push', target },
-    'Docker Hub': { push_data: { tag: '1.0.0' }, repository: { repo_name: 'acme/shop' } },
-    GHCR: { action: 'published', package: { name: 'shop', namespace: 'Acme' }, repository: {} },
-    'GHCR, as registry_package': { registry_package: { name: 'shop', namespace: 'Acme' } },
+    'Docker Hub': {
+      push_data: { tag: '1.0.0' },
+      repository: { repo_name: 'acme/shop' },
+    },
+    GHCR: {
+      action: 'published',
+      package: { name: 'shop', namespace: 'Acme' },
+      repository: {},
+    },
+    'GHCR, as registry_package': {
+      registry_package: { name: 'shop', namespace: 'Acme' },
+    },
     Harbor: { type: 'PUSH_ARTIFACT', event_data: harbor },
     'Harbor, as a CloudEvent': { type: 'harbor.artifact.pushed', data: harbor },
-    Quay: { repository: 'acme/shop', docker_url: 'quay.io/acme/shop', updated_tags: ['1.0.0'] },
-    Artifactory: { domain: 'docker', event_type: 'pushed', data: { repo_key: 'local', image_name: 'shop' } },
+    Quay: {
+      repository: 'acme/shop',
+      docker_url: 'quay.io/acme/shop',
+      updated_tags: ['1.0.0'],
+    },
+    Artifactory: {
+      domain: 'docker',
+      event_type: 'pushed',
+      data: { repo_key: 'local', image_name: 'shop' },
+    },
     ECR: { detail: { 'action-type': 'PUSH', 'repository-name': 'acme/shop' } },
-    Google: { message: { data: btoa('{"action":"INSERT","tag":"us-docker.pkg.dev/acme/shop:1.0.0"}') } },
+    Google: {
+      message: {
+        data: btoa(
+          '{"action":"INSERT","tag":"us-docker.pkg.dev/acme/shop:1.0.0"}',
+        ),
+      },
+    },
   }),
 )('a push to %s wakes who subscribes to it', (_, event) => {
   expect(wakes(event, 'registry.example/acme/shop')).toBe(true);
   expect(wakes(event, 'registry.example/acme/workshop')).toBe(false);
 });
 
-it.each([{ events: [{ action: 'pull', target }] }, { type: 'PULL_ARTIFACT', event_data: harbor }, { action: 'ping' }, { message: { data: '?' } }, null])(
-  '%j wakes nobody',
-  event => {
-    expect(pushedIn(event)).toEqual([]);
-  },
-);
+it.each([
+  { events: [{ action: 'pull', target }] },
+  { type: 'PULL_ARTIFACT', event_data: harbor },
+  { action: 'ping' },
+  { message: { data: '?' } },
+  null,
+])('%j wakes nobody', event => {
+  expect(pushedIn(event)).toEqual([]);
+});

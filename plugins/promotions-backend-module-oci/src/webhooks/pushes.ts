@@ -12,41 +12,70 @@ const notification = z
   })
   .transform(({ target }) => [target.repository]);
 
-const harbor = z.object({ repository: z.object({ repo_full_name: text }) }).transform(({ repository }) => [repository.repo_full_name]);
+const harbor = z
+  .object({ repository: z.object({ repo_full_name: text }) })
+  .transform(({ repository }) => [repository.repo_full_name]);
 
-const github = z.object({ name: text, namespace: text }).transform(({ namespace, name }) => [`${namespace}/${name}`]);
+const github = z
+  .object({ name: text, namespace: text })
+  .transform(({ namespace, name }) => [`${namespace}/${name}`]);
 
 const google = z
   .object({ action: z.literal('INSERT'), tag: text })
   .transform(({ tag }) => [tag.replace(/^[^/]*\//, '').replace(/:[^:]*$/, '')]);
 
 const formats: Record<string, z.ZodType<string[]>> = {
-  distribution: z.object({ events: z.array(notification.catch([])) }).transform(({ events }) => events.flat()),
+  distribution: z
+    .object({ events: z.array(notification.catch([])) })
+    .transform(({ events }) => events.flat()),
   azure: notification,
   dockerHub: z
-    .object({ push_data: z.object({}), repository: z.object({ repo_name: text }) })
+    .object({
+      push_data: z.object({}),
+      repository: z.object({ repo_name: text }),
+    })
     .transform(({ repository }) => [repository.repo_name]),
   github: z.object({ package: github }).transform(event => event.package),
-  githubRegistry: z.object({ registry_package: github }).transform(event => event.registry_package),
-  harbor: z.object({ type: z.literal('PUSH_ARTIFACT'), event_data: harbor }).transform(event => event.event_data),
-  harborCloudEvent: z.object({ type: z.literal('harbor.artifact.pushed'), data: harbor }).transform(({ data }) => data),
+  githubRegistry: z
+    .object({ registry_package: github })
+    .transform(event => event.registry_package),
+  harbor: z
+    .object({ type: z.literal('PUSH_ARTIFACT'), event_data: harbor })
+    .transform(event => event.event_data),
+  harborCloudEvent: z
+    .object({ type: z.literal('harbor.artifact.pushed'), data: harbor })
+    .transform(({ data }) => data),
   artifactory: z
-    .object({ event_type: z.enum(['pushed', 'promoted']), data: z.object({ image_name: text }) })
+    .object({
+      event_type: z.enum(['pushed', 'promoted']),
+      data: z.object({ image_name: text }),
+    })
     .transform(({ data }) => [data.image_name]),
   ecr: z
-    .object({ detail: z.object({ 'action-type': z.enum(['PUSH', 'REPLICATE']), 'repository-name': text }) })
+    .object({
+      detail: z.object({
+        'action-type': z.enum(['PUSH', 'REPLICATE']),
+        'repository-name': text,
+      }),
+    })
     .transform(({ detail }) => [detail['repository-name']]),
   google,
   pubSub: z
     .object({ message: z.object({ data: z.string() }) })
-    .transform(({ message }) => parseJson(Buffer.from(message.data, 'base64').toString()))
+    .transform(({ message }) =>
+      parseJson(Buffer.from(message.data, 'base64').toString()),
+    )
     .pipe(google),
-  quayOrScript: z.object({ repository: text }).transform(({ repository }) => [repository]),
+  quayOrScript: z
+    .object({ repository: text })
+    .transform(({ repository }) => [repository]),
 };
 
 /** The names of what an event says was pushed; none for any other event. */
 export function pushedIn(event: unknown): string[] {
-  const names = Object.values(formats).flatMap(format => format.safeParse(event).data ?? []);
+  const names = Object.values(formats).flatMap(
+    format => format.safeParse(event).data ?? [],
+  );
   return [...new Set(names.map(name => name.toLowerCase()))];
 }
 
@@ -54,11 +83,17 @@ export function pushedIn(event: unknown): string[] {
  * By the end of the name: mirrors and virtual repositories have other hosts and
  * prefixes than the event says, and a look too many does no harm.
  */
-export function isAbout(pushed: string[], { uses, config }: { uses: string; config: unknown }): boolean {
+export function isAbout(
+  pushed: string[],
+  { uses, config }: { uses: string; config: unknown },
+): boolean {
   if (uses !== 'image' && uses !== 'chart') {
     return false;
   }
-  const { repository, chart } = config as { repository: string; chart?: string };
+  const { repository, chart } = config as {
+    repository: string;
+    chart?: string;
+  };
   return [repository, chart ?? readAddress(repository)?.url].some(own =>
     pushed.some(name => `/${own}`.toLowerCase().endsWith(`/${name}`)),
   );

@@ -9,23 +9,38 @@ import { isAbout, pushedIn } from './pushes';
 export const WEBHOOK_PATH = '/registries/webhook';
 
 /** A webhook is only a reason to ask the registry: nothing of it is stored. */
-export function createWebhookRouter(secrets: string[], promotions: Pick<PromotionsExtensionPoint, 'discoverNow'>): Router {
+export function createWebhookRouter(
+  secrets: string[],
+  promotions: Pick<PromotionsExtensionPoint, 'discoverNow'>,
+): Router {
   const router = PromiseRouter();
-  router.post(WEBHOOK_PATH, express.raw({ type: () => true, limit: '1mb' }), async (request, response) => {
-    const body = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
-    if (!isAuthentic(request, body, secrets)) {
-      throw new AuthenticationError('Send one of promotions.oci.webhookSecrets, or sign the body with it.');
-    }
-    const event = parseJson(body.toString());
-    if (event === undefined) {
-      throw new InputError('The body is not JSON. Set the content type of the webhook to application/json.');
-    }
-    const pushed = pushedIn(event);
-    if (pushed.length > 0) {
-      await promotions.discoverNow?.(subscription => isAbout(pushed, subscription));
-    }
-    // Also for other events: a registry repeats what is refused, and holds back the rest.
-    response.json({ pushed });
-  });
+  router.post(
+    WEBHOOK_PATH,
+    express.raw({ type: () => true, limit: '1mb' }),
+    async (request, response) => {
+      const body = Buffer.isBuffer(request.body)
+        ? request.body
+        : Buffer.alloc(0);
+      if (!isAuthentic(request, body, secrets)) {
+        throw new AuthenticationError(
+          'Send one of promotions.oci.webhookSecrets, or sign the body with it.',
+        );
+      }
+      const event = parseJson(body.toString());
+      if (event === undefined) {
+        throw new InputError(
+          'The body is not JSON. Set the content type of the webhook to application/json.',
+        );
+      }
+      const pushed = pushedIn(event);
+      if (pushed.length > 0) {
+        await promotions.discoverNow?.(subscription =>
+          isAbout(pushed, subscription),
+        );
+      }
+      // Also for other events: a registry repeats what is refused, and holds back the rest.
+      response.json({ pushed });
+    },
+  );
   return router;
 }

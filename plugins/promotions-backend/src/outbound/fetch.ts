@@ -104,7 +104,11 @@ async function routeTo(
  * Within the same origin only: another one would need a grant of its own. But
  * registries keep their content on hosts that nobody can list.
  */
-function redirectOf(url: URL, response: OutboundResponse, toStorage: boolean): URL | undefined {
+function redirectOf(
+  url: URL,
+  response: OutboundResponse,
+  toStorage: boolean,
+): URL | undefined {
   const { status, headers } = response;
   if (![301, 302, 303, 307, 308].includes(status) || !headers.location) {
     return undefined;
@@ -112,7 +116,11 @@ function redirectOf(url: URL, response: OutboundResponse, toStorage: boolean): U
   const target = URL.canParse(headers.location, url.href)
     ? parseHttpUrl(new URL(headers.location, url).href)
     : undefined;
-  if (toStorage && target && ['https:', url.protocol].includes(target.protocol)) {
+  if (
+    toStorage &&
+    target &&
+    ['https:', url.protocol].includes(target.protocol)
+  ) {
     return target;
   }
   if (target?.origin !== url.origin) {
@@ -131,7 +139,10 @@ function redirectOf(url: URL, response: OutboundResponse, toStorage: boolean): U
 function redirected(request: Prepared, url: URL, status: number): Prepared {
   if (url.origin !== request.url.origin) {
     const { accept = '*/*', 'if-none-match': etag } = request.headers;
-    const headers = checkHeaders({ accept, ...(etag && { 'if-none-match': etag }) });
+    const headers = checkHeaders({
+      accept,
+      ...(etag && { 'if-none-match': etag }),
+    });
     return { ...request, url, headers, body: undefined };
   }
   const same =

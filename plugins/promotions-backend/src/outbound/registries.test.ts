@@ -9,6 +9,9 @@ it.each([
   ['https://other.cloud.example', 'https://acme.cloud.example', false],
   ['https://notdocker.example', 'https://docker.example', false],
   ['https://example', 'https://docker.example', false],
-])('%s is covered by the grant of a registry at %s: %s', (url, registry, is) => {
-  expect(servesRegistry(new URL(url), new URL(registry))).toBe(is);
-});
+])(
+  '%s is covered by the grant of a registry at %s: %s',
+  (url, registry, is) => {
+    expect(servesRegistry(new URL(url), new URL(registry))).toBe(is);
+  },
+);

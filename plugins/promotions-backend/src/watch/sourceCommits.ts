@@ -1,7 +1,14 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Artifact, CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Artifact,
+  CommitArtifact,
+} from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
-import { CommitHistory, DiscoveredArtifact, Outbound } from '@promotions/backstage-plugin-promotions-node';
+import {
+  CommitHistory,
+  DiscoveredArtifact,
+  Outbound,
+} from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../support/messageOf';
 
 type Source = NonNullable<DiscoveredArtifact['builtFrom']>;
@@ -32,9 +39,18 @@ export async function withSourceCommits(
     let why = 'Install the git module.';
     for (const history of histories) {
       try {
-        const commit = await history.describe?.({ ...source, outbound, logger, signal });
+        const commit = await history.describe?.({
+          ...source,
+          outbound,
+          logger,
+          signal,
+        });
         if (commit) {
-          return { subject: commit.subject, author: commit.author, createdAt: commit.at };
+          return {
+            subject: commit.subject,
+            author: commit.author,
+            createdAt: commit.at,
+          };
         }
         why = 'The repository does not have it.';
       } catch (error) {
@@ -42,7 +58,10 @@ export async function withSourceCommits(
       }
     }
     unread.push(
-      `The commit ${source.commit.slice(0, 8)} could not be read, so it does not count in the lead time. ${why}`,
+      `The commit ${source.commit.slice(
+        0,
+        8,
+      )} could not be read, so it does not count in the lead time. ${why}`,
     );
     return {};
   }
@@ -56,7 +75,12 @@ export async function withSourceCommits(
         const key = JSON.stringify(builtFrom);
         const details = known.get(key) ?? (await read(builtFrom));
         known.set(key, details);
-        set.push({ kind: 'commit', name: freeName(artifact, set), ...builtFrom, ...details });
+        set.push({
+          kind: 'commit',
+          name: freeName(artifact, set),
+          ...builtFrom,
+          ...details,
+        });
       }
     }
     sets.push(set);
@@ -64,7 +88,10 @@ export async function withSourceCommits(
   return { sets, unread };
 }
 
-function freeName({ name, kind }: Pick<Artifact, 'name' | 'kind'>, set: Artifact[]): string {
+function freeName(
+  { name, kind }: Pick<Artifact, 'name' | 'kind'>,
+  set: Artifact[],
+): string {
   return set.some(other => other.kind === 'commit' && other.name === name)
     ? freeName({ name: `${name}-${kind}`, kind }, set)
     : name;

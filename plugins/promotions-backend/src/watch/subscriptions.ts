@@ -5,7 +5,10 @@ import {
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
-import { CommitHistory, FreightSource } from '@promotions/backstage-plugin-promotions-node';
+import {
+  CommitHistory,
+  FreightSource,
+} from '@promotions/backstage-plugin-promotions-node';
 import { Outbounds, stagesOf } from '../outbound';
 import { PipelineAccess } from '../engine/changePipeline';
 import { createAllFreight } from '../engine/commands/createFreight';
@@ -68,7 +71,9 @@ export async function discoverOnce(
     origin.creation === 'Automatic' ? combine(looks) : [],
     {
       ...context,
-      outbound: context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
+      outbound: context.outboundFor(snapshot.entity, {
+        for: stagesOf(snapshot),
+      }),
     },
   );
   const notes = [...looks.flatMap(each => each.notes), ...unread];

@@ -66,9 +66,11 @@ function Version(props: { artifact: Artifact | undefined }) {
           version
         )}
       </span>
-      {artifact.kind === 'image' && artifact.version && artifact.version !== version && (
-        <span className={styles.note}>{artifact.version}</span>
-      )}
+      {artifact.kind === 'image' &&
+        artifact.version &&
+        artifact.version !== version && (
+          <span className={styles.note}>{artifact.version}</span>
+        )}
       {artifact.kind === 'commit' && artifact.subject && (
         <span className={styles.note}>{artifact.subject}</span>
       )}
