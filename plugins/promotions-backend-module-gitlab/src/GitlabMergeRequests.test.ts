@@ -1,0 +1,224 @@
+import { MergeMethod } from '@promotions/backstage-plugin-promotions-node';
+import { git, pullRequestContract } from '@promotions/demo/forges';
+import { refuse } from './__testUtils__/answers';
+import { FakeGitlab, NOW, TOKEN } from './__testUtils__/FakeGitlab';
+import { GitlabMergeRequests } from './GitlabMergeRequests';
+
+let gitlab: FakeGitlab;
+let provider: GitlabMergeRequests;
+let head: string;
+
+beforeAll(async () => {
+  gitlab = await FakeGitlab.start();
+  provider = new GitlabMergeRequests(gitlab.client());
+  head = (await gitlab.head('change/one'))!;
+});
+afterEach(() => gitlab.reset());
+afterAll(() => gitlab.stop());
+
+const branches = { sourceBranch: 'change/one', targetBranch: 'main' };
+const open = (change = {}) => provider.open(gitlab.call(), { ...branches, title: 'Two', body: 'Why', ...change });
+const get = () => provider.get(gitlab.call(), 1);
+const close = (comment: string) => provider.close(gitlab.call(), { number: 1, comment });
+const merge = (method: MergeMethod = 'merge') => provider.merge(gitlab.call(), { number: 1, head, method });
+const configure = (settings: object) => Object.assign(gitlab.requests.project, settings);
+
+const merged = { state: 'merged', mergeCommit: expect.any(String) };
+const waiting = (text: string) => ({ state: 'waiting', message: expect.stringContaining(text) });
+const unattended = (text: string) => ({ ...waiting(text), unattended: true });
+const soon = (text: string) => ({ ...unattended(text), retryAfterMs: 3_000 });
+const impossible = (text: string) => ({ ...waiting(text), state: 'impossible' });
+
+pullRequestContract(() => ({
+  forge: gitlab,
+  provider,
+  call: gitlab.call(),
+  commentsOf: number => gitlab.requests.notes.filter(({ iid }) => iid === number).map(({ body }) => body),
+}));
+
+describe('a project', () => {
+  it('lies on gitlab.com or a configured host', () => {
+    expect(provider.handles(gitlab.url)).toBe(true);
+    expect(provider.handles('https://gitlab.com/a/b.git')).toBe(true);
+    expect(provider.handles('https://github.com/a/b.git')).toBe(false);
+  });
+
+  it.each(['/gitlab/7', '/others/acme/shop', '/gitlab/a/b/-/tree/main'])('is not asked for as %s', async path => {
+    const call = gitlab.call(new URL(path, gitlab.url).href);
+    await expect(provider.get(call, 1)).rejects.toThrow('/gitlab/group/name.git');
+    expect(call.sent).toEqual([]);
+  });
+});
+
+describe('merge requests', () => {
+  it('are not opened for a branch that is missing', async () => {
+    await expect(open({ targetBranch: 'gone' })).rejects.toThrow('has no branch "gone"');
+    expect(gitlab.requests.all).toEqual([]);
+  });
+
+  it('are found on all pages, but not those from forks', async () => {
+    await open();
+    const { all } = gitlab.requests;
+    for (let iid = 2; iid <= 60; iid++) {
+      all.push({ ...all[0], iid, source_project_id: 8 });
+    }
+    expect(await provider.find(gitlab.call(), branches)).toMatchObject([{ number: 1 }]);
+    expect(await provider.findOpen(gitlab.call(), 'main')).toHaveLength(1);
+  });
+
+  it.each([
+    ['/merge', '\\/merge'],
+    [' /approve\t\nok', '\\/approve\t\nok'],
+    ['a\r\n/target_branch prod/eu\n/CLOSE', 'a\n\\/target_branch prod/eu\n\\/CLOSE'],
+    ['a\n\r/\rmer\rge', 'a\n\\/merge'],
+    ['/etc/hosts and /merge', '/etc/hosts and /merge'],
+  ])('run no quick action for %j', async (body, stored) => {
+    const edit = { number: 1, title: 'Three', body };
+    expect((await open({ body })).body).toBe(stored);
+    expect((await provider.edit(gitlab.call(), edit)).body).toBe(stored);
+    await close(body);
+    expect(gitlab.requests.notes[0].body).toBe(stored);
+    expect(gitlab.requests.quickActions).toEqual([]);
+  });
+});
+
+describe('a merge request', () => {
+  beforeEach(() => open());
+
+  it.each([
+    ['merge', 'merge', 'default_off', 3, false],
+    ['merge', 'rebase_merge', 'never', 3, false],
+    ['merge', 'merge', 'always', 3, true],
+    ['squash', 'merge', 'default_off', 3, true],
+    ['merge', 'ff', 'default_off', 2, false],
+    ['rebase', 'ff', 'default_off', 2, false],
+    ['squash', 'ff', 'default_off', 2, true],
+  ] as const)('is merged by %s where the project has %s and squashes %s', async (method, own, option, count, squashed) => {
+    configure({ merge_method: own, squash_option: option });
+    const answer = await merge(method);
+    const commits = (await git(gitlab.bare, 'rev-list', 'main')).split('\n');
+    expect(answer).toEqual({ state: 'merged', mergeCommit: commits[0] });
+    expect(commits).toHaveLength(count);
+    expect(commits.includes(head)).toBe(!squashed);
+    expect(await gitlab.file('a.txt')).toBe('a: 2');
+  });
+
+  it('is not merged in another way than was asked for', async () => {
+    configure({ squash_option: 'never' });
+    expect(await merge('squash')).toEqual(impossible('by squash'));
+    expect(await merge('rebase')).toEqual(impossible('by rebase'));
+  });
+
+  it('is given up where a fast-forward is no longer possible', async () => {
+    configure({ merge_method: 'ff' });
+    await gitlab.commit({ 'b.txt': 'b' });
+    expect(await merge()).toEqual(impossible('is behind branch "main"'));
+  });
+
+  it('waits for approvals, unless they would be in vain', async () => {
+    gitlab.requests.approvalsLeft = 2;
+    gitlab.ci.run(head, 'failed');
+    expect(await merge()).toEqual(waiting('!1 waits for 2 more approvals.'));
+    configure({ only_allow_merge_if_pipeline_succeeds: true });
+    expect(await merge()).toEqual(impossible('/-/pipelines/1'));
+    await gitlab.commit({ 'a.txt': 'a: 3' });
+    expect(await merge()).toEqual(impossible('conflicts'));
+  });
+
+  it.each([
+    ['running', true, unattended('its pipeline')],
+    ['running', false, unattended('its pipeline')],
+    ['failed', true, impossible('did not succeed')],
+    ['canceled', true, impossible('did not succeed')],
+    ['failed', false, merged],
+    ['manual', true, waiting('manual jobs')],
+    ['manual', false, merged],
+    ['skipped', true, waiting('Run one')],
+    ['success', true, merged],
+  ])('heeds a pipeline that is %s (required: %s)', async (status, required, answer) => {
+    configure({ only_allow_merge_if_pipeline_succeeds: required });
+    gitlab.ci.run(head, status);
+    expect(await merge()).toEqual(answer);
+  });
+
+  it('heeds the pipeline of its merged result, but not of an earlier commit', async () => {
+    configure({ only_allow_merge_if_pipeline_succeeds: true });
+    const pipeline = gitlab.ci.run('b'.repeat(40), 'failed');
+    gitlab.requests.shown.head_pipeline = pipeline;
+    expect(await merge()).toEqual(waiting('needs a pipeline'));
+    pipeline.ref = 'refs/merge-requests/1/merge';
+    expect(await merge()).toEqual(impossible('did not succeed'));
+  });
+
+  it.each([
+    ['checking', soon('being checked')],
+    ['approvals_syncing', soon('being checked')],
+    ['commits_status', impossible('nothing to merge')],
+    ['draft_status', waiting('is a draft')],
+    ['not_approved', waiting('waits for approval.')],
+    ['new_rule', waiting('what GitLab calls "new_rule"')],
+    [undefined, waiting('GitLab 15.6')],
+  ])('is not merged with the status %s', async (status, answer) => {
+    gitlab.requests.shown.detailed_merge_status = status;
+    expect(await merge()).toEqual(answer);
+  });
+
+  it('is left alone until it is prepared, and while it is locked', async () => {
+    gitlab.requests.shown = { sha: null };
+    await expect(get()).rejects.toThrow('knows no commit');
+    gitlab.requests.shown = { prepared_at: null };
+    expect(await merge()).toEqual(soon('being checked'));
+    gitlab.requests.shown = { state: 'locked' };
+    expect(await get()).toMatchObject({ state: 'open' });
+    expect(await merge()).toEqual(soon('being merged'));
+    await expect(close('Old.')).rejects.toThrow('being merged');
+  });
+
+  it('waits for a person where the branch is protected', async () => {
+    gitlab.requests.mayMerge = false;
+    expect(await merge()).toEqual(waiting('protected branch "main"'));
+    gitlab.requests.shown.user = { can_merge: true };
+    expect(await merge()).toEqual(waiting('protected branch "main"'));
+  });
+
+  it('does not pass a merge train', async () => {
+    configure({ merge_trains_enabled: true });
+    expect(await merge()).toEqual(waiting('Add it to the train.'));
+  });
+
+  it('is not merged with what is pushed at the last moment', async () => {
+    gitlab.requests.all[0].sha = (await gitlab.head('main'))!;
+    gitlab.requests.shown.sha = head;
+    expect(await merge()).toEqual(soon('has just changed'));
+  });
+
+  it('says why a hook rejects it', async () => {
+    gitlab.requests.rejection = `Not on Fridays, ${TOKEN}`;
+    expect(await merge()).toEqual(waiting('yet: Not on Fridays, ***'));
+  });
+
+  it('is given up where its project has moved', async () => {
+    gitlab.intercept = (_, asked) =>
+      asked.startsWith('GET') ? undefined : refuse(405, 'Non GET methods are not allowed for moved projects');
+    await expect(merge()).rejects.toMatchObject({ terminal: true, message: expect.stringContaining('has moved') });
+  });
+});
+
+describe('what GitLab answers otherwise', () => {
+  it.each([
+    [401, { error: 'invalid_token', error_description: 'Token is expired.' }, 'says: Token is expired.'],
+    [400, { error: 'title is missing' }, 'says: title is missing'],
+    [400, { message: { title: ['is too long'] } }, 'says: title: is too long'],
+    [200, '<html>Sign in</html>', 'it is not JSON'],
+    [502, '<html>Waiting for GitLab to boot</html>', /502 .* later\.$/],
+  ])('is told in words: %i %j', async (status, body, message) => {
+    gitlab.intercept = () => ({ status, body });
+    await expect(get()).rejects.toThrow(message);
+  });
+
+  it('is waited out where it is a rate limit', async () => {
+    const headers = { 'RateLimit-Remaining': '0', 'RateLimit-Reset': String(NOW.getTime() / 1000 + 40) };
+    gitlab.intercept = () => ({ status: 429, headers, body: 'Retry later\n' });
+    await expect(get()).rejects.toMatchObject({ retryAfterMs: 40_000 });
+  });
+});

@@ -1,0 +1,164 @@
+import { ConfigReader } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
+import { GitServer } from '@promotions/demo';
+import { Answer, commitIn, git, grantedCall, SimulatedForge } from '@promotions/demo/forges';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { createServer, IncomingMessage, request, ServerResponse } from 'node:http';
+import { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { Gitlab } from '../Gitlab';
+import { refuse } from './answers';
+import { FakeCi } from './FakeCi';
+import { FakeMergeRequests } from './FakeMergeRequests';
+
+export const TOKEN = 'a-token-that-nobody-may-see';
+export const NOW = new Date('2026-01-02T03:04:05.000Z');
+const PROJECT = 'acme/shop/deploy';
+
+/**
+ * A simulated GitLab below the path `/gitlab`, with one project in a subgroup.
+ * Its repository is real and served by git. The README says what its answers
+ * were written from.
+ */
+export class FakeGitlab implements SimulatedForge {
+  requests = new FakeMergeRequests(this);
+  ci = new FakeCi(this);
+  /** What it returns is answered instead. A body that is a text is sent as it is. */
+  intercept: SimulatedForge['intercept'] = () => undefined;
+  readonly #server = createServer((req, res) => {
+    this.#handle(req, res).catch(error => res.writeHead(500).end(JSON.stringify({ message: String(error) })));
+  });
+  #start: Record<string, string> = {};
+
+  private constructor(private readonly served: GitServer) {}
+
+  /** `a.txt` is `a: 1` on `main`, and `a: 2` on `change/one`. */
+  static async start(): Promise<FakeGitlab> {
+    const served = new GitServer({
+      root: await mkdtemp(join(tmpdir(), 'promotions-gitlab-')),
+      credentials: { username: 'oauth2', password: TOKEN },
+    });
+    await served.start();
+    await served.repositories.create('deploy');
+    const fake = new FakeGitlab(served);
+    await once(fake.#server.listen(0, '127.0.0.1'), 'listening');
+    fake.#start = {
+      main: await fake.commit({ 'a.txt': 'a: 1\n' }),
+      'change/one': await fake.commit({ 'a.txt': 'a: 2\n' }, 'change/one'),
+    };
+    return fake;
+  }
+
+  async reset(): Promise<void> {
+    this.requests = new FakeMergeRequests(this);
+    this.ci = new FakeCi(this);
+    this.intercept = () => undefined;
+    for (const [branch, commit] of Object.entries(this.#start)) {
+      await git(this.bare, 'update-ref', `refs/heads/${branch}`, commit);
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#server.closeAllConnections();
+    await once(this.#server.close(), 'close');
+    await this.served.stop();
+    await rm(this.served.repositories.root, { recursive: true, force: true });
+  }
+
+  get integration() {
+    const host = `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    const baseUrl = `http://${host}/gitlab`;
+    return { host, baseUrl, apiBaseUrl: `${baseUrl}/api/v4` };
+  }
+
+  /** Of the page of the project. */
+  get url(): string {
+    return `${this.integration.baseUrl}/${PROJECT}`;
+  }
+
+  get bare(): string {
+    return this.served.repositories.directory('deploy');
+  }
+
+  /** Address of a file on a plain web server. */
+  rawUrl(path: string): string {
+    return `${this.served.baseUrl}/raw/deploy/main/${path}`;
+  }
+
+  /** What the module makes of its integration. */
+  client(): Gitlab {
+    const config = new ConfigReader({ integrations: { gitlab: [this.integration] } });
+    return new Gitlab(ScmIntegrations.fromConfig(config), () => NOW);
+  }
+
+  call(url = `${this.url}.git`) {
+    return grantedCall(url, TOKEN);
+  }
+
+  async commit(files: Record<string, string>, branch = 'main') {
+    const base = (await this.head('main')) && 'main';
+    return commitIn(this.bare, { base, branch, files, message: 'Change' });
+  }
+
+  head(ref: string): Promise<string | undefined> {
+    return git(this.bare, 'rev-parse', '--verify', `${ref}^{commit}`).catch(() => undefined);
+  }
+
+  file(path: string): Promise<string> {
+    return git(this.bare, 'show', `main:${path}`);
+  }
+
+  async close(number: number): Promise<void> {
+    this.requests.all[number - 1].state = 'closed';
+  }
+
+  merge(number: number): Promise<void> {
+    return this.requests.merge(this.requests.all[number - 1]);
+  }
+
+  async #handle(req: IncomingMessage, res: ServerResponse): Promise<void> {
+    const { method, headers } = req;
+    const url = new URL(req.url!, this.url);
+    if (url.href.startsWith(`${this.url}.git/`)) {
+      const to = url.href.replace(`${this.url}.git`, this.served.cloneUrl('deploy'));
+      const passed = request(to, { method, headers, agent: false }, answer =>
+        answer.pipe(res.writeHead(answer.statusCode!, answer.headers)),
+      );
+      req.pipe(passed).on('error', () => res.destroy());
+      return;
+    }
+    const asked = `${method} ${url.pathname}`;
+    const done = this.intercept('before', asked) ?? (await this.#answer(req, url));
+    const answer = this.intercept('after', asked) ?? done;
+    if (answer === 'cut') {
+      res.destroy();
+    } else if (answer !== 'hang') {
+      const { body } = answer;
+      res.writeHead(answer.status, { connection: 'close', ...answer.headers });
+      res.end(typeof body === 'string' ? body : JSON.stringify(body));
+    }
+  }
+
+  async #answer(req: IncomingMessage, url: URL): Promise<Answer> {
+    if (req.headers.authorization !== `Bearer ${TOKEN}`) {
+      return refuse(401, '401 Unauthorized');
+    }
+    const [, project, path] = /^\/gitlab\/api\/v4\/projects\/([^/]+)(.*)/.exec(url.pathname) ?? [];
+    if (decodeURIComponent(project) !== PROJECT) {
+      return refuse(404, '404 Project Not Found');
+    }
+    const body = await text(req);
+    const params = body ? JSON.parse(body) : Object.fromEntries(url.searchParams);
+    const routes = { ...this.requests.routes, ...this.ci.routes };
+    for (const [route, answer] of Object.entries(routes)) {
+      const match = `${req.method} ${path || '/'}`.match(`^${route.replace(':id', '([^/]+)')}$`);
+      if (match) {
+        return answer(params, decodeURIComponent(match[1] ?? ''));
+      }
+    }
+    return { status: 404, body: { error: '404 Not Found' } };
+  }
+}

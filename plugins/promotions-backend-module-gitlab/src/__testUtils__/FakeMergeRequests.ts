@@ -1,0 +1,189 @@
+import type { MergeRequestSchema } from '@gitbeaker/core';
+import { Answer, git, mergeIn } from '@promotions/demo/forges';
+import { z } from 'zod';
+import { GitlabRequest } from '../answers';
+import { created, listQuery, ok, pageOf, refuse, Routes } from './answers';
+import type { FakeGitlab } from './FakeGitlab';
+
+type Stored = Pick<
+  MergeRequestSchema,
+  'id' | 'iid' | 'web_url' | 'state' | 'title' | 'description' | 'source_branch' | 'target_branch' | 'source_project_id' | 'target_project_id' | 'sha' | 'squash' | 'merge_commit_sha' | 'squash_commit_sha'
+>;
+
+const texts = { title: z.string().max(255), description: z.string() };
+const branches = { source_branch: z.string(), target_branch: z.string() };
+const createSchema = z.strictObject({ ...texts, ...branches });
+const updateSchema = z.strictObject({ ...texts, state_event: z.literal('close') }).partial();
+const mergeSchema = z.strictObject({ sha: z.string(), squash: z.boolean() });
+const filterSchema = listQuery.extend({ ...branches, state: z.enum(['opened', 'all']) }).partial({ source_branch: true });
+
+/** The merge requests of the simulated GitLab. What it merges, git merges. */
+export class FakeMergeRequests {
+  readonly all: Stored[] = [];
+  readonly notes: Array<{ iid: number; body: string }> = [];
+  /** Those that GitLab would have run. */
+  readonly quickActions: string[] = [];
+  readonly project = {
+    merge_method: 'merge',
+    squash_option: 'default_off',
+    only_allow_merge_if_pipeline_succeeds: false,
+    merge_trains_enabled: false,
+  };
+  approvalsLeft = 0;
+  mayMerge = true;
+  /** Why a push rule or a hook rejects merges. */
+  rejection?: string;
+  /** Laid over the answers about one request, for what is not simulated. */
+  shown: Partial<GitlabRequest> = {};
+
+  constructor(private readonly gitlab: FakeGitlab) {}
+
+  readonly routes: Routes = {
+    'GET /': () => ok(this.project),
+    'GET /merge_requests': params => {
+      const query = filterSchema.parse(params);
+      const found = this.all.filter(
+        each =>
+          ['all', each.state].includes(query.state) &&
+          [undefined, each.source_branch].includes(query.source_branch) &&
+          each.target_branch === query.target_branch,
+      );
+      return ok(pageOf(found, query));
+    },
+    'POST /merge_requests': params => this.#create(createSchema.parse(params)),
+    'GET /merge_requests/:id': async (_, id) => ok(await this.#whole(this.all[+id - 1])),
+    'PUT /merge_requests/:id': async (params, id) => {
+      const { title, description, state_event } = updateSchema.parse(params);
+      const request = Object.assign(this.all[+id - 1], {
+        ...(title && { title }),
+        ...(description && { description: this.#interpret(description) }),
+      });
+      if (state_event && request.state === 'opened') {
+        request.state = 'closed';
+      }
+      return ok(await this.#whole(request));
+    },
+    'PUT /merge_requests/:id/merge': (params, id) => this.#accept(this.all[+id - 1], mergeSchema.parse(params)),
+    'GET /merge_requests/:id/approvals': () => ok({ approvals_left: this.approvalsLeft }),
+    'GET /merge_requests/:id/notes': (params, id) => {
+      const notes = this.notes.filter(({ iid }) => iid === +id);
+      return ok(pageOf(notes, listQuery.parse(params)));
+    },
+    'POST /merge_requests/:id/notes': (params, id) => {
+      const { body } = z.strictObject({ body: z.string() }).parse(params);
+      this.notes.push({ iid: +id, body: this.#interpret(body) });
+      return created(this.notes.at(-1));
+    },
+  };
+
+  async merge(request: Stored): Promise<void> {
+    const { bare } = this.gitlab;
+    const { sha, target_branch: base, title } = request;
+    request.state = 'locked';
+    if (this.#squashes(request)) {
+      const parent = await git(bare, 'merge-base', base, sha);
+      request.squash_commit_sha = await git(bare, 'commit-tree', `${sha}^{tree}`, '-p', parent, '-m', title);
+    }
+    const head = request.squash_commit_sha ?? sha;
+    if (this.project.merge_method === 'ff') {
+      await git(bare, 'push', '.', `${head}:refs/heads/${base}`);
+    } else {
+      const message = `Merge branch '${request.source_branch}' into '${base}'\n\n${title}\n\nSee merge request acme/shop/deploy!${request.iid}`;
+      const merging = { method: 'merge' as const, base, head, title: message };
+      request.merge_commit_sha = (await mergeIn(bare, merging, true))!;
+    }
+    request.state = 'merged';
+  }
+
+  async #create(params: z.infer<typeof createSchema>): Promise<Answer> {
+    const sha = (await this.gitlab.head(params.source_branch))!;
+    const other = this.all.find(
+      each => each.state === 'opened' && each.source_branch === params.source_branch && each.target_branch === params.target_branch,
+    );
+    if (other) {
+      return refuse(409, [`Another open merge request already exists for this source branch: !${other.iid}`]);
+    }
+    const iid = this.all.length + 1;
+    const request: Stored = {
+      ...params,
+      description: this.#interpret(params.description),
+      id: 1000 + iid,
+      iid,
+      web_url: `${this.gitlab.url}/-/merge_requests/${iid}`,
+      state: 'opened',
+      source_project_id: 7,
+      target_project_id: 7,
+      sha,
+      squash: false,
+      merge_commit_sha: null,
+      squash_commit_sha: null,
+    };
+    this.all.push(request);
+    return created({ ...request, detailed_merge_status: 'preparing', prepared_at: null });
+  }
+
+  async #accept(request: Stored, { sha, squash }: z.infer<typeof mergeSchema>): Promise<Answer> {
+    if (!this.mayMerge) {
+      return refuse(401, '401 Unauthorized');
+    }
+    if (sha !== request.sha) {
+      return refuse(409, `SHA does not match HEAD of source branch: ${request.sha}`);
+    }
+    request.squash ||= squash;
+    if ((await this.#whole(request)).detailed_merge_status !== 'mergeable') {
+      return refuse(405, '405 Method Not Allowed');
+    }
+    this.shown.merge_error =
+      this.#squashes(request) && !request.squash ? 'This project requires squashing commits' : this.rejection;
+    if (this.shown.merge_error) {
+      return refuse(422, 'Branch cannot be merged');
+    }
+    await this.merge(request);
+    return ok(await this.#whole(request));
+  }
+
+  async #whole({ ...request }: Stored) {
+    const { bare, ci } = this.gitlab;
+    const { sha: head, target_branch: base, title } = request;
+    const open = request.state === 'opened';
+    const behind = open && (await git(bare, 'rev-list', `${head}..${base}`)) !== '';
+    const conflict = behind && !(await mergeIn(bare, { method: 'merge', base, head, title }, false));
+    const pipeline = ci.pipelineOf(head);
+    const required = this.project.only_allow_merge_if_pipeline_succeeds;
+    // In the order in which GitLab checks them.
+    const statuses = {
+      not_open: !open,
+      not_approved: this.approvalsLeft > 0,
+      conflict,
+      need_rebase: behind && this.project.merge_method !== 'merge',
+      ci_still_running: required && ['pending', 'running', 'manual'].includes(pipeline?.status ?? ''),
+      ci_must_pass: required && pipeline?.status !== 'success',
+      mergeable: true,
+    };
+    return {
+      ...request,
+      detailed_merge_status: Object.entries(statuses).find(([, is]) => is)![0],
+      has_conflicts: conflict,
+      squash_on_merge: this.#squashes(request),
+      prepared_at: '2026-01-02T03:04:05.000Z',
+      head_pipeline: pipeline,
+      user: { can_merge: this.mayMerge },
+      ...this.shown,
+    };
+  }
+
+  #squashes({ squash }: Stored): boolean {
+    const { squash_option: option } = this.project;
+    return option === 'always' || (option !== 'never' && squash);
+  }
+
+  #interpret(text: string): string {
+    return text
+      .replaceAll('\r', '')
+      .replace(/^\/\w+( .*)?\s*$/gm, command => {
+        this.quickActions.push(command);
+        return '';
+      })
+      .trimEnd();
+  }
+}

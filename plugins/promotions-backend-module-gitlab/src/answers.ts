@@ -1,0 +1,76 @@
+import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+
+/*
+ * What is read of GitLab's answers about merge requests. What depends on its
+ * version, its tier or the role of the token is optional.
+ */
+
+export const pipelineSchema = z.object({
+  id: z.number(),
+  sha: z.string(),
+  ref: z.string().nullish(),
+  status: z.string(),
+  web_url: z.string(),
+});
+
+export const requestSchema = z.object({
+  id: z.number(),
+  iid: z.number(),
+  web_url: z.string(),
+  state: z.enum(['opened', 'locked', 'merged', 'closed']),
+  title: z.string(),
+  description: z.string().nullable(),
+  source_branch: z.string(),
+  target_branch: z.string(),
+  source_project_id: z.number().nullable(),
+  target_project_id: z.number(),
+  sha: z.string().nullable(),
+  merge_commit_sha: z.string().nullish(),
+  squash_commit_sha: z.string().nullish(),
+  squash_on_merge: z.boolean().nullish(),
+  detailed_merge_status: z.string().optional(),
+  has_conflicts: z.boolean().optional(),
+  prepared_at: z.string().nullish(),
+  // Lists leave these out.
+  head_pipeline: pipelineSchema.nullish(),
+  merge_error: z.string().nullish(),
+  user: z.object({ can_merge: z.boolean() }).optional(),
+});
+
+export const projectSchema = z.object({
+  merge_method: z.string().optional(),
+  squash_option: z.string().optional(),
+  only_allow_merge_if_pipeline_succeeds: z.boolean().nullish(),
+  merge_trains_enabled: z.boolean().nullish(),
+});
+
+export const approvalsSchema = z.object({ approvals_left: z.number().optional() });
+
+export const noteSchema = z.object({ body: z.string() });
+
+export type GitlabRequest = z.infer<typeof requestSchema>;
+export type GitlabProject = z.infer<typeof projectSchema>;
+
+/** What the target branch got. A fast-forward makes no merge commit. */
+export function mergeCommitOf(merged: GitlabRequest): string {
+  return merged.merge_commit_sha ?? merged.squash_commit_sha ?? merged.sha ?? '';
+}
+
+/** As the steps know it. */
+export function toPullRequest(answer: GitlabRequest): PullRequest {
+  const { state } = answer;
+  return {
+    id: String(answer.id),
+    number: answer.iid,
+    url: answer.web_url,
+    // It is locked while it is being merged, which may yet fail.
+    state: state === 'opened' || state === 'locked' ? 'open' : state,
+    title: answer.title,
+    body: answer.description ?? '',
+    sourceBranch: answer.source_branch,
+    targetBranch: answer.target_branch,
+    head: answer.sha ?? '',
+    ...(state === 'merged' && { mergeCommit: mergeCommitOf(answer) }),
+  };
+}

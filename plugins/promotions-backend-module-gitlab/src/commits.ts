@@ -1,0 +1,16 @@
+import { ForgeApi } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { pipelineSchema } from './answers';
+
+const commitSchema = z.object({ id: z.string(), last_pipeline: pipelineSchema.nullish() });
+
+/** The commit of a hash, branch or tag; undefined if the project has none. */
+export async function findCommit(api: ForgeApi, ref: string) {
+  const response = await api.send({
+    path: `/repository/commits/${encodeURIComponent(ref)}`,
+    query: { stats: 'false' },
+  });
+  return response.status === 404 && /commit/i.test(api.told(response))
+    ? undefined
+    : api.read(response, { status: 200, schema: commitSchema });
+}

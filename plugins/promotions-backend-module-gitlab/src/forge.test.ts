@@ -1,0 +1,142 @@
+import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
+import { git } from '@promotions/demo/forges';
+import { ok } from './__testUtils__/answers';
+import { FakeGitlab } from './__testUtils__/FakeGitlab';
+import { GitlabDeployments } from './GitlabDeployments';
+import { readStatuses } from './statuses';
+import { webhooks } from './webhooks';
+
+let gitlab: FakeGitlab;
+let deployments: GitlabDeployments;
+let commit: string;
+
+beforeAll(async () => {
+  gitlab = await FakeGitlab.start();
+  deployments = new GitlabDeployments(gitlab.client());
+  commit = (await gitlab.head('change/one'))!;
+});
+afterEach(() => gitlab.reset());
+afterAll(() => gitlab.stop());
+
+describe('the statuses of a commit', () => {
+  const read = (ref = commit) => readStatuses(gitlab.client().api(gitlab.call()), ref);
+  const states = async (ref?: string) => (await read(ref)).statuses.map(({ name, state }) => `${name} ${state}`);
+
+  it('are its newest pipeline and the latest run of each job', async () => {
+    expect(await states()).toEqual([]);
+    gitlab.ci.run(commit, 'failed', [{ name: 'test', status: 'failed' }]);
+    gitlab.ci.run(commit, 'running', [
+      { name: 'test', status: 'success' },
+      { name: 'lint', status: 'failed', allow_failure: true },
+      { name: 'preview', status: 'manual', allow_failure: true },
+      { name: 'sign', status: 'manual' },
+      { name: 'scan', status: 'canceled' },
+      { name: 'pack', status: 'waiting_for_resource' },
+    ]);
+    for (const ref of [commit, commit.slice(0, 8), 'change/one']) {
+      expect(await states(ref)).toEqual(['pipeline pending', 'test passed', 'lint skipped', 'preview skipped', 'sign pending', 'scan failed', 'pack pending']);
+    }
+  });
+
+  it('show a pipeline that failed without any job', async () => {
+    const { web_url: url } = gitlab.ci.run(commit, 'failed');
+    expect(await read()).toEqual({ statuses: [{ name: 'pipeline', state: 'failed', url }] });
+  });
+
+  it('say so if there are more than are read', async () => {
+    const jobs = Array.from({ length: 1200 }, (_, i) => ({ name: `job ${i}`, status: 'success' }));
+    gitlab.ci.run(commit, 'success', jobs);
+    const { statuses, incomplete } = await read();
+    expect(statuses).toHaveLength(1001);
+    expect(incomplete).toContain('Only 1000 jobs');
+  });
+
+  it('are refused for what does not exist', async () => {
+    await expect(read('main?x')).rejects.toThrow('no commit, branch or tag "main?x"');
+  });
+});
+
+describe('a deployment', () => {
+  const of = (change: Partial<ForgeDeployment> = {}): ForgeDeployment => ({
+    key: 'one',
+    environment: 'eu',
+    production: false,
+    commit,
+    state: 'running',
+    description: '1.0.0',
+    url: 'https://backstage.example.com/promotions/runs/one',
+    startedAt: '2020-01-02T03:04:05Z',
+    ...change,
+  });
+  const create = (change?: Partial<ForgeDeployment>) => deployments.create(gitlab.call(), of(change));
+
+  it('names its tag or branch, unless that is gone', async () => {
+    await git(gitlab.bare, 'tag', 'v1', commit);
+    await create({ tag: 'v1', branch: 'change/one' });
+    await create({ branch: 'change/one' });
+    await create({ tag: 'gone' });
+    expect(gitlab.ci.deployments).toMatchObject([
+      { sha: commit, ref: 'v1', tag: true },
+      { sha: commit, ref: 'change/one', tag: false },
+      { sha: commit, ref: commit, tag: false },
+    ]);
+    await expect(create({ commit: 'a'.repeat(40) })).rejects.toThrow('The commit does not exist');
+  });
+
+  it('creates an environment of production once', async () => {
+    await create({ production: true });
+    // As if another one created it in between.
+    gitlab.intercept = (_, asked) => (/^GET .*environments/.test(asked) ? ok([]) : undefined);
+    expect(await create({ production: true })).toBe('2');
+    expect(gitlab.ci.environments).toEqual([{ name: 'eu', tier: 'production' }]);
+  });
+
+  it.each([
+    ['success', 'success'],
+    ['inactive', 'success'],
+    ['failure', 'failed'],
+    ['canceled', 'canceled'],
+  ] as const)('ends as %s, however often it is told', async (end, status) => {
+    const id = await create();
+    for (const state of ['running', end, end, 'running'] as const) {
+      await deployments.update(gitlab.call(), id, of({ state }));
+    }
+    expect(gitlab.ci.deployments).toMatchObject([{ status }]);
+  });
+
+  it('may have been deleted, but its project may not', async () => {
+    const update = (url?: string) => deployments.update(gitlab.call(url), '9', of({ state: 'success' }));
+    await expect(update()).resolves.toBeUndefined();
+    await expect(update(`${gitlab.url}-gone`)).rejects.toThrow('Project Not Found');
+  });
+
+  it('is found again among those of jobs, earlier times and other places', async () => {
+    await create();
+    await create();
+    await create();
+    await create({ environment: 'us' });
+    await create({ commit: await gitlab.head('main') });
+    const [earlier, own, ofJob] = gitlab.ci.deployments;
+    earlier.created_at = '2020-01-02T02:00:00Z';
+    own.created_at = '2020-01-02T04:04:00+01:00';
+    ofJob.deployable = { id: 5 };
+    expect(await deployments.find(gitlab.call(), of())).toEqual(['2']);
+  });
+});
+
+describe('a webhook', () => {
+  const repository = 'https://gitlab.example.com/acme/shop';
+
+  it.each([
+    ['push', {}, { kind: 'push' }],
+    ['tag_push', {}, { kind: 'push' }],
+    ['merge_request', { object_attributes: { id: 99, iid: 3 } }, { kind: 'request', number: 3 }],
+    ['pipeline', { object_attributes: { sha: 'abc' } }, { kind: 'status', commit: 'abc' }],
+    ['build', { sha: 'abc' }, { kind: 'status', commit: 'abc' }],
+    ['issue', { object_attributes: { iid: 3 } }, undefined],
+    ['push', { project: null }, undefined],
+  ])('of the kind %s with %j means %j', (kind, fields, news) => {
+    const eventPayload = { object_kind: kind, project: { web_url: repository }, ...fields };
+    expect(webhooks.read({ topic: 'gitlab', eventPayload })).toEqual(news && { repository, ...news });
+  });
+});
