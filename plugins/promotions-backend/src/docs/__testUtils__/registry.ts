@@ -3,6 +3,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
+import gitlabModule from '@promotions/backstage-plugin-promotions-backend-module-gitlab';
 import helmModule from '@promotions/backstage-plugin-promotions-backend-module-helm';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import { createRegistry, Registry } from '../../engine/registry';
@@ -28,7 +29,7 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [gitModule, githubModule, helmModule, ociModule],
+    features: [gitModule, githubModule, gitlabModule, helmModule, ociModule],
   });
   await backend.stop();
   return registry;

@@ -1,0 +1,96 @@
+import { createMockDirectory } from '@backstage/backend-test-utils';
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FakeGitlab, TOKEN } from './__testUtils__/FakeGitlab';
+import { startBackend } from './__testUtils__/startBackend';
+
+jest.setTimeout(180_000);
+
+const directory = createMockDirectory();
+let gitlab: FakeGitlab;
+let backend: Awaited<ReturnType<typeof startBackend>>;
+
+beforeEach(async () => {
+  directory.clear();
+  gitlab = await FakeGitlab.start();
+});
+afterEach(async () => {
+  await backend?.stop();
+  await gitlab.stop();
+});
+
+/** Starts with the first pipeline document of a page of the manual. */
+async function start(page: string, options: { interval: string; grant?: object }) {
+  const text = await readFile(resolve(__dirname, '..', page), 'utf8');
+  const [document] = /^apiVersion: promotions[^`]+/m.exec(text)!;
+  await gitlab.commit({
+    'promotions.yaml': document.replace(/https:\S+\.git/g, `${gitlab.url}.git`),
+    'prod/values.yaml': 'image:\n  tag: 1.0.0\n',
+  });
+  backend = await startBackend(gitlab, { workingDirectory: directory.resolve('work'), ...options });
+  expect(backend.pipeline.document.errors).toEqual([]);
+}
+
+/** Waits until the text is somewhere in what is looked at. */
+async function until(look: () => unknown, text: string): Promise<void> {
+  const end = Date.now() + 60_000;
+  let seen = '';
+  while (!seen.includes(text) && Date.now() < end) {
+    await sleep(100);
+    seen = JSON.stringify(await look()) ?? '';
+  }
+  expect(seen).toContain(text);
+  expect(seen).not.toContain(TOKEN);
+}
+
+async function release(version: string) {
+  const { client, pipeline } = backend;
+  const commit = (await gitlab.head('change/one'))!;
+  const { alias } = await client.createFreight(pipeline.id, {
+    artifacts: [
+      { kind: 'image', name: 'app', repository: 'acme/orders', tag: version },
+      { kind: 'commit', name: 'source', repository: gitlab.url, commit },
+    ],
+  });
+  return { alias, commit };
+}
+
+/** Gives a way to look at the promotion. */
+async function promote({ alias }: { alias: string }) {
+  const { client, pipeline } = backend;
+  const { promotion } = await client.createPromotion(pipeline.id, { stage: 'prod', freight: alias });
+  return () => client.getPromotion(promotion!.id);
+}
+
+describe('a backend with GitLab', () => {
+  it('supersedes a request, and merges the next after approval, a rate limit and its pipeline', async () => {
+    const { requests, ci } = gitlab;
+    requests.approvalsLeft = 1;
+    Object.assign(requests.project, { merge_method: 'ff', squash_option: 'always' });
+    await start('../../docs/pull-requests.md', { interval: '1s' });
+    const first = await promote(await release('2.0.0'));
+    await until(first, '!1 waits for 1 more approval.');
+
+    const second = await promote(await release('3.0.0'));
+    await until(second, '!2 waits for 1 more approval.');
+    expect(await first()).toMatchObject({ phase: 'Aborted' });
+    expect(requests.all[0].state).toBe('closed');
+    expect(requests.notes[0].body).toContain('Superseded by');
+
+    gitlab.intercept = () => ({ status: 429, headers: { 'retry-after': '1' } });
+    await until(second, 'GitLab accepts no more requests');
+    const pipeline = ci.run(requests.all[1].sha, 'running');
+    requests.approvalsLeft = 0;
+    gitlab.intercept = () => undefined;
+    await until(second, '!2 waits for its pipeline.');
+
+    pipeline.status = 'success';
+    await until(async () => (await second()).phase, 'Succeeded');
+    expect(await gitlab.file('prod/values.yaml')).toContain('tag: 3.0.0');
+    expect((await second()).steps.at(-1)?.output).toMatchObject({
+      url: `${gitlab.url}/-/merge_requests/2`,
+      commit: await gitlab.head('main'),
+    });
+  });
+});
