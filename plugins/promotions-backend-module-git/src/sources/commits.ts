@@ -1,4 +1,5 @@
 import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import { GitError, gitOutput } from '../git/Git';
 
 const MAX_TEXT = 200;
@@ -57,7 +58,7 @@ export async function listCommits(
       '-z',
       '--first-parent',
       `--max-count=${wanted.limit}`,
-      COMMIT_FORMAT,
+      `${COMMIT_FORMAT}%n%b`,
       ...range(wanted),
     ],
     { cwd: directory, signal },
@@ -65,9 +66,11 @@ export async function listCommits(
   let notBefore = wanted.notBefore ?? '';
   return readCommits(output)
     .reverse()
-    .map(({ commit, subject, author, committedAt }) => {
+    .map(({ commit, subject, author, committedAt, rest }) => {
       notBefore = committedAt > notBefore ? committedAt : notBefore;
-      return { commit, subject, author, createdAt: notBefore };
+      // GitLab names it in the body, which is not kept.
+      const changeRequest = changeRequestIn(rest, 'gitlab');
+      return { commit, subject, author, createdAt: notBefore, ...(changeRequest && { changeRequest }) };
     });
 }
 

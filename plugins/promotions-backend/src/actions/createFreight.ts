@@ -91,6 +91,7 @@ function artifactSchema(z: ActionsZod) {
       commit: text().describe('Full hash'),
       branch: text(),
       subject: text(),
+      changeRequest: text().describe('Number of the one that brought a commit'),
       author: text(),
       url: text().describe('Of something generic'),
       createdAt: text().describe('When it was built or committed'),

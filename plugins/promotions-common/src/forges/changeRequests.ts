@@ -6,7 +6,7 @@ const AT_END = /^[^\n]* \(#(\d+)\)(?:\n|$)/;
  */
 const FORMS: Record<string, RegExp[]> = {
   github: [/^Merge pull request #(\d+) from /, AT_END],
-  gitlab: [/^See merge request \S*!(\d+)\s*$/m],
+  gitlab: [/^See merge request \S*!(\d{1,15})\s*$/m],
   bitbucketCloud: [/^Merged in .+ \(pull request #(\d+)\)/],
   bitbucketServer: [/^(?:Merge pull|Pull) request #(\d+)(?: in |: )/],
   gitea: [

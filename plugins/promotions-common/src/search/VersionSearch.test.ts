@@ -28,12 +28,15 @@ const artifacts: Artifact[] = [
     commit: COMMIT,
     subject: 'Retry (#12)',
   },
+  { kind: 'commit', name: 'merged', repository: 'https://gitlab.com/a/b/c.git', commit: 'e9'.repeat(20), changeRequest: '77' },
 ];
 
 describe('a search over the fleet', () => {
   it.each([
     [' V1.4.2 ', 'pinned rebuilt tagged'],
     ['1.4', ''],
+    ['a/b/c!77', 'merged'],
+    ['https://gitlab.com/a/b/c/-/merge_requests/77', 'merged'],
     ['%', ''],
     ['3.0.0', 'chart'],
     ['3.0.0+8', ''],

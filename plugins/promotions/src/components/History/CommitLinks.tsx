@@ -34,7 +34,7 @@ function CommitLink(props: { of: CommitArtifact; named: boolean }) {
     return null;
   }
   const hash = commit.slice(0, 7);
-  const number = changeRequestIn(subject, forge);
+  const number = props.of.changeRequest ?? changeRequestIn(subject, forge);
   return (
     <>
       <Link href={links.commit(commit)} target="_blank" variant="body-small">

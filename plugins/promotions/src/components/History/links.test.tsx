@@ -59,6 +59,12 @@ describe('a row of the history', () => {
     expect(asked).not.toHaveBeenCalled();
   });
 
+  it('leads to a merge request that the subject does not name', async () => {
+    const project = 'https://gitlab.com/example/shop';
+    openWith({ ...commit('shop', project), changeRequest: '7' });
+    expect(await linksIn(/^Releases, /)).toContainEqual(['#7', `${project}/-/merge_requests/7`]);
+  });
+
   it('tells several commits apart, and guesses no address', async () => {
     openWith(
       commit('unknown', 'https://git.example.com/shop.git'),
