@@ -1,5 +1,13 @@
-import { getGitLabIntegrationRelativePath, ScmIntegrationRegistry } from '@backstage/integration';
-import { ForgeApi, ForgeCall, ForgeDialect, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  getGitLabIntegrationRelativePath,
+  ScmIntegrationRegistry,
+} from '@backstage/integration';
+import {
+  ForgeApi,
+  ForgeCall,
+  ForgeDialect,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { refusalOf, refusalText } from './refusals';
 
 const GITLAB: ForgeDialect = {
@@ -16,7 +24,10 @@ const PROJECT = /^[\w.][\w.-]*(\/[\w.][\w.-]*)+$/;
 
 /** The installations of GitLab that Backstage has integrations for. */
 export class Gitlab {
-  constructor(private readonly integrations: ScmIntegrationRegistry, private readonly now: () => Date) {}
+  constructor(
+    private readonly integrations: ScmIntegrationRegistry,
+    private readonly now: () => Date,
+  ) {}
 
   handles(repositoryUrl: string): boolean {
     return this.integrations.gitlab.byUrl(repositoryUrl) !== undefined;

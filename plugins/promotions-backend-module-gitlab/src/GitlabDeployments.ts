@@ -1,4 +1,10 @@
-import { ForgeApi, ForgeCall, ForgeDeployment, ForgeDeployments, ForgeDeploymentState } from '@promotions/backstage-plugin-promotions-node';
+import {
+  ForgeApi,
+  ForgeCall,
+  ForgeDeployment,
+  ForgeDeployments,
+  ForgeDeploymentState,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { findCommit } from './commits';
 import { Gitlab } from './Gitlab';
@@ -30,13 +36,29 @@ const environmentSchema = z.object({ name: z.string() });
 export class GitlabDeployments implements ForgeDeployments {
   constructor(private readonly gitlab: Gitlab) {}
 
-  async find(call: ForgeCall, { environment, commit, startedAt }: ForgeDeployment): Promise<string[]> {
+  async find(
+    call: ForgeCall,
+    { environment, commit, startedAt }: ForgeDeployment,
+  ): Promise<string[]> {
     const api = this.gitlab.api(call);
-    const query = { environment, order_by: 'id', sort: 'desc', per_page: '100' };
-    const found = await api.ask({ path: '/deployments', query }, { status: 200, schema: schema.array() });
+    const query = {
+      environment,
+      order_by: 'id',
+      sort: 'desc',
+      per_page: '100',
+    };
+    const found = await api.ask(
+      { path: '/deployments', query },
+      { status: 200, schema: schema.array() },
+    );
     const since = Date.parse(startedAt) - SKEW_MS;
     return found
-      .filter(each => each.sha === commit && !each.deployable && Date.parse(each.created_at) >= since)
+      .filter(
+        each =>
+          each.sha === commit &&
+          !each.deployable &&
+          Date.parse(each.created_at) >= since,
+      )
       .map(({ id }) => String(id));
   }
 
@@ -50,13 +72,27 @@ export class GitlabDeployments implements ForgeDeployments {
     const name = tag ?? branch;
     const ref = name && (await findCommit(api, name)) ? name : commit;
     const { id } = await api.ask(
-      { method: 'POST', path: '/deployments', body: { environment, sha: commit, ref, tag: ref === tag, status: 'running' } },
+      {
+        method: 'POST',
+        path: '/deployments',
+        body: {
+          environment,
+          sha: commit,
+          ref,
+          tag: ref === tag,
+          status: 'running',
+        },
+      },
       { status: 201, schema },
     );
     return String(id);
   }
 
-  async update(call: ForgeCall, id: string, { state }: ForgeDeployment): Promise<void> {
+  async update(
+    call: ForgeCall,
+    id: string,
+    { state }: ForgeDeployment,
+  ): Promise<void> {
     // It was created so, and GitLab lets nothing that has ended run again.
     if (state === 'running') {
       return;
@@ -65,10 +101,17 @@ export class GitlabDeployments implements ForgeDeployments {
     const path = `/deployments/${encodeURIComponent(id)}`;
     const status = STATUSES[state];
     const response = await api.send({ path });
-    const deleted = response.status === 404 && !/project/i.test(api.told(response));
+    const deleted =
+      response.status === 404 && !/project/i.test(api.told(response));
     // GitLab refuses the status that it has already.
-    if (!deleted && api.read(response, { status: 200, schema }).status !== status) {
-      await api.ask({ method: 'PUT', path, body: { status } }, { status: 200, schema });
+    if (
+      !deleted &&
+      api.read(response, { status: 200, schema }).status !== status
+    ) {
+      await api.ask(
+        { method: 'PUT', path, body: { status } },
+        { status: 200, schema },
+      );
     }
   }
 }
@@ -76,11 +119,18 @@ export class GitlabDeployments implements ForgeDeployments {
 /** A deployment creates its environment too, but guesses the tier by the name. */
 async function ensureProduction(api: ForgeApi, name: string): Promise<void> {
   const path = '/environments';
-  const found = await api.ask({ path, query: { name } }, { status: 200, schema: environmentSchema.array() });
+  const found = await api.ask(
+    { path, query: { name } },
+    { status: 200, schema: environmentSchema.array() },
+  );
   if (found.length > 0) {
     return;
   }
-  const response = await api.send({ method: 'POST', path, body: { name, tier: 'production' } });
+  const response = await api.send({
+    method: 'POST',
+    path,
+    body: { name, tier: 'production' },
+  });
   // Another promotion may have been quicker.
   if (!/already been taken/.test(api.told(response))) {
     api.read(response, { status: 201, schema: environmentSchema });

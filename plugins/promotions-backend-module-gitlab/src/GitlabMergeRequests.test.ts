@@ -17,23 +17,41 @@ afterEach(() => gitlab.reset());
 afterAll(() => gitlab.stop());
 
 const branches = { sourceBranch: 'change/one', targetBranch: 'main' };
-const open = (change = {}) => provider.open(gitlab.call(), { ...branches, title: 'Two', body: 'Why', ...change });
+const open = (change = {}) =>
+  provider.open(gitlab.call(), {
+    ...branches,
+    title: 'Two',
+    body: 'Why',
+    ...change,
+  });
 const get = () => provider.get(gitlab.call(), 1);
-const close = (comment: string) => provider.close(gitlab.call(), { number: 1, comment });
-const merge = (method: MergeMethod = 'merge') => provider.merge(gitlab.call(), { number: 1, head, method });
-const configure = (settings: object) => Object.assign(gitlab.requests.project, settings);
+const close = (comment: string) =>
+  provider.close(gitlab.call(), { number: 1, comment });
+const merge = (method: MergeMethod = 'merge') =>
+  provider.merge(gitlab.call(), { number: 1, head, method });
+const configure = (settings: object) =>
+  Object.assign(gitlab.requests.project, settings);
 
 const merged = { state: 'merged', mergeCommit: expect.any(String) };
-const waiting = (text: string) => ({ state: 'waiting', message: expect.stringContaining(text) });
+const waiting = (text: string) => ({
+  state: 'waiting',
+  message: expect.stringContaining(text),
+});
 const unattended = (text: string) => ({ ...waiting(text), unattended: true });
 const soon = (text: string) => ({ ...unattended(text), retryAfterMs: 3_000 });
-const impossible = (text: string) => ({ ...waiting(text), state: 'impossible' });
+const impossible = (text: string) => ({
+  ...waiting(text),
+  state: 'impossible',
+});
 
 pullRequestContract(() => ({
   forge: gitlab,
   provider,
   call: gitlab.call(),
-  commentsOf: number => gitlab.requests.notes.filter(({ iid }) => iid === number).map(({ body }) => body),
+  commentsOf: number =>
+    gitlab.requests.notes
+      .filter(({ iid }) => iid === number)
+      .map(({ body }) => body),
 }));
 
 describe('a project', () => {
@@ -43,16 +61,23 @@ describe('a project', () => {
     expect(provider.handles('https://github.com/a/b.git')).toBe(false);
   });
 
-  it.each(['/gitlab/7', '/others/acme/shop', '/gitlab/a/b/-/tree/main'])('is not asked for as %s', async path => {
-    const call = gitlab.call(new URL(path, gitlab.url).href);
-    await expect(provider.get(call, 1)).rejects.toThrow('/gitlab/group/name.git');
-    expect(call.sent).toEqual([]);
-  });
+  it.each(['/gitlab/7', '/others/acme/shop', '/gitlab/a/b/-/tree/main'])(
+    'is not asked for as %s',
+    async path => {
+      const call = gitlab.call(new URL(path, gitlab.url).href);
+      await expect(provider.get(call, 1)).rejects.toThrow(
+        '/gitlab/group/name.git',
+      );
+      expect(call.sent).toEqual([]);
+    },
+  );
 });
 
 describe('merge requests', () => {
   it('are not opened for a branch that is missing', async () => {
-    await expect(open({ targetBranch: 'gone' })).rejects.toThrow('has no branch "gone"');
+    await expect(open({ targetBranch: 'gone' })).rejects.toThrow(
+      'has no branch "gone"',
+    );
     expect(gitlab.requests.all).toEqual([]);
   });
 
@@ -62,14 +87,19 @@ describe('merge requests', () => {
     for (let iid = 2; iid <= 60; iid++) {
       all.push({ ...all[0], iid, source_project_id: 8 });
     }
-    expect(await provider.find(gitlab.call(), branches)).toMatchObject([{ number: 1 }]);
+    expect(await provider.find(gitlab.call(), branches)).toMatchObject([
+      { number: 1 },
+    ]);
     expect(await provider.findOpen(gitlab.call(), 'main')).toHaveLength(1);
   });
 
   it.each([
     ['/merge', '\\/merge'],
     [' /approve\t\nok', '\\/approve\t\nok'],
-    ['a\r\n/target_branch prod/eu\n/CLOSE', 'a\n\\/target_branch prod/eu\n\\/CLOSE'],
+    [
+      'a\r\n/target_branch prod/eu\n/CLOSE',
+      'a\n\\/target_branch prod/eu\n\\/CLOSE',
+    ],
     ['a\n\r/\rmer\rge', 'a\n\\/merge'],
     ['/etc/hosts and /merge', '/etc/hosts and /merge'],
   ])('run no quick action for %j', async (body, stored) => {
@@ -93,15 +123,18 @@ describe('a merge request', () => {
     ['merge', 'ff', 'default_off', 2, false],
     ['rebase', 'ff', 'default_off', 2, false],
     ['squash', 'ff', 'default_off', 2, true],
-  ] as const)('is merged by %s where the project has %s and squashes %s', async (method, own, option, count, squashed) => {
-    configure({ merge_method: own, squash_option: option });
-    const answer = await merge(method);
-    const commits = (await git(gitlab.bare, 'rev-list', 'main')).split('\n');
-    expect(answer).toEqual({ state: 'merged', mergeCommit: commits[0] });
-    expect(commits).toHaveLength(count);
-    expect(commits.includes(head)).toBe(!squashed);
-    expect(await gitlab.file('a.txt')).toBe('a: 2');
-  });
+  ] as const)(
+    'is merged by %s where the project has %s and squashes %s',
+    async (method, own, option, count, squashed) => {
+      configure({ merge_method: own, squash_option: option });
+      const answer = await merge(method);
+      const commits = (await git(gitlab.bare, 'rev-list', 'main')).split('\n');
+      expect(answer).toEqual({ state: 'merged', mergeCommit: commits[0] });
+      expect(commits).toHaveLength(count);
+      expect(commits.includes(head)).toBe(!squashed);
+      expect(await gitlab.file('a.txt')).toBe('a: 2');
+    },
+  );
 
   it('is not merged in another way than was asked for', async () => {
     configure({ squash_option: 'never' });
@@ -135,11 +168,14 @@ describe('a merge request', () => {
     ['manual', false, merged],
     ['skipped', true, waiting('Run one')],
     ['success', true, merged],
-  ])('heeds a pipeline that is %s (required: %s)', async (status, required, answer) => {
-    configure({ only_allow_merge_if_pipeline_succeeds: required });
-    gitlab.ci.run(head, status);
-    expect(await merge()).toEqual(answer);
-  });
+  ])(
+    'heeds a pipeline that is %s (required: %s)',
+    async (status, required, answer) => {
+      configure({ only_allow_merge_if_pipeline_succeeds: required });
+      gitlab.ci.run(head, status);
+      expect(await merge()).toEqual(answer);
+    },
+  );
 
   it('heeds the pipeline of its merged result, but not of an earlier commit', async () => {
     configure({ only_allow_merge_if_pipeline_succeeds: true });
@@ -199,14 +235,23 @@ describe('a merge request', () => {
 
   it('is given up where its project has moved', async () => {
     gitlab.intercept = (_, asked) =>
-      asked.startsWith('GET') ? undefined : refuse(405, 'Non GET methods are not allowed for moved projects');
-    await expect(merge()).rejects.toMatchObject({ terminal: true, message: expect.stringContaining('has moved') });
+      asked.startsWith('GET')
+        ? undefined
+        : refuse(405, 'Non GET methods are not allowed for moved projects');
+    await expect(merge()).rejects.toMatchObject({
+      terminal: true,
+      message: expect.stringContaining('has moved'),
+    });
   });
 });
 
 describe('what GitLab answers otherwise', () => {
   it.each([
-    [401, { error: 'invalid_token', error_description: 'Token is expired.' }, 'says: Token is expired.'],
+    [
+      401,
+      { error: 'invalid_token', error_description: 'Token is expired.' },
+      'says: Token is expired.',
+    ],
     [400, { error: 'title is missing' }, 'says: title is missing'],
     [400, { message: { title: ['is too long'] } }, 'says: title: is too long'],
     [200, '<html>Sign in</html>', 'it is not JSON'],
@@ -217,7 +262,10 @@ describe('what GitLab answers otherwise', () => {
   });
 
   it('is waited out where it is a rate limit', async () => {
-    const headers = { 'RateLimit-Remaining': '0', 'RateLimit-Reset': String(NOW.getTime() / 1000 + 40) };
+    const headers = {
+      'RateLimit-Remaining': '0',
+      'RateLimit-Reset': String(NOW.getTime() / 1000 + 40),
+    };
     gitlab.intercept = () => ({ status: 429, headers, body: 'Retry later\n' });
     await expect(get()).rejects.toMatchObject({ retryAfterMs: 40_000 });
   });

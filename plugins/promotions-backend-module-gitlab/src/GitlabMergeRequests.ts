@@ -1,4 +1,13 @@
-import { CloseRequest, ForgeCall, MergeAnswer, MergeRequest, NewPullRequest, PullRequest, PullRequestProvider, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  CloseRequest,
+  ForgeCall,
+  MergeAnswer,
+  MergeRequest,
+  NewPullRequest,
+  PullRequest,
+  PullRequestProvider,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { noteSchema, requestSchema, toPullRequest } from './answers';
 import { findCommit } from './commits';
 import { Gitlab } from './Gitlab';
@@ -18,8 +27,15 @@ export class GitlabMergeRequests implements PullRequestProvider {
     return this.gitlab.handles(repositoryUrl);
   }
 
-  async find(call: ForgeCall, branches: Pick<NewPullRequest, 'sourceBranch' | 'targetBranch'>): Promise<PullRequest[]> {
-    return this.#list(call, { state: 'all', source_branch: branches.sourceBranch, target_branch: branches.targetBranch });
+  async find(
+    call: ForgeCall,
+    branches: Pick<NewPullRequest, 'sourceBranch' | 'targetBranch'>,
+  ): Promise<PullRequest[]> {
+    return this.#list(call, {
+      state: 'all',
+      source_branch: branches.sourceBranch,
+      target_branch: branches.targetBranch,
+    });
   }
 
   async findOpen(call: ForgeCall, branch: string): Promise<PullRequest[]> {
@@ -32,14 +48,21 @@ export class GitlabMergeRequests implements PullRequestProvider {
     // Not every version of GitLab checks this, and nobody could merge it.
     for (const branch of [sourceBranch, targetBranch]) {
       if (!(await findCommit(api, branch))) {
-        throw new TerminalError(`${call.repository.url} has no branch "${branch}". Push it first, or check its name.`);
+        throw new TerminalError(
+          `${call.repository.url} has no branch "${branch}". Push it first, or check its name.`,
+        );
       }
     }
     const opened = await api.ask(
       {
         method: 'POST',
         path: '/merge_requests',
-        body: { source_branch: sourceBranch, target_branch: targetBranch, title, description: withoutQuickActions(body) },
+        body: {
+          source_branch: sourceBranch,
+          target_branch: targetBranch,
+          title,
+          description: withoutQuickActions(body),
+        },
       },
       { status: 201, schema: requestSchema },
     );
@@ -50,7 +73,9 @@ export class GitlabMergeRequests implements PullRequestProvider {
     const found = await readRequest(this.gitlab.api(call), number);
     // The steps would take it for a commit that somebody else has pushed.
     if (found.state === 'opened' && !found.sha) {
-      throw new Error(`GitLab knows no commit of merge request !${number} yet. Check that branch "${found.source_branch}" exists.`);
+      throw new Error(
+        `GitLab knows no commit of merge request !${number} yet. Check that branch "${found.source_branch}" exists.`,
+      );
     }
     return toPullRequest(found);
   }
@@ -59,11 +84,16 @@ export class GitlabMergeRequests implements PullRequestProvider {
     return merge(this.gitlab.api(call), request);
   }
 
-  async close(call: ForgeCall, { number, comment }: CloseRequest): Promise<PullRequest> {
+  async close(
+    call: ForgeCall,
+    { number, comment }: CloseRequest,
+  ): Promise<PullRequest> {
     const api = this.gitlab.api(call);
     const request = await readRequest(api, number);
     if (request.state === 'locked') {
-      throw new Error(`Merge request !${number} is being merged. Try again later.`);
+      throw new Error(
+        `Merge request !${number} is being merged. Try again later.`,
+      );
     }
     if (request.state !== 'opened') {
       return toPullRequest(request);
@@ -76,25 +106,44 @@ export class GitlabMergeRequests implements PullRequestProvider {
     );
     // An earlier attempt may have got so far.
     if (!said.some(note => note.body === body)) {
-      await api.ask({ method: 'POST', path, body: { body } }, { status: 201, schema: noteSchema });
+      await api.ask(
+        { method: 'POST', path, body: { body } },
+        { status: 201, schema: noteSchema },
+      );
     }
     return this.#change(call, number, { state_event: 'close' });
   }
 
-  async edit(call: ForgeCall, { number, title, body }: Pick<PullRequest, 'number' | 'title' | 'body'>): Promise<PullRequest> {
+  async edit(
+    call: ForgeCall,
+    { number, title, body }: Pick<PullRequest, 'number' | 'title' | 'body'>,
+  ): Promise<PullRequest> {
     const description = withoutQuickActions(body);
     return this.#change(call, number, { title, description });
   }
 
-  async #list(call: ForgeCall, filter: Record<string, string>): Promise<PullRequest[]> {
+  async #list(
+    call: ForgeCall,
+    filter: Record<string, string>,
+  ): Promise<PullRequest[]> {
     const api = this.gitlab.api(call);
     const query = { ...filter, order_by: 'created_at', sort: 'desc' };
-    const found = await api.pages({ path: '/merge_requests', query }, requestSchema.array(), LISTED);
+    const found = await api.pages(
+      { path: '/merge_requests', query },
+      requestSchema.array(),
+      LISTED,
+    );
     // Anybody can give a branch of a fork the name of one of ours.
-    return found.filter(each => each.source_project_id === each.target_project_id).map(toPullRequest);
+    return found
+      .filter(each => each.source_project_id === each.target_project_id)
+      .map(toPullRequest);
   }
 
-  async #change(call: ForgeCall, number: number, body: Record<string, string>): Promise<PullRequest> {
+  async #change(
+    call: ForgeCall,
+    number: number,
+    body: Record<string, string>,
+  ): Promise<PullRequest> {
     const api = this.gitlab.api(call);
     const changed = await api.ask(
       { method: 'PUT', path: `/merge_requests/${number}`, body },

@@ -45,7 +45,9 @@ export const projectSchema = z.object({
   merge_trains_enabled: z.boolean().nullish(),
 });
 
-export const approvalsSchema = z.object({ approvals_left: z.number().optional() });
+export const approvalsSchema = z.object({
+  approvals_left: z.number().optional(),
+});
 
 export const noteSchema = z.object({ body: z.string() });
 
@@ -54,7 +56,9 @@ export type GitlabProject = z.infer<typeof projectSchema>;
 
 /** What the target branch got. A fast-forward makes no merge commit. */
 export function mergeCommitOf(merged: GitlabRequest): string {
-  return merged.merge_commit_sha ?? merged.squash_commit_sha ?? merged.sha ?? '';
+  return (
+    merged.merge_commit_sha ?? merged.squash_commit_sha ?? merged.sha ?? ''
+  );
 }
 
 /** As the steps know it. */

@@ -2,7 +2,10 @@ import { ForgeApi } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { pipelineSchema } from './answers';
 
-const commitSchema = z.object({ id: z.string(), last_pipeline: pipelineSchema.nullish() });
+const commitSchema = z.object({
+  id: z.string(),
+  last_pipeline: pipelineSchema.nullish(),
+});
 
 /** The commit of a hash, branch or tag; undefined if the project has none. */
 export async function findCommit(api: ForgeApi, ref: string) {

@@ -19,8 +19,10 @@ afterEach(() => gitlab.reset());
 afterAll(() => gitlab.stop());
 
 describe('the statuses of a commit', () => {
-  const read = (ref = commit) => readStatuses(gitlab.client().api(gitlab.call()), ref);
-  const states = async (ref?: string) => (await read(ref)).statuses.map(({ name, state }) => `${name} ${state}`);
+  const read = (ref = commit) =>
+    readStatuses(gitlab.client().api(gitlab.call()), ref);
+  const states = async (ref?: string) =>
+    (await read(ref)).statuses.map(({ name, state }) => `${name} ${state}`);
 
   it('are its newest pipeline and the latest run of each job', async () => {
     expect(await states()).toEqual([]);
@@ -34,17 +36,30 @@ describe('the statuses of a commit', () => {
       { name: 'pack', status: 'waiting_for_resource' },
     ]);
     for (const ref of [commit, commit.slice(0, 8), 'change/one']) {
-      expect(await states(ref)).toEqual(['pipeline pending', 'test passed', 'lint skipped', 'preview skipped', 'sign pending', 'scan failed', 'pack pending']);
+      expect(await states(ref)).toEqual([
+        'pipeline pending',
+        'test passed',
+        'lint skipped',
+        'preview skipped',
+        'sign pending',
+        'scan failed',
+        'pack pending',
+      ]);
     }
   });
 
   it('show a pipeline that failed without any job', async () => {
     const { web_url: url } = gitlab.ci.run(commit, 'failed');
-    expect(await read()).toEqual({ statuses: [{ name: 'pipeline', state: 'failed', url }] });
+    expect(await read()).toEqual({
+      statuses: [{ name: 'pipeline', state: 'failed', url }],
+    });
   });
 
   it('say so if there are more than are read', async () => {
-    const jobs = Array.from({ length: 1200 }, (_, i) => ({ name: `job ${i}`, status: 'success' }));
+    const jobs = Array.from({ length: 1200 }, (_, i) => ({
+      name: `job ${i}`,
+      status: 'success',
+    }));
     gitlab.ci.run(commit, 'success', jobs);
     const { statuses, incomplete } = await read();
     expect(statuses).toHaveLength(1001);
@@ -52,7 +67,9 @@ describe('the statuses of a commit', () => {
   });
 
   it('are refused for what does not exist', async () => {
-    await expect(read('main?x')).rejects.toThrow('no commit, branch or tag "main?x"');
+    await expect(read('main?x')).rejects.toThrow(
+      'no commit, branch or tag "main?x"',
+    );
   });
 });
 
@@ -68,7 +85,8 @@ describe('a deployment', () => {
     startedAt: '2020-01-02T03:04:05Z',
     ...change,
   });
-  const create = (change?: Partial<ForgeDeployment>) => deployments.create(gitlab.call(), of(change));
+  const create = (change?: Partial<ForgeDeployment>) =>
+    deployments.create(gitlab.call(), of(change));
 
   it('names its tag or branch, unless that is gone', async () => {
     await git(gitlab.bare, 'tag', 'v1', commit);
@@ -80,15 +98,20 @@ describe('a deployment', () => {
       { sha: commit, ref: 'change/one', tag: false },
       { sha: commit, ref: commit, tag: false },
     ]);
-    await expect(create({ commit: 'a'.repeat(40) })).rejects.toThrow('The commit does not exist');
+    await expect(create({ commit: 'a'.repeat(40) })).rejects.toThrow(
+      'The commit does not exist',
+    );
   });
 
   it('creates an environment of production once', async () => {
     await create({ production: true });
     // As if another one created it in between.
-    gitlab.intercept = (_, asked) => (/^GET .*environments/.test(asked) ? ok([]) : undefined);
+    gitlab.intercept = (_, asked) =>
+      /^GET .*environments/.test(asked) ? ok([]) : undefined;
     expect(await create({ production: true })).toBe('2');
-    expect(gitlab.ci.environments).toEqual([{ name: 'eu', tier: 'production' }]);
+    expect(gitlab.ci.environments).toEqual([
+      { name: 'eu', tier: 'production' },
+    ]);
   });
 
   it.each([
@@ -105,9 +128,12 @@ describe('a deployment', () => {
   });
 
   it('may have been deleted, but its project may not', async () => {
-    const update = (url?: string) => deployments.update(gitlab.call(url), '9', of({ state: 'success' }));
+    const update = (url?: string) =>
+      deployments.update(gitlab.call(url), '9', of({ state: 'success' }));
     await expect(update()).resolves.toBeUndefined();
-    await expect(update(`${gitlab.url}-gone`)).rejects.toThrow('Project Not Found');
+    await expect(update(`${gitlab.url}-gone`)).rejects.toThrow(
+      'Project Not Found',
+    );
   });
 
   it('is found again among those of jobs, earlier times and other places', async () => {
@@ -130,13 +156,27 @@ describe('a webhook', () => {
   it.each([
     ['push', {}, { kind: 'push' }],
     ['tag_push', {}, { kind: 'push' }],
-    ['merge_request', { object_attributes: { id: 99, iid: 3 } }, { kind: 'request', number: 3 }],
-    ['pipeline', { object_attributes: { sha: 'abc' } }, { kind: 'status', commit: 'abc' }],
+    [
+      'merge_request',
+      { object_attributes: { id: 99, iid: 3 } },
+      { kind: 'request', number: 3 },
+    ],
+    [
+      'pipeline',
+      { object_attributes: { sha: 'abc' } },
+      { kind: 'status', commit: 'abc' },
+    ],
     ['build', { sha: 'abc' }, { kind: 'status', commit: 'abc' }],
     ['issue', { object_attributes: { iid: 3 } }, undefined],
     ['push', { project: null }, undefined],
   ])('of the kind %s with %j means %j', (kind, fields, news) => {
-    const eventPayload = { object_kind: kind, project: { web_url: repository }, ...fields };
-    expect(webhooks.read({ topic: 'gitlab', eventPayload })).toEqual(news && { repository, ...news });
+    const eventPayload = {
+      object_kind: kind,
+      project: { web_url: repository },
+      ...fields,
+    };
+    expect(webhooks.read({ topic: 'gitlab', eventPayload })).toEqual(
+      news && { repository, ...news },
+    );
   });
 });

@@ -1,35 +1,66 @@
-import { ForgeApi, MergeAnswer, MergeRequest } from '@promotions/backstage-plugin-promotions-node';
-import { approvalsSchema, GitlabRequest, projectSchema, requestSchema } from './answers';
+import {
+  ForgeApi,
+  MergeAnswer,
+  MergeRequest,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  approvalsSchema,
+  GitlabRequest,
+  projectSchema,
+  requestSchema,
+} from './answers';
 import { byRules, byState, notPermitted, soon, waiting } from './obstacles';
 import { hasMoved } from './refusals';
 
-export function readRequest(api: ForgeApi, number: number): Promise<GitlabRequest> {
-  return api.ask({ path: `/merge_requests/${number}` }, { status: 200, schema: requestSchema });
+export function readRequest(
+  api: ForgeApi,
+  number: number,
+): Promise<GitlabRequest> {
+  return api.ask(
+    { path: `/merge_requests/${number}` },
+    { status: 200, schema: requestSchema },
+  );
 }
 
 /**
  * Merges now or not at all. GitLab's auto-merge is not used: it would still
  * merge after the promotion has ended.
  */
-export async function merge(api: ForgeApi, { number, head, method }: MergeRequest): Promise<MergeAnswer> {
+export async function merge(
+  api: ForgeApi,
+  { number, head, method }: MergeRequest,
+): Promise<MergeAnswer> {
   const path = `/merge_requests/${number}`;
   const request = await readRequest(api, number);
   const settled = byState(request, head);
   if (settled) {
     return settled;
   }
-  const project = await api.ask({ path: '' }, { status: 200, schema: projectSchema });
+  const project = await api.ask(
+    { path: '' },
+    { status: 200, schema: projectSchema },
+  );
   const approvals =
     request.detailed_merge_status === 'not_approved'
       ? await api.askIfAllowed({ path: `${path}/approvals` }, approvalsSchema)
       : undefined;
-  const obstacle = byRules(request, { project, method, approvalsLeft: approvals?.approvals_left });
+  const obstacle = byRules(request, {
+    project,
+    method,
+    approvalsLeft: approvals?.approvals_left,
+  });
   if (obstacle) {
     return obstacle;
   }
   // Where squashing is required, GitLab refuses unless it is asked for too.
-  const squash = method === 'squash' || (request.squash_on_merge ?? project.squash_option === 'always');
-  const response = await api.send({ method: 'PUT', path: `${path}/merge`, body: { sha: head, squash } });
+  const squash =
+    method === 'squash' ||
+    (request.squash_on_merge ?? project.squash_option === 'always');
+  const response = await api.send({
+    method: 'PUT',
+    path: `${path}/merge`,
+    body: { sha: head, squash },
+  });
   const told = api.told(response);
   // The token was good a moment ago, and the next look shows if it no longer is.
   if (response.status === 401) {
@@ -43,5 +74,11 @@ export async function merge(api: ForgeApi, { number, head, method }: MergeReques
     [405, 406, 422].includes(response.status) && !hasMoved(told)
       ? await readRequest(api, number)
       : api.read(response, { status: 200, schema: requestSchema });
-  return byState(after, head) ?? waiting(after, `cannot be merged yet: ${api.shown(after.merge_error ?? told)}`);
+  return (
+    byState(after, head) ??
+    waiting(
+      after,
+      `cannot be merged yet: ${api.shown(after.merge_error ?? told)}`,
+    )
+  );
 }

@@ -21,14 +21,20 @@ afterEach(async () => {
 });
 
 /** Starts with the first pipeline document of a page of the manual. */
-async function start(page: string, options: { interval: string; grant?: object }) {
+async function start(
+  page: string,
+  options: { interval: string; grant?: object },
+) {
   const text = await readFile(resolve(__dirname, '..', page), 'utf8');
   const [document] = /^apiVersion: promotions[^`]+/m.exec(text)!;
   await gitlab.commit({
     'promotions.yaml': document.replace(/https:\S+\.git/g, `${gitlab.url}.git`),
     'prod/values.yaml': 'image:\n  tag: 1.0.0\n',
   });
-  backend = await startBackend(gitlab, { workingDirectory: directory.resolve('work'), ...options });
+  backend = await startBackend(gitlab, {
+    workingDirectory: directory.resolve('work'),
+    ...options,
+  });
   expect(backend.pipeline.document.errors).toEqual([]);
 }
 
@@ -59,7 +65,10 @@ async function release(version: string) {
 /** Gives a way to look at the promotion. */
 async function promote({ alias }: { alias: string }) {
   const { client, pipeline } = backend;
-  const { promotion } = await client.createPromotion(pipeline.id, { stage: 'prod', freight: alias });
+  const { promotion } = await client.createPromotion(pipeline.id, {
+    stage: 'prod',
+    freight: alias,
+  });
   return () => client.getPromotion(promotion!.id);
 }
 
@@ -67,7 +76,10 @@ describe('a backend with GitLab', () => {
   it('supersedes a request, and merges the next after approval, a rate limit and its pipeline', async () => {
     const { requests, ci } = gitlab;
     requests.approvalsLeft = 1;
-    Object.assign(requests.project, { merge_method: 'ff', squash_option: 'always' });
+    Object.assign(requests.project, {
+      merge_method: 'ff',
+      squash_option: 'always',
+    });
     await start('../../docs/pull-requests.md', { interval: '1s' });
     const first = await promote(await release('2.0.0'));
     await until(first, '!1 waits for 1 more approval.');

@@ -1,6 +1,12 @@
-import { coreServices, createBackendModule } from '@backstage/backend-plugin-api';
+import {
+  coreServices,
+  createBackendModule,
+} from '@backstage/backend-plugin-api';
 import { ScmIntegrations } from '@backstage/integration';
-import { promotionsExtensionPoint, pullRequestsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
+import {
+  promotionsExtensionPoint,
+  pullRequestsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
 import { Gitlab } from './Gitlab';
 import { GitlabDeployments } from './GitlabDeployments';
 import { GitlabMergeRequests } from './GitlabMergeRequests';
@@ -24,7 +30,10 @@ export const promotionsModuleGitlab = createBackendModule({
         pullRequests: pullRequestsExtensionPoint,
       },
       async init({ config, promotions, pullRequests }) {
-        const gitlab = new Gitlab(ScmIntegrations.fromConfig(config), () => new Date());
+        const gitlab = new Gitlab(
+          ScmIntegrations.fromConfig(config),
+          () => new Date(),
+        );
         pullRequests.addProvider(new GitlabMergeRequests(gitlab));
         promotions.addForge?.({
           name: 'gitlab',

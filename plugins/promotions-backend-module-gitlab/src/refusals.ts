@@ -1,10 +1,18 @@
-import { OutboundResponse, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  OutboundResponse,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-const texts = z.union([z.string(), z.array(z.string()).transform(all => all.join(', '))]);
+const texts = z.union([
+  z.string(),
+  z.array(z.string()).transform(all => all.join(', ')),
+]);
 
 const byField = z.record(z.string(), texts).transform(fields =>
-  Object.entries(fields).map(([field, text]) => `${field}: ${text}`).join('; '),
+  Object.entries(fields)
+    .map(([field, text]) => `${field}: ${text}`)
+    .join('; '),
 );
 
 const refusalSchema = z.object({
@@ -25,7 +33,11 @@ export function hasMoved(told: string): boolean {
 }
 
 /** An answer that is none to what was asked, in plain words. */
-export function refusalOf({ status }: OutboundResponse, repository: string, told: string): Error {
+export function refusalOf(
+  { status }: OutboundResponse,
+  repository: string,
+  told: string,
+): Error {
   const says = told && ` GitLab says: ${told}`;
   if (status === 405 && hasMoved(told)) {
     return new TerminalError(`${repository} has moved. Use its new address.`);
@@ -45,8 +57,12 @@ export function refusalOf({ status }: OutboundResponse, repository: string, told
       );
     case 400:
     case 422:
-      return new TerminalError(`GitLab rejected the request for ${repository}.${says}`);
+      return new TerminalError(
+        `GitLab rejected the request for ${repository}.${says}`,
+      );
     default:
-      return new Error(`GitLab answered ${status} about ${repository}. Try again later.${says}`);
+      return new Error(
+        `GitLab answered ${status} about ${repository}. Try again later.${says}`,
+      );
   }
 }

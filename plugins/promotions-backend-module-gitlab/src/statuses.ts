@@ -1,4 +1,9 @@
-import { CommitStatus, CommitStatuses, ForgeApi, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  CommitStatus,
+  CommitStatuses,
+  ForgeApi,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { findCommit } from './commits';
 
@@ -13,7 +18,10 @@ const statusSchema = z.object({
 });
 
 /** Of a job or a pipeline. What is not known has not ended. */
-export function stateOf(run: { status: string; allow_failure?: boolean | null }): CommitStatus['state'] {
+export function stateOf(run: {
+  status: string;
+  allow_failure?: boolean | null;
+}): CommitStatus['state'] {
   switch (run.status) {
     case 'success':
       return 'passed';
@@ -33,30 +41,52 @@ export function stateOf(run: { status: string; allow_failure?: boolean | null })
  * The jobs and external statuses of a commit, and its newest pipeline as
  * `pipeline`: one with an invalid definition fails without any job.
  */
-export async function readStatuses(api: ForgeApi, ref: string): Promise<CommitStatuses> {
+export async function readStatuses(
+  api: ForgeApi,
+  ref: string,
+): Promise<CommitStatuses> {
   // Statuses are found by the whole hash alone.
   const commit = await findCommit(api, ref);
   if (!commit) {
-    throw new TerminalError(`The project has no commit, branch or tag "${api.shown(ref)}". Check \`ref\` and \`repository\`.`);
+    throw new TerminalError(
+      `The project has no commit, branch or tag "${api.shown(
+        ref,
+      )}". Check \`ref\` and \`repository\`.`,
+    );
   }
   const jobs = await api.pages(
-    { path: `/repository/commits/${commit.id}/statuses`, query: { order_by: 'id', sort: 'desc' } },
+    {
+      path: `/repository/commits/${commit.id}/statuses`,
+      query: { order_by: 'id', sort: 'desc' },
+    },
     statusSchema.array(),
     LISTED,
   );
   // Each pipeline of the commit has its own run of a job.
-  const latest = new Map(jobs.sort((a, b) => a.id - b.id).map(job => [job.name, job]));
+  const latest = new Map(
+    jobs.sort((a, b) => a.id - b.id).map(job => [job.name, job]),
+  );
   const { last_pipeline: pipeline } = commit;
   const most = LISTED.pages * LISTED.perPage;
   return {
     statuses: [
-      ...(pipeline ? [{ name: 'pipeline', state: stateOf(pipeline), url: pipeline.web_url }] : []),
+      ...(pipeline
+        ? [
+            {
+              name: 'pipeline',
+              state: stateOf(pipeline),
+              url: pipeline.web_url,
+            },
+          ]
+        : []),
       ...[...latest.values()].map(job => ({
         name: job.name,
         state: stateOf(job),
         ...(job.target_url && { url: job.target_url }),
       })),
     ],
-    ...(jobs.length >= most && { incomplete: `Only ${most} jobs of a commit are read.` }),
+    ...(jobs.length >= most && {
+      incomplete: `Only ${most} jobs of a commit are read.`,
+    }),
   };
 }

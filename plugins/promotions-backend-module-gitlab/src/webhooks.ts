@@ -5,8 +5,16 @@ const project = z.object({ web_url: z.string() });
 
 const eventSchema = z.discriminatedUnion('object_kind', [
   z.object({ object_kind: z.enum(['push', 'tag_push']), project }),
-  z.object({ object_kind: z.literal('merge_request'), project, object_attributes: z.object({ iid: z.int() }) }),
-  z.object({ object_kind: z.literal('pipeline'), project, object_attributes: z.object({ sha: z.string() }) }),
+  z.object({
+    object_kind: z.literal('merge_request'),
+    project,
+    object_attributes: z.object({ iid: z.int() }),
+  }),
+  z.object({
+    object_kind: z.literal('pipeline'),
+    project,
+    object_attributes: z.object({ sha: z.string() }),
+  }),
   z.object({ object_kind: z.literal('build'), project, sha: z.string() }),
 ]);
 
@@ -21,9 +29,17 @@ export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
     const repository = event.project.web_url;
     switch (event.object_kind) {
       case 'merge_request':
-        return { repository, kind: 'request', number: event.object_attributes.iid };
+        return {
+          repository,
+          kind: 'request',
+          number: event.object_attributes.iid,
+        };
       case 'pipeline':
-        return { repository, kind: 'status', commit: event.object_attributes.sha };
+        return {
+          repository,
+          kind: 'status',
+          commit: event.object_attributes.sha,
+        };
       case 'build':
         return { repository, kind: 'status', commit: event.sha };
       default:

@@ -70,7 +70,13 @@ export async function listCommits(
       notBefore = committedAt > notBefore ? committedAt : notBefore;
       // GitLab names it in the body, which is not kept.
       const changeRequest = changeRequestIn(rest, 'gitlab');
-      return { commit, subject, author, createdAt: notBefore, ...(changeRequest && { changeRequest }) };
+      return {
+        commit,
+        subject,
+        author,
+        createdAt: notBefore,
+        ...(changeRequest && { changeRequest }),
+      };
     });
 }
 

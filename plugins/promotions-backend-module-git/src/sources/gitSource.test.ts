@@ -64,8 +64,12 @@ describe('the git freight source', () => {
     });
 
     it('keeps the merge request that GitLab names in the body', async () => {
-      await remote.commit('Merge\n\nFix #3\n\nSee merge request a/b/c!12', { 'src/a': '1' });
-      expect((await discover({})).artifacts).toMatchObject([{ subject: 'Merge', changeRequest: '12' }]);
+      await remote.commit('Merge\n\nFix #3\n\nSee merge request a/b/c!12', {
+        'src/a': '1',
+      });
+      expect((await discover({})).artifacts).toMatchObject([
+        { subject: 'Merge', changeRequest: '12' },
+      ]);
     });
 
     it('then takes what is new, oldest first', async () => {

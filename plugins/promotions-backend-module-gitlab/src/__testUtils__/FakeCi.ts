@@ -3,7 +3,10 @@ import { z } from 'zod';
 import { created, listQuery, ok, pageOf, refuse, Routes } from './answers';
 import type { FakeGitlab } from './FakeGitlab';
 
-type Pipeline = Pick<PipelineSchema, 'id' | 'sha' | 'ref' | 'status' | 'web_url'>;
+type Pipeline = Pick<
+  PipelineSchema,
+  'id' | 'sha' | 'ref' | 'status' | 'web_url'
+>;
 type Job = { name: string; status: string; allow_failure?: boolean };
 
 const deploymentSchema = z.strictObject({
@@ -13,12 +16,21 @@ const deploymentSchema = z.strictObject({
   tag: z.boolean(),
   status: z.enum(['running', 'success', 'failed', 'canceled']),
 });
-const environmentSchema = z.strictObject({ name: z.string(), tier: z.enum(['production', 'other']) });
+const environmentSchema = z.strictObject({
+  name: z.string(),
+  tier: z.enum(['production', 'other']),
+});
 
 /** The pipelines, environments and deployments of the simulated GitLab. */
 export class FakeCi {
   readonly environments: z.infer<typeof environmentSchema>[] = [];
-  readonly deployments: Array<z.infer<typeof deploymentSchema> & { id: number; created_at: string; deployable: object | null }> = [];
+  readonly deployments: Array<
+    z.infer<typeof deploymentSchema> & {
+      id: number;
+      created_at: string;
+      deployable: object | null;
+    }
+  > = [];
   readonly #pipelines: Pipeline[] = [];
   readonly #jobs: Array<Job & { id: number; sha: string }> = [];
 
@@ -42,7 +54,9 @@ export class FakeCi {
   readonly routes: Routes = {
     'GET /repository/commits/:id': async (_, ref) => {
       const id = await this.gitlab.head(ref);
-      return id ? ok({ id, last_pipeline: this.pipelineOf(id) }) : refuse(404, '404 Commit Not Found');
+      return id
+        ? ok({ id, last_pipeline: this.pipelineOf(id) })
+        : refuse(404, '404 Commit Not Found');
     },
     'GET /repository/commits/:id/statuses': (params, id) => {
       const jobs = this.#jobs.filter(({ sha }) => sha === id);
@@ -53,10 +67,14 @@ export class FakeCi {
       return ok(this.environments.filter(each => each.name === name));
     },
     'POST /environments': params =>
-      this.#add(environmentSchema.parse(params)) ? created(params) : refuse(400, ['Name has already been taken']),
+      this.#add(environmentSchema.parse(params))
+        ? created(params)
+        : refuse(400, ['Name has already been taken']),
     'GET /deployments': params => {
       const query = listQuery.extend({ environment: z.string() }).parse(params);
-      const found = this.deployments.filter(({ environment }) => environment === query.environment);
+      const found = this.deployments.filter(
+        ({ environment }) => environment === query.environment,
+      );
       return ok(pageOf(found, query));
     },
     'POST /deployments': async params => {
@@ -68,7 +86,12 @@ export class FakeCi {
       if (!(await this.gitlab.head(asked.ref))) {
         return refuse(400, { ref: ['The branch or tag does not exist'] });
       }
-      this.deployments.push({ ...asked, id: this.deployments.length + 1, created_at: new Date().toISOString(), deployable: null });
+      this.deployments.push({
+        ...asked,
+        id: this.deployments.length + 1,
+        created_at: new Date().toISOString(),
+        deployable: null,
+      });
       return created(this.deployments.at(-1));
     },
     'GET /deployments/:id': (_, id) => {
@@ -85,7 +108,9 @@ export class FakeCi {
   };
 
   #add(environment: z.infer<typeof environmentSchema>): boolean {
-    const isNew = this.environments.every(({ name }) => name !== environment.name);
+    const isNew = this.environments.every(
+      ({ name }) => name !== environment.name,
+    );
     if (isNew) {
       this.environments.push(environment);
     }

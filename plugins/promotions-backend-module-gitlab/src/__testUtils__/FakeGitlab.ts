@@ -1,10 +1,21 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { GitServer } from '@promotions/demo';
-import { Answer, commitIn, git, grantedCall, SimulatedForge } from '@promotions/demo/forges';
+import {
+  Answer,
+  commitIn,
+  git,
+  grantedCall,
+  SimulatedForge,
+} from '@promotions/demo/forges';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer, IncomingMessage, request, ServerResponse } from 'node:http';
+import {
+  createServer,
+  IncomingMessage,
+  request,
+  ServerResponse,
+} from 'node:http';
 import { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +40,9 @@ export class FakeGitlab implements SimulatedForge {
   /** What it returns is answered instead. A body that is a text is sent as it is. */
   intercept: SimulatedForge['intercept'] = () => undefined;
   readonly #server = createServer((req, res) => {
-    this.#handle(req, res).catch(error => res.writeHead(500).end(JSON.stringify({ message: String(error) })));
+    this.#handle(req, res).catch(error =>
+      res.writeHead(500).end(JSON.stringify({ message: String(error) })),
+    );
   });
   #start: Record<string, string> = {};
 
@@ -90,7 +103,9 @@ export class FakeGitlab implements SimulatedForge {
 
   /** What the module makes of its integration. */
   client(): Gitlab {
-    const config = new ConfigReader({ integrations: { gitlab: [this.integration] } });
+    const config = new ConfigReader({
+      integrations: { gitlab: [this.integration] },
+    });
     return new Gitlab(ScmIntegrations.fromConfig(config), () => NOW);
   }
 
@@ -104,7 +119,9 @@ export class FakeGitlab implements SimulatedForge {
   }
 
   head(ref: string): Promise<string | undefined> {
-    return git(this.bare, 'rev-parse', '--verify', `${ref}^{commit}`).catch(() => undefined);
+    return git(this.bare, 'rev-parse', '--verify', `${ref}^{commit}`).catch(
+      () => undefined,
+    );
   }
 
   file(path: string): Promise<string> {
@@ -123,7 +140,10 @@ export class FakeGitlab implements SimulatedForge {
     const { method, headers } = req;
     const url = new URL(req.url!, this.url);
     if (url.href.startsWith(`${this.url}.git/`)) {
-      const to = url.href.replace(`${this.url}.git`, this.served.cloneUrl('deploy'));
+      const to = url.href.replace(
+        `${this.url}.git`,
+        this.served.cloneUrl('deploy'),
+      );
       const passed = request(to, { method, headers, agent: false }, answer =>
         answer.pipe(res.writeHead(answer.statusCode!, answer.headers)),
       );
@@ -131,7 +151,8 @@ export class FakeGitlab implements SimulatedForge {
       return;
     }
     const asked = `${method} ${url.pathname}`;
-    const done = this.intercept('before', asked) ?? (await this.#answer(req, url));
+    const done =
+      this.intercept('before', asked) ?? (await this.#answer(req, url));
     const answer = this.intercept('after', asked) ?? done;
     if (answer === 'cut') {
       res.destroy();
@@ -146,15 +167,20 @@ export class FakeGitlab implements SimulatedForge {
     if (req.headers.authorization !== `Bearer ${TOKEN}`) {
       return refuse(401, '401 Unauthorized');
     }
-    const [, project, path] = /^\/gitlab\/api\/v4\/projects\/([^/]+)(.*)/.exec(url.pathname) ?? [];
+    const [, project, path] =
+      /^\/gitlab\/api\/v4\/projects\/([^/]+)(.*)/.exec(url.pathname) ?? [];
     if (decodeURIComponent(project) !== PROJECT) {
       return refuse(404, '404 Project Not Found');
     }
     const body = await text(req);
-    const params = body ? JSON.parse(body) : Object.fromEntries(url.searchParams);
+    const params = body
+      ? JSON.parse(body)
+      : Object.fromEntries(url.searchParams);
     const routes = { ...this.requests.routes, ...this.ci.routes };
     for (const [route, answer] of Object.entries(routes)) {
-      const match = `${req.method} ${path || '/'}`.match(`^${route.replace(':id', '([^/]+)')}$`);
+      const match = `${req.method} ${path || '/'}`.match(
+        `^${route.replace(':id', '([^/]+)')}$`,
+      );
       if (match) {
         return answer(params, decodeURIComponent(match[1] ?? ''));
       }

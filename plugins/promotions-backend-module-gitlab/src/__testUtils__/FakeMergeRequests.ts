@@ -7,15 +7,32 @@ import type { FakeGitlab } from './FakeGitlab';
 
 type Stored = Pick<
   MergeRequestSchema,
-  'id' | 'iid' | 'web_url' | 'state' | 'title' | 'description' | 'source_branch' | 'target_branch' | 'source_project_id' | 'target_project_id' | 'sha' | 'squash' | 'merge_commit_sha' | 'squash_commit_sha'
+  | 'id'
+  | 'iid'
+  | 'web_url'
+  | 'state'
+  | 'title'
+  | 'description'
+  | 'source_branch'
+  | 'target_branch'
+  | 'source_project_id'
+  | 'target_project_id'
+  | 'sha'
+  | 'squash'
+  | 'merge_commit_sha'
+  | 'squash_commit_sha'
 >;
 
 const texts = { title: z.string().max(255), description: z.string() };
 const branches = { source_branch: z.string(), target_branch: z.string() };
 const createSchema = z.strictObject({ ...texts, ...branches });
-const updateSchema = z.strictObject({ ...texts, state_event: z.literal('close') }).partial();
+const updateSchema = z
+  .strictObject({ ...texts, state_event: z.literal('close') })
+  .partial();
 const mergeSchema = z.strictObject({ sha: z.string(), squash: z.boolean() });
-const filterSchema = listQuery.extend({ ...branches, state: z.enum(['opened', 'all']) }).partial({ source_branch: true });
+const filterSchema = listQuery
+  .extend({ ...branches, state: z.enum(['opened', 'all']) })
+  .partial({ source_branch: true });
 
 /** The merge requests of the simulated GitLab. What it merges, git merges. */
 export class FakeMergeRequests {
@@ -51,7 +68,8 @@ export class FakeMergeRequests {
       return ok(pageOf(found, query));
     },
     'POST /merge_requests': params => this.#create(createSchema.parse(params)),
-    'GET /merge_requests/:id': async (_, id) => ok(await this.#whole(this.all[+id - 1])),
+    'GET /merge_requests/:id': async (_, id) =>
+      ok(await this.#whole(this.all[+id - 1])),
     'PUT /merge_requests/:id': async (params, id) => {
       const { title, description, state_event } = updateSchema.parse(params);
       const request = Object.assign(this.all[+id - 1], {
@@ -63,8 +81,10 @@ export class FakeMergeRequests {
       }
       return ok(await this.#whole(request));
     },
-    'PUT /merge_requests/:id/merge': (params, id) => this.#accept(this.all[+id - 1], mergeSchema.parse(params)),
-    'GET /merge_requests/:id/approvals': () => ok({ approvals_left: this.approvalsLeft }),
+    'PUT /merge_requests/:id/merge': (params, id) =>
+      this.#accept(this.all[+id - 1], mergeSchema.parse(params)),
+    'GET /merge_requests/:id/approvals': () =>
+      ok({ approvals_left: this.approvalsLeft }),
     'GET /merge_requests/:id/notes': (params, id) => {
       const notes = this.notes.filter(({ iid }) => iid === +id);
       return ok(pageOf(notes, listQuery.parse(params)));
@@ -82,7 +102,15 @@ export class FakeMergeRequests {
     request.state = 'locked';
     if (this.#squashes(request)) {
       const parent = await git(bare, 'merge-base', base, sha);
-      request.squash_commit_sha = await git(bare, 'commit-tree', `${sha}^{tree}`, '-p', parent, '-m', title);
+      request.squash_commit_sha = await git(
+        bare,
+        'commit-tree',
+        `${sha}^{tree}`,
+        '-p',
+        parent,
+        '-m',
+        title,
+      );
     }
     const head = request.squash_commit_sha ?? sha;
     if (this.project.merge_method === 'ff') {
@@ -98,10 +126,15 @@ export class FakeMergeRequests {
   async #create(params: z.infer<typeof createSchema>): Promise<Answer> {
     const sha = (await this.gitlab.head(params.source_branch))!;
     const other = this.all.find(
-      each => each.state === 'opened' && each.source_branch === params.source_branch && each.target_branch === params.target_branch,
+      each =>
+        each.state === 'opened' &&
+        each.source_branch === params.source_branch &&
+        each.target_branch === params.target_branch,
     );
     if (other) {
-      return refuse(409, [`Another open merge request already exists for this source branch: !${other.iid}`]);
+      return refuse(409, [
+        `Another open merge request already exists for this source branch: !${other.iid}`,
+      ]);
     }
     const iid = this.all.length + 1;
     const request: Stored = {
@@ -119,22 +152,34 @@ export class FakeMergeRequests {
       squash_commit_sha: null,
     };
     this.all.push(request);
-    return created({ ...request, detailed_merge_status: 'preparing', prepared_at: null });
+    return created({
+      ...request,
+      detailed_merge_status: 'preparing',
+      prepared_at: null,
+    });
   }
 
-  async #accept(request: Stored, { sha, squash }: z.infer<typeof mergeSchema>): Promise<Answer> {
+  async #accept(
+    request: Stored,
+    { sha, squash }: z.infer<typeof mergeSchema>,
+  ): Promise<Answer> {
     if (!this.mayMerge) {
       return refuse(401, '401 Unauthorized');
     }
     if (sha !== request.sha) {
-      return refuse(409, `SHA does not match HEAD of source branch: ${request.sha}`);
+      return refuse(
+        409,
+        `SHA does not match HEAD of source branch: ${request.sha}`,
+      );
     }
     request.squash ||= squash;
     if ((await this.#whole(request)).detailed_merge_status !== 'mergeable') {
       return refuse(405, '405 Method Not Allowed');
     }
     this.shown.merge_error =
-      this.#squashes(request) && !request.squash ? 'This project requires squashing commits' : this.rejection;
+      this.#squashes(request) && !request.squash
+        ? 'This project requires squashing commits'
+        : this.rejection;
     if (this.shown.merge_error) {
       return refuse(422, 'Branch cannot be merged');
     }
@@ -146,8 +191,11 @@ export class FakeMergeRequests {
     const { bare, ci } = this.gitlab;
     const { sha: head, target_branch: base, title } = request;
     const open = request.state === 'opened';
-    const behind = open && (await git(bare, 'rev-list', `${head}..${base}`)) !== '';
-    const conflict = behind && !(await mergeIn(bare, { method: 'merge', base, head, title }, false));
+    const behind =
+      open && (await git(bare, 'rev-list', `${head}..${base}`)) !== '';
+    const conflict =
+      behind &&
+      !(await mergeIn(bare, { method: 'merge', base, head, title }, false));
     const pipeline = ci.pipelineOf(head);
     const required = this.project.only_allow_merge_if_pipeline_succeeds;
     // In the order in which GitLab checks them.
@@ -156,7 +204,9 @@ export class FakeMergeRequests {
       not_approved: this.approvalsLeft > 0,
       conflict,
       need_rebase: behind && this.project.merge_method !== 'merge',
-      ci_still_running: required && ['pending', 'running', 'manual'].includes(pipeline?.status ?? ''),
+      ci_still_running:
+        required &&
+        ['pending', 'running', 'manual'].includes(pipeline?.status ?? ''),
       ci_must_pass: required && pipeline?.status !== 'success',
       mergeable: true,
     };

@@ -2,11 +2,17 @@ import { Answer } from '@promotions/demo/forges';
 import { z } from 'zod';
 
 /** What answers a request, by `<method> <path below the project>` with `:id` for one part. */
-export type Routes = Record<string, (params: unknown, id: string) => Answer | Promise<Answer>>;
+export type Routes = Record<
+  string,
+  (params: unknown, id: string) => Answer | Promise<Answer>
+>;
 
 export const ok = (body: unknown): Answer => ({ status: 200, body });
 export const created = (body: unknown): Answer => ({ status: 201, body });
-export const refuse = (status: number, message: unknown): Answer => ({ status, body: { message } });
+export const refuse = (status: number, message: unknown): Answer => ({
+  status,
+  body: { message },
+});
 
 /** Strict, unlike GitLab, so that no parameter is misspelt. */
 export const listQuery = z.strictObject({
@@ -16,7 +22,10 @@ export const listQuery = z.strictObject({
   sort: z.enum(['asc', 'desc']).optional(),
 });
 
-export function pageOf<T>(items: T[], { page, per_page: size, sort }: z.infer<typeof listQuery>): T[] {
+export function pageOf<T>(
+  items: T[],
+  { page, per_page: size, sort }: z.infer<typeof listQuery>,
+): T[] {
   const sorted = sort === 'desc' ? [...items].reverse() : items;
   return sorted.slice((page - 1) * size, page * size);
 }

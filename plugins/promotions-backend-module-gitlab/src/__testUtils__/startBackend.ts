@@ -1,5 +1,12 @@
-import { coreServices, createServiceFactory } from '@backstage/backend-plugin-api';
-import { mockCredentials, mockServices, startTestBackend } from '@backstage/backend-test-utils';
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import {
+  mockCredentials,
+  mockServices,
+  startTestBackend,
+} from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
@@ -12,7 +19,11 @@ import { FakeGitlab, TOKEN } from './FakeGitlab';
 /** The whole backend, with one component whose document is `promotions.yaml` of the project. */
 export async function startBackend(
   gitlab: FakeGitlab,
-  { workingDirectory, interval, grant }: { workingDirectory: string; interval: string; grant?: object },
+  {
+    workingDirectory,
+    interval,
+    grant,
+  }: { workingDirectory: string; interval: string; grant?: object },
 ) {
   const scheduler = mockServices.scheduler();
   const events = mockServices.events();
@@ -25,10 +36,15 @@ export async function startBackend(
     spec: { owner: 'group:default/team' },
   };
   const credentials = { username: 'oauth2', password: TOKEN };
-  const repositories = [{ url: gitlab.url, allowLoopback: true, credentials, ...grant }];
+  const repositories = [
+    { url: gitlab.url, allowLoopback: true, credentials, ...grant },
+  ];
   const data = {
     app: { baseUrl: 'http://localhost:3000' },
-    backend: { baseUrl: 'http://localhost:7007', reading: { allow: [{ host: document.host }] } },
+    backend: {
+      baseUrl: 'http://localhost:7007',
+      reading: { allow: [{ host: document.host }] },
+    },
     integrations: { gitlab: [gitlab.integration] },
     promotions: {
       workingDirectory,
@@ -42,9 +58,21 @@ export async function startBackend(
       promotionsPlugin,
       gitModule,
       gitlabModule,
-      createServiceFactory({ service: signalsServiceRef, deps: {}, factory: () => ({ publish: async () => {} }) }),
-      createServiceFactory({ service: coreServices.scheduler, deps: {}, factory: () => scheduler }),
-      createServiceFactory({ service: eventsServiceRef, deps: {}, factory: () => events }),
+      createServiceFactory({
+        service: signalsServiceRef,
+        deps: {},
+        factory: () => ({ publish: async () => {} }),
+      }),
+      createServiceFactory({
+        service: coreServices.scheduler,
+        deps: {},
+        factory: () => scheduler,
+      }),
+      createServiceFactory({
+        service: eventsServiceRef,
+        deps: {},
+        factory: () => events,
+      }),
       catalogServiceMock.factory({ entities: [entity] }),
       mockServices.rootConfig.factory({ data }),
     ],

@@ -47,7 +47,11 @@ export const commitArtifactFields = {
   branch: text.optional(),
   tag: text.optional(),
   subject: text.optional(),
-  changeRequest: text.optional().describe('Number of the change request that brought it, if its subject does not say.'),
+  changeRequest: text
+    .optional()
+    .describe(
+      'Number of the change request that brought it, if its subject does not say.',
+    ),
   author: text.optional(),
   createdAt: timestamp.optional().describe('When it was committed.'),
 };

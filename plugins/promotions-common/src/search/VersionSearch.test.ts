@@ -28,7 +28,13 @@ const artifacts: Artifact[] = [
     commit: COMMIT,
     subject: 'Retry (#12)',
   },
-  { kind: 'commit', name: 'merged', repository: 'https://gitlab.com/a/b/c.git', commit: 'e9'.repeat(20), changeRequest: '77' },
+  {
+    kind: 'commit',
+    name: 'merged',
+    repository: 'https://gitlab.com/a/b/c.git',
+    commit: 'e9'.repeat(20),
+    changeRequest: '77',
+  },
 ];
 
 describe('a search over the fleet', () => {

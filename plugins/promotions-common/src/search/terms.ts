@@ -70,7 +70,9 @@ function repositoryTerms(artifact: Artifact): string[] {
   if (artifact.kind !== 'commit') {
     return [];
   }
-  const number = artifact.changeRequest ?? changeRequestIn(artifact.subject ?? '', undefined);
+  const number =
+    artifact.changeRequest ??
+    changeRequestIn(artifact.subject ?? '', undefined);
   return number
     ? [term('request', number, ...repositoryWords(artifact.repository))]
     : [];

@@ -54,7 +54,10 @@ const commitInput = z.strictObject({
   branch: line(255).optional(),
   tag: line(255).optional(),
   subject: line(255).optional(),
-  changeRequest: z.string().regex(/^\d{1,15}$/, { message: 'must be digits, such as "12"' }).optional(),
+  changeRequest: z
+    .string()
+    .regex(/^\d{1,15}$/, { message: 'must be digits, such as "12"' })
+    .optional(),
   author: line(255).optional(),
 });
 

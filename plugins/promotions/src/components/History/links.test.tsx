@@ -62,7 +62,10 @@ describe('a row of the history', () => {
   it('leads to a merge request that the subject does not name', async () => {
     const project = 'https://gitlab.com/example/shop';
     openWith({ ...commit('shop', project), changeRequest: '7' });
-    expect(await linksIn(/^Releases, /)).toContainEqual(['#7', `${project}/-/merge_requests/7`]);
+    expect(await linksIn(/^Releases, /)).toContainEqual([
+      '#7',
+      `${project}/-/merge_requests/7`,
+    ]);
   });
 
   it('tells several commits apart, and guesses no address', async () => {
