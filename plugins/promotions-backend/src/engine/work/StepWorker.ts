@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { LeaseLostError, Store, WorkRef } from '../../store/Store';
+import { LeaseLostError, Store, WorkLease, WorkRef } from '../../store/Store';
 import { advance } from './advance';
+import { endedTask, withdrawEnded } from './endedTask';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LogSink } from './LogSink';
 import { workOf } from './work';
@@ -103,6 +104,7 @@ export class StepWorker {
         throw error;
       }
       logger.info(`The ${work.kind} ${work.id} is left to another worker`);
+await this.#cleanUp(work, look);
       return undefined;
     } finally {
       this.#looks.delete(work.id);
@@ -113,15 +115,48 @@ export class StepWorker {
   }
 
   async #look(ref: WorkRef, look: Look): Promise<string | undefined> {
-    const { options } = this;
-    const { store, now, leaseMs = LEASE_MS, logger } = options;
+const { store, now, leaseMs = LEASE_MS } = this.options;
     const reading = LeaseKeeper.read(now);
     const lease = await store.claimWork(ref, this.#id, now(), leaseMs);
     if (!lease) {
+await this.#cleanUp(ref, look);
       return undefined;
     }
+const { work, keeper, log, host } = this.#equip(lease, look);
+    keeper.start(reading);
+    try {
+      if (look.woken) {
+        await keeper.check();
+      }
+      const result = await advance(work, host);
+      if (result.phase !== 'Running') {
+        return undefined;
+      }
+      await store.releaseWork(ref, lease.fence, result.wakeAt);
+      return result.wakeAt;
+    } finally {
+      keeper.stop();
+      await log.flush();
+    }
+  }
+
+/** Work that cannot be held may be a task that was ended from outside. */
+async #cleanUp({ kind, id }: WorkRef, look: Look): Promise<void> {
+const ended = kind === 'task' && !this.#stopped && (await endedTask(this.options.store, id));
+if (ended) {
+const { work, keeper, host } = this.#equip(ended, look);
+// There is no lease to keep; it only tells when the worker must stop.
+keeper.stop();
+await withdrawEnded(work, host);
+}
+}
+
+#equip(lease: WorkLease, look: Look) {
+const { options } = this;
+const { store, now, leaseMs = LEASE_MS, logger } = options;
     const { fence } = lease;
     const work = workOf(lease);
+const { ref } = work;
     const keeper = new LeaseKeeper({
       store,
       work: ref,
@@ -137,27 +172,13 @@ export class StepWorker {
       limits: options.limits,
     });
     look.keeper = keeper;
-    keeper.start(reading);
-    try {
-      if (look.woken) {
-        await keeper.check();
-      }
       const host = workHost(
         options,
         { work, lease, keeper, log },
         () => this.#stopped,
       );
-      const result = await advance(work, host);
-      if (result.phase !== 'Running') {
-        return undefined;
-      }
-      await store.releaseWork(ref, fence, result.wakeAt);
-      return result.wakeAt;
-    } finally {
-      keeper.stop();
-      await log.flush();
-    }
-  }
+return { work, keeper, log, host };
+}
 
   async #sweep() {
     const { store, workDirBase, logger } = this.options;

@@ -23,7 +23,15 @@ export type { WorkHost } from './pass';
  * @throws LeaseLostError when somebody else holds the work
  */
 export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
-  const pass: WorkPass = {
+const pass = await passOf(work, host);
+  const rests = await perform(pass);
+  await pass.written.flush();
+  return rests ?? finish(pass);
+}
+
+/** What one look at the work goes by. */
+export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
+  return {
     ...work,
     steps: [...work.steps],
     host,
@@ -32,9 +40,6 @@ export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
     written: new StepWriter(steps => host.saveSteps(steps)),
     masked: new Set(),
   };
-  const rests = await perform(pass);
-  await pass.written.flush();
-  return rests ?? finish(pass);
 }
 
 /** Undefined when all steps have ended. */

@@ -69,7 +69,7 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
 }
 
 /** What others say of a failure stays here, where its secrets are known. */
-function withdrawalOf(pass: WorkPass): Withdrawal {
+export function withdrawalOf(pass: WorkPass): Withdrawal {
   const { host, promotion } = pass;
   const page = supersededBy(pass) ?? promotion?.id;
   return {
