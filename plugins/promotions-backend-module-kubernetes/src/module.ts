@@ -4,6 +4,8 @@ import {
 } from '@backstage/backend-plugin-api';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { Clusters } from './cluster';
+import { readAllowances } from './jobs/allowances';
+import { kubernetesJob } from './jobs/kubernetesJob';
 import { workloadSource } from './workloads/workloadSource';
 
 /**
@@ -18,12 +20,14 @@ export const promotionsModuleKubernetes = createBackendModule({
     reg.registerInit({
       deps: {
         auth: coreServices.auth,
+config: coreServices.rootConfig,
         discovery: coreServices.discovery,
         promotions: promotionsExtensionPoint,
       },
-      async init({ auth, discovery, promotions }) {
+      async init({ auth, config, discovery, promotions }) {
         const clusters = new Clusters({ auth, discovery });
         promotions.addConditionSource(workloadSource(clusters));
+promotions.addStepRunner(kubernetesJob(clusters, readAllowances(config)));
       },
     });
   },

@@ -83,6 +83,8 @@ export class Cluster {
     return this.#text({
       ...this.#at(PODS, pod, 'log'),
       query: { ...options, limitBytes: 2 ** 20 },
+// A node that is away must not use up the time for deleting its pod.
+timeoutMs: 10_000,
     });
   }
 

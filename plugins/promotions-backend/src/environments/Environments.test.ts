@@ -143,3 +143,20 @@ describe('what several environments own', () => {
     ]);
   });
 });
+
+describe('a place in a cluster', () => {
+  const known = environments(['production', { clusters: [{ cluster: 'prod-*' }, { cluster: 'hub', namespaces: ['argocd'], names: ['*-prod'] }] }]);
+
+  it.each([
+    ['prod-eu', 'shop', undefined, 'production'],
+    ['hub', 'shop', undefined, undefined],
+    ['hub', 'argocd', 'shop-dev', undefined],
+    ['hub', 'argocd', 'shop-prod', 'production'],
+    ['hub', 'argocd', undefined, 'production'],
+  ])('%s/%s/%s belongs to %s', (cluster, namespace, name, owner) => {
+    const place = { cluster, namespace, ...(name && { name }) };
+    expect(environmentOf(known, doing(place))).toBe(owner);
+    expect(known.reachOf(new Set([owner])).cluster(place)).toBeUndefined();
+    expect(Boolean(known.reachOf(new Set()).cluster(place))).toBe(Boolean(owner));
+  });
+});

@@ -1,0 +1,75 @@
+import { once } from 'node:events';
+import { createServer, Server } from 'node:https';
+import { AddressInfo } from 'node:net';
+import { PODS } from '../cluster';
+import { Pod } from '../jobs/status';
+import { ControlPlane } from './ControlPlane';
+import { until } from './until';
+
+/**
+ * Simulates a node and its scheduler: no container runs. It writes the status
+ * of pods, and serves their logs to the real API server.
+ */
+export class Kubelet {
+  readonly #logs = new Map<string, string[]>();
+  readonly #server: Server;
+
+  private constructor(private readonly plane: ControlPlane) {
+    this.#server = createServer(plane.tls, (request, response) => {
+      const url = new URL(request.url!, 'https://127.0.0.1');
+      const lines = this.#logs.get(url.pathname.split('/')[3]);
+      response.writeHead(lines ? 200 : 500).end(lines?.slice(-Number(url.searchParams.get('tailLines'))).join(''));
+    });
+  }
+
+  static async start(plane: ControlPlane): Promise<Kubelet> {
+    const kubelet = new Kubelet(plane);
+    await once(kubelet.#server.listen(0, '127.0.0.1'), 'listening');
+    const { port } = kubelet.#server.address() as AddressInfo;
+    await plane.admin().create({ apiVersion: 'v1', plural: 'nodes' }, {
+      metadata: { name: 'node' },
+      status: { addresses: [{ type: 'InternalIP', address: '127.0.0.1' }], daemonEndpoints: { kubeletEndpoint: { Port: port } } },
+    });
+    return kubelet;
+  }
+
+  stop(): void {
+    this.#server.close().closeAllConnections();
+  }
+
+  /** Waits for a pod that has no node yet. */
+  pending(namespace: string, prefix = ''): Promise<Pod> {
+    return until(async () => {
+      const { items } = await this.plane.admin(namespace).list<Pod>(PODS, { fieldSelector: 'spec.nodeName=' });
+      return items.find(({ metadata }) => metadata.name.startsWith(prefix));
+    });
+  }
+
+  /** Without any line, its log cannot be read. */
+  async run(pod: Pod, ...lines: string[]): Promise<void> {
+    const { name, namespace } = pod.metadata;
+    await this.plane.admin(namespace).create({ apiVersion: 'v1', plural: 'bindings' }, { metadata: { name }, target: { name: 'node' } });
+    lines.forEach(line => this.print(pod, line));
+    await this.container(pod, 'Running', { running: {} });
+  }
+
+  print({ metadata: { name } }: Pod, line: string): void {
+    const lines = this.#logs.get(name) ?? [];
+    const nanoseconds = String(lines.length).padStart(9, '0');
+    this.#logs.set(name, [...lines, `2026-01-10T13:00:00.${nanoseconds}+01:00 ${line}\n`]);
+  }
+
+  exit(pod: Pod, exitCode: number, more: object = {}): Promise<void> {
+    // Long ago, so that the controller's pause before a retry is over.
+    const finishedAt = '2020-01-01T00:00:00Z';
+    return this.container(pod, exitCode ? 'Failed' : 'Succeeded', { terminated: { exitCode, finishedAt, ...more } });
+  }
+
+  container(pod: Pod, phase: string, state: object): Promise<void> {
+    return this.status(pod, { phase, containerStatuses: [{ name: 'task', state }] });
+  }
+
+  async status({ metadata }: Pod, status: object): Promise<void> {
+    await this.plane.admin(metadata.namespace).patch(PODS, metadata.name, { status }, { subresource: 'status' });
+  }
+}
