@@ -131,11 +131,9 @@ describe('a Job is deleted with its pods and its Secret', () => {
 
   it('when its time is over', async () => {
     const namespace = await plane.namespace('shop-timeout');
-    const shop = await verifiedBy({ ...job(namespace), retry: { timeout: '2s' } });
+    const shop = await verifiedBy({ ...job(namespace), retry: { timeout: '4s' } });
     await shop.promote('1.0.0');
-    const { state, tasks } = await shop.ended();
-    console.log(JSON.stringify([tasks[0].message, await shop.client.getTaskLog(tasks[0].id)]));
-    expect(state).toBe('Failed');
+    expect((await shop.ended()).state).toBe('Failed');
     expect(await cleared(namespace)).toBe(true);
   });
 });

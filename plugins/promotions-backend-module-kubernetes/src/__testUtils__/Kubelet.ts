@@ -18,7 +18,7 @@ export class Kubelet {
     this.#server = createServer(plane.tls, (request, response) => {
       const url = new URL(request.url!, 'https://127.0.0.1');
       const lines = this.#logs.get(url.pathname.split('/')[3]);
-      response.writeHead(lines ? 200 : 500).end(lines?.slice(-Number(url.searchParams.get('tailLines'))).join(''));
+      response.writeHead(lines ? 200 : 500).end(lines?.slice(-Number(url.searchParams.get('tailLines'))).join('').slice(0, Number(url.searchParams.get('limitBytes'))));
     });
   }
 

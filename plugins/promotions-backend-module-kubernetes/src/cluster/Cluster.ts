@@ -9,6 +9,8 @@ interface Page<T> {
   metadata: { resourceVersion: string; continue?: string };
 }
 
+export const MOST_LOG_BYTES = 2 ** 20;
+
 export const PODS: Kind = { apiVersion: 'v1', plural: 'pods' };
 
 /** A namespace of a cluster, or all of it. What goes wrong is a `ClusterError`. */
@@ -70,7 +72,6 @@ export class Cluster {
     }).catch(unless('NotFound'));
   }
 
-  /** Up to 1 MiB. */
   async logs(
     pod: string,
     options: {
@@ -82,7 +83,7 @@ export class Cluster {
   ): Promise<string> {
     return this.#text({
       ...this.#at(PODS, pod, 'log'),
-      query: { ...options, limitBytes: 2 ** 20 },
+      query: { ...options, limitBytes: MOST_LOG_BYTES },
 // A node that is away must not use up the time for deleting its pod.
 timeoutMs: 10_000,
     });

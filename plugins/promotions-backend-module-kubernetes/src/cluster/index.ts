@@ -1,4 +1,4 @@
-export { Cluster, PODS } from './Cluster';
+export { Cluster, MOST_LOG_BYTES, PODS } from './Cluster';
 export { Clusters } from './Clusters';
 export { ClusterError, patiently, unless } from './errors';
 export * from './objects';

@@ -96,6 +96,14 @@ describe('kubernetes-job', () => {
     expect(step.logger.warn.mock.calls).toEqual([[expect.stringContaining(warning)]]);
   });
 
+it('leaves out a line that is cut off, and says so', async () => {
+const step = await stepWith();
+await kubelet.run(await step.start(), 'first', 'x'.repeat(2 ** 20));
+await step.run();
+expect(step.logger.info).toHaveBeenLastCalledWith('first');
+expect(step.logger.warn).toHaveBeenCalledWith(expect.stringContaining('1 MiB'));
+});
+
   it.each([['ImagePullBackOff', 'Running'], ['InvalidImageName', 'Failed']])('says %s, and is %s', async (reason, status) => {
     const step = await stepWith();
     await kubelet.container(await step.start(), 'Pending', { waiting: { reason, message: 'no' } });

@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Cluster, ClusterError } from '../cluster';
+import { Cluster, ClusterError, MOST_LOG_BYTES } from '../cluster';
 import { CONTAINER } from './manifests';
 import { Pod, stateOf } from './status';
 
@@ -43,8 +43,11 @@ export async function copyLogs(cluster: Cluster, pods: Pod[], logger: LoggerServ
 
 async function copyLog(cluster: Cluster, pod: string, logger: LoggerService, since = ''): Promise<string> {
   const log = await cluster.logs(pod, { container: CONTAINER, timestamps: true, tailLines: MOST_LINES, sinceTime: since || undefined });
+const isCut = Buffer.byteLength(log) >= MOST_LOG_BYTES;
+// The beginning of a secret in a line that is cut off would not be masked.
+const whole = log.split('\n').slice(0, isCut ? -1 : undefined);
   // `sinceTime` goes by whole seconds, so some lines come again.
-  const lines = log.split('\n').flatMap(lineOf).filter(({ at }) => at > since);
+  const lines = whole.flatMap(lineOf).filter(({ at }) => at > since);
   if (!since && lines.length > 0) {
     logger.info(`Log of ${pod}:`);
   }
@@ -52,6 +55,7 @@ async function copyLog(cluster: Cluster, pod: string, logger: LoggerService, sin
     logger.warn(`Only the last ${MOST_LINES} new lines follow. The pod has all of them.`);
   }
   lines.forEach(({ text }) => logger.info(text));
+if (isCut) { logger.warn('Only 1 MiB is copied at a time. The pod has all lines.'); }
   return lines.reduce((last, { at }) => (at > last ? at : last), since);
 }
 

@@ -5,6 +5,7 @@ import gitModule from '@promotions/backstage-plugin-promotions-backend-module-gi
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
 import gitlabModule from '@promotions/backstage-plugin-promotions-backend-module-gitlab';
 import helmModule from '@promotions/backstage-plugin-promotions-backend-module-helm';
+import kubernetesModule from '@promotions/backstage-plugin-promotions-backend-module-kubernetes';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import { createRegistry, Registry } from '../../engine/registry';
 import {
@@ -29,7 +30,7 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [gitModule, githubModule, gitlabModule, helmModule, ociModule],
+    features: [gitModule, githubModule, gitlabModule, helmModule, kubernetesModule, ociModule],
   });
   await backend.stop();
   return registry;

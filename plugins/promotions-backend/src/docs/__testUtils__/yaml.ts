@@ -34,6 +34,7 @@ const CONFIGURED = [
   'plugins/promotions-backend',
   'plugins/promotions-backend-module-git',
   'plugins/promotions-backend-module-helm',
+  'plugins/promotions-backend-module-kubernetes',
   'plugins/promotions-backend-module-oci',
   'plugins/search-backend-module-promotions',
 ];
