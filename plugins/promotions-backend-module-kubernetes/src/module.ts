@@ -20,14 +20,16 @@ export const promotionsModuleKubernetes = createBackendModule({
     reg.registerInit({
       deps: {
         auth: coreServices.auth,
-config: coreServices.rootConfig,
+        config: coreServices.rootConfig,
         discovery: coreServices.discovery,
         promotions: promotionsExtensionPoint,
       },
       async init({ auth, config, discovery, promotions }) {
         const clusters = new Clusters({ auth, discovery });
         promotions.addConditionSource(workloadSource(clusters));
-promotions.addStepRunner(kubernetesJob(clusters, readAllowances(config)));
+        promotions.addStepRunner(
+          kubernetesJob(clusters, readAllowances(config)),
+        );
       },
     });
   },

@@ -18,7 +18,12 @@ export class Kubelet {
     this.#server = createServer(plane.tls, (request, response) => {
       const url = new URL(request.url!, 'https://127.0.0.1');
       const lines = this.#logs.get(url.pathname.split('/')[3]);
-      response.writeHead(lines ? 200 : 500).end(lines?.slice(-Number(url.searchParams.get('tailLines'))).join('').slice(0, Number(url.searchParams.get('limitBytes'))));
+      response.writeHead(lines ? 200 : 500).end(
+        lines
+          ?.slice(-Number(url.searchParams.get('tailLines')))
+          .join('')
+          .slice(0, Number(url.searchParams.get('limitBytes'))),
+      );
     });
   }
 
@@ -26,10 +31,16 @@ export class Kubelet {
     const kubelet = new Kubelet(plane);
     await once(kubelet.#server.listen(0, '127.0.0.1'), 'listening');
     const { port } = kubelet.#server.address() as AddressInfo;
-    await plane.admin().create({ apiVersion: 'v1', plural: 'nodes' }, {
-      metadata: { name: 'node' },
-      status: { addresses: [{ type: 'InternalIP', address: '127.0.0.1' }], daemonEndpoints: { kubeletEndpoint: { Port: port } } },
-    });
+    await plane.admin().create(
+      { apiVersion: 'v1', plural: 'nodes' },
+      {
+        metadata: { name: 'node' },
+        status: {
+          addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
+          daemonEndpoints: { kubeletEndpoint: { Port: port } },
+        },
+      },
+    );
     return kubelet;
   }
 
@@ -40,7 +51,9 @@ export class Kubelet {
   /** Waits for a pod that has no node yet. */
   pending(namespace: string, prefix = ''): Promise<Pod> {
     return until(async () => {
-      const { items } = await this.plane.admin(namespace).list<Pod>(PODS, { fieldSelector: 'spec.nodeName=' });
+      const { items } = await this.plane
+        .admin(namespace)
+        .list<Pod>(PODS, { fieldSelector: 'spec.nodeName=' });
       return items.find(({ metadata }) => metadata.name.startsWith(prefix));
     });
   }
@@ -48,7 +61,12 @@ export class Kubelet {
   /** Without any line, its log cannot be read. */
   async run(pod: Pod, ...lines: string[]): Promise<void> {
     const { name, namespace } = pod.metadata;
-    await this.plane.admin(namespace).create({ apiVersion: 'v1', plural: 'bindings' }, { metadata: { name }, target: { name: 'node' } });
+    await this.plane
+      .admin(namespace)
+      .create(
+        { apiVersion: 'v1', plural: 'bindings' },
+        { metadata: { name }, target: { name: 'node' } },
+      );
     lines.forEach(line => this.print(pod, line));
     await this.container(pod, 'Running', { running: {} });
   }
@@ -56,20 +74,30 @@ export class Kubelet {
   print({ metadata: { name } }: Pod, line: string): void {
     const lines = this.#logs.get(name) ?? [];
     const nanoseconds = String(lines.length).padStart(9, '0');
-    this.#logs.set(name, [...lines, `2026-01-10T13:00:00.${nanoseconds}+01:00 ${line}\n`]);
+    this.#logs.set(name, [
+      ...lines,
+      `2026-01-10T13:00:00.${nanoseconds}+01:00 ${line}\n`,
+    ]);
   }
 
   exit(pod: Pod, exitCode: number, more: object = {}): Promise<void> {
     // Long ago, so that the controller's pause before a retry is over.
     const finishedAt = '2020-01-01T00:00:00Z';
-    return this.container(pod, exitCode ? 'Failed' : 'Succeeded', { terminated: { exitCode, finishedAt, ...more } });
+    return this.container(pod, exitCode ? 'Failed' : 'Succeeded', {
+      terminated: { exitCode, finishedAt, ...more },
+    });
   }
 
   container(pod: Pod, phase: string, state: object): Promise<void> {
-    return this.status(pod, { phase, containerStatuses: [{ name: 'task', state }] });
+    return this.status(pod, {
+      phase,
+      containerStatuses: [{ name: 'task', state }],
+    });
   }
 
   async status({ metadata }: Pod, status: object): Promise<void> {
-    await this.plane.admin(metadata.namespace).patch(PODS, metadata.name, { status }, { subresource: 'status' });
+    await this.plane
+      .admin(metadata.namespace)
+      .patch(PODS, metadata.name, { status }, { subresource: 'status' });
   }
 }

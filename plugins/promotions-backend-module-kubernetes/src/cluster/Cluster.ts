@@ -84,8 +84,8 @@ export class Cluster {
     return this.#text({
       ...this.#at(PODS, pod, 'log'),
       query: { ...options, limitBytes: MOST_LOG_BYTES },
-// A node that is away must not use up the time for deleting its pod.
-timeoutMs: 10_000,
+      // A node that is away must not use up the time for deleting its pod.
+      timeoutMs: 10_000,
     });
   }
 

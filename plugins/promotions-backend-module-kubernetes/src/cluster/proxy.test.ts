@@ -4,14 +4,22 @@ import { createServer, ServerResponse } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { Clusters, PODS } from '.';
 
-const getFrom = (port: number) => new Clusters({
-  auth: mockServices.auth(),
-  discovery: mockServices.discovery.mock({ getBaseUrl: async () => `http://127.0.0.1:${port}/api/kubernetes` }),
-}).configured({ cluster: 'eu' }).get(PODS, 'a');
+const getFrom = (port: number) =>
+  new Clusters({
+    auth: mockServices.auth(),
+    discovery: mockServices.discovery.mock({
+      getBaseUrl: async () => `http://127.0.0.1:${port}/api/kubernetes`,
+    }),
+  })
+    .configured({ cluster: 'eu' })
+    .get(PODS, 'a');
 
 it('says that the Kubernetes plugin is missing', async () => {
   const backend = await startTestBackend({});
-  await expect(getFrom(backend.server.port())).rejects.toMatchObject({ terminal: true, message: expect.stringContaining('@backstage/plugin-kubernetes-backend') });
+  await expect(getFrom(backend.server.port())).rejects.toMatchObject({
+    terminal: true,
+    message: expect.stringContaining('@backstage/plugin-kubernetes-backend'),
+  });
   await backend.stop();
 });
 
@@ -19,12 +27,24 @@ it.each<[string, (response: ServerResponse) => void, RegExp]>([
   ['a page', to => to.end('<p>private'), /200.*not from Kubernetes/],
   ['a page of errors', to => to.writeHead(502).end('<p>private'), /502/],
   ['a redirect', to => to.writeHead(302, { location: '/' }).end(), /302/],
-  ['half an answer', to => to.write('{"private', () => to.destroy()), /connection.*failed/],
-])('tries again after %s, and shows nothing of it', async (_what, answer, message) => {
-  const server = createServer((_request, response) => answer(response));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const error = await getFrom((server.address() as AddressInfo).port).catch(thrown => thrown);
-  server.close().closeAllConnections();
-  expect(error).toMatchObject({ terminal: false, message: expect.stringMatching(message) });
-  expect(error.message).not.toContain('private');
-});
+  [
+    'half an answer',
+    to => to.write('{"private', () => to.destroy()),
+    /connection.*failed/,
+  ],
+])(
+  'tries again after %s, and shows nothing of it',
+  async (_what, answer, message) => {
+    const server = createServer((_request, response) => answer(response));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const error = await getFrom((server.address() as AddressInfo).port).catch(
+      thrown => thrown,
+    );
+    server.close().closeAllConnections();
+    expect(error).toMatchObject({
+      terminal: false,
+      message: expect.stringMatching(message),
+    });
+    expect(error.message).not.toContain('private');
+  },
+);

@@ -1,6 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
-import { createMockOutbound, createMockTaskContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import {
+  createMockOutbound,
+  createMockTaskContext,
+} from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { Kubelet } from '../__testUtils__/Kubelet';
 import { until } from '../__testUtils__/until';
@@ -10,7 +13,10 @@ import { kubernetesJob } from './kubernetesJob';
 import { JOBS } from './status';
 
 const traceparent = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
-const allowing = (jobs: object[]) => readAllowances(new ConfigReader({ promotions: { kubernetes: { jobs } } } as never));
+const allowing = (jobs: object[]) =>
+  readAllowances(
+    new ConfigReader({ promotions: { kubernetes: { jobs } } } as never),
+  );
 
 let plane: ControlPlane;
 let kubelet: Kubelet;
@@ -26,16 +32,27 @@ afterAll(async () => {
 /** In a namespace of its own. */
 async function stepWith(more: object = {}) {
   const namespace = await plane.namespace();
-  const config = jobConfig.parse({ cluster: 'test', namespace, image: 'smoke:1', ...more });
-  const runner = kubernetesJob(plane.clusters, allowing([
-    { cluster: 'test', namespaces: ['n-*'], serviceAccounts: ['tester'] },
-    { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
-  ]));
+  const config = jobConfig.parse({
+    cluster: 'test',
+    namespace,
+    image: 'smoke:1',
+    ...more,
+  });
+  const runner = kubernetesJob(
+    plane.clusters,
+    allowing([
+      { cluster: 'test', namespaces: ['n-*'], serviceAccounts: ['tester'] },
+      { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
+    ]),
+  );
   const logger = mockServices.logger.mock();
   const context = createMockTaskContext({
-    config, logger, trace: { traceparent },
+    config,
+    logger,
+    trace: { traceparent },
     outbound: createMockOutbound({ clusters: [config] }),
-    withoutSecrets: value => JSON.parse(JSON.stringify(value).replaceAll('hunter22', '***')),
+    withoutSecrets: value =>
+      JSON.parse(JSON.stringify(value).replaceAll('hunter22', '***')),
   });
   const run = async () => {
     const result = await runner.run(context);
@@ -43,12 +60,17 @@ async function stepWith(more: object = {}) {
     return result;
   };
   return {
-    context, logger, run,
+    context,
+    logger,
+    run,
     cluster: plane.admin(namespace),
     withdraw: () => runner.withdraw?.(context, { message: 'Over.' }),
     jobs: async () => (await plane.admin(namespace).list(JOBS)).items,
     start: () => run().then(() => kubelet.pending(namespace)),
-    says: (words: string) => until(() => run().then(result => result.message?.includes(words) && result)),
+    says: (words: string) =>
+      until(() =>
+        run().then(result => result.message?.includes(words) && result),
+      ),
   };
 }
 
@@ -59,20 +81,40 @@ describe('kubernetes-job', () => {
     await kubelet.run(pod, 'ok');
     await kubelet.exit(pod, 0, { message: '42' });
     step.context.lastOutput = undefined;
-    expect(await step.says('succeeded')).toMatchObject({ status: 'Succeeded', output: { result: '42' } });
-    expect(await step.jobs()).toMatchObject([{ spec: { ttlSecondsAfterFinished: 900, activeDeadlineSeconds: 930 } }]);
+    expect(await step.says('succeeded')).toMatchObject({
+      status: 'Succeeded',
+      output: { result: '42' },
+    });
+    expect(await step.jobs()).toMatchObject([
+      { spec: { ttlSecondsAfterFinished: 900, activeDeadlineSeconds: 930 } },
+    ]);
   });
 
   it('gives the pod text as text, the trace, and no token', async () => {
-    const step = await stepWith({ args: ['$(TOKEN)', 3], env: { A: '$$' }, cpu: 0.5 });
-    expect(await step.start()).toMatchObject({ spec: {
-      automountServiceAccountToken: false,
-      containers: [{
-        args: ['$$(TOKEN)', '3'],
-        resources: { limits: { cpu: '500m' } },
-        env: [{ name: 'A', value: '$$$$' }, { name: 'TRACEPARENT', value: traceparent }, { name: 'PROMOTIONS_CONTEXT', value: expect.stringContaining('"phase":"verification"') }],
-      }],
-    } });
+    const step = await stepWith({
+      args: ['$(TOKEN)', 3],
+      env: { A: '$$' },
+      cpu: 0.5,
+    });
+    expect(await step.start()).toMatchObject({
+      spec: {
+        automountServiceAccountToken: false,
+        containers: [
+          {
+            args: ['$$(TOKEN)', '3'],
+            resources: { limits: { cpu: '500m' } },
+            env: [
+              { name: 'A', value: '$$$$' },
+              { name: 'TRACEPARENT', value: traceparent },
+              {
+                name: 'PROMOTIONS_CONTEXT',
+                value: expect.stringContaining('"phase":"verification"'),
+              },
+            ],
+          },
+        ],
+      },
+    });
   });
 
   it('copies each line of the log once, and keeps a Job that failed', async () => {
@@ -82,43 +124,82 @@ describe('kubernetes-job', () => {
     await step.run();
     kubelet.print(pod, 'last');
     await kubelet.exit(pod, 137, { reason: 'OOMKilled' });
-    expect(await step.says('failed')).toMatchObject({ status: 'Failed', terminal: true, message: expect.stringContaining('exit code 137 (OOMKilled)') });
-    expect(step.logger.info.mock.calls.flat().slice(1)).toEqual(['same', 'same', 'last']);
+    expect(await step.says('failed')).toMatchObject({
+      status: 'Failed',
+      terminal: true,
+      message: expect.stringContaining('exit code 137 (OOMKilled)'),
+    });
+    expect(step.logger.info.mock.calls.flat().slice(1)).toEqual([
+      'same',
+      'same',
+      'last',
+    ]);
     await step.withdraw();
     expect(await step.jobs()).toHaveLength(1);
   });
 
-  it.each([[0, 'cannot be read'], [1500, 'Only the last 1000']])('warns once, and goes on, with a log of %i lines', async (count, warning) => {
+  it.each([
+    [0, 'cannot be read'],
+    [1500, 'Only the last 1000'],
+  ])(
+    'warns once, and goes on, with a log of %i lines',
+    async (count, warning) => {
+      const step = await stepWith();
+      await kubelet.run(await step.start(), ...Array(count).fill('line'));
+      await step.run();
+      expect((await step.run()).message).toMatch(/runs\.$/);
+      expect(step.logger.warn.mock.calls).toEqual([
+        [expect.stringContaining(warning)],
+      ]);
+    },
+  );
+
+  it('leaves out a line that is cut off, and says so', async () => {
     const step = await stepWith();
-    await kubelet.run(await step.start(), ...Array(count).fill('line'));
+    await kubelet.run(await step.start(), 'first', 'x'.repeat(2 ** 20));
     await step.run();
-    expect((await step.run()).message).toMatch(/runs\.$/);
-    expect(step.logger.warn.mock.calls).toEqual([[expect.stringContaining(warning)]]);
+    expect(step.logger.info).toHaveBeenLastCalledWith('first');
+    expect(step.logger.warn).toHaveBeenCalledWith(
+      expect.stringContaining('1 MiB'),
+    );
   });
 
-it('leaves out a line that is cut off, and says so', async () => {
-const step = await stepWith();
-await kubelet.run(await step.start(), 'first', 'x'.repeat(2 ** 20));
-await step.run();
-expect(step.logger.info).toHaveBeenLastCalledWith('first');
-expect(step.logger.warn).toHaveBeenCalledWith(expect.stringContaining('1 MiB'));
-});
-
-  it.each([['ImagePullBackOff', 'Running'], ['InvalidImageName', 'Failed']])('says %s, and is %s', async (reason, status) => {
+  it.each([
+    ['ImagePullBackOff', 'Running'],
+    ['InvalidImageName', 'Failed'],
+  ])('says %s, and is %s', async (reason, status) => {
     const step = await stepWith();
-    await kubelet.container(await step.start(), 'Pending', { waiting: { reason, message: 'no' } });
-    expect(await step.run()).toMatchObject({ status, message: expect.stringContaining(`cannot pull the image (${reason}: no)`) });
+    await kubelet.container(await step.start(), 'Pending', {
+      waiting: { reason, message: 'no' },
+    });
+    expect(await step.run()).toMatchObject({
+      status,
+      message: expect.stringContaining(`cannot pull the image (${reason}: no)`),
+    });
   });
 
   it('says that a pod finds no node', async () => {
     const step = await stepWith();
-    await kubelet.status(await step.start(), { conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'Insufficient cpu' }] });
-    expect((await step.run()).message).toContain('finds no node (Unschedulable: Insufficient cpu)');
+    await kubelet.status(await step.start(), {
+      conditions: [
+        {
+          type: 'PodScheduled',
+          status: 'False',
+          reason: 'Unschedulable',
+          message: 'Insufficient cpu',
+        },
+      ],
+    });
+    expect((await step.run()).message).toContain(
+      'finds no node (Unschedulable: Insufficient cpu)',
+    );
   });
 
   it('says why the cluster refuses the pod', async () => {
     const step = await stepWith({ serviceAccount: 'tester' });
-    expect((await step.says('FailedCreate')).message).toContain('serviceaccount "tester" not found');
+    expect((await step.says('FailedCreate')).message).toContain(
+      'serviceaccount "tester" not found',
+    );
   });
 
   it('does not start a Job again that somebody has deleted', async () => {
@@ -135,15 +216,26 @@ expect(step.logger.warn).toHaveBeenCalledWith(expect.stringContaining('1 MiB'));
     [{ cluster: 'wrong-token' }, 'does not accept the credentials'],
   ])('starts nothing with %j', async (config, message) => {
     const step = await stepWith(config);
-    await expect(step.run()).rejects.toMatchObject({ terminal: true, message: expect.stringContaining(message) });
+    await expect(step.run()).rejects.toMatchObject({
+      terminal: true,
+      message: expect.stringContaining(message),
+    });
     expect(await step.jobs()).toEqual([]);
   });
 
-  it.each([{ user: 0 }, { privileged: true }, { memory: '1 GB' }, { cluster: 'test ' }, { env: { TRACEPARENT: 'x' } }])('refuses %j', async config => {
+  it.each([
+    { user: 0 },
+    { privileged: true },
+    { memory: '1 GB' },
+    { cluster: 'test ' },
+    { env: { TRACEPARENT: 'x' } },
+  ])('refuses %j', async config => {
     await expect(stepWith(config)).rejects.toThrow(Object.keys(config)[0]);
   });
 
   it('names what is wrong in the configuration', () => {
-    expect(() => allowing([{ cluster: 'test' }])).toThrow('promotions.kubernetes.jobs[0].namespaces');
+    expect(() => allowing([{ cluster: 'test' }])).toThrow(
+      'promotions.kubernetes.jobs[0].namespaces',
+    );
   });
 });

@@ -1,34 +1,59 @@
 import { stepLimits } from '@promotions/backstage-plugin-promotions-common';
-import { createStepRunner, StepContext, StepResult, StepRunner, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createStepRunner,
+  StepContext,
+  StepResult,
+  StepRunner,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { Cluster, Clusters, patiently, unless } from '../cluster';
 import { Allowances, notAllowed } from './allowances';
 import { JobConfig, jobConfig, JobOutput, jobOutput } from './config';
 import { copyLogs } from './logs';
 import { jobManifest, jobName, secretManifest } from './manifests';
-import { because, describePod, endOf, Job, JOBS, podsOf, stateOf, whyNoPod } from './status';
+import {
+  because,
+  describePod,
+  endOf,
+  Job,
+  JOBS,
+  podsOf,
+  stateOf,
+  whyNoPod,
+} from './status';
 
 type Context = StepContext<JobConfig>;
 
 const TIMEOUT_MS = 15 * 60_000;
 
-export function kubernetesJob(clusters: Clusters, allowances: Allowances): StepRunner {
+export function kubernetesJob(
+  clusters: Clusters,
+  allowances: Allowances,
+): StepRunner {
   return createStepRunner({
     uses: 'kubernetes-job',
-    description: 'Runs a container as a Job in Kubernetes, and waits for its end.',
+    description:
+      'Runs a container as a Job in Kubernetes, and waits for its end.',
     schema: { config: jobConfig, output: jobOutput },
     defaults: { timeout: TIMEOUT_MS },
     needs: ({ cluster, namespace }) => ({ clusters: [{ cluster, namespace }] }),
-    problems: config => config.cluster.includes('${{') ? [] : notAllowed(allowances, config),
-    run: context => patiently(context, async () => {
-      const cluster = await clusters.reach(context, context.config);
-      const job = context.lastOutput
-        ? await cluster.get<Job>(JOBS, jobName(context))
-        : await start(context, cluster, allowances);
-      if (!job || job.metadata.deletionTimestamp) {
-        throw new TerminalError(`${titleOf(context)} was deleted before its result was known. Run the tasks again, or promote again.`);
-      }
-      return look(context, cluster, job);
-    }),
+    problems: config =>
+      config.cluster.includes('${{') ? [] : notAllowed(allowances, config),
+    run: context =>
+      patiently(context, async () => {
+        const cluster = await clusters.reach(context, context.config);
+        const job = context.lastOutput
+          ? await cluster.get<Job>(JOBS, jobName(context))
+          : await start(context, cluster, allowances);
+        if (!job || job.metadata.deletionTimestamp) {
+          throw new TerminalError(
+            `${titleOf(
+              context,
+            )} was deleted before its result was known. Run the tasks again, or promote again.`,
+          );
+        }
+        return look(context, cluster, job);
+      }),
     async withdraw(context) {
       const cluster = await clusters.reach(context, context.config);
       const job = await cluster.get<Job>(JOBS, jobName(context));
@@ -37,7 +62,12 @@ export function kubernetesJob(clusters: Clusters, allowances: Allowances): StepR
         return;
       }
       try {
-        await copyLogs(cluster, await podsOf(cluster, job), context.logger, loggedBy(context));
+        await copyLogs(
+          cluster,
+          await podsOf(cluster, job),
+          context.logger,
+          loggedBy(context),
+        );
       } finally {
         await cluster.delete(JOBS, job.metadata.name);
         context.logger.info(`${titleOf(context)} was deleted with its pods.`);
@@ -47,25 +77,48 @@ export function kubernetesJob(clusters: Clusters, allowances: Allowances): StepR
 }
 
 /** Creates what an attempt before a crash has not created. */
-async function start(context: Context, cluster: Cluster, allowances: Allowances): Promise<Job> {
+async function start(
+  context: Context,
+  cluster: Cluster,
+  allowances: Allowances,
+): Promise<Job> {
   const [problem] = notAllowed(allowances, context.config);
   if (problem) {
     throw new TerminalError(problem.message);
   }
-  const step = context.stage.promotion.steps.find(({ id }) => id === context.alias);
-  const { errorThreshold, timeout = TIMEOUT_MS } = stepLimits(step ?? { retry: {} });
-  const job = (await cluster.get<Job>(JOBS, jobName(context))) ??
-    (await cluster.create<Job>(JOBS, jobManifest(context, { errorThreshold, timeout })));
+  const step = context.stage.promotion.steps.find(
+    ({ id }) => id === context.alias,
+  );
+  const { errorThreshold, timeout = TIMEOUT_MS } = stepLimits(
+    step ?? { retry: {} },
+  );
+  const job =
+    (await cluster.get<Job>(JOBS, jobName(context))) ??
+    (await cluster.create<Job>(
+      JOBS,
+      jobManifest(context, { errorThreshold, timeout }),
+    ));
   const secret = secretManifest(context, job);
   if (secret) {
-    await cluster.create({ apiVersion: 'v1', plural: 'secrets' }, secret).catch(unless('AlreadyExists'));
+    await cluster
+      .create({ apiVersion: 'v1', plural: 'secrets' }, secret)
+      .catch(unless('AlreadyExists'));
   }
   return job;
 }
 
-async function look(context: Context, cluster: Cluster, job: Job): Promise<StepResult<JobOutput>> {
+async function look(
+  context: Context,
+  cluster: Cluster,
+  job: Job,
+): Promise<StepResult<JobOutput>> {
   const pods = await podsOf(cluster, job);
-  const logged = await copyLogs(cluster, pods, context.logger, loggedBy(context));
+  const logged = await copyLogs(
+    cluster,
+    pods,
+    context.logger,
+    loggedBy(context),
+  );
   const pod = pods.at(-1);
   const { waiting, terminated } = stateOf(pod);
   const output = { job: job.metadata.name, result: terminated?.message ?? '' };
@@ -75,15 +128,20 @@ async function look(context: Context, cluster: Cluster, job: Job): Promise<StepR
     return { status: 'Succeeded', message: `${title} succeeded.`, output };
   }
   if (end || waiting?.reason === 'InvalidImageName') {
-    const cause = end?.reason === 'BackoffLimitExceeded' && pod ? '' : because(end);
-    const message = `${title} failed${cause}.${pod ? ` ${describePod(pod)}` : ''}`;
+    const cause =
+      end?.reason === 'BackoffLimitExceeded' && pod ? '' : because(end);
+    const message = `${title} failed${cause}.${
+      pod ? ` ${describePod(pod)}` : ''
+    }`;
     // The Job has used up the retries of the step.
     return { status: 'Failed', terminal: true, message, output };
   }
   const age = context.now().getTime() - Date.parse(context.startedAt);
   return {
     status: 'Running',
-    message: `${title} has not ended. ${pod ? describePod(pod) : await whyNoPod(cluster, job)}`,
+    message: `${title} has not ended. ${
+      pod ? describePod(pod) : await whyNoPod(cluster, job)
+    }`,
     output: { job: output.job, logged },
     retryAfterMs: Math.round(Math.min(10_000, Math.max(1000, age / 10))),
   };

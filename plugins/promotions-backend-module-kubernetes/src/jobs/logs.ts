@@ -15,7 +15,12 @@ const ALL = 'all';
  * @param before - by pod, the time of the last line that was copied
  * @returns the same, for the next look
  */
-export async function copyLogs(cluster: Cluster, pods: Pod[], logger: LoggerService, before: Record<string, string> = {}): Promise<Record<string, string>> {
+export async function copyLogs(
+  cluster: Cluster,
+  pods: Pod[],
+  logger: LoggerService,
+  before: Record<string, string> = {},
+): Promise<Record<string, string>> {
   const logged = { ...before };
   for (const pod of pods) {
     const { name } = pod.metadata;
@@ -41,27 +46,44 @@ export async function copyLogs(cluster: Cluster, pods: Pod[], logger: LoggerServ
   return logged;
 }
 
-async function copyLog(cluster: Cluster, pod: string, logger: LoggerService, since = ''): Promise<string> {
-  const log = await cluster.logs(pod, { container: CONTAINER, timestamps: true, tailLines: MOST_LINES, sinceTime: since || undefined });
-const isCut = Buffer.byteLength(log) >= MOST_LOG_BYTES;
-// The beginning of a secret in a line that is cut off would not be masked.
-const whole = log.split('\n').slice(0, isCut ? -1 : undefined);
+async function copyLog(
+  cluster: Cluster,
+  pod: string,
+  logger: LoggerService,
+  since = '',
+): Promise<string> {
+  const log = await cluster.logs(pod, {
+    container: CONTAINER,
+    timestamps: true,
+    tailLines: MOST_LINES,
+    sinceTime: since || undefined,
+  });
+  const isCut = Buffer.byteLength(log) >= MOST_LOG_BYTES;
+  // The beginning of a secret in a line that is cut off would not be masked.
+  const whole = log.split('\n').slice(0, isCut ? -1 : undefined);
   // `sinceTime` goes by whole seconds, so some lines come again.
   const lines = whole.flatMap(lineOf).filter(({ at }) => at > since);
   if (!since && lines.length > 0) {
     logger.info(`Log of ${pod}:`);
   }
   if (lines.length >= MOST_LINES) {
-    logger.warn(`Only the last ${MOST_LINES} new lines follow. The pod has all of them.`);
+    logger.warn(
+      `Only the last ${MOST_LINES} new lines follow. The pod has all of them.`,
+    );
   }
   lines.forEach(({ text }) => logger.info(text));
-if (isCut) { logger.warn('Only 1 MiB is copied at a time. The pod has all lines.'); }
+  if (isCut) {
+    logger.warn('Only 1 MiB is copied at a time. The pod has all lines.');
+  }
   return lines.reduce((last, { at }) => (at > last ? at : last), since);
 }
 
 /** With its time in UTC and nanoseconds, so that times compare as text. */
 function lineOf(line: string): Array<{ at: string; text: string }> {
-  const [, second, fraction = '', zone, text] = /^(\S{19})(?:\.(\d+))?(\S+) (.*)$/s.exec(line) ?? [];
+  const [, second, fraction = '', zone, text] =
+    /^(\S{19})(?:\.(\d+))?(\S+) (.*)$/s.exec(line) ?? [];
   const utc: string | null = new Date(`${second}${zone}`).toJSON();
-  return utc ? [{ at: `${utc.slice(0, 19)}.${fraction.padEnd(9, '0')}Z`, text }] : [];
+  return utc
+    ? [{ at: `${utc.slice(0, 19)}.${fraction.padEnd(9, '0')}Z`, text }]
+    : [];
 }

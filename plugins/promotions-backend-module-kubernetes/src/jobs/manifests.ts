@@ -1,5 +1,9 @@
 import { StepLimits } from '@promotions/backstage-plugin-promotions-common';
-import { StepContext, stepOwner, TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  StepContext,
+  stepOwner,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
 import { KubeObject } from '../cluster';
 import { JobConfig } from './config';
@@ -10,25 +14,43 @@ export const CONTAINER = 'task';
 const labels = { 'app.kubernetes.io/managed-by': 'backstage-promotions' };
 
 /** The same for every attempt, so that the cluster refuses a second Job. */
-export function jobName({ pipeline, task, alias, idempotencyKey }: Context): string {
+export function jobName({
+  pipeline,
+  task,
+  alias,
+  idempotencyKey,
+}: Context): string {
   const hash = createHash('sha256').update(idempotencyKey).digest('hex');
-  const words = `${pipeline.name}-${task?.name ?? alias}`.toLowerCase().slice(0, 40).match(/[a-z0-9]+/g);
+  const words = `${pipeline.name}-${task?.name ?? alias}`
+    .toLowerCase()
+    .slice(0, 40)
+    .match(/[a-z0-9]+/g);
   return [...(words ?? []), hash.slice(0, 16)].join('-');
 }
 
 /** Within the Pod Security Standard `restricted`. */
-export function jobManifest(context: Context, { errorThreshold, timeout }: Required<StepLimits>): object {
+export function jobManifest(
+  context: Context,
+  { errorThreshold, timeout }: Required<StepLimits>,
+): object {
   const { config, pipeline, stage } = context;
   const owner = stepOwner(context);
-  const left = Date.parse(context.startedAt) + timeout - context.now().getTime();
+  const left =
+    Date.parse(context.startedAt) + timeout - context.now().getTime();
   if (left <= 0) {
-    throw new TerminalError('No time is left to run the Job. Raise `retry.timeout`.');
+    throw new TerminalError(
+      'No time is left to run the Job. Raise `retry.timeout`.',
+    );
   }
   return {
     metadata: {
       name: jobName(context),
       labels,
-      annotations: { 'promotions/entity': pipeline.entityRef, 'promotions/stage': stage.name, [`promotions/${owner.kind}`]: owner.id },
+      annotations: {
+        'promotions/entity': pipeline.entityRef,
+        'promotions/stage': stage.name,
+        [`promotions/${owner.kind}`]: owner.id,
+      },
     },
     spec: {
       backoffLimit: errorThreshold - 1,
@@ -43,7 +65,11 @@ export function jobManifest(context: Context, { errorThreshold, timeout }: Requi
           restartPolicy: 'Never',
           serviceAccountName: config.serviceAccount,
           automountServiceAccountToken: config.serviceAccount !== undefined,
-          securityContext: { runAsNonRoot: true, runAsUser: config.user, seccompProfile: { type: 'RuntimeDefault' } },
+          securityContext: {
+            runAsNonRoot: true,
+            runAsUser: config.user,
+            seccompProfile: { type: 'RuntimeDefault' },
+          },
           containers: [containerOf(context)],
         },
       },
@@ -52,35 +78,68 @@ export function jobManifest(context: Context, { errorThreshold, timeout }: Requi
 }
 
 /** Far more people may read Jobs than Secrets. It is deleted with the Job. */
-export function secretManifest(context: Context, { metadata: { name, uid } }: KubeObject): object | undefined {
-  const secret = Object.entries(context.config.env).filter(([, value]) => holdsSecret(context, value));
-  return secret.length === 0 ? undefined : {
-    metadata: { name, labels, ownerReferences: [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }] },
-    immutable: true,
-    stringData: Object.fromEntries(secret),
-  };
+export function secretManifest(
+  context: Context,
+  { metadata: { name, uid } }: KubeObject,
+): object | undefined {
+  const secret = Object.entries(context.config.env).filter(([, value]) =>
+    holdsSecret(context, value),
+  );
+  return secret.length === 0
+    ? undefined
+    : {
+        metadata: {
+          name,
+          labels,
+          ownerReferences: [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }],
+        },
+        immutable: true,
+        stringData: Object.fromEntries(secret),
+      };
 }
 
 function containerOf(context: Context) {
-  const { image, command, args, env, envFromSecrets, cpu, memory } = context.config;
-  if ([image, command ?? [], args ?? []].flat().some(text => holdsSecret(context, text))) {
-    throw new TerminalError('Everybody who can read the Job would see a secret in `image`, `command` or `args`. Put it into `env`.');
+  const { image, command, args, env, envFromSecrets, cpu, memory } =
+    context.config;
+  if (
+    [image, command ?? [], args ?? []]
+      .flat()
+      .some(text => holdsSecret(context, text))
+  ) {
+    throw new TerminalError(
+      'Everybody who can read the Job would see a secret in `image`, `command` or `args`. Put it into `env`.',
+    );
   }
-  const plain = (name: string, value: string) => ({ name, value: literal(value) });
+  const plain = (name: string, value: string) => ({
+    name,
+    value: literal(value),
+  });
   return {
     name: CONTAINER,
     image,
     command: command?.map(literal),
     args: args?.map(literal),
     env: [
-      ...Object.entries(env).map(([name, value]) => holdsSecret(context, value)
-        ? { name, valueFrom: { secretKeyRef: { name: jobName(context), key: name } } }
-        : plain(name, value)),
-      ...Object.entries(toldOf(context)).flatMap(([name, value]) => value ? plain(name, value) : []),
+      ...Object.entries(env).map(([name, value]) =>
+        holdsSecret(context, value)
+          ? {
+              name,
+              valueFrom: {
+                secretKeyRef: { name: jobName(context), key: name },
+              },
+            }
+          : plain(name, value),
+      ),
+      ...Object.entries(toldOf(context)).flatMap(([name, value]) =>
+        value ? plain(name, value) : [],
+      ),
     ],
     envFrom: envFromSecrets.map(name => ({ secretRef: { name } })),
     resources: { requests: { cpu, memory }, limits: { cpu, memory } },
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ['ALL'] },
+    },
   };
 }
 
@@ -94,7 +153,12 @@ function toldOf({ trace, pipeline, stage, target, task, freight }: Context) {
       stage: stage.name,
       target: target?.name,
       phase: task?.phase ?? 'promotion',
-      freight: freight.map(({ id, alias, origin, artifacts }) => ({ id, alias, origin, artifacts })),
+      freight: freight.map(({ id, alias, origin, artifacts }) => ({
+        id,
+        alias,
+        origin,
+        artifacts,
+      })),
     }),
   };
 }

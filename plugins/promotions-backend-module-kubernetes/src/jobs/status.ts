@@ -1,4 +1,11 @@
-import { Cluster, ClusterError, Kind, KubeCondition, KubeObject, PODS } from '../cluster';
+import {
+  Cluster,
+  ClusterError,
+  Kind,
+  KubeCondition,
+  KubeObject,
+  PODS,
+} from '../cluster';
 import { CONTAINER } from './manifests';
 
 export const JOBS: Kind = { apiVersion: 'batch/v1', plural: 'jobs' };
@@ -25,36 +32,51 @@ export interface Pod extends KubeObject {
 
 /** The condition `Complete` or `Failed`, once there is one. */
 export function endOf(job: Job): KubeCondition | undefined {
-  return job.status.conditions?.find(({ type, status }) => status === 'True' && (type === 'Complete' || type === 'Failed'));
+  return job.status.conditions?.find(
+    ({ type, status }) =>
+      status === 'True' && (type === 'Complete' || type === 'Failed'),
+  );
 }
 
 /** In the order of the tries. Times have whole seconds, so what has failed comes first. */
 export async function podsOf(cluster: Cluster, job: Job): Promise<Pod[]> {
-  const { items } = await cluster.list<Pod>(PODS, { labelSelector: `batch.kubernetes.io/controller-uid=${job.metadata.uid}` });
-  const rank = ({ status, metadata }: Pod) => `${status.phase === 'Failed' ? 0 : 1} ${metadata.creationTimestamp}`;
+  const { items } = await cluster.list<Pod>(PODS, {
+    labelSelector: `batch.kubernetes.io/controller-uid=${job.metadata.uid}`,
+  });
+  const rank = ({ status, metadata }: Pod) =>
+    `${status.phase === 'Failed' ? 0 : 1} ${metadata.creationTimestamp}`;
   return items.sort((a, b) => rank(a).localeCompare(rank(b)));
 }
 
 export function stateOf(pod: Pod | undefined): ContainerState {
-  return pod?.status.containerStatuses?.find(({ name }) => name === CONTAINER)?.state ?? {};
+  return (
+    pod?.status.containerStatuses?.find(({ name }) => name === CONTAINER)
+      ?.state ?? {}
+  );
 }
 
 /** What the pod does, or what keeps it from running, as a sentence. */
 export function describePod(pod: Pod): string {
   const { waiting, running, terminated } = stateOf(pod);
   const its = `Its pod ${pod.metadata.name}`;
-  const unscheduled = pod.status.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False');
+  const unscheduled = pod.status.conditions?.find(
+    ({ type, status }) => type === 'PodScheduled' && status === 'False',
+  );
   if (pod.status.reason) {
     return `${its} was stopped${because(pod.status)}.`;
   }
   if (terminated) {
-    return `${its} ended with the exit code ${terminated.exitCode}${because(terminated)}.`;
+    return `${its} ended with the exit code ${terminated.exitCode}${because(
+      terminated,
+    )}.`;
   }
   if (unscheduled) {
     return `${its} finds no node${because(unscheduled)}.`;
   }
   if (waiting?.reason?.includes('Image')) {
-    return `${its} cannot pull the image${because(waiting)}. Check \`image\`, and the pull secrets of the service account.`;
+    return `${its} cannot pull the image${because(
+      waiting,
+    )}. Check \`image\`, and the pull secrets of the service account.`;
   }
   return running ? `${its} runs.` : `${its} waits to start${because(waiting)}.`;
 }
@@ -62,8 +84,12 @@ export function describePod(pod: Pod): string {
 /** Only events tell of a pod that a quota or a policy has refused. */
 export async function whyNoPod(cluster: Cluster, job: Job): Promise<string> {
   try {
-    const { items } = await cluster.list<Cause>({ apiVersion: 'v1', plural: 'events' },
-      { fieldSelector: `involvedObject.uid=${job.metadata.uid},reason=FailedCreate` });
+    const { items } = await cluster.list<Cause>(
+      { apiVersion: 'v1', plural: 'events' },
+      {
+        fieldSelector: `involvedObject.uid=${job.metadata.uid},reason=FailedCreate`,
+      },
+    );
     return `It has no pod yet${because(items.at(-1))}.`;
   } catch (error) {
     if (error instanceof ClusterError) {

@@ -1,10 +1,33 @@
 import { rolloutOf, Workload } from './rollout';
 
-const partition = (at: number) => ({ type: 'RollingUpdate', rollingUpdate: { partition: at } });
-const done = { observedGeneration: 2, replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3, desiredNumberScheduled: 3, updatedNumberScheduled: 3, numberAvailable: 3 };
-const stuck = { type: 'Progressing', status: 'False', reason: 'ProgressDeadlineExceeded' };
+const partition = (at: number) => ({
+  type: 'RollingUpdate',
+  rollingUpdate: { partition: at },
+});
+const done = {
+  observedGeneration: 2,
+  replicas: 3,
+  updatedReplicas: 3,
+  readyReplicas: 3,
+  availableReplicas: 3,
+  desiredNumberScheduled: 3,
+  updatedNumberScheduled: 3,
+  numberAvailable: 3,
+};
+const stuck = {
+  type: 'Progressing',
+  status: 'False',
+  reason: 'ProgressDeadlineExceeded',
+};
 
-it.each<[Parameters<typeof rolloutOf>[0], Workload['status'], Workload['spec']['updateStrategy'], string]>([
+it.each<
+  [
+    Parameters<typeof rolloutOf>[0],
+    Workload['status'],
+    Workload['spec']['updateStrategy'],
+    string,
+  ]
+>([
   ['Deployment', {}, undefined, 'True'],
   ['Deployment', { observedGeneration: 1 }, undefined, 'False.*last change'],
   ['Deployment', { updatedReplicas: 1 }, undefined, 'False.*1 of 3.*updated'],
@@ -19,7 +42,14 @@ it.each<[Parameters<typeof rolloutOf>[0], Workload['status'], Workload['spec']['
   ['DaemonSet', {}, undefined, 'True'],
   ['DaemonSet', { updatedNumberScheduled: 2 }, undefined, 'False.*updated'],
   ['DaemonSet', { numberAvailable: 2 }, undefined, 'False.*available'],
-])('a %s with %j and the strategy %j is %s', (kind, differs, updateStrategy, told) => {
-  const { status, says } = rolloutOf(kind, { metadata: { name: 'a', generation: 2 }, spec: { replicas: 3, updateStrategy }, status: { ...done, ...differs } });
-  expect(`${status} ${says}`).toMatch(new RegExp(`^${told}`));
-});
+])(
+  'a %s with %j and the strategy %j is %s',
+  (kind, differs, updateStrategy, told) => {
+    const { status, says } = rolloutOf(kind, {
+      metadata: { name: 'a', generation: 2 },
+      spec: { replicas: 3, updateStrategy },
+      status: { ...done, ...differs },
+    });
+    expect(`${status} ${says}`).toMatch(new RegExp(`^${told}`));
+  },
+);

@@ -145,7 +145,15 @@ describe('what several environments own', () => {
 });
 
 describe('a place in a cluster', () => {
-  const known = environments(['production', { clusters: [{ cluster: 'prod-*' }, { cluster: 'hub', namespaces: ['argocd'], names: ['*-prod'] }] }]);
+  const known = environments([
+    'production',
+    {
+      clusters: [
+        { cluster: 'prod-*' },
+        { cluster: 'hub', namespaces: ['argocd'], names: ['*-prod'] },
+      ],
+    },
+  ]);
 
   it.each([
     ['prod-eu', 'shop', undefined, 'production'],
@@ -157,6 +165,8 @@ describe('a place in a cluster', () => {
     const place = { cluster, namespace, ...(name && { name }) };
     expect(environmentOf(known, doing(place))).toBe(owner);
     expect(known.reachOf(new Set([owner])).cluster(place)).toBeUndefined();
-    expect(Boolean(known.reachOf(new Set()).cluster(place))).toBe(Boolean(owner));
+    expect(Boolean(known.reachOf(new Set()).cluster(place))).toBe(
+      Boolean(owner),
+    );
   });
 });

@@ -30,7 +30,14 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [gitModule, githubModule, gitlabModule, helmModule, kubernetesModule, ociModule],
+    features: [
+      gitModule,
+      githubModule,
+      gitlabModule,
+      helmModule,
+      kubernetesModule,
+      ociModule,
+    ],
   });
   await backend.stop();
   return registry;

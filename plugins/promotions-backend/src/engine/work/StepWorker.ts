@@ -104,7 +104,7 @@ export class StepWorker {
         throw error;
       }
       logger.info(`The ${work.kind} ${work.id} is left to another worker`);
-await this.#cleanUp(work, look);
+      await this.#cleanUp(work, look);
       return undefined;
     } finally {
       this.#looks.delete(work.id);
@@ -115,14 +115,14 @@ await this.#cleanUp(work, look);
   }
 
   async #look(ref: WorkRef, look: Look): Promise<string | undefined> {
-const { store, now, leaseMs = LEASE_MS } = this.options;
+    const { store, now, leaseMs = LEASE_MS } = this.options;
     const reading = LeaseKeeper.read(now);
     const lease = await store.claimWork(ref, this.#id, now(), leaseMs);
     if (!lease) {
-await this.#cleanUp(ref, look);
+      await this.#cleanUp(ref, look);
       return undefined;
     }
-const { work, keeper, log, host } = this.#equip(lease, look);
+    const { work, keeper, log, host } = this.#equip(lease, look);
     keeper.start(reading);
     try {
       if (look.woken) {
@@ -140,23 +140,26 @@ const { work, keeper, log, host } = this.#equip(lease, look);
     }
   }
 
-/** Work that cannot be held may be a task that was ended from outside. */
-async #cleanUp({ kind, id }: WorkRef, look: Look): Promise<void> {
-const ended = kind === 'task' && !this.#stopped && (await endedTask(this.options.store, id));
-if (ended) {
-const { work, keeper, host } = this.#equip(ended, look);
-// There is no lease to keep; it only tells when the worker must stop.
-keeper.stop();
-await withdrawEnded(work, host);
-}
-}
+  /** Work that cannot be held may be a task that was ended from outside. */
+  async #cleanUp({ kind, id }: WorkRef, look: Look): Promise<void> {
+    const ended =
+      kind === 'task' &&
+      !this.#stopped &&
+      (await endedTask(this.options.store, id));
+    if (ended) {
+      const { work, keeper, host } = this.#equip(ended, look);
+      // There is no lease to keep; it only tells when the worker must stop.
+      keeper.stop();
+      await withdrawEnded(work, host);
+    }
+  }
 
-#equip(lease: WorkLease, look: Look) {
-const { options } = this;
-const { store, now, leaseMs = LEASE_MS, logger } = options;
+  #equip(lease: WorkLease, look: Look) {
+    const { options } = this;
+    const { store, now, leaseMs = LEASE_MS, logger } = options;
     const { fence } = lease;
     const work = workOf(lease);
-const { ref } = work;
+    const { ref } = work;
     const keeper = new LeaseKeeper({
       store,
       work: ref,
@@ -172,13 +175,13 @@ const { ref } = work;
       limits: options.limits,
     });
     look.keeper = keeper;
-      const host = workHost(
-        options,
-        { work, lease, keeper, log },
-        () => this.#stopped,
-      );
-return { work, keeper, log, host };
-}
+    const host = workHost(
+      options,
+      { work, lease, keeper, log },
+      () => this.#stopped,
+    );
+    return { work, keeper, log, host };
+  }
 
   async #sweep() {
     const { store, workDirBase, logger } = this.options;

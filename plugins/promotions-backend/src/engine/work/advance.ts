@@ -23,7 +23,7 @@ export type { WorkHost } from './pass';
  * @throws LeaseLostError when somebody else holds the work
  */
 export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
-const pass = await passOf(work, host);
+  const pass = await passOf(work, host);
   const rests = await perform(pass);
   await pass.written.flush();
   return rests ?? finish(pass);

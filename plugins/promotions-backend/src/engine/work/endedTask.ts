@@ -13,14 +13,24 @@ const NO_FENCE = -1;
  * A task that was ended from outside: by a person, a timeout, another task or
  * newer freight. Unlike a promotion it ends at once, and nobody can hold it.
  */
-export async function endedTask(store: Pick<Store, 'getTask' | 'getPromotion'>, id: string): Promise<TaskLease | undefined> {
+export async function endedTask(
+  store: Pick<Store, 'getTask' | 'getPromotion'>,
+  id: string,
+): Promise<TaskLease | undefined> {
   const found = await store.getTask(id);
   if (!found?.task.abortRequestedBy || isUnfinished(found.task)) {
     return undefined;
   }
   const { promotionId } = found.task;
-  const brought = promotionId ? await store.getPromotion(promotionId) : undefined;
-  return { ...found, kind: 'task', promotion: brought?.promotion, fence: NO_FENCE };
+  const brought = promotionId
+    ? await store.getPromotion(promotionId)
+    : undefined;
+  return {
+    ...found,
+    kind: 'task',
+    promotion: brought?.promotion,
+    fence: NO_FENCE,
+  };
 }
 
 /**
@@ -31,8 +41,16 @@ export async function withdrawEnded(work: Work, host: WorkHost): Promise<void> {
   const open = toWithdraw({ ...work, host }, 'Aborted');
   if (open.length > 0) {
     const nothing = async () => {};
-    const pass = await passOf(work, { ...host, beforeEffect: nothing, report: nothing });
+    const pass = await passOf(work, {
+      ...host,
+      beforeEffect: nothing,
+      report: nothing,
+    });
     // Mostly it is the engine that ends it, which is nobody to name.
-    await withdraw(pass, open, withdrawalOf({ ...pass, abortRequestedBy: undefined }));
+    await withdraw(
+      pass,
+      open,
+      withdrawalOf({ ...pass, abortRequestedBy: undefined }),
+    );
   }
 }

@@ -16,7 +16,10 @@ const LONGEST_MS = 30_000;
  * The steps that may have left something open which nobody is to carry out any
  * more: those that were started for what has failed, be it one target alone.
  */
-export function toWithdraw(pass: Pick<WorkPass, 'host' | 'plan' | 'steps'>, phase: EndPhase): StepRecord[] {
+export function toWithdraw(
+  pass: Pick<WorkPass, 'host' | 'plan' | 'steps'>,
+  phase: EndPhase,
+): StepRecord[] {
   const { host, plan, steps } = pass;
   const failed = targetPhases(plan.stage.promotion.steps, steps).filter(
     target => target.phase !== 'Succeeded',
