@@ -67,6 +67,12 @@ export interface Config {
          * `https://git.example.com/team/*`.
          */
         url: string;
+        /**
+         * Show promotions of its commits as deployments on GitHub or GitLab.
+         * `true` names the environments like the stages; or give a name such as
+         * `{entity}/{stage}`. Default: false.
+         */
+        deployments?: boolean | string;
         /** Allow this repository on a loopback or link-local address. */
         allowLoopback?: boolean;
         credentials?: {

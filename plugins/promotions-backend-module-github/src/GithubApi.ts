@@ -5,9 +5,9 @@ import {
   ForgeDialect,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { refusalOf, refusalText } from './refusals';
+import { Purpose, refusalOf, refusalText } from './refusals';
 
-const GITHUB: ForgeDialect = {
+const GITHUB: Omit<ForgeDialect, 'refusalOf'> = {
   name: 'GitHub',
   credentials: 'a token or a GitHub App',
   headers: {
@@ -21,7 +21,6 @@ const GITHUB: ForgeDialect = {
         headers['x-ratelimit-remaining'] === '0' ||
         /secondary rate limit|abuse detection/i.test(body))),
   textOf: refusalText,
-  refusalOf,
 };
 
 /** A repository as the REST API addresses it. */
@@ -40,6 +39,7 @@ export class GithubApi extends ForgeApi {
       integrations,
       now,
     }: { integrations: ScmIntegrationRegistry; now: () => Date },
+    purpose?: Purpose,
   ): GithubApi {
     const url = new URL(call.repository.url);
     const { apiBaseUrl } = integrations.github.byUrl(url.href)?.config ?? {};
@@ -53,6 +53,10 @@ export class GithubApi extends ForgeApi {
       );
     }
     const path = `/repos/${owner}/${name}`;
-    return new GithubApi(owner, call, GITHUB, { apiBaseUrl, path, now });
+    const dialect: ForgeDialect = {
+      ...GITHUB,
+      refusalOf: (...refused) => refusalOf(...refused, purpose),
+    };
+    return new GithubApi(owner, call, dialect, { apiBaseUrl, path, now });
   }
 }

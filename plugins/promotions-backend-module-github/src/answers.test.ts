@@ -6,6 +6,8 @@ import {
   checkRunsSchema,
   combinedStatusSchema,
   commentsSchema,
+  deploymentSchema,
+  deploymentStatusSchema,
   listedSchema,
   mergedSchema,
   pullRequestSchema,
@@ -35,6 +37,8 @@ describe('what is read of the answers of GitHub', () => {
       true,
     );
     takes<Schemas['issue-comment'][]>()(commentsSchema, true);
+    takes<Schemas['deployment']>()(deploymentSchema, true);
+    takes<Schemas['deployment-status']>()(deploymentStatusSchema, true);
     expect.assertions(0);
   });
 

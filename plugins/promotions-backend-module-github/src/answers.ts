@@ -40,12 +40,19 @@ export const checkRunsSchema = z.object({
       name: z.string(),
       status: z.string(),
       conclusion: z.string().nullable(),
+      html_url: z.string().nullish(),
     }),
   ),
 });
 
 export const combinedStatusSchema = z.object({
-  statuses: z.array(z.object({ context: z.string(), state: z.string() })),
+  statuses: z.array(
+    z.object({
+      context: z.string(),
+      state: z.string(),
+      target_url: z.string().nullish(),
+    }),
+  ),
 });
 
 /** A branch, with what its classic protection asks for. */
@@ -76,6 +83,12 @@ export const branchRulesSchema = z.array(
 export const commentSchema = z.object({ body: z.string().optional() });
 
 export const commentsSchema = z.array(commentSchema);
+
+const id = z.union([z.number(), z.bigint()]).transform(Number);
+
+export const deploymentSchema = z.object({ id, payload: z.unknown() });
+
+export const deploymentStatusSchema = z.object({ id, state: z.string() });
 
 export const refusalSchema = z.object({
   message: z.string().optional(),

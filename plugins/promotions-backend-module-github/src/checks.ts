@@ -1,10 +1,6 @@
-import {
-  branchRulesSchema,
-  branchSchema,
-  checkRunsSchema,
-  combinedStatusSchema,
-} from './answers';
+import { branchRulesSchema, branchSchema } from './answers';
 import { GithubApi } from './GithubApi';
+import { readableStatuses } from './statuses';
 
 /** Names of the checks and statuses of a commit, as far as they may be read. */
 export interface Checks {
@@ -12,48 +8,15 @@ export interface Checks {
   failed: string[];
 }
 
-const PASSED = ['success', 'neutral', 'skipped'];
-
-/**
- * What is known of the checks of a commit. Fine-grained tokens may read its
- * statuses alone: GitHub has no permission for checks that they could be given.
- */
+/** What is known of the checks of a commit. */
 export async function readChecks(
   api: GithubApi,
   commit: string,
 ): Promise<Checks> {
-  const query = { per_page: '100' };
-  const checks = await api.askIfAllowed(
-    { path: `/commits/${commit}/check-runs`, query },
-    checkRunsSchema,
-  );
-  const combined = await api.askIfAllowed(
-    { path: `/commits/${commit}/status`, query },
-    combinedStatusSchema,
-  );
-  const runs = checks?.check_runs ?? [];
-  const statuses = combined?.statuses ?? [];
-  return {
-    pending: [
-      ...runs
-        .filter(({ status }) => status !== 'completed')
-        .map(({ name }) => name),
-      ...statuses
-        .filter(({ state }) => state === 'pending')
-        .map(({ context }) => context),
-    ],
-    failed: [
-      ...runs
-        .filter(
-          ({ status, conclusion }) =>
-            status === 'completed' && !PASSED.includes(conclusion ?? ''),
-        )
-        .map(({ name }) => name),
-      ...statuses
-        .filter(({ state }) => state === 'failure' || state === 'error')
-        .map(({ context }) => context),
-    ],
-  };
+  const { statuses } = await readableStatuses(api, commit);
+  const named = (state: keyof Checks) =>
+    statuses.filter(one => one.state === state).map(({ name }) => name);
+  return { pending: named('pending'), failed: named('failed') };
 }
 
 /**

@@ -3,13 +3,21 @@ import {
   createBackendModule,
 } from '@backstage/backend-plugin-api';
 import { ScmIntegrations } from '@backstage/integration';
-import { pullRequestsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
+import {
+  promotionsExtensionPoint,
+  pullRequestsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
+import { githubDeployments } from './deployments';
+import { GithubApi } from './GithubApi';
 import { GithubPullRequests } from './GithubPullRequests';
+import { DEPLOYMENTS, STATUSES } from './refusals';
+import { readStatuses } from './statuses';
+import { webhooks } from './webhooks';
 
 /**
  * Lets the steps `git-open-pr`, `git-wait-for-pr` and `git-merge-pr` of the git
  * module work with repositories on GitHub, github.com or an installation of
- * one's own.
+ * one's own, and adds their statuses, deployments and webhooks.
  *
  * @public
  */
@@ -20,15 +28,26 @@ export const promotionsModuleGithub = createBackendModule({
     reg.registerInit({
       deps: {
         config: coreServices.rootConfig,
+        promotions: promotionsExtensionPoint,
         pullRequests: pullRequestsExtensionPoint,
       },
-      async init({ config, pullRequests }) {
-        pullRequests.addProvider(
-          new GithubPullRequests({
-            integrations: ScmIntegrations.fromConfig(config),
-            now: () => new Date(),
-          }),
-        );
+      async init({ config, promotions, pullRequests }) {
+        const options = {
+          integrations: ScmIntegrations.fromConfig(config),
+          now: () => new Date(),
+        };
+        const requests = new GithubPullRequests(options);
+        pullRequests.addProvider(requests);
+        promotions.addForge?.({
+          name: requests.name,
+          handles: url => requests.handles(url),
+          statuses: async (call, ref) =>
+            readStatuses(GithubApi.of(call, options, STATUSES), ref),
+          deployments: githubDeployments(call =>
+            GithubApi.of(call, options, DEPLOYMENTS),
+          ),
+          webhooks,
+        });
       },
     });
   },

@@ -35,6 +35,8 @@ import { createRegistry } from './engine/registry';
 import { StepWorker } from './engine/work/StepWorker';
 import { Fleet } from './fleet/scope';
 import { startDelivery } from './fleet/delivery/startDelivery';
+import { commitStatusSource } from './forges/commitStatus';
+import { createForges } from './forges/createForges';
 import { SharedJobs } from './jobs/SharedJobs';
 import { createOutbounds } from './outbound';
 import { loggedLookup } from './outbound/lookup';
@@ -72,6 +74,7 @@ export const promotionsPlugin = createBackendPlugin({
     const registry = createRegistry();
     registry.addStepRunner(...builtInSteps);
     registry.addConditionSource(...builtInConditionSources);
+    registry.addConditionSource(commitStatusSource(registry.forges));
     reg.registerExtensionPoint(promotionsExtensionPoint, registry);
 
     reg.registerInit({
@@ -244,7 +247,14 @@ export const promotionsPlugin = createBackendPlugin({
           concurrency: config.limits.probes,
         });
         registry.discoverBy(matches => watcher.discoverWhere(matches));
-        const watched = new WatchedPipelines(store, watcher, id =>
+        const forges = createForges({
+          ...{ access, registry, outbounds, watcher, logger },
+          database: store.database,
+          grants: config.grants,
+          uiBaseUrl: surroundings.uiBaseUrl,
+        });
+        access.forges = forges.reporter;
+        const watched = new WatchedPipelines(store, forges.watcher, id =>
           queue.wake({ kind: 'pipeline', id }),
         );
         const templates = createTemplates({
@@ -357,6 +367,7 @@ export const promotionsPlugin = createBackendPlugin({
             handlers: workHandlers({ engine, worker, limits: config.limits }),
           });
           outbox.start();
+          await forges.start(services.events);
           await listenForDeployments({
             events: services.events,
             topics: config.events.topics,
@@ -410,6 +421,7 @@ export const promotionsPlugin = createBackendPlugin({
           histories.stop();
           comparer.stop();
           previewer.stop();
+          await forges.stop();
           await engine.drainEvents();
           // The worker ends what the queue waits for, and gives it back.
           await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);

@@ -1,5 +1,8 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Artifact } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Artifact,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { Outbound, OutboundNeeds } from './outbound';
 import { OutsideRevision } from './steps';
@@ -9,6 +12,8 @@ export interface SourceContext<TConfig> {
   config: TConfig;
   pipeline: { id: string; name: string; entityRef: string };
   entity: Record<string, unknown>;
+  /** In a `check` gate: the freight that is to enter the stage. */
+  candidate?: Freight;
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;

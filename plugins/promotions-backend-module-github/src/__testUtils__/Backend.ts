@@ -1,4 +1,5 @@
 import {
+  BackendFeature,
   coreServices,
   createServiceFactory,
   DatabaseService,
@@ -70,6 +71,9 @@ export async function startBackend(options: {
   documentUrl: string;
   workingDirectory: string;
   promotions?: Record<string, unknown>;
+  /** Of the grant. */
+  deployments?: boolean | string;
+  features?: BackendFeature[];
   /** Of a backend before this one. */
   database?: Awaited<ReturnType<DatabaseService['getClient']>>;
 }): Promise<RunningBackend> {
@@ -81,6 +85,7 @@ export async function startBackend(options: {
       gitModule,
       githubModule,
       signals,
+      ...(options.features ?? []),
       createServiceFactory({
         service: coreServices.scheduler,
         deps: {},
@@ -127,6 +132,7 @@ export async function startBackend(options: {
                   {
                     url: `${github.git.baseUrl}/git/*`,
                     allowLoopback: true,
+                    deployments: options.deployments,
                     credentials: {
                       username: 'x-access-token',
                       password: TOKEN,

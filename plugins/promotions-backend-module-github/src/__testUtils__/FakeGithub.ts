@@ -9,7 +9,8 @@ import {
 import { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Answer, ok, refuse, text } from './answers';
+import { Answer, ok, pageOf, refuse, text } from './answers';
+import { FakeDeployments } from './FakeDeployments';
 import {
   BranchProtection,
   BranchRule,
@@ -61,6 +62,7 @@ export class FakeGithub {
   readonly pulls: StoredPull[] = [];
   /** `<method> <path>` of each request that came, and whether it was answered. */
   readonly asked: string[] = [];
+  readonly deployments = new FakeDeployments();
   checkRuns: CheckRun[] = [];
   statuses: Status[] = [];
   /** Checks that have to pass: by the protection of the branch, and by a ruleset. */
@@ -227,6 +229,9 @@ export class FakeGithub {
     }
     const [kind, id, action] = rest.map(decodeURIComponent);
     const asked = Object.fromEntries(query.searchParams);
+    if (kind === 'deployments') {
+      return this.deployments.answer({ method: req.method, id, asked, body });
+    }
     switch (`${req.method} ${kind} ${rest.length}`) {
       case 'GET pulls 1':
         return this.#list(listQuery.parse(asked));
@@ -252,11 +257,10 @@ export class FakeGithub {
         pageQuery.parse(asked);
         return ok(this.#rules());
       case 'GET commits 3':
-        pageQuery.parse(asked);
         return ok(
           action === 'status'
-            ? { statuses: this.statuses }
-            : { check_runs: this.checkRuns },
+            ? { statuses: pageOf(this.statuses, pageQuery.parse(asked)) }
+            : { check_runs: pageOf(this.checkRuns, pageQuery.parse(asked)) },
         );
       default:
         return refuse(404, 'Not Found');

@@ -54,12 +54,12 @@ export type ValidationError = Pick<
   'message' | 'documentation_url' | 'errors'
 >;
 
-type Body<T extends keyof operations> = operations[T] extends {
+export type Body<T extends keyof operations> = operations[T] extends {
   requestBody?: { content: { 'application/json': infer B } };
 }
   ? B
   : never;
-type Query<T extends keyof operations> = operations[T] extends {
+export type Query<T extends keyof operations> = operations[T] extends {
   parameters: { query?: infer Q };
 }
   ? NonNullable<Q>

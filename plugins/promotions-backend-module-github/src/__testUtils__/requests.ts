@@ -38,4 +38,7 @@ export const listQuery: z.ZodType<ListPulls, unknown> = z.strictObject({
   page: z.coerce.number().optional(),
 });
 export const pageQuery: z.ZodType<ListCheckRuns & GetStatus, unknown> =
-  z.strictObject({ per_page: z.coerce.number().max(100).optional() });
+  z.strictObject({
+    per_page: z.coerce.number().max(100).optional(),
+    page: z.coerce.number().optional(),
+  });

@@ -45,6 +45,8 @@ import { builtInConditionSources } from '../sources';
 /** One repository, or all below a path, that pipelines may reach. */
 export interface GrantedRepositoryConfig {
   url: string;
+  /** Pattern for the names of the environments in which its forge shows promotions. */
+  deployments?: string;
   allowLoopback: boolean;
   credentials?: { username: string; password: string };
 }
@@ -103,6 +105,23 @@ export interface PromotionsConfig
 
 const name = z.string().min(1).max(100);
 
+const DEPLOYMENTS_HELP =
+  'must be true, false or a name such as `{entity}/{stage}`: letters, digits, `-_./`, {entity}, {pipeline} and at least {stage}';
+
+const deployments = z.union(
+  [
+    z.boolean().transform(on => (on ? '{stage}' : undefined)),
+    z
+      .string()
+      .max(100)
+      .regex(
+        /^(?=.*\{stage\})([\w./-]|\{(entity|pipeline|stage)\})+$/,
+        DEPLOYMENTS_HELP,
+      ),
+  ],
+  DEPLOYMENTS_HELP,
+);
+
 const grants = z.array(
   z.strictObject({
     name,
@@ -112,6 +131,7 @@ const grants = z.array(
       .array(
         z.strictObject({
           url: z.url({ protocol: /^https?$/ }),
+          deployments: deployments.optional(),
           allowLoopback: z.boolean().default(false),
           credentials: z
             .strictObject({

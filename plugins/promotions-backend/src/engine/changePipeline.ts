@@ -20,6 +20,7 @@ import {
 } from './rules';
 import { withTraces } from './traces';
 import { Holder } from './work/holder';
+import type { DeploymentReporter } from '../forges/DeploymentReporter';
 import { wokenSteps } from './wokenSteps';
 
 export type { EngineSnapshot } from './rules';
@@ -36,6 +37,8 @@ export interface Planned extends Pick<Pass, 'wakeAt' | 'asks' | 'questions'> {
 /** What the engine needs to read and write one pipeline. */
 export interface PipelineAccess extends RulesAccess {
   store: Store;
+  /** Absent where no forge is told of deployments. */
+  forges?: Pick<DeploymentReporter, 'reportsOf' | 'wake'>;
   now: () => Date;
   /** Told what happens; left out, nobody is. */
   telemetry?: Pick<Telemetry, 'count' | 'timed' | 'traceOf'>;
@@ -153,12 +156,14 @@ export async function changePipeline<T>(
     try {
       const traced = await withTraces(access, pipelineId, changes);
       const stepsWoken = wokenSteps(changes);
+      const forgeReports = access.forges?.reportsOf(after, changes);
       await access.store.applyChanges(
         pipelineId,
         before.revision,
         {
           ...traced,
           ...(stepsWoken.length > 0 && { stepsWoken }),
+          ...(forgeReports && { forgeReports }),
           holder,
           wakeAt,
           restsUntil,
@@ -166,6 +171,9 @@ export async function changePipeline<T>(
         now,
       );
       countChanges(access, changes);
+      if (forgeReports) {
+        access.forges?.wake();
+      }
       const { asks = [], questions = [] } = pass ?? {};
       access.written(pipelineId, { wakeAt, asks, questions, snapshot: after });
       return result;

@@ -2,6 +2,7 @@ import { ConflictError, InputError } from '@backstage/errors';
 import {
   CommitHistory,
   ConditionSource,
+  ForgeProvider,
   FreightSource,
   PromotionsExtensionPoint,
   StepRunner,
@@ -18,6 +19,7 @@ export interface Registry extends PromotionsExtensionPoint {
   readonly conditionSources: ReadonlyMap<string, ConditionSource>;
   readonly freightSources: ReadonlyMap<string, FreightSource>;
   readonly commitHistories: readonly CommitHistory[];
+  readonly forges: readonly ForgeProvider[];
 }
 
 /** As documents write it; what begins with `task:` is a bundle. */
@@ -34,11 +36,13 @@ export function createRegistry(): Registry {
   const conditionSources = new Map<string, ConditionSource>();
   const freightSources = new Map<string, FreightSource>();
   const commitHistories: CommitHistory[] = [];
+  const forges: ForgeProvider[] = [];
   return {
     steps,
     conditionSources,
     freightSources,
     commitHistories,
+    forges,
     addStepRunner: (...runners) => {
       runners.forEach(checkDefaults);
       add(steps, 'step runners', runners);
@@ -51,6 +55,14 @@ export function createRegistry(): Registry {
     discoverNow: async matches => discover?.(matches),
     addFreightSource: (...sources) =>
       add(freightSources, 'freight sources', sources),
+    addForge: forge => {
+      if (forges.some(({ name }) => name === forge.name)) {
+        throw new ConflictError(
+          `Two forges are called '${forge.name}'. Remove one of the modules that provide them.`,
+        );
+      }
+      forges.push(forge);
+    },
     addCommitHistory: history => {
       commitHistories.push(history);
     },

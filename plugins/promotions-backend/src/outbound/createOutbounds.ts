@@ -39,6 +39,12 @@ export interface Outbounds {
   ): Outbound;
   /** The same for checking documents, without asking the network. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
+  /** The pattern of the grant by which a stage of the environment reports deployments to the repository. */
+  forgeEnvironment(
+    entity: Record<string, unknown>,
+    environment: string | undefined,
+    repository: string,
+  ): string | undefined;
   /** Why a stage may not publish to a topic of the events service. */
   topicRefusal(
     entity: Record<string, unknown>,
@@ -214,6 +220,12 @@ export function createOutbounds(options: {
         cluster: permissions.clusterRefusal,
       };
     },
+    forgeEnvironment: (entity, environment, url) =>
+      permissionsFor(entity, {
+        ...config,
+        integrations,
+        environments: new Set([environment]),
+      }).forgeEnvironment(url),
     topicRefusal: async (entity, stages, topic) => {
       const { permissions, reach } = await reachOf(entity, stages);
       return permissions.topicRefusal(topic) ?? reach.topic(topic);

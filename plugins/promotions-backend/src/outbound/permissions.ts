@@ -31,6 +31,8 @@ export interface Permissions {
   url(url: string): Permission;
   /** An address of the API of the forge that has the repository. */
   forge(url: string, repository: string): Permission;
+  /** How the forge of the repository names environments, if it is told of deployments. */
+  forgeEnvironment(repository: string): string | undefined;
   /** By name, with what they are. */
   secrets: ReadonlyMap<string, string>;
   /** Why the secret may not be had; nothing where it may. */
@@ -96,6 +98,16 @@ export function permissionsFor(
     });
   return {
     repository,
+    forgeEnvironment: text => {
+      const granted = repository(text);
+      return 'refusal' in granted
+        ? undefined
+        : grants
+            .flatMap(({ repositories }) => repositories)
+            .find(
+              one => one.deployments && coversRepository(one.url, granted.url),
+            )?.deployments;
+    },
     forge: (text, of) => {
       const granted = repository(of);
       if ('refusal' in granted) {

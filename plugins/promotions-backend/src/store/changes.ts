@@ -3,6 +3,7 @@ import { recordDeployments } from './delivery/record';
 import { markDue } from './due';
 import { isUniqueViolation } from './errors';
 import { settleEvents } from './events';
+import { saveForgeReports } from './forges/reports';
 import { saveFreight } from './freight';
 import { assertHeld, wakeSteps } from './leases';
 import { saveLocks } from './locks';
@@ -58,6 +59,9 @@ export async function applyChanges(
   try {
     await insertingTogether(tx, () => writeChanges(tx, id, changes, now));
     await prune(tx, id, changes, now);
+    if (changes.forgeReports) {
+      await saveForgeReports(tx, { id, revision }, changes.forgeReports);
+    }
   } catch (error) {
     throw isUniqueViolation(error) ? conflict(id, error) : error;
   }

@@ -63,7 +63,7 @@ const COLUMNS = [
 ] as const satisfies Array<keyof StepColumns>;
 
 /** Where the steps of each kind of work lie, and what names the work there. */
-const STEPS = {
+export const STEPS = {
   promotion: { table: 'promotion_steps', owner: 'promotion_id' },
   task: { table: 'task_steps', owner: 'task_id' },
 } as const;

@@ -1,5 +1,8 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freight,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
@@ -33,6 +36,8 @@ export interface Asker {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;
   reachedBy: ReachedBy;
+  /** That a gate decides on. */
+  candidate?: Freight;
 }
 
 /** What there is to know of a pipeline to ask something for it. */
@@ -74,6 +79,7 @@ export async function askSource(
       config: checked(source, config),
       pipeline: asker.pipeline,
       entity: asker.entity,
+      candidate: asker.candidate,
       logger: context.logger,
       signal: controller.signal,
       outbound: context.outboundFor(asker.entity, { for: asker.reachedBy }),

@@ -78,7 +78,7 @@ async function hear(
       check.config,
       gateContext({ snapshot, stage, freight, now }),
     );
-    const asker = askerOf(snapshot);
+    const asker = { ...askerOf(snapshot), candidate: freight };
     const asked = await askSource(context, { uses, config, timeout, asker });
     return 'error' in asked ? asked : { reply: replyOf(asked.report) };
   } catch (error) {

@@ -8,6 +8,7 @@ import helmModule from '@promotions/backstage-plugin-promotions-backend-module-h
 import kubernetesModule from '@promotions/backstage-plugin-promotions-backend-module-kubernetes';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import { createRegistry, Registry } from '../../engine/registry';
+import { commitStatusSource } from '../../forges/commitStatus';
 import {
   builtInConditionSources,
   serviceConditionSources,
@@ -23,6 +24,7 @@ export async function documentedRegistry(): Promise<Registry> {
   registry.addStepRunner(...builtInSteps, ...engineSteps({} as StepServices));
   registry.addConditionSource(
     ...builtInConditionSources,
+    commitStatusSource(registry.forges),
     ...serviceConditionSources({
       catalog: catalogServiceMock(),
       auth: mockServices.auth(),

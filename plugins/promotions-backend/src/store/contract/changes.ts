@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
+import { ForgeReports } from '../forges/reports';
 
 /** A timeline entry that has no id yet. */
 export type NewTimelineEntry = Omit<TimelineEntry, 'id'>;
@@ -28,6 +29,7 @@ export interface PipelineChanges extends TableChanges {
   moved?: { entityRef: string; stages: string[] };
   /** With `runs`: where the pipeline ends, for the record of deployments. */
   finalStages?: string[];
+  forgeReports?: ForgeReports;
   /**
    * Kinds of steps that wait for something that may have happened now: work of
    * the pipeline that is at such a step is looked at at once.

@@ -123,6 +123,14 @@ function answered(
     answer: { ...answer },
     ...(expect !== undefined && { expect }),
   };
+  if (expect === undefined && status === 'Unknown' && reason === 'Pending') {
+    return {
+      ...base,
+      status: 'Waiting',
+      message: `The check by ${uses} has no result yet${aside(message)}.`,
+      details,
+    };
+  }
   if (expect === undefined) {
     return status === 'True'
       ? { ...base, status: 'Met', message: `${is}.`, details }

@@ -1,0 +1,206 @@
+import {
+  createBackendModule,
+  resolvePackagePath,
+} from '@backstage/backend-plugin-api';
+import { createMockDirectory } from '@backstage/backend-test-utils';
+import { EventsService, eventsServiceRef } from '@backstage/plugin-events-node';
+import { readFile } from 'node:fs/promises';
+import { refuse } from './__testUtils__/answers';
+import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
+import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
+
+jest.setTimeout(120_000);
+
+const directory = createMockDirectory();
+let github: FakeGithub;
+let backend: RunningBackend;
+let events: EventsService;
+
+beforeEach(async () => {
+  github = await FakeGithub.start();
+});
+afterEach(async () => {
+  await backend?.stop();
+  await github.stop();
+});
+
+/** Publishes as Backstage's events module for GitHub does. */
+const webhook = (event: string, body: object = {}) =>
+  events.publish({
+    topic: `github.${event}`,
+    eventPayload: {
+      ...body,
+      repository: { html_url: `${github.git.baseUrl}/Git/Deploy` },
+    },
+  });
+
+/** The example of the manual, with all polling too slow to matter. */
+async function open(change = (text: string) => text) {
+  const manual = await readFile(
+    resolvePackagePath(
+      '@promotions/backstage-plugin-promotions-backend-module-github',
+      '../../docs/forges.md',
+    ),
+    'utf8',
+  );
+  const example = /```yaml\n(apiVersion.*?)```/s
+    .exec(manual)![1]
+    .replace(
+      /https:\/\/github.com\/acme\/orders.git/g,
+      github.git.cloneUrl('deploy'),
+    )
+    .replace(/: 1m$/gm, ': 1h');
+  await github.commit({
+    'promotions.yaml': change(example),
+    'values.yaml': 'commit: none\n',
+  });
+  await github.commit({}, { branch: 'prod', from: 'main' });
+  const publisher = createBackendModule({
+    pluginId: 'promotions',
+    moduleId: 'publisher',
+    register: reg =>
+      reg.registerInit({
+        deps: { service: eventsServiceRef },
+        init: async ({ service }) => {
+          events = service;
+        },
+      }),
+  });
+  backend = await startBackend({
+    github,
+    documentUrl: github.rawUrl('promotions.yaml'),
+    workingDirectory: directory.path,
+    deployments: '{entity}/{stage}',
+    features: [publisher],
+    promotions: {
+      discovery: { interval: '1h' },
+      git: { pullRequests: { interval: '1h' } },
+    },
+  });
+  const id = await backend.pipelineId();
+  const { client } = backend;
+  const freightOf = (commit?: string) =>
+    until(async () =>
+      (await client.getBoard(id)).freight.find(
+        ({ artifacts: [one] }) =>
+          one.kind === 'commit' && one.commit === commit,
+      ),
+    );
+  const first = await freightOf(await github.head('main'));
+  return {
+    id,
+    first,
+    freightOf,
+    request: async (freight: string) =>
+      (
+        await client.createPromotion(id, {
+          stage: 'prod',
+          freight,
+          request: true,
+        })
+      ).promotion!.id,
+    condition: (type: string, message: string) =>
+      until(async () =>
+        (await client.getBoard(id)).stages[0].conditions.find(
+          one => one.type === type && one.message?.includes(message),
+        ),
+      ),
+  };
+}
+
+const succeeded = (promotion: string) =>
+  until(
+    async () =>
+      (await backend.client.getPromotion(promotion)).phase === 'Succeeded',
+  );
+
+const reported = (state: string) =>
+  until(
+    async () => github.deployments.all[0]?.statuses.at(-1)?.state === state,
+  );
+
+it('takes a push through its checks and a pull request by webhooks alone, and shows the deployment', async () => {
+  github.checkRuns = [
+    { name: 'build', status: 'in_progress', conclusion: null },
+  ];
+  const { id, freightOf, request, condition } = await open();
+  const commit = await github.commit({ 'app.js': '2' });
+  await webhook('push');
+  const { id: freight } = await freightOf(commit);
+  const promotion = await request(freight);
+  const gate = await until(async () => {
+    const { items } = await backend.client.getDecisions(id, {
+      stage: 'prod',
+      freight,
+    });
+    return items[0].requirements.find(one =>
+      one.message.includes('build did not finish'),
+    );
+  });
+  expect(gate.status).toBe('Waiting');
+  expect(github.asked).toContain(
+    `GET /repos/git/deploy/commits/${commit}/check-runs`,
+  );
+  expect(github.deployments.all).toEqual([]);
+  await condition('MainIsGreen', 'build did not finish');
+
+  github.checkRuns = [
+    { name: 'build', status: 'completed', conclusion: 'success' },
+  ];
+  await webhook('check_run', { check_run: { head_sha: commit } });
+  await condition('MainIsGreen', 'build passed');
+  await reported('in_progress');
+  await until(async () =>
+    (
+      await backend.client.getPromotion(promotion)
+    ).steps.some(step => step.message?.includes('waits to be merged')),
+  );
+
+  await github.merge(1);
+  await webhook('pull_request', { pull_request: { number: 1 } });
+  await reported('success');
+  expect(github.deployments.all).toMatchObject([
+    {
+      ref: commit,
+      environment: 'podinfo/prod',
+      production_environment: true,
+      statuses: [
+        {},
+        { log_url: `http://localhost:3000/promotions/runs/${promotion}` },
+      ],
+    },
+  ]);
+});
+
+it('merges when a status comes while deployments get no answer, and reports one later', async () => {
+  github.statuses = [
+    { context: 'build', state: 'success' },
+    { context: 'lint', state: 'pending' },
+  ];
+  github.mergeableState = 'unstable';
+  github.intercept = (moment, asked) =>
+    moment === 'after' && asked.includes('/deployments')
+      ? { ...refuse(429, TOKEN), headers: { 'retry-after': '1' } }
+      : undefined;
+  const { id, first, request, condition } = await open(text =>
+    text.replace(/^( +)strategy: .*/m, '$&\n$1merge: true'),
+  );
+  const promotion = await request(first.id);
+  await condition('PullRequestOpen', 'waits for lint');
+  github.mergeableState = 'clean';
+  await webhook('status', { sha: github.pulls[0].sha });
+  await succeeded(promotion);
+  const note = await until(async () =>
+    (
+      await backend.client.getTimeline(id, {})
+    ).items.find(({ kind }) => kind === 'forge.unreported'),
+  );
+  expect(note.message).toContain(
+    'in the repository git/deploy could not be reported',
+  );
+  expect(note.message).not.toContain(TOKEN);
+
+  github.intercept = () => undefined;
+  await reported('success');
+  expect(github.deployments.all).toHaveLength(1);
+});

@@ -1,0 +1,200 @@
+import { ConfigReader } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
+import {
+  ForgeCall,
+  ForgeDeployment,
+} from '@promotions/backstage-plugin-promotions-node';
+import { refuse } from './__testUtils__/answers';
+import { FakeGithub } from './__testUtils__/FakeGithub';
+import { forgeCall } from './__testUtils__/forgeCall';
+import { githubDeployments } from './deployments';
+import { GithubApi } from './GithubApi';
+import { DEPLOYMENTS } from './refusals';
+import { readStatuses } from './statuses';
+import { webhooks } from './webhooks';
+
+jest.setTimeout(60_000);
+
+const commit = 'a'.repeat(40);
+let github: FakeGithub;
+
+beforeAll(async () => {
+  github = await FakeGithub.start();
+});
+beforeEach(() => {
+  github.intercept = () => undefined;
+  github.checkRuns = [];
+  github.statuses = [];
+  github.deployments.all.length = 0;
+});
+afterAll(() => github.stop());
+
+const apiOf = (
+  call: ForgeCall,
+  integration: { host: string } = github.integration,
+) =>
+  GithubApi.of(
+    call,
+    {
+      integrations: ScmIntegrations.fromConfig(
+        new ConfigReader({ integrations: { github: [integration] } }),
+      ),
+      now: () => new Date(),
+    },
+    DEPLOYMENTS,
+  );
+
+describe('the statuses of a commit', () => {
+  const read = (token?: string) =>
+    readStatuses(apiOf(forgeCall(github, { token })), commit);
+
+  it.each([
+    ['completed', 'success', 'passed'],
+    ['completed', 'neutral', 'passed'],
+    ['completed', 'skipped', 'skipped'],
+    ['completed', 'cancelled', 'failed'],
+    ['completed', 'timed_out', 'failed'],
+    ['completed', 'action_required', 'failed'],
+    ['queued', null, 'pending'],
+  ] as const)(
+    'count a check that is %s with %s as %s',
+    async (status, conclusion, state) => {
+      github.checkRuns = [{ name: 'build', status, conclusion }];
+      expect(await read()).toEqual({ statuses: [{ name: 'build', state }] });
+    },
+  );
+
+  it('are read from all pages, up to a limit that is told', async () => {
+    const many = (length: number) =>
+      Array.from({ length }, (_, n) => ({ context: `s${n}`, state: 'error' }));
+    github.statuses = many(250);
+    expect((await read()).statuses.at(-1)).toEqual({
+      name: 's249',
+      state: 'failed',
+    });
+    github.statuses = many(1_001);
+    expect((await read()).incomplete).toContain('first 1000');
+  });
+
+  it('are incomplete where the token cannot read checks', async () => {
+    github.intercept = (_, asked) =>
+      asked.endsWith('check-runs') ? refuse(403, 'No') : undefined;
+    expect((await read()).incomplete).toContain('cannot read checks');
+  });
+
+  it('are an error with wrong credentials, or where a web page answers', async () => {
+    await expect(read('wrong')).rejects.toThrow(
+      'does not accept the credentials',
+    );
+    github.intercept = () => ({ status: 200, body: '<html>' });
+    await expect(read()).rejects.toThrow('not valid');
+  });
+
+  it.each([
+    ['github.com', undefined, 'https://api.github.com'],
+    [
+      'git.acme.test',
+      'https://git.acme.test/api/v3/',
+      'https://git.acme.test/api/v3',
+    ],
+    ['acme.ghe.test', 'https://api.acme.ghe.test', 'https://api.acme.ghe.test'],
+  ])('are asked for at the API of %s', async (host, apiBaseUrl, base) => {
+    const fetch = jest.fn().mockRejectedValue(new Error('Not sent.'));
+    const call = {
+      ...forgeCall(github, { url: `https://${host}/acme/app.git` }),
+      outbound: { fetch },
+    };
+    const integration = { host, apiBaseUrl };
+    await expect(
+      readStatuses(apiOf(call, integration), 'fix/#1'),
+    ).rejects.toThrow('Not sent.');
+    expect(fetch.mock.calls[0][0]).toBe(
+      `${base}/repos/acme/app/commits/fix/%231/check-runs?per_page=100&page=1`,
+    );
+  });
+});
+
+describe('a deployment', () => {
+  const forge = githubDeployments(apiOf);
+  const deployment: ForgeDeployment = {
+    key: 'one',
+    environment: 'prod',
+    production: true,
+    commit,
+    tag: 'v1',
+    state: 'success',
+    description: 'v1 was promoted',
+    url: 'https://backstage.test/1',
+    startedAt: '2026-01-01T00:00:00Z',
+  };
+
+  it('names the commit and not its tag, merges nothing, and gets each state once', async () => {
+    const call = forgeCall(github);
+    const id = await forge.create(call, deployment);
+    for (const state of ['running', 'canceled', 'canceled'] as const) {
+      await forge.update(call, id, { ...deployment, state });
+    }
+    expect(github.deployments.all).toMatchObject([
+      {
+        ref: commit,
+        auto_merge: false,
+        required_contexts: [],
+        statuses: [
+          { state: 'in_progress', auto_inactive: false },
+          { state: 'error' },
+        ],
+      },
+    ]);
+  });
+
+  it('is found by its key', async () => {
+    const call = forgeCall(github);
+    const id = await forge.create(call, deployment);
+    await forge.create(call, { ...deployment, key: 'two' });
+    expect(await forge.find(call, deployment)).toEqual([id]);
+  });
+
+  it('may have been deleted, which is not the same as having no access', async () => {
+    const update = () => forge.update(forgeCall(github), '999', deployment);
+    await expect(update()).resolves.toBeUndefined();
+    github.intercept = () => refuse(404, 'Not Found');
+    await expect(update()).rejects.toThrow('have no access');
+    github.intercept = () => refuse(403, 'No');
+    await expect(update()).rejects.toThrow('write access to deployments');
+  });
+});
+
+describe('a webhook', () => {
+  const repository = 'https://git.acme.test/acme/app';
+
+  it.each([
+    ['push', {}, { kind: 'push' }],
+    [
+      'pull_request',
+      { pull_request: { number: 7 } },
+      { kind: 'request', number: 7 },
+    ],
+    [
+      'pull_request_review',
+      { pull_request: { number: 7 } },
+      { kind: 'request', number: 7 },
+    ],
+    ['status', { sha: commit }, { kind: 'status', commit }],
+    [
+      'check_run',
+      { check_run: { head_sha: commit } },
+      { kind: 'status', commit },
+    ],
+  ])(
+    'is read, or passed over where it is malformed: %s',
+    (event, body, news) => {
+      const read = (eventPayload: unknown) =>
+        webhooks.read({ topic: `github.${event}`, eventPayload });
+      expect(read({ ...body, repository: { html_url: repository } })).toEqual({
+        ...news,
+        repository,
+      });
+      expect([body, null, 'text'].filter(read)).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,101 @@
+import {
+  CommitStatus,
+  CommitStatuses,
+  isTerminal,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { checkRunsSchema, combinedStatusSchema } from './answers';
+import { GithubApi } from './GithubApi';
+import { STATUSES } from './refusals';
+
+const PER_PAGE = 100;
+const PAGES = 10;
+
+/** Whatever else a check or status may come to is a failure. */
+const STATES = new Map<string | null, CommitStatus['state']>([
+  ['success', 'passed'],
+  ['neutral', 'passed'],
+  ['skipped', 'skipped'],
+  ['pending', 'pending'],
+]);
+
+/** GitHub has two kinds, which are listed and permitted apart. */
+const KINDS: Array<{
+  name: string;
+  path: string;
+  schema: z.ZodType<CommitStatus[]>;
+}> = [
+  {
+    name: 'checks',
+    path: 'check-runs',
+    schema: checkRunsSchema.transform(answer =>
+      answer.check_runs.map(run => ({
+        name: run.name,
+        state:
+          run.status === 'completed'
+            ? STATES.get(run.conclusion) ?? 'failed'
+            : 'pending',
+        url: run.html_url ?? undefined,
+      })),
+    ),
+  },
+  {
+    name: 'commit statuses',
+    path: 'status',
+    schema: combinedStatusSchema.transform(answer =>
+      answer.statuses.map(status => ({
+        name: status.context,
+        state: STATES.get(status.state) ?? 'failed',
+        url: status.target_url ?? undefined,
+      })),
+    ),
+  },
+];
+
+/** @throws TerminalError where neither kind can be read */
+export async function readStatuses(
+  api: GithubApi,
+  ref: string,
+): Promise<CommitStatuses> {
+  const { refusals, ...found } = await readableStatuses(api, ref);
+  if (refusals.length === KINDS.length) {
+    throw refusals.at(-1);
+  }
+  return found;
+}
+
+/**
+ * As far as the credentials allow. Fine-grained tokens may read statuses alone:
+ * GitHub has no permission for checks that they could be given.
+ */
+export async function readableStatuses(
+  api: GithubApi,
+  ref: string,
+): Promise<CommitStatuses & { refusals: unknown[] }> {
+  const commit = ref.split('/').map(encodeURIComponent).join('/');
+  const statuses: CommitStatus[] = [];
+  const refusals: unknown[] = [];
+  let incomplete: string | undefined;
+  for (const { name, path, schema } of KINDS) {
+    try {
+      const listed = await api.pages(
+        { path: `/commits/${commit}/${path}` },
+        schema,
+        { pages: PAGES, perPage: PER_PAGE },
+      );
+      statuses.push(...listed);
+      if (listed.length === PAGES * PER_PAGE) {
+        incomplete = `Only the first ${
+          PAGES * PER_PAGE
+        } ${name} are read. Name those that count in \`required\`.`;
+      }
+    } catch (error) {
+      if (!isTerminal(error)) {
+        throw error;
+      }
+      refusals.push(error);
+      incomplete = `The credentials cannot read ${name}. Ask an administrator for a GitHub App or a classic token with ${STATUSES.access}.`;
+    }
+  }
+  return { statuses, incomplete, refusals };
+}

@@ -1,0 +1,55 @@
+import {
+  ForgeNews,
+  ForgeProvider,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+
+const hash = z.string().regex(/^[0-9a-f]{40,64}$/);
+const any = z.object({
+  repository: z
+    .object({ html_url: z.url().max(1_000) })
+    .transform(one => one.html_url),
+});
+
+const request = any
+  .extend({ pull_request: z.object({ number: z.int() }) })
+  .transform(
+    ({ repository, pull_request: { number } }): ForgeNews => ({
+      kind: 'request',
+      repository,
+      number,
+    }),
+  );
+
+/** By the topics of Backstage's events module for GitHub. */
+const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
+  'github.push': any.transform(
+    ({ repository }): ForgeNews => ({ kind: 'push', repository }),
+  ),
+  'github.pull_request': request,
+  'github.pull_request_review': request,
+  'github.status': any
+    .extend({ sha: hash })
+    .transform(
+      ({ repository, sha }): ForgeNews => ({
+        kind: 'status',
+        repository,
+        commit: sha,
+      }),
+    ),
+  'github.check_run': any
+    .extend({ check_run: z.object({ head_sha: hash }) })
+    .transform(
+      ({ repository, check_run: run }): ForgeNews => ({
+        kind: 'status',
+        repository,
+        commit: run.head_sha,
+      }),
+    ),
+};
+
+/** What the webhooks of GitHub are about. */
+export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
+  topics: Object.keys(NEWS),
+  read: ({ topic, eventPayload }) => NEWS[topic]?.safeParse(eventPayload).data,
+};

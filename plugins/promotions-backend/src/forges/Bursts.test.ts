@@ -1,0 +1,18 @@
+import { Bursts } from './Bursts';
+
+afterEach(() => jest.useRealTimers());
+
+it('does the first of a burst at once, and all the others once after a rest', async () => {
+  jest.useFakeTimers();
+  const failed = jest.fn();
+  const work = jest
+    .fn()
+    .mockRejectedValueOnce(new Error('No.'))
+    .mockResolvedValue(undefined);
+  const bursts = new Bursts(1_000, failed);
+  await Promise.all(Array.from({ length: 500 }, () => bursts.run('a', work)));
+  expect(work).toHaveBeenCalledTimes(1);
+  await jest.advanceTimersByTimeAsync(10_000);
+  expect(work).toHaveBeenCalledTimes(2);
+  expect(failed).toHaveBeenCalledTimes(1);
+});

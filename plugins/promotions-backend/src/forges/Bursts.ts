@@ -1,0 +1,36 @@
+/** Beyond this, work is dropped; polling makes up for it. */
+const MOST_KEYS = 10_000;
+
+/**
+ * Does work at once, and then rests. Whatever comes for the same key until the
+ * rest is over is done once, at its end.
+ */
+export class Bursts {
+  readonly #next = new Map<string, (() => Promise<void>) | undefined>();
+  #stopped = false;
+
+  constructor(
+    private readonly restMs: number,
+    private readonly failed: (error: Error) => void,
+  ) {}
+
+  async run(key: string, work: () => Promise<void>): Promise<void> {
+    if (this.#next.has(key)) {
+      this.#next.set(key, work);
+    } else if (!this.#stopped && this.#next.size < MOST_KEYS) {
+      this.#next.set(key, undefined);
+      await work().catch(this.failed);
+      setTimeout(() => {
+        const next = this.#next.get(key);
+        this.#next.delete(key);
+        if (next) {
+          void this.run(key, next);
+        }
+      }, this.restMs).unref();
+    }
+  }
+
+  stop() {
+    this.#stopped = true;
+  }
+}

@@ -1,0 +1,77 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { commitStatusSource, isAbout } from './commitStatus';
+
+const GOOD = 'https://forge.test/acme/good';
+const BAD = 'https://forge.test/acme/bad';
+const commit = 'a'.repeat(40);
+
+const source = commitStatusSource([
+  {
+    name: 'simulated',
+    handles: url => url.startsWith('https://forge.test/'),
+    statuses: async ({ repository }) => ({
+      statuses: [
+        { name: 'build', state: repository.url === BAD ? 'failed' : 'passed' },
+      ],
+    }),
+  },
+]);
+
+async function probe(config: object, repositories?: string[]) {
+  const { pipeline, entity, logger, signal, outbound } = createMockStepContext({
+    config,
+  });
+  const artifacts = repositories?.map(repository => ({
+    kind: 'commit',
+    name: 'app',
+    repository,
+    commit,
+  }));
+  return source.probe({
+    ...{ pipeline, entity, logger, signal },
+    config: source.schema.parse(config),
+    outbound: { ...outbound, repository: async url => ({ url }) },
+    candidate: artifacts && ({ artifacts } as Freight),
+  });
+}
+
+describe('commit-status', () => {
+  it.each([
+    [{}, [GOOD], 'Passed'],
+    [{}, [GOOD, BAD], 'Failed'],
+    [{ repository: `${GOOD}.git` }, [GOOD, BAD], 'Passed'],
+    [{ repository: BAD }, [GOOD], 'NoCommit'],
+    [{}, [], 'NoCommit'],
+  ])(
+    'with %j, of a version with commits in %j: %s',
+    async (config, of, reason) => {
+      expect(await probe(config, of)).toMatchObject({
+        reason,
+        status: reason === 'Passed' ? 'True' : 'False',
+      });
+    },
+  );
+
+  it.each([
+    [{}, 'Only a gate knows'],
+    [{ ref: 'main' }, 'needs `repository`'],
+    [{ repository: GOOD, ref: 'a/../../b' }, 'must be a commit'],
+    [{ required: ['a'], ignore: ['b'] }, 'has no effect'],
+    [
+      { repository: 'https://other.test/a/b', ref: 'main' },
+      'No installed module',
+    ],
+  ])('refuses %j', async (config, message) => {
+    await expect(probe(config)).rejects.toThrow(message);
+  });
+
+  it('is outdated by statuses of its own commit alone', async () => {
+    const { response } = await probe({}, ['https://forge.test/Acme/Good.git']);
+    expect(isAbout(response, 'forge.test/acme/good', commit)).toBe(true);
+    expect(isAbout(response, 'forge.test/acme/good', 'b'.repeat(40))).toBe(
+      false,
+    );
+    expect(isAbout(response, 'forge.test/acme/bad', commit)).toBe(false);
+  });
+});

@@ -1,0 +1,157 @@
+import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ConditionReport,
+  ConditionSource,
+  createConditionSource,
+  ForgeProvider,
+  SourceContext,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { commitsOf, repositoryKey } from './repositories';
+import { verdictOf } from './verdict';
+
+export const COMMIT_STATUS = 'commit-status';
+
+const HASH = /^([0-9a-f]{40}|[0-9a-f]{64})$/;
+
+const names = z.array(z.string().min(1).max(255)).min(1).max(100);
+
+const schema = z
+  .strictObject({
+    repository: z
+      .string()
+      .optional()
+      .describe(
+        'Address of the repository. Default in a gate: those of the commits of the version.',
+      ),
+    ref: z
+      .string()
+      .max(255)
+      .regex(
+        /^(?![./])(?!.*(\.\.|\/\.))[^\s~^:?*[\\]+$/,
+        'must be a commit, a branch or a tag',
+      )
+      .optional()
+      .describe(
+        'Commit, branch or tag. Default in a gate: the commits of the version.',
+      ),
+    required: names
+      .optional()
+      .describe(
+        'Names of the checks that must pass. Default: all that there are.',
+      ),
+    ignore: names.optional().describe('Names of checks that do not count.'),
+  })
+  .refine(({ ref, repository }) => !ref || repository, {
+    path: ['ref'],
+    message: 'needs `repository` beside it',
+  })
+  .refine(({ required, ignore }) => !(required && ignore), {
+    path: ['ignore'],
+    message: 'has no effect beside `required`. Remove one of them',
+  });
+
+type Context = SourceContext<z.infer<typeof schema>>;
+
+const askedSchema = z.object({ repository: z.string(), ref: z.string() });
+const responseSchema = z.object({ asked: z.array(askedSchema) });
+
+type Asked = z.infer<typeof askedSchema>;
+
+/** `commit-status`: whether the checks and pipelines of a commit have passed. */
+export function commitStatusSource(
+  forges: readonly ForgeProvider[],
+): ConditionSource {
+  return createConditionSource({
+    uses: COMMIT_STATUS,
+    description: 'Whether the checks and pipelines of a commit have passed',
+    schema,
+    needs: ({ repository }) => ({
+      repositories: repository ? [repository] : [],
+    }),
+    probe: async context => {
+      const asked = askedBy(context);
+      const reports = await Promise.all(
+        asked.map(one => ask(forges, context, one)),
+      );
+      const worst =
+        reports.find(({ status }) => status === 'False') ??
+        reports.find(({ status }) => status !== 'True') ??
+        reports[0];
+      if (!worst) {
+        const { repository } = context.config;
+        return {
+          status: 'False',
+          reason: 'NoCommit',
+          message: `The version names no commit${
+            repository ? ` of ${repositoryName(repository)}` : ''
+          }. Create versions with their commit, or give \`repository\` and \`ref\`.`,
+        };
+      }
+      const response: z.infer<typeof responseSchema> = {
+        asked: asked.map(({ repository, ref }) => ({
+          repository: repositoryKey(repository),
+          ref,
+        })),
+      };
+      return { ...worst, response };
+    },
+  });
+}
+
+/** Whether a new status of the commit may outdate a response of this source. */
+export function isAbout(
+  response: unknown,
+  key: string,
+  commit: string,
+): boolean {
+  const { asked = [] } = responseSchema.safeParse(response).data ?? {};
+  return asked.some(
+    ({ repository, ref }) =>
+      repository === key && (ref === commit || !HASH.test(ref)),
+  );
+}
+
+function askedBy({ config: { repository, ref }, candidate }: Context): Asked[] {
+  if (repository && ref) {
+    return [{ repository, ref }];
+  }
+  if (!candidate) {
+    throw new Error(
+      `Only a gate knows which version is meant. Give ${COMMIT_STATUS} a \`repository\` and a \`ref\`.`,
+    );
+  }
+  return commitsOf(candidate)
+    .filter(
+      one =>
+        !repository ||
+        repositoryKey(one.repository) === repositoryKey(repository),
+    )
+    .map(one => ({
+      repository: repository ?? one.repository,
+      ref: one.commit,
+    }));
+}
+
+async function ask(
+  forges: readonly ForgeProvider[],
+  { outbound, signal, config }: Context,
+  { repository: url, ref }: Asked,
+): Promise<ConditionReport> {
+  const repository = await outbound.repository(url);
+  const forge = forges.find(one => one.handles(repository.url));
+  if (!forge?.statuses) {
+    throw new Error(
+      `No installed module can read statuses in ${repository.url}. Ask an administrator to install the module for its forge and to configure the integration of its host.`,
+    );
+  }
+  const verdict = verdictOf(
+    await forge.statuses({ repository, outbound, signal }, ref),
+    config,
+  );
+  const name = HASH.test(ref) ? ref.slice(0, 7) : ref;
+  return {
+    ...verdict,
+    message: `${name} of ${repositoryName(url)}: ${verdict.message}`,
+  };
+}

@@ -1,0 +1,66 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { EventsService } from '@backstage/plugin-events-node';
+import { PromotionsConfig } from '../config';
+import { PipelineAccess } from '../engine/changePipeline';
+import { Registry } from '../engine/registry';
+import { Outbounds } from '../outbound';
+import { Database } from '../store/database';
+import { ReportStore } from '../store/forges/ReportStore';
+import { WaitingStore } from '../store/forges/WaitingStore';
+import { Watcher } from '../watch/Watcher';
+import { DeploymentReporter } from './DeploymentReporter';
+import { ForgeWebhooks } from './ForgeWebhooks';
+import { WatchedRepositories } from './WatchedRepositories';
+
+/** What the backend does by itself with the forges that modules have added. */
+export function createForges(options: {
+  access: PipelineAccess;
+  database: Database;
+  registry: Registry;
+  outbounds: Outbounds;
+  watcher: Watcher;
+  grants: PromotionsConfig['grants'];
+  uiBaseUrl: string;
+  logger: LoggerService;
+}) {
+  const { database, registry, watcher, grants, access } = options;
+  const { forges } = registry;
+  const { now } = access;
+  const repositories = new WatchedRepositories(registry);
+  const waiting = new WaitingStore(database);
+  const webhooks = new ForgeWebhooks({ ...options, repositories, waiting });
+  const reporter = grants.some(grant =>
+    grant.repositories.some(one => one.deployments),
+  )
+    ? new DeploymentReporter({
+        ...options,
+        forges,
+        now,
+        store: new ReportStore(database, now),
+      })
+    : undefined;
+  const following: Pick<Watcher, 'watch' | 'forget'> = {
+    watch: (id, pipeline, ...rest) => {
+      watcher.watch(id, pipeline, ...rest);
+      repositories.watch(id, pipeline);
+    },
+    forget: id => {
+      watcher.forget(id);
+      repositories.forget(id);
+    },
+  };
+  return {
+    /** Absent where no grant asks for deployments. */
+    reporter,
+    /** The watcher, noting on the way which webhooks concern a pipeline. */
+    watcher: forges.some(forge => forge.webhooks) ? following : watcher,
+    async start(events: EventsService) {
+      reporter?.start();
+      await webhooks.listen(events, forges);
+    },
+    async stop() {
+      webhooks.stop();
+      await reporter?.stop();
+    },
+  };
+}

@@ -1,0 +1,60 @@
+import { ADA, setUp } from '../../engine/__testUtils__/engineFixture';
+import { checks } from '../tables/checks';
+import { conditions } from '../tables/conditions';
+import { describeEachDatabase } from '../testDatabases';
+import { WaitingStore } from './WaitingStore';
+
+jest.setTimeout(60_000);
+
+describeEachDatabase('what waits for a forge', databases => {
+  it('is found by its request, its commit or its repository, and by no other', async () => {
+    const { store, engine, id, clock, ...setup } = await setUp(databases);
+    const freight = await setup.freight('1');
+    await engine.createPromotion(id, { stage: 'dev', freight }, ADA);
+    const at = clock.now.toISOString();
+    const url = 'https://forge.test/acme/a/pull/17';
+    await store.database.write(async tx => {
+      await tx('promotion_steps').update({
+        state: 'Running',
+        uses: 'merge',
+        output: '{"commit":"abc"}',
+      });
+      await tx(conditions.name).insert({
+        pipeline_id: id,
+        ...conditions.toRow({
+          stage: 'dev',
+          type: 'PullRequestOpen',
+          status: 'True',
+          source: 'step',
+          url,
+          observedAt: at,
+          lastTransitionAt: at,
+        }),
+      });
+      await tx(checks.name).insert({
+        pipeline_id: id,
+        ...checks.toRow({
+          stage: 'dev',
+          freight,
+          gate: 'ci',
+          fingerprint: '',
+          failures: 0,
+          answer: { at, status: 'True', response: 'acme/a' },
+          askAgainAt: '2030-01-01T00:00:00.000Z',
+        }),
+      });
+    });
+    const waiting = new WaitingStore(store.database);
+    expect(await waiting.openRequests(17)).toEqual([
+      { pipelineId: id, stage: 'dev', url },
+    ]);
+    expect(await waiting.openRequests(7)).toEqual([]);
+    expect(await waiting.waitingAfter('abc', ['merge'])).toEqual([id]);
+    expect(await waiting.waitingAfter('def', ['merge'])).toEqual([]);
+    expect(await waiting.waitingAfter('abc', ['other'])).toEqual([]);
+    expect(await waiting.answersWith('acme/a', clock.now)).toMatchObject([
+      { pipelineId: id, gate: 'ci' },
+    ]);
+    expect(await waiting.answersWith('acme/%', clock.now)).toEqual([]);
+  });
+});
