@@ -192,7 +192,7 @@ it('merges when a status comes while deployments get no answer, and reports one 
   await succeeded(promotion);
   const note = await until(async () =>
     (
-      await backend.client.getTimeline(id, {})
+      await backend.client.listTimeline(id, {})
     ).items.find(({ kind }) => kind === 'forge.unreported'),
   );
   expect(note.message).toContain(
