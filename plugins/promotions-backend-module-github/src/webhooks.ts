@@ -28,15 +28,13 @@ const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
   ),
   'github.pull_request': request,
   'github.pull_request_review': request,
-  'github.status': any
-    .extend({ sha: hash })
-    .transform(
-      ({ repository, sha }): ForgeNews => ({
-        kind: 'status',
-        repository,
-        commit: sha,
-      }),
-    ),
+  'github.status': any.extend({ sha: hash }).transform(
+    ({ repository, sha }): ForgeNews => ({
+      kind: 'status',
+      repository,
+      commit: sha,
+    }),
+  ),
   'github.check_run': any
     .extend({ check_run: z.object({ head_sha: hash }) })
     .transform(
