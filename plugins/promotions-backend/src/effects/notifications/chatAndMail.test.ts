@@ -11,6 +11,8 @@ import {
 } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
+// In this package's own list, its configuration would be required of every app.
+// eslint-disable-next-line @backstage/no-undeclared-imports
 import emailModule from '@backstage/plugin-notifications-backend-module-email';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { AddressInfo } from 'node:net';
