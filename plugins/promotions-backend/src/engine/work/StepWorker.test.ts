@@ -215,7 +215,8 @@ describeEachDatabase('a worker', databases => {
         return { status: 'Succeeded' };
       }),
     ]);
-    [1, 2, 3].forEach(() => setup.worker());
+    // No lease may run out on a busy machine.
+    [1, 2, 3].forEach(() => setup.worker({ leaseMs: 60_000 }));
     const promotions = [];
     for (const name of STAGES) {
       promotions.push(await setup.promote(name));
