@@ -17,6 +17,9 @@ import { builtInSteps } from '../../steps';
 import { engineSteps } from '../../steps/engineSteps';
 import { StepServices } from '../../steps/services';
 
+/** What the example of docs/kubernetes.md needs. */
+const ALLOWED_JOBS = { cluster: 'staging-eu', namespaces: ['shop'], serviceAccounts: ['deployer'] };
+
 /** All kinds of steps and sources that the documentation describes. */
 export async function documentedRegistry(): Promise<Registry> {
   const registry = createRegistry();
@@ -32,7 +35,7 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [
+    features: [mockServices.rootConfig.factory({ data: { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } } }),
       gitModule,
       githubModule,
       gitlabModule,
