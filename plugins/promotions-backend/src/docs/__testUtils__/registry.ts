@@ -18,7 +18,11 @@ import { engineSteps } from '../../steps/engineSteps';
 import { StepServices } from '../../steps/services';
 
 /** What the example of docs/kubernetes.md needs. */
-const ALLOWED_JOBS = { cluster: 'staging-eu', namespaces: ['shop'], serviceAccounts: ['deployer'] };
+const ALLOWED_JOBS = {
+  cluster: 'staging-eu',
+  namespaces: ['shop'],
+  serviceAccounts: ['deployer'],
+};
 
 /** All kinds of steps and sources that the documentation describes. */
 export async function documentedRegistry(): Promise<Registry> {
@@ -35,7 +39,10 @@ export async function documentedRegistry(): Promise<Registry> {
   );
   const backend = await startTestBackend({
     extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [mockServices.rootConfig.factory({ data: { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } } }),
+    features: [
+      mockServices.rootConfig.factory({
+        data: { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } },
+      }),
       gitModule,
       githubModule,
       gitlabModule,

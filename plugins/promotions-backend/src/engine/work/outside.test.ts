@@ -260,23 +260,49 @@ describeEachDatabase('tasks that call another system', databases => {
     });
   });
 
-it.each([['rests', 0], ['works', 600_000]])('clean up when their run is aborted while a step %s', async (_does, ms) => {
-setup = await setUp(databases, { promotion: { steps: [post('/promote')] }, verification: { tasks: [{ uses: 'open' }] } }, [
-runnerOf('open', async ({ signal }) => {
-await sleep(ms, undefined, { signal });
-return { status: 'Running', retryAfterMs: 600_000 };
-}, { async withdraw({ outbound, promotion }) {
-await outbound.fetch(`${server.url}/${promotion?.id}`, { method: 'DELETE' });
-} })]);
-const { id } = await setup.promote('1.0.0');
-const task = await until(async () => (await setup!.snapshot()).tasks[0]);
-await until(async () => {
-const [step] = (await setup!.store.getTask(task.id))!.steps;
-return ms ? step.startedAt : step.wakeAt;
-});
-await setup.engine.abortRun(task.runId, ADA);
-expect(await until(async () => server.asked.find(({ method }) => method === 'DELETE'))).toMatchObject({ path: `/${id}` });
-});
+  it.each([
+    ['rests', 0],
+    ['works', 600_000],
+  ])(
+    'clean up when their run is aborted while a step %s',
+    async (_does, ms) => {
+      setup = await setUp(
+        databases,
+        {
+          promotion: { steps: [post('/promote')] },
+          verification: { tasks: [{ uses: 'open' }] },
+        },
+        [
+          runnerOf(
+            'open',
+            async ({ signal }) => {
+              await sleep(ms, undefined, { signal });
+              return { status: 'Running', retryAfterMs: 600_000 };
+            },
+            {
+              async withdraw({ outbound, promotion }) {
+                await outbound.fetch(`${server.url}/${promotion?.id}`, {
+                  method: 'DELETE',
+                });
+              },
+            },
+          ),
+        ],
+      );
+      const { id } = await setup.promote('1.0.0');
+      const task = await until(async () => (await setup!.snapshot()).tasks[0]);
+      await until(async () => {
+        const [step] = (await setup!.store.getTask(task.id))!.steps;
+        return ms ? step.startedAt : step.wakeAt;
+      });
+      await setup.engine.abortRun(task.runId, ADA);
+      expect(
+        await until(async () =>
+          server.asked.find(({ method }) => method === 'DELETE'),
+        ),
+      ).toMatchObject({ path: `/${id}` });
+    },
+  );
 
   it('write what they do where it is read', async () => {
     setup = await setUp(
