@@ -59,7 +59,7 @@ async function release(version: string) {
       { kind: 'commit', name: 'source', repository: gitlab.url, commit },
     ],
   });
-  return { alias, commit };
+  return { alias };
 }
 
 /** Gives a way to look at the promotion. */
@@ -104,5 +104,50 @@ describe('a backend with GitLab', () => {
       url: `${gitlab.url}/-/merge_requests/2`,
       commit: await gitlab.head('main'),
     });
+  });
+
+  it('gates on a pipeline, follows webhooks, and reports one deployment though an answer is lost', async () => {
+    const { ci } = gitlab;
+    await start('README.md', { interval: '1h', grant: { deployments: true } });
+    const { client, events, pipeline } = backend;
+    const tell = (kind: string, attributes: object) =>
+      events.publish({
+        topic: 'gitlab',
+        eventPayload: {
+          object_kind: kind,
+          project: { web_url: gitlab.url },
+          object_attributes: attributes,
+        },
+      });
+    gitlab.intercept = (moment, asked) =>
+      moment === 'after' && /^POST .*deployments/.test(asked)
+        ? 'cut'
+        : undefined;
+    const sha = (await gitlab.head('change/one'))!;
+    ci.run(sha, 'failed');
+    const version = await release('2.0.0');
+    const decision = () =>
+      client.getDecisions(pipeline.id, {
+        stage: 'prod',
+        freight: version.alias,
+      });
+    await until(decision, 'pipeline failed');
+
+    ci.run(sha, 'success');
+    await until(
+      () => tell('pipeline', { sha }).then(decision),
+      'pipeline passed',
+    );
+    const promotion = await promote(version);
+    await until(promotion, 'waits to be merged');
+    await until(() => ci.deployments, 'running');
+
+    await gitlab.merge(1);
+    await until(async () => {
+      await tell('merge_request', { iid: 1 });
+      return ci.deployments;
+    }, 'success');
+    expect(ci.deployments).toMatchObject([{ environment: 'prod', sha }]);
+    expect(ci.environments).toEqual([{ name: 'prod', tier: 'production' }]);
   });
 });
