@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { createFreightSource } from './sources';
 import { createStepRunner } from './steps';
 import { stepOwner } from './owner';
 import {
   createMockOutbound,
+  createMockSourceContext,
   createMockStepContext,
   createMockTaskContext,
 } from './testUtils';
@@ -104,5 +106,29 @@ describe('stepOwner', () => {
       stepOwner(createMockTaskContext({ config, promotion, task })),
     ).toMatchObject({ kind: 'task', id: 't1', promotionId: 'p1' });
     expect(() => stepOwner({})).toThrow('does not belong to a promotion');
+  });
+});
+
+describe('createMockSourceContext', () => {
+  const source = createFreightSource({
+    uses: 'tags',
+    description: 'Finds nothing',
+    schema: z.strictObject({ tag: z.string().default('latest') }),
+    discover: async () => ({ artifacts: [] }),
+  });
+
+  it('has the defaults of the schema, the cursor, and no grant', async () => {
+    const context = createMockSourceContext(source, { config: {}, cursor: 7 });
+
+    expect(context).toMatchObject({ config: { tag: 'latest' }, cursor: 7 });
+    await expect(
+      context.outbound.fetch('https://example.com', {}),
+    ).rejects.toThrow('No grant');
+  });
+
+  it('refuses what the schema refuses', () => {
+    expect(() =>
+      createMockSourceContext(source, { config: { tga: 'next' } }),
+    ).toThrow('tga');
   });
 });

@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { TerminalError } from './errors';
 import { Outbound, OutboundResponse } from './outbound';
+import { ConditionSource, FreightSource, SourceContext } from './sources';
 import { StepContext } from './steps';
 
 export type {
@@ -19,6 +20,7 @@ export type {
   OutboundRequest,
   OutboundResponse,
 } from './outbound';
+export type { ConditionSource, FreightSource, SourceContext } from './sources';
 export type { StepContext } from './steps';
 
 const silentLogger: LoggerService = {
@@ -189,6 +191,27 @@ export function createMockTaskContext<TConfig>(
     promotion: promotion && { ...mockPromotion, ...promotion },
     task,
   };
+}
+
+/**
+ * A context for `discover` or `probe` of the source. Nothing is granted unless
+ * `outbound` says so; see `createMockOutbound`.
+ *
+ * @throws when the schema of the source refuses the configuration
+ * @public
+ */
+export function createMockSourceContext<TConfig>(
+  source: FreightSource<TConfig> | ConditionSource<TConfig>,
+  options: Partial<SourceContext<unknown>> & {
+    config: unknown;
+    cursor?: unknown;
+  },
+): SourceContext<TConfig> & { cursor?: unknown } {
+  const config = source.schema.parse(options.config);
+  const { pipeline, entity, logger, signal, outbound } = createMockStepContext({
+    config,
+  });
+  return { pipeline, entity, logger, signal, outbound, ...options, config };
 }
 
 /**
