@@ -30,6 +30,8 @@ catalog:
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/billing/main/catalog-info.yaml
     - type: url
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/newsletter/main/catalog-info.yaml
+    - type: url
+      target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/receipts/main/catalog-info.yaml
 
 promotions:
   workingDirectory: ${PROMOTIONS_DATA:-../../.demo}/work
@@ -46,6 +48,8 @@ promotions:
       entities: { kind: Component }
       repositories:
         - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+          allowLoopback: true
+        - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/images/*
           allowLoopback: true
       hosts:
         - host: localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
@@ -96,6 +100,10 @@ promotions:
     - name: staging-follows-dev
       entities:
         metadata.name: { $in: [checkout, search, ledger, billing] }
+      environments: [staging]
+      autoPromotion: true
+    - name: staging-follows-registry
+      entities: { metadata.name: receipts }
       environments: [staging]
       autoPromotion: true
     - name: clean-production

@@ -19,6 +19,8 @@ export interface DemoComponent {
   targets: DemoTarget[];
   /** Releases are tagged as well. */
   tagged?: boolean;
+  /** Releases are pushed to the registry as well. */
+  image?: boolean;
 }
 
 const component = (
@@ -55,6 +57,7 @@ export const components: DemoComponent[] = [
   ),
   component('ledger', [target('dev'), target('staging'), target('prod')]),
   component('billing', [target('dev'), target('staging'), target('prod')]),
+  component('receipts', [target('staging'), target('prod')], { image: true }),
   component('newsletter', []),
 ];
 

@@ -1,16 +1,19 @@
 /*
- * The demo beside Backstage: git server, simulated cluster, and releases. Ends
- * on SIGTERM and SIGINT.
+ * The demo beside Backstage: git server, registry, simulated cluster, and
+ * releases. Ends on SIGTERM and SIGINT.
  */
 import { join } from 'node:path';
 import { SimulatedCluster } from './cluster/SimulatedCluster';
-import { findComponent } from './components';
+import { components, findComponent } from './components';
 import { GitServer } from './git-server';
 import { Repositories } from './git-server/Repositories';
+import { forward, startRegistry } from './registry';
 import { releaseFleet } from './releases/fleet';
+import { pushNewestImage } from './releases/image';
 import { release } from './releases/release';
 import { Releases } from './releases/Releases';
 import { seed } from './seed/seed';
+import { sendText } from './shared/http';
 import { addresses, readSettings } from './shared/settings';
 
 async function main(): Promise<void> {
@@ -25,14 +28,27 @@ async function main(): Promise<void> {
   const root = join(dataDir, 'git');
   await seed(new Repositories(root), { git: gitPort, cluster: clusterPort });
 
+  // Nothing waits for it, and all other components work without it.
+  const registry = startRegistry(join(dataDir, 'registry'));
+  registry.catch(error => say(`Receipts gets no versions: ${error.message}`));
   const gitServer = new GitServer({
     root,
     host,
     port: gitPort,
     pushLog: join(dataDir, 'pushes.jsonl'),
     administer,
+    registry: (req, res) =>
+      registry.then(
+        ({ url }) => forward(req, res, url),
+        error => sendText(res, 503, `${error.message}\n`),
+      ),
   });
   await gitServer.start();
+  for (const { name } of components.filter(({ image }) => image)) {
+    registry
+      .then(() => pushNewestImage(git, gitServer.repositories, name), () => {})
+      .catch(error => say(`no new version: ${error.message}`));
+  }
   const simulatedCluster = new SimulatedCluster({
     stateFile: join(dataDir, 'cluster.json'),
     gitUrl: git,
@@ -61,6 +77,7 @@ async function main(): Promise<void> {
     releases.stop();
     await simulatedCluster.stop();
     await gitServer.stop();
+    await registry.then(running => running.stop(), () => {});
     process.exit(0);
   };
   process.once('SIGTERM', stop);

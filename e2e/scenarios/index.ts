@@ -14,6 +14,7 @@ import { matrix } from './matrix';
 import { people } from './people';
 import { promoting } from './promoting';
 import { refused } from './refused';
+import { registry } from './registry';
 import { tasks } from './tasks';
 import { templates } from './templates';
 
@@ -26,6 +27,7 @@ export const scenarios: Scenario[] = [
   ...environments,
   ...byEitherInput(approving),
   ...tasks,
+  registry,
   // The version that the one lets through is there for the other to fail with.
   ...byEitherInput(refused, goingBack),
   losingHealth,

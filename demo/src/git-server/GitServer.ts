@@ -26,6 +26,8 @@ export interface GitServerOptions {
   pushLog?: string;
   /** What POST /admin/<action> does. */
   administer?: Administer;
+  /** Answers below `/v2`, as a forge that has a registry does. */
+  registry?: (req: IncomingMessage, res: ServerResponse) => Promise<void>;
 }
 
 /**
@@ -84,6 +86,8 @@ export class GitServer {
     const [, kind, ...segments] = target.split('/').map(decodeSegment);
     if (kind === 'git') {
       await this.serveGit(req, res, segments, query);
+    } else if (kind === 'v2' && this.options.registry) {
+      await this.options.registry(req, res);
     } else if (req.method === 'POST' && kind === 'admin') {
       await this.answerAdmin(req, res, segments[0]);
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {

@@ -2,6 +2,7 @@ import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DemoComponent } from '../components';
 import { Author, commitAndPush } from '../shared/commit';
+import { pushImage } from './image';
 
 /** A version that has been pushed. */
 export interface Release {
@@ -36,7 +37,7 @@ const CHANGES = [
  */
 export async function release(
   gitUrl: string,
-  { name, tagged }: DemoComponent,
+  { name, tagged, image }: DemoComponent,
 ): Promise<Release> {
   const result = { version: '', subject: '' };
   const commit = await commitAndPush(
@@ -61,7 +62,11 @@ export async function release(
   if (!commit) {
     throw new Error(`The next version of ${name} changed nothing.`);
   }
-  return { component: name, commit, ...result };
+  const released = { component: name, commit, ...result };
+  if (image) {
+    await pushImage(gitUrl, released);
+  }
+  return released;
 }
 
 /** Every fifth has something new, the others mend. */

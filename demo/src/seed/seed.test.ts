@@ -22,7 +22,7 @@ function check(text: string) {
       ),
     ),
     conditionSources: new Map([['http', kind]]),
-    freightSources: new Map([['git', kind]]),
+    freightSources: new Map([['git', kind], ['image', kind]]),
   });
 }
 

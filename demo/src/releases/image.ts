@@ -1,0 +1,28 @@
+import { Repositories } from '../git-server/Repositories';
+import { ImageRepository } from '../registry';
+import { git } from '../shared/git';
+
+/** Builds and pushes the image of a commit, as CI would, unless it is there. */
+export async function pushImage(
+  gitUrl: string,
+  { component, version, commit }: { component: string; version: string; commit: string },
+): Promise<void> {
+  const repository = new ImageRepository(`${gitUrl}/v2/images/${component}`);
+  if (!(await repository.has(version))) {
+    await repository.image(version, {
+      labels: {
+        'org.opencontainers.image.source': `${gitUrl}/git/${component}.git`,
+        'org.opencontainers.image.revision': commit,
+        'org.opencontainers.image.version': version,
+      },
+    });
+  }
+}
+
+/** The same for what is on the main branch. */
+export async function pushNewestImage(gitUrl: string, repositories: Repositories, component: string): Promise<void> {
+  const call = { cwd: repositories.directory(component) };
+  const commit = (await git(['rev-parse', 'main'], call)).trim();
+  const version = (await git(['show', `${commit}:src/version.txt`], call)).trim();
+  await pushImage(gitUrl, { component, version, commit });
+}
