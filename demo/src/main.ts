@@ -46,7 +46,10 @@ async function main(): Promise<void> {
   await gitServer.start();
   for (const { name } of components.filter(({ image }) => image)) {
     registry
-      .then(() => pushNewestImage(git, gitServer.repositories, name), () => {})
+      .then(
+        () => pushNewestImage(git, gitServer.repositories, name),
+        () => {},
+      )
       .catch(error => say(`no new version: ${error.message}`));
   }
   const simulatedCluster = new SimulatedCluster({
@@ -77,7 +80,10 @@ async function main(): Promise<void> {
     releases.stop();
     await simulatedCluster.stop();
     await gitServer.stop();
-    await registry.then(running => running.stop(), () => {});
+    await registry.then(
+      running => running.stop(),
+      () => {},
+    );
     process.exit(0);
   };
   process.once('SIGTERM', stop);

@@ -8,10 +8,17 @@ export const registry: Scenario = {
   name: 'an image in a registry becomes a version with its commit, is verified in staging, and goes to production by request',
   async run({ demo, person }) {
     const receipts = new Versions(demo, 'receipts');
-    await until('staging has the first image', async () => (await receipts.stage('staging')).current.length > 0);
+    await until(
+      'staging has the first image',
+      async () => (await receipts.stage('staging')).current.length > 0,
+    );
     const freight = await receipts.newTo('staging');
     const [image, commit] = freight.artifacts;
-    if (image.kind !== 'image' || commit?.kind !== 'commit' || !commit.subject) {
+    if (
+      image.kind !== 'image' ||
+      commit?.kind !== 'commit' ||
+      !commit.subject
+    ) {
       throw new Error(`No image with its commit: ${JSON.stringify(freight)}`);
     }
     const rita = await person('rita');
@@ -30,7 +37,10 @@ export const registry: Scenario = {
     await receipts.verified(freight, 'prod');
     await withClone(demo, 'receipts-deploy', async clone => {
       const values = await clone.read('prod/values.yaml');
-      expectTrue(values.includes(`@${image.digest}`), `the digest is in ${values}`);
+      expectTrue(
+        values.includes(`@${image.digest}`),
+        `the digest is in ${values}`,
+      );
     });
   },
 };

@@ -5,9 +5,14 @@ import { startRegistry } from './startRegistry';
 
 it('says in one line what to install where there is no registry', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'registry-'));
-  const env = jest.replaceProperty(process, 'env', { ...process.env, PATH: folder });
+  const env = jest.replaceProperty(process, 'env', {
+    ...process.env,
+    PATH: folder,
+  });
   try {
-    await expect(startRegistry(folder)).rejects.toThrow(/^.*apt install docker-registry.*$/);
+    await expect(startRegistry(folder)).rejects.toThrow(
+      /^.*apt install docker-registry.*$/,
+    );
   } finally {
     env.restore();
     await rm(folder, { recursive: true });

@@ -5,7 +5,11 @@ import { git } from '../shared/git';
 /** Builds and pushes the image of a commit, as CI would, unless it is there. */
 export async function pushImage(
   gitUrl: string,
-  { component, version, commit }: { component: string; version: string; commit: string },
+  {
+    component,
+    version,
+    commit,
+  }: { component: string; version: string; commit: string },
 ): Promise<void> {
   const repository = new ImageRepository(`${gitUrl}/v2/images/${component}`);
   if (!(await repository.has(version))) {
@@ -20,9 +24,15 @@ export async function pushImage(
 }
 
 /** The same for what is on the main branch. */
-export async function pushNewestImage(gitUrl: string, repositories: Repositories, component: string): Promise<void> {
+export async function pushNewestImage(
+  gitUrl: string,
+  repositories: Repositories,
+  component: string,
+): Promise<void> {
   const call = { cwd: repositories.directory(component) };
   const commit = (await git(['rev-parse', 'main'], call)).trim();
-  const version = (await git(['show', `${commit}:src/version.txt`], call)).trim();
+  const version = (
+    await git(['show', `${commit}:src/version.txt`], call)
+  ).trim();
   await pushImage(gitUrl, { component, version, commit });
 }

@@ -22,7 +22,10 @@ function check(text: string) {
       ),
     ),
     conditionSources: new Map([['http', kind]]),
-    freightSources: new Map([['git', kind], ['image', kind]]),
+    freightSources: new Map([
+      ['git', kind],
+      ['image', kind],
+    ]),
   });
 }
 
