@@ -56,6 +56,8 @@ export const candidate = defineSuite({
   }),
   expect: z.strictObject({
     promote: z.string().nullable().optional(),
+    /** What is promoted, of all origins. */
+    all: z.array(z.string()).optional(),
     reason: z
       .enum(['policy', 'current', 'failed', 'hold', 'inFlight', 'none'])
       .nullable()
@@ -98,6 +100,7 @@ export const candidate = defineSuite({
       candidates.find(({ promote }) => promote !== null) ?? candidates[0];
     return {
       promote: chosen?.promote ?? null,
+      all: candidates.flatMap(({ promote }) => promote ?? []),
       reason: chosen?.reason ?? null,
     };
   },

@@ -69,13 +69,14 @@ function stepMark({ idempotencyKey }: Marked): string {
  */
 function placeMark(context: Marked, sourceBranch: string): string {
   const { pipeline, stage, target, task, freight } = context;
-  const [promoted] = stepOwner(context).freight;
+  const promoted = stepOwner(context).freight;
   const place = [
     pipeline.id,
     stage.name,
     target?.name,
     task?.name,
-    freight.find(({ id }) => id === promoted)?.origin,
+    // One member alone must not close the request of a set.
+    ...promoted.map(one => freight.find(({ id }) => id === one)?.origin),
     sourceBranch,
   ];
   const hash = createHash('sha256').update(JSON.stringify(place));

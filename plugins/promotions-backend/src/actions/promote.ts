@@ -25,6 +25,12 @@ export function registerPromote(
           pipeline: pipelineId(z),
           stage: stageName(z),
           freight: freightName(z),
+          with: z
+            .array(freightName(z))
+            .optional()
+            .describe(
+              'Freight of other origins that goes with it, or none goes',
+            ),
           reason: z.string().optional().describe('Reason, for the timeline'),
           dryRun: z.boolean().optional(),
           request: z.boolean().optional(),

@@ -6,11 +6,16 @@ import {
   FreightWithStatus,
   isControlFlow,
   PipelineSnapshot,
+  type PreviewRequest,
   Stage,
   StageGate,
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
-import { originName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  inStageOrder,
+  memberName,
+  originName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './rules';
 
 /*
@@ -59,14 +64,46 @@ export function assertHasSteps(stage: Stage): void {
 export function findFreight(
   snapshot: PipelineSnapshot,
   idOrAlias: string,
+  field = 'freight',
 ): FreightWithStatus {
   const found = freightNamed(snapshot, idOrAlias);
   if (!found) {
     throw new InputError(
-      `freight: the pipeline has no freight with the id or alias ${idOrAlias}.`,
+      `${field}: the pipeline has no freight with the id or alias ${idOrAlias}.`,
     );
   }
   return found;
+}
+
+/** Ids or aliases of all freight that a request names. */
+export function namedIn(request: PreviewRequest): string[] {
+  return [request.freight, ...(request.with ?? [])];
+}
+
+/**
+ * The freight that a promotion is to carry, in the order of the stage.
+ *
+ * @throws InputError
+ */
+export function findMembers(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  request: PreviewRequest,
+): FreightWithStatus[] {
+  const members = [findFreight(snapshot, request.freight)];
+  request.with?.forEach((name, n) => {
+    const member = findFreight(snapshot, name, `with[${n}]`);
+    const same = members.find(({ origin }) => origin === member.origin);
+    if (same) {
+      throw new InputError(
+        `with[${n}]: the promotion already has ${memberName(
+          same,
+        )}. Name at most one version of each origin.`,
+      );
+    }
+    members.push(member);
+  });
+  return inStageOrder(stage, members);
 }
 
 /**

@@ -1,6 +1,7 @@
 import {
   BoardStage,
   FreightWithStatus,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
@@ -25,8 +26,9 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
     stage.run?.freight,
     stage.autoPromotion.candidate,
-    stage.suggestion?.freight,
-    stage.rollback?.freight,
+    ...[stage.suggestion, stage.rollback]
+      .flatMap(decision => (decision ? memberDecisions(decision) : []))
+      .map(({ freight }) => freight),
     ...(stage.failures ?? []).map(failure => failure.freight),
   ];
 }

@@ -1,8 +1,8 @@
 import {
-  decide,
+  decideTogether,
   endStep,
-  isPassedOver,
   FileDiff,
+  isPassedOver,
   newPromotion,
   Preview,
   PreviewRequest,
@@ -15,8 +15,9 @@ import { PipelineAccess, readSnapshot } from '../engine/changePipeline';
 import {
   assertActive,
   assertHasSteps,
-  findFreight,
+  findMembers,
   findStage,
+  namedIn,
 } from '../engine/lookUp';
 import { advance } from '../engine/work/advance';
 import { definitionOf, ofPromotion, saidBy, Work } from '../engine/work/work';
@@ -75,12 +76,13 @@ export class Previewer {
   ): Promise<Work> {
     const { access } = this.options;
     const snapshot = await readSnapshot(access, pipelineId, {
-      freight: [request.freight],
+      freight: namedIn(request),
       toShow: true,
     });
     const now = access.now();
     const stage = findStage(snapshot, request.stage);
-    const freight = findFreight(snapshot, request.freight);
+    const members = findMembers(snapshot, stage, request);
+    const [freight, ...others] = members;
     assertHasSteps(stage);
     assertActive(snapshot);
     const { ref } = actor;
@@ -89,8 +91,9 @@ export class Previewer {
       pipelineId,
       stage,
       freight,
+      with: others,
       current: snapshot.current,
-      decision: decide({ snapshot, stage, freight, now, actor: ref }),
+      decision: decideTogether({ snapshot, stage, members, now, actor: ref }),
       trigger: actor.kind,
       requestedBy: ref,
       now,

@@ -199,7 +199,15 @@ export async function previewPromotion(
     await caller.assertInStage(promotionCreatePermission, summary, stage);
   }
   const freight = asked?.freight.id ?? request.freight;
-  return previewer.preview(id, { ...request, freight }, caller.actor);
+  // An approver sees the set that was requested, and no other.
+  const others = asked
+    ? asked.promotion?.freight.filter(one => one !== freight)
+    : request.with;
+  return previewer.preview(
+    id,
+    { ...request, freight, with: others },
+    caller.actor,
+  );
 }
 
 /** @throws NotAllowedError */

@@ -57,15 +57,17 @@ export async function readPromotedRevisions(
       's.left_outside',
     );
   return rows.flatMap(row => {
-    const [freight] = fromJson<string[]>(row.freight);
-    return fromJson<OutsideRevision[]>(row.left_outside).map(left =>
-      compact({
-        ...left,
-        promotionId: row.id,
-        stage: row.stage,
-        target: optional(row.target),
-        freight,
-      }),
+    const members = fromJson<string[]>(row.freight);
+    return fromJson<OutsideRevision[]>(row.left_outside).flatMap(left =>
+      members.map(freight =>
+        compact({
+          ...left,
+          promotionId: row.id,
+          stage: row.stage,
+          target: optional(row.target),
+          freight,
+        }),
+      ),
     );
   });
 }

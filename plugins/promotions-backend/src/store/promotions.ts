@@ -8,7 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { keyIn } from './dialect';
+import { isPostgres, keyIn } from './dialect';
 import { isEnding } from './difference';
 import { fromCursor, toPage } from './paging';
 import { fromJson, Millis, NOT_HELD, toJson } from './rows';
@@ -22,6 +22,16 @@ import { add } from './insertTogether';
 /** The same set of freight has the same key, in whatever order it is named. */
 function freightKey(freight: string[]): string {
   return [...new Set(freight)].sort().join(',');
+}
+
+/** For `where`: the promotion carries several freight. @internal */
+export const IS_SET = "freight_key like '%,%'";
+
+/** For `where`: the promotion, by its alias, carries the freight in the column. @internal */
+export function carries(tx: Knex, promotion: string, column: string): string {
+  return isPostgres(tx)
+    ? `${column} = any(string_to_array(${promotion}.freight_key, ','))`
+    : `${column} in (select value from json_each(${promotion}.freight))`;
 }
 
 /**

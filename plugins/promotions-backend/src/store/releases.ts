@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
+import { carries } from './promotions';
 import { Part, readTogether, sortedBy } from './readTogether';
 import { runs } from './tables/runs';
 import { Row } from './tables/Table';
@@ -36,7 +37,7 @@ export async function readFollowed(
   const freight = [...new Set(released.flatMap(one => one.freight))];
   const found = await readTogether(tx, {
     runs: partOfFollowing(tx, pipelineId, { ids, stages, freight }),
-    rollbacks: partOfRollbacks(tx, pipelineId, ids),
+    rollbacks: partOfRollbacks(tx, pipelineId, released),
   });
   for (const row of sortedBy(found.runs, ['started_at', 'id'])) {
     const run = runs.fromRow(row);
@@ -83,10 +84,15 @@ interface RollbackRow {
 function partOfRollbacks(
   tx: Knex,
   pipelineId: string,
-  ids: string[],
+  released: Promotion[],
 ): Part<RollbackRow> {
+  const ids = released.map(({ id }) => id);
   const freightOf = (promotion: string, as: string) =>
-    `join freight as ${as} on ${as}.pipeline_id = ${promotion}.pipeline_id and ${as}.id = ${promotion}.freight_key`;
+    `join freight as ${as} on ${as}.pipeline_id = ${promotion}.pipeline_id and ${carries(
+      tx,
+      promotion,
+      `${as}.id`,
+    )}`;
   const next = tx('promotions as later')
     .joinRaw(freightOf('later', 'brought'))
     .whereRaw('later.pipeline_id = released.pipeline_id')
@@ -108,10 +114,11 @@ function partOfRollbacks(
       'released.id as released_id',
       'gone.id',
       'gone.sort_key',
+      'gone.origin',
       next.as('next_id'),
     )
     // Without it PostgreSQL may look for the next one anew for each row it joins.
-    .limit(ids.length);
+    .limit(released.flatMap(({ freight }) => freight).length);
   return {
     columns: ['released_id', 'reason', 'trigger', 'requested_by'],
     rows: tx.from(
@@ -119,6 +126,7 @@ function partOfRollbacks(
         .from(replaced.as('gone'))
         .join('promotions as back', 'back.id', 'gone.next_id')
         .joinRaw(freightOf('back', 'come'))
+        .whereRaw('come.origin = gone.origin')
         .where(either =>
           either
             .whereRaw('back.rollback_of = gone.id')

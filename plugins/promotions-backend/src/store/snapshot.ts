@@ -125,7 +125,7 @@ export async function readSnapshot(
     ...partsOf(tx, row, shown),
     runs: partOfRuns(tx, id, stages, shown),
     tasks: partOfTasks(tx, id),
-    ended: partOfEnded(tx, id, stages, shown),
+    ended: partOfEnded(tx, id, stages, shown, pipeline.origins.length > 1),
     earlierStays: partOfEarlierStays(tx, id, [
       ...current,
       ...inFlight.flatMap(promotion =>

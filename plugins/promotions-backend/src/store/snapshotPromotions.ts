@@ -1,6 +1,7 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn, tableOfKeys } from './dialect';
+import { IS_SET } from './promotions';
 import { Part } from './readTogether';
 import { promotions } from './tables/promotions';
 import { Row } from './tables/Table';
@@ -18,7 +19,8 @@ export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
 /**
  * The newest of each stage that has ended, the newest of each stage that went
  * back to earlier freight, and the newest of each stage and freight, of the
- * freight given or all.
+ * freight given or all. Sets are not found by their members: of them as many of
+ * the newest are read as there is freight.
  *
  * @internal
  */
@@ -27,6 +29,7 @@ export function partOfEnded(
   pipelineId: string,
   stages: string[],
   freight: string[] | undefined,
+  mayHaveSets = false,
 ): Part<Row> {
   const ofEachFreight = tx('promotions')
     .where({ pipeline_id: pipelineId })
@@ -37,6 +40,22 @@ export function partOfEnded(
   if (freight) {
     ofEachFreight.where(keyIn(tx, 'freight_key', freight));
   }
+  const sets =
+    freight && mayHaveSets
+      ? [
+          tx
+            .from(
+              tx('promotions')
+                .where({ pipeline_id: pipelineId })
+                .whereRaw(`${ENDED} and ${IS_SET}`)
+                .orderBy('id', 'desc')
+                .limit(freight.length * stages.length)
+                .select('id')
+                .as('sets'),
+            )
+            .select('id'),
+        ]
+      : [];
   const ofEachStage = (which: string) =>
     tx
       .from(tableOfKeys(tx, 'each_stage', stages))
@@ -57,7 +76,7 @@ export function partOfEnded(
       tx
         .from(ofEachFreight)
         .select('id')
-        .union([ofEachStage(ENDED), ofEachStage(ENDED_ROLLBACK)]),
+        .union([ofEachStage(ENDED), ofEachStage(ENDED_ROLLBACK), ...sets]),
     ),
   };
 }

@@ -6,6 +6,7 @@ import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { newId } from './ids';
 import { fromCursor, toPage } from './paging';
+import { carries, IS_SET } from './promotions';
 import {
   compact,
   fromOptionalJson,
@@ -104,7 +105,21 @@ export async function listTimeline(
     );
   }
   if (query.freight !== undefined) {
-    select.where({ freight_id: query.freight });
+    // Entries about the promotion of a set name its first member only.
+    const sets: string[] = await tx('promotions as p')
+      .where({ pipeline_id: pipelineId })
+      .whereRaw(`${IS_SET} and ${carries(tx, 'p', '?')}`, [query.freight])
+      .pluck('p.id');
+    select.where(either => {
+      either.where({ freight_id: query.freight });
+      if (sets.length > 0) {
+        either.orWhere(ofSet =>
+          ofSet
+            .where(keyIn(tx, 'promotion_id', sets))
+            .whereRaw("kind like 'promotion.%'"),
+        );
+      }
+    });
   }
   if (query.cursor !== undefined) {
     select.where('id', '<', fromCursor(query.cursor, ['string'])[0]);

@@ -79,7 +79,7 @@ export class Selection {
    */
   inFlight(
     origin: string,
-    candidate?: FreightWithStatus,
+    candidate?: FreightWithStatus | FreightWithStatus[],
   ): Promotion | undefined {
     return this.index.promotions(this.stage.name).find(
       promotion =>

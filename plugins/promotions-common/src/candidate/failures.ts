@@ -10,6 +10,7 @@ import {
 } from '../model';
 import { compareInstants, compareText } from '../time/instant';
 import { newestAsked } from './Selection';
+import { takenBackBy } from './takenBack';
 
 /**
  * Freight whose latest attempt in a stage failed, newest failure first; also
@@ -100,9 +101,9 @@ function lossOf(
   const [rollback] = index
     .promotions(stage.name)
     .filter(
-      ({ rollbackOf, createdAt }) =>
-        rollbackOf === freight.id &&
-        (since === undefined || compareInstants(createdAt, since) > 0),
+      one =>
+        takenBackBy(index, one).includes(freight.id) &&
+        (since === undefined || compareInstants(one.createdAt, since) > 0),
     )
     .sort(newestAsked);
   return (

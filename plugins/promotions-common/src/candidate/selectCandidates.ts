@@ -1,5 +1,7 @@
 import { CandidateReason } from '../api';
+import { decideTogether } from '../decision/together';
 import { freightVersion, versionsIn } from '../freight';
+import { memberName, setName } from '../freight/name';
 import { hasRunFailed } from '../lifecycle';
 import {
   AutoPromotion,
@@ -12,6 +14,8 @@ import { own } from '../support/own';
 import { listed, personName, sentence } from '../support/sentences';
 import { chooseFreight } from './choose';
 import { Selection } from './Selection';
+import { nextTogether } from './together';
+import { whyNot } from './whyNot';
 
 /**
  * What automatic promotion does about one origin of a stage.
@@ -55,10 +59,14 @@ export function selectCandidates(options: {
   const selection = new Selection(options);
   const { stage, snapshot } = options;
   const policy = own(snapshot.autoPromotion, stage.name);
+  const ofSet =
+    stage.promotion.together && !switchedOff(selection, policy)
+      ? outcomeOfSet(selection, options)
+      : undefined;
   return stage.freight.map(request => ({
     origin: request.origin,
     ...(policy?.policy === undefined ? {} : { policy: policy.policy }),
-    ...outcome(selection, policy, request),
+    ...(ofSet?.(request) ?? outcome(selection, policy, request)),
   }));
 }
 
@@ -84,6 +92,63 @@ function outcome(
   return passedOver
     ? { promote: null, candidate, ...passedOver }
     : { promote: candidate, candidate, message };
+}
+
+type Options = Parameters<typeof selectCandidates>[0];
+
+/** What keeps one member back keeps all back. Undefined: nothing is new. */
+function outcomeOfSet(
+  selection: Selection,
+  options: Options,
+): ((request: FreightRequest) => Outcome) | undefined {
+  const { snapshot, stage } = options;
+  const members = nextTogether(snapshot, stage);
+  if (members.length === 0) {
+    return undefined;
+  }
+  const message = `${stage.name} takes ${setName(members)} next.`;
+  const tried = members.map(member => behind(selection, member, message));
+  const passedOver =
+    [
+      ...stage.freight.map(({ origin }) => held(selection, origin)),
+      ...stage.freight.map(({ origin }) =>
+        inFlight(selection, origin, members),
+      ),
+    ].find(Boolean) ??
+    notReady(selection, options, members) ??
+    // One new member may be the fix for the others.
+    (tried.every(Boolean) ? tried[0] : undefined);
+  return ({ origin }) => {
+    const id = members.find(member => member.origin === origin)?.id ?? null;
+    const candidate = id ?? selection.current(origin)?.id ?? null;
+    return passedOver
+      ? { promote: null, candidate, ...passedOver }
+      : { promote: id, candidate, message, ...(!id && { reason: 'current' }) };
+  };
+}
+
+function notReady(
+  selection: Selection,
+  options: Options,
+  members: FreightWithStatus[],
+): PassedOver | undefined {
+  const { stage } = options;
+  const missing = stage.freight.find(
+    ({ origin }) =>
+      !selection.current(origin) &&
+      !members.some(member => member.origin === origin),
+  );
+  if (missing) {
+    return {
+      reason: 'none',
+      message: `${stage.name} takes its origins together, and waits for a version of ${missing.origin}.`,
+    };
+  }
+  const decision = decideTogether({ ...options, members });
+  const [member] = members.filter(({ id }) => id === decision.freight);
+  return decision.verdict === 'Eligible'
+    ? undefined
+    : { reason: 'none', message: whyNot(memberName(member), decision) };
 }
 
 /** Why a candidate is not promoted. */
@@ -129,7 +194,7 @@ function held(
 function inFlight(
   selection: Selection,
   origin: string,
-  candidate: FreightWithStatus | undefined,
+  candidate: FreightWithStatus | FreightWithStatus[] | undefined,
 ): PassedOver | undefined {
   const { index, stage } = selection;
   const promotion = selection.inFlight(origin, candidate);

@@ -1,7 +1,10 @@
+import { decideTogether } from '../decision/together';
 import { compareFreight, freightVersion } from '../freight';
+import { memberName, setName } from '../freight/name';
 import { Decision, FreightWithStatus, PipelineSnapshot, Stage } from '../model';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
+import { nextTogether } from './together';
 import { upToDate, whyNot } from './whyNot';
 
 /**
@@ -24,7 +27,7 @@ export interface Suggestion {
  * the newest one that can be requested; else the newest one, whose decision
  * says why not; where nothing is newer, what the stage runs. What failed there
  * last is named only where nothing else is newer. Undefined when there is no
- * freight that it requests.
+ * freight that it requests. A stage with `together` offers its next set.
  *
  * @public
  */
@@ -37,6 +40,18 @@ export function suggestFreight(options: {
 }): Suggestion | undefined {
   const selection = new Selection(options);
   const { stage } = options;
+  const members = stage.promotion.together
+    ? nextTogether(options.snapshot, stage)
+    : [];
+  if (members.length > 1) {
+    const decision = decideTogether({ ...options, members });
+    const [freight] = members.filter(({ id }) => id === decision.freight);
+    const message =
+      decision.verdict === 'Eligible'
+        ? `${setName(members)} may enter ${stage.name}.`
+        : whyNot(memberName(freight), decision);
+    return { freight, decision, current: false, message };
+  }
   const origins = stage.freight.map(({ origin }) => origin);
   const newer = withoutFailed(
     options,

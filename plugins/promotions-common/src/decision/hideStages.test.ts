@@ -1,3 +1,4 @@
+import { aPromotion } from '../__testUtils__/builders';
 import { Decision, Gate, Requirement } from '../model';
 import { hideStages, NamedStage, stagesOfGate } from './hideStages';
 
@@ -92,4 +93,32 @@ it.each<[Partial<Gate>, string[]]>([
   [{ kind: 'wait', duration: 1 }, []],
 ])('a gate asks about stages: %j', (gate, stages) => {
   expect(stagesOfGate(gate as Gate).map(({ stage }) => stage)).toEqual(stages);
+});
+
+describe('the decision for a set', () => {
+  it('names hidden stages for none of its members', () => {
+    const { decision: own } = aPromotion('prod', 'f1', 'Pending');
+    const told = hideStages(
+      {
+        ...own,
+        with: [
+          {
+            ...own,
+            requirements: [
+              {
+                id: 'up',
+                kind: 'condition',
+                status: 'Met',
+                message: 'vault is well.',
+                who: ['vault'],
+              },
+            ],
+          },
+        ],
+      },
+      () => true,
+    );
+    expect(told.with?.[0].requirements).toHaveLength(1);
+    expect(JSON.stringify(told)).not.toContain('vault');
+  });
 });

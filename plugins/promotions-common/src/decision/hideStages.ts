@@ -30,6 +30,14 @@ const SENTENCES: Record<Requirement['status'], string> = {
  * @public
  */
 export function hideStages(decision: Decision, isHidden: IsHidden): Decision {
+  const own = hideInMember(decision, isHidden);
+  const others = decision.with?.map(other => hideInMember(other, isHidden));
+  return others?.some((other, n) => other !== decision.with?.[n])
+    ? { ...own, with: others }
+    : own;
+}
+
+function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
   const requirements = decision.requirements.map(requirement =>
     withoutStages(requirement, isHidden),
   );

@@ -9,3 +9,4 @@ export { compares, type Comparisons } from '../gates/condition/comparison';
 export { isFreezeOver } from '../gates/freeze';
 export { overridesInForce } from './overrides';
 export { toldHere } from './toldHere';
+export * from './together';

@@ -14,6 +14,11 @@ export interface DeploymentRecord
   reached?: string;
   /** Nothing of its origin has been deployed to the stage since. */
   latest: boolean;
+  /**
+   * Id of the promotion, for the further members of a set. A set counts once;
+   * these only keep track of their origins, under a `promotionId` of their own.
+   */
+  partOf?: string;
 }
 
 /** What a stage run says about its deployment. @public */
@@ -87,15 +92,27 @@ export function withDeployment(
     ...(kind === 'rollback' ? failed(one, 'rolledBack') : one),
     latest: false,
   });
+  const committedAt =
+    kind === 'change' ? oldestCommit(freight, known, reached) : undefined;
+  const first = records.find(
+    one => one.promotionId === entered.promotionId && one.origin !== origin,
+  );
+  const joined = (one: DeploymentRecord) =>
+    one === first && one.kind !== 'rollback' && kind === 'change'
+      ? { ...one, kind, committedAt: [one.committedAt, committedAt].sort()[0] }
+      : one;
   return [
-    ...records.map(one => (one === previous ? replaced(one) : one)),
+    ...records.map(one => (one === previous ? replaced(one) : joined(one))),
     {
       ...entered,
+      ...(first && {
+        promotionId: `${first.promotionId}/${origin}`,
+        partOf: first.promotionId,
+      }),
       origin,
       version: freightVersion(freight),
       kind,
-      committedAt:
-        kind === 'change' ? oldestCommit(freight, known, reached) : undefined,
+      committedAt,
       reached: reached?.id,
       latest: true,
     },
@@ -109,16 +126,26 @@ export function withProgress(
   { live, verified, failure }: DeploymentProgress,
   now: string,
 ): DeploymentRecord[] {
-  const own = records.find(one => one.promotionId === promotionId);
+  const own = recordsOf(records, promotionId);
   return records.map(record => {
-    const next = record === own && live ? goneLive(record, now) : record;
-    if (record === own && failure) {
+    const next = own.includes(record) && live ? goneLive(record, now) : record;
+    if (own.includes(record) && failure) {
       return failed(next, failure);
     }
-    return verified && next.origin === own?.origin && isUnrestored(next)
+    return verified &&
+      own.some(({ origin }) => origin === next.origin) &&
+      isUnrestored(next)
       ? { ...next, restoreTimeMs: between(next.at, now) }
       : next;
   });
+}
+
+/** One for each freight that the promotion brought. @public */
+export function recordsOf(
+  records: DeploymentRecord[],
+  promotionId: string,
+): DeploymentRecord[] {
+  return records.filter(one => (one.partOf ?? one.promotionId) === promotionId);
 }
 
 function kindOf(

@@ -1,5 +1,6 @@
 import { commitOf, freightId, outsideLikeness, shortHash } from '../freight';
 import { likenessTo } from '../freight/revision';
+import { cameTogether } from '../freight/together';
 import {
   Artifact,
   FreightWithStatus,
@@ -147,9 +148,22 @@ function byArtifact(
   }
   const meant = freight.filter((_, index) => named[index] === best);
   const [one, ...others] = promotedAmong(snapshot, stage, meant) ?? meant;
-  return others.length > 0
+  return others.length > 0 && !isOneSet(snapshot, stage, [one, ...others])
     ? { kind: 'ambiguous', freight: [one, ...others] }
-    : { kind: 'freight', freight: one, also: [] };
+    : { kind: 'freight', freight: one, also: others };
+}
+
+/** An image and its chart often have the same version. */
+function isOneSet(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: FreightWithStatus[],
+): boolean {
+  const ids = freight.map(({ id }) => id);
+  return (
+    ids.every(id => isBeingPromoted(snapshot, stage, id)) ||
+    cameTogether(snapshot.current, stage.name, ids)
+  );
 }
 
 /**

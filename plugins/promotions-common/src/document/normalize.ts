@@ -92,6 +92,7 @@ export function normalizeStage(
       ),
       manual: promotion.manual ?? false,
       ...(promotion.forEachTarget && { forEachTarget: true }),
+      ...(promotion.together && { together: true }),
     },
     ...normalizePhases(stage, context.bundles),
   };

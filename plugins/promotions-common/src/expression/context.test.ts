@@ -212,7 +212,7 @@ describe('gateContext', () => {
     );
   };
 
-  it('knows the freight that would enter, and none of other origins', () => {
+  it('gives a check no freight of other origins', () => {
     expect(() => see('freight.origins.app.alias')).toThrow(
       "There is no 'freight.origins.app' here. There are none.",
     );

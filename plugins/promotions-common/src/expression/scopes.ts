@@ -19,7 +19,7 @@ export const gateScope: ExpressionScope = {
     'conditions',
     'upstream',
   ],
-  // A decision is about one freight; what the stage has of others may change.
+  // The answer to a check is kept for one freight, whatever goes with it.
   members: { [ORIGINS]: [] },
 };
 

@@ -1,4 +1,5 @@
 import { Freight } from '../model';
+import { listed } from '../support/sentences';
 import { artifactVersion } from './artifact';
 
 /**
@@ -68,4 +69,40 @@ export function versionIn(
   id: string,
 ): string {
   return versionsIn(snapshot, [id])[0];
+}
+
+/** What a sentence calls a member of a set: `chart 2.0.1`. @public */
+export function memberName(freight: Freight): string {
+  return `${freight.origin} ${freightVersion(freight)}`;
+}
+
+/** What a promotion carries: `1.2.0`, or `app 1.2.0 and chart 2.0.1`. @public */
+export function setName(members: readonly Freight[]): string {
+  return members.length === 1
+    ? freightVersion(members[0])
+    : listed(members.map(memberName));
+}
+
+/** As {@link setName}, by id. @public */
+export function setNameIn(
+  snapshot: { freight: readonly Freight[] },
+  ids: readonly string[],
+): string {
+  const found = ids.flatMap(
+    id => snapshot.freight.find(known => known.id === id) ?? [],
+  );
+  return found.length === ids.length
+    ? setName(found)
+    : listed(versionsIn(snapshot, ids));
+}
+
+/** Names for what is replaced and what replaces it, which tell them apart. @internal */
+export function namesOfChange(
+  snapshot: { freight: readonly Freight[] },
+  from: readonly string[],
+  to: readonly string[],
+): string[] {
+  return to.length > 1
+    ? [setNameIn(snapshot, from), setNameIn(snapshot, to)]
+    : versionsIn(snapshot, [...from, ...to]);
 }

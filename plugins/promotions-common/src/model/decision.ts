@@ -112,7 +112,7 @@ export const verdictSchema = z.enum(['Eligible', 'Waiting', 'Blocked']);
 export type Verdict = z.infer<typeof verdictSchema>;
 
 /** @public */
-export const decisionFields = {
+export const memberDecisionFields = {
   stage: text,
   freight: text,
   at: timestamp.describe('The instant that it was taken for.'),
@@ -128,6 +128,22 @@ export const decisionFields = {
   eligibleAt: timestamp
     .nullable()
     .describe('Earliest instant at which time alone makes it Eligible.'),
+};
+
+/** The answer for one freight of a set. @public */
+export type MemberDecision = Fields<typeof memberDecisionFields>;
+
+const memberDecision: Schema<MemberDecision> = z.object(memberDecisionFields);
+
+/** @public */
+export const decisionFields = {
+  ...memberDecisionFields,
+  with: z
+    .array(memberDecision)
+    .optional()
+    .describe(
+      'Of a set of freight: the decisions for its other members. None of them is further from entering than this one, so `verdict` holds for the set.',
+    ),
 };
 
 /**

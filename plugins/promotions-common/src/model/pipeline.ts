@@ -232,6 +232,8 @@ export interface Stage {
     manual: boolean;
     /** The steps are run once for each target, one after the other. */
     forEachTarget?: boolean;
+    /** Policies promote what is new of all origins as one set. */
+    together?: boolean;
   };
   /** What has to succeed, in parallel, before freight is verified. */
   verification?: {

@@ -140,7 +140,11 @@ export const promotionFields = {
   id: text,
   pipelineId: text,
   stage: text,
-  freight: z.array(text).describe('Freight ids; today always one.'),
+  freight: z
+    .array(text)
+    .describe(
+      'Ids of the freight, at most one of each origin. It goes together or not at all.',
+    ),
   phase: promotionPhaseSchema,
   message: text
     .optional()

@@ -99,6 +99,8 @@ export interface PipelineSnapshot {
   /** What dependency gates of this pipeline look at. */
   dependencies: DependencyState[];
   people: PeopleDirectory;
+  /** Ids of the set of freight that is being decided about. Never stored. */
+  together?: string[];
   /** What has happened since it was read, for whoever stores it. */
   appended?: Appended;
 }

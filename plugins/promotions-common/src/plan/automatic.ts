@@ -1,5 +1,6 @@
 import { selectCandidates } from '../candidate';
-import { freightVersion } from '../freight';
+import { decideTogether } from '../decision';
+import { setName } from '../freight/name';
 import { isControlFlow } from '../model';
 import { noChanges, PassChanges } from './changes';
 import { PassContext, policyActor } from './context';
@@ -14,8 +15,16 @@ export function planAutomatic(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot, now } = context;
   for (const stage of snapshot.pipeline.stages.filter(s => !isControlFlow(s))) {
-    for (const candidate of selectCandidates({ snapshot, stage, now })) {
-      const freight = snapshot.freight.find(f => f.id === candidate.promote);
+    const candidates = selectCandidates({ snapshot, stage, now });
+    const sets = stage.promotion.together
+      ? [candidates]
+      : candidates.map(one => [one]);
+    for (const set of sets) {
+      const [candidate] = set;
+      const members = set.flatMap(
+        ({ promote }) => snapshot.freight.find(f => f.id === promote) ?? [],
+      );
+      const [freight, ...others] = members;
       if (!freight) {
         continue;
       }
@@ -25,8 +34,15 @@ export function planAutomatic(context: PassContext): PassChanges {
         pipelineId: snapshot.pipelineId,
         stage,
         freight,
+        with: others,
         current: snapshot.current,
-        decision: context.decide(stage, freight, requestedBy),
+        decision: decideTogether({
+          snapshot,
+          stage,
+          members,
+          now,
+          requestedBy,
+        }),
         trigger: 'policy',
         requestedBy,
         now,
@@ -39,9 +55,9 @@ export function planAutomatic(context: PassContext): PassChanges {
         stage: stage.name,
         freight: freight.id,
         promotionId: created.promotion.id,
-        message: `Policy ${candidate.policy} promotes ${freightVersion(
-          freight,
-        )} to ${stage.name}.`,
+        message: `Policy ${candidate.policy} promotes ${setName(members)} to ${
+          stage.name
+        }.`,
         data: {
           policy: candidate.policy,
           decision: created.promotion.decision,

@@ -85,8 +85,10 @@ export function planPass<S extends PipelineSnapshot>(options: {
       snapshot = applyToSnapshot(snapshot, planned);
     }
   };
-  // Freight moves on by at least one stage a round.
-  const rounds = snapshot.pipeline.stages.length + 2;
+  // Freight moves on by at least one stage a round; a target that had
+  // nothing to change learns of one member of a set a round.
+  const { stages, origins } = snapshot.pipeline;
+  const rounds = stages.length + Math.max(1, origins.length) + 1;
   const settle = () => {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;

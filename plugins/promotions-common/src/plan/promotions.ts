@@ -22,6 +22,8 @@ export function newPromotion(options: {
   pipelineId: string;
   stage: Stage;
   freight: Freight;
+  /** Freight of other origins that goes with it. */
+  with?: Freight[];
   /** What the stages run now. */
   current: CurrentFreight[];
   decision: Decision;
@@ -32,11 +34,12 @@ export function newPromotion(options: {
   rollbackOf?: string;
   now: Date;
 }): NewPromotion {
+  const members = [options.freight, ...(options.with ?? [])];
   const promotion: Promotion = {
     id: options.id,
     pipelineId: options.pipelineId,
     stage: options.stage.name,
-    freight: [options.freight.id],
+    freight: members.map(({ id }) => id),
     phase: 'Pending',
     priority: 0,
     reason: options.reason,
@@ -60,7 +63,8 @@ export function newPromotion(options: {
     replaces: options.current
       .filter(
         c =>
-          c.stage === options.stage.name && c.origin === options.freight.origin,
+          c.stage === options.stage.name &&
+          members.some(({ origin }) => origin === c.origin),
       )
       .map(c => c.freight),
   };

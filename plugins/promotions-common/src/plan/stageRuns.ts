@@ -1,5 +1,6 @@
 import { withoutDrift } from '../deployments/reports';
 import { freightVersion, versionIn } from '../freight';
+import { currentSets } from '../freight/together';
 import { isUnfinished, isVerifiedIn, TASK_PHASES, tasksOf } from '../lifecycle';
 import { hasFailure } from '../lifecycle/tasks';
 import {
@@ -15,6 +16,7 @@ import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { ENGINE_ACTOR, isRunOf, PassContext } from './context';
 import { RunProgress, runOn } from './runOn';
+import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
 
 /**
@@ -61,28 +63,9 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
         stage.targets.some(({ name }) => name === target.target),
     )
     .map(target => settleDrift(target, current, changes));
-  const active: RunProgress[] = [];
-  for (const entry of current) {
-    const existing = runs.find(run => isRunOf(run, entry));
-    const progress = runOn(context, {
-      stage,
-      targets,
-      run: existing ? goOn(context, existing) : startRun(context, entry),
-      healthChecks: entry.healthChecks,
-    });
-    active.push(progress);
-    if (
-      !existing ||
-      JSON.stringify(existing) !== JSON.stringify(progress.run)
-    ) {
-      changes.runs.push(progress.run);
-    }
-    changes.tasksCreated.push(...progress.tasksCreated);
-    changes.tasksUpdated.push(...progress.tasksUpdated);
-    changes.timeline.push(...progress.timeline);
-    verify(context, entry, progress, changes);
-    changes.timeline.push(...told(context, existing, progress));
-  }
+  const active = currentSets(current, stage).map(set =>
+    planSet(context, { stage, set, targets }, changes),
+  );
   supersede(
     context,
     runs.filter(run => !current.some(entry => isRunOf(run, entry))),
@@ -94,18 +77,62 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   );
 }
 
+/** What came together is deployed and verified as one. */
+function planSet(
+  context: PassContext,
+  {
+    stage,
+    set,
+    targets,
+  }: { stage: Stage; set: CurrentFreight[]; targets: TargetState[] },
+  changes: PassChanges,
+): RunProgress {
+  const known = set.map(entry =>
+    context.snapshot.runs.find(run => isRunOf(run, entry)),
+  );
+  const fresh = set.filter((_, n) => !known[n]);
+  const ids = runIds(fresh, context.newId);
+  const runs = set.map(
+    (entry, n) =>
+      known[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)]),
+  );
+  const lead = leadingRun({ runs, current: set }, runs[0]);
+  const progress = runOn(context, {
+    stage,
+    targets: targetsOfSet(targets, set, lead),
+    run: goOn(context, lead),
+    healthChecks: set[runs.indexOf(lead)].healthChecks,
+  });
+  changes.tasksCreated.push(...progress.tasksCreated);
+  changes.tasksUpdated.push(...progress.tasksUpdated);
+  changes.timeline.push(...progress.timeline);
+  set.forEach((entry, n) => {
+    const run = { ...progress.run, id: runs[n].id, freight: entry.freight };
+    if (JSON.stringify(known[n]) !== JSON.stringify(run)) {
+      changes.runs.push(run);
+    }
+    verify(context, entry, { ...progress, run }, changes);
+    changes.timeline.push(...told(context, known[n], { ...progress, run }));
+  });
+  return progress;
+}
+
 /**
  * Its tasks are made of the document as it is when they begin. They may reach
  * what the stage belonged to when somebody promoted to it, and no more.
  */
-function startRun(context: PassContext, entry: CurrentFreight): StageRun {
+function startRun(
+  context: PassContext,
+  entry: CurrentFreight,
+  id: string,
+): StageRun {
   const { pipeline, promotions } = context.snapshot;
   const { environment } =
     (entry.promotionId === undefined
       ? pipeline.stages.find(({ name }) => name === entry.stage)
-      : promotions.find(({ id }) => id === entry.promotionId)) ?? {};
+      : promotions.find(one => one.id === entry.promotionId)) ?? {};
   return {
-    id: context.newId(),
+    id,
     stage: entry.stage,
     freight: entry.freight,
     promotionId: entry.promotionId,

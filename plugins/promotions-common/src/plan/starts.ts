@@ -1,5 +1,6 @@
+import { decideTogether, memberDecisions } from '../decision';
 import { toldHere } from '../decision/toldHere';
-import { versionIn, versionsIn } from '../freight';
+import { memberName, namesOfChange, setNameIn } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
 import { isSuperseding, supersedingActor } from '../steps/superseding';
 import { noChanges, PassChanges } from './changes';
@@ -55,9 +56,9 @@ export function planStarts(context: PassContext): PassChanges {
           stage,
           freight: promotion.freight[0],
           promotionId: promotion.id,
-          message: `The promotion of ${versionIn(
+          message: `The promotion of ${setNameIn(
             snapshot,
-            promotion.freight[0],
+            promotion.freight,
           )} to ${stage} started.`,
           data: { decision },
         });
@@ -73,7 +74,9 @@ export function planStarts(context: PassContext): PassChanges {
         givenWay = true;
         supersede(changes, context, running, promotion);
       }
-      const message = moved ? toldMoved(stage) : whyPending(stage, decision);
+      const message = moved
+        ? toldMoved(stage)
+        : whyPending(snapshot, stage, decision);
       if (
         promotion.message !== message ||
         (decision && waitsUntil(decision) !== waitsUntil(promotion.decision))
@@ -99,7 +102,16 @@ function toldMoved(stage: string): string {
   return `${stage} belongs to another environment than when the promotion was requested. Abort it, and promote again.`;
 }
 
-function whyPending(stage: string, decision: Decision | undefined): string {
+function whyPending(
+  snapshot: PipelineSnapshot,
+  stage: string,
+  decision: Decision | undefined,
+): string {
+  const member =
+    decision?.with && snapshot.freight.find(f => f.id === decision.freight);
+  if (member && decision.verdict !== 'Eligible') {
+    return `${memberName(member)}: ${waitingFor(decision)}`;
+  }
   return decision
     ? waitingFor(decision)
     : `The pipeline no longer has a stage ${stage} to promote to. Abort the promotion, or declare the stage again.`;
@@ -112,10 +124,11 @@ function supersede(
   running: Promotion,
   newer: Promotion,
 ): void {
-  const [before, after] = versionsIn(snapshot, [
-    running.freight[0],
-    newer.freight[0],
-  ]);
+  const [before, after] = namesOfChange(
+    snapshot,
+    running.freight,
+    newer.freight,
+  );
   const message = `Superseded by ${after}.`;
   changes.promotionsUpdated.push({
     id: running.id,
@@ -147,14 +160,17 @@ function hasMoved(
 
 /** Undefined where the stage is gone, or promotes nothing any more. */
 function decisionOf(
-  { snapshot, decide }: PassContext,
+  { snapshot, now }: PassContext,
   stageName: string,
   promotion: Promotion,
 ): Decision | undefined {
   const stage = snapshot.pipeline.stages.find(s => s.name === stageName);
-  const freight = snapshot.freight.find(f => f.id === promotion.freight[0]);
-  return stage && !isControlFlow(stage) && freight
-    ? decide(stage, freight, promotion.requestedBy)
+  const { freight, requestedBy } = promotion;
+  const members = freight.flatMap(
+    id => snapshot.freight.find(f => f.id === id) ?? [],
+  );
+  return stage && !isControlFlow(stage) && members.length === freight.length
+    ? decideTogether({ snapshot, stage, members, now, requestedBy })
     : undefined;
 }
 
@@ -162,9 +178,11 @@ function decisionOf(
 function locksOf(
   snapshot: PipelineSnapshot,
   stageName: string,
-  { requirements }: Decision,
+  decision: Decision,
 ): string[] {
-  const met = requirements.filter(({ status }) => status === 'Met');
+  const met = memberDecisions(decision)
+    .flatMap(({ requirements }) => requirements)
+    .filter(({ status }) => status === 'Met');
   const locks = snapshot.pipeline.stages
     .filter(({ name }) => name === stageName)
     .flatMap(stage => met.map(({ id }) => gateOf(snapshot, stage, 'lock', id)));

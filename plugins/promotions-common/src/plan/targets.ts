@@ -117,11 +117,28 @@ function readAgain({ snapshot }: PassContext, place: Place): Told | undefined {
   const isNews =
     reading.freight === undefined
       ? reading.drift && !drift
-      : reading.freight !== before;
+      : reading.freight !== before ||
+        tellsMoreOfSet(snapshot, known, reading.target);
   // Only an event makes freight, as it comes.
   return reading.target && isNews && !reading.creates
     ? { state: reading.target, message: reading.message }
     : undefined;
+}
+
+/** A set may begin with freight that was there before, and bring other. */
+function tellsMoreOfSet(
+  { promotions }: PipelineSnapshot,
+  known: TargetState,
+  read: TargetState | undefined,
+): boolean {
+  return promotions.some(
+    ({ stage, freight }) =>
+      stage === known.stage &&
+      freight[0] === known.freight &&
+      freight.some(
+        id => read && reportAbout(read, id) && !reportAbout(known, id),
+      ),
+  );
 }
 
 /**

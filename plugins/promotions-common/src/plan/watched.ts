@@ -1,5 +1,7 @@
 import { assessAvailability } from '../availability/assess';
 import { suggestFreight } from '../candidate';
+import { nextTogether } from '../candidate/together';
+import { decideTogether, memberDecisions } from '../decision';
 import { snapshotIndex } from '../decision/SnapshotIndex';
 import { compareFreight } from '../freight';
 import { isVerifiedIn } from '../lifecycle';
@@ -8,6 +10,7 @@ import {
   FreightRequest,
   FreightWithStatus,
   isControlFlow,
+  type PipelineSnapshot,
   Stage,
 } from '../model';
 import { own } from '../support/own';
@@ -46,9 +49,12 @@ export function watchedDecisions(context: PassContext): Watched[] {
   return context.snapshot.pipeline.stages.flatMap(stage => {
     const pending = watchPending(context, stage);
     const known = new Set(pending.map(({ freight }) => freight.id));
-    const moving = stage.freight.flatMap(request =>
-      watchMoving(context, stage, request, known),
-    );
+    const moving =
+      stage.promotion.together && !isControlFlow(stage)
+        ? watchNextSet(context, stage, known)
+        : stage.freight.flatMap(request =>
+            watchMoving(context, stage, request, known),
+          );
     return [...pending, ...withSuggested(context, stage, pending, moving)];
   });
 }
@@ -61,20 +67,75 @@ function watchPending(context: PassContext, stage: Stage): Watched[] {
   return index
     .promotions(stage.name)
     .filter(({ phase }) => phase === 'Pending')
-    .flatMap(promotion => {
-      const freight = index.freight(promotion.freight[0]);
-      return freight
-        ? [
-            {
-              stage,
-              freight,
-              decision: context.decide(stage, freight, promotion.requestedBy),
-              next: true,
-              checked: true,
-            },
-          ]
-        : [];
+    .flatMap(({ freight, requestedBy }) =>
+      watchSet(
+        context,
+        stage,
+        freight.flatMap(id => index.freight(id) ?? []),
+        requestedBy,
+      ),
+    );
+}
+
+function watchSet(
+  { snapshot, now }: PassContext,
+  stage: Stage,
+  members: FreightWithStatus[],
+  requestedBy: string,
+): Watched[] {
+  if (members.length === 0) {
+    return [];
+  }
+  return memberDecisions(
+    decideTogether({ snapshot, stage, members, now, requestedBy }),
+  ).flatMap(decision =>
+    members
+      .filter(({ id }) => id === decision.freight)
+      .map(freight => ({
+        stage,
+        freight,
+        decision,
+        next: true,
+        checked: true,
+      })),
+  );
+}
+
+/** What a policy would promote together. */
+function watchNextSet(
+  context: PassContext,
+  stage: Stage,
+  pending: ReadonlySet<string>,
+): Watched[] {
+  const { snapshot, now } = context;
+  if (
+    !stage.freight.every(({ origin }) => isAutomatic(snapshot, stage, origin))
+  ) {
+    return [];
+  }
+  const by = policyActor(own(snapshot.autoPromotion, stage.name)?.policy);
+  return watchSet(context, stage, nextTogether(snapshot, stage), by)
+    .filter(({ freight }) => !pending.has(freight.id))
+    .map(watched => {
+      const { available } = assessAvailability(
+        stage,
+        watched.freight,
+        now.getTime(),
+      );
+      return { ...watched, next: available, checked: available };
     });
+}
+
+function isAutomatic(
+  { holds, autoPromotion }: PipelineSnapshot,
+  stage: Stage,
+  origin: string,
+): boolean {
+  return (
+    !stage.promotion.manual &&
+    own(autoPromotion, stage.name)?.enabled === true &&
+    !holds.some(hold => hold.stage === stage.name && hold.origin === origin)
+  );
 }
 
 /**
@@ -133,14 +194,7 @@ function movingFreight(
   if (isControlFlow(stage)) {
     return requested.filter(f => !isVerifiedIn(f.status, stage.name));
   }
-  const held = snapshot.holds.some(
-    hold => hold.stage === stage.name && hold.origin === origin,
-  );
-  if (
-    held ||
-    stage.promotion.manual ||
-    !own(snapshot.autoPromotion, stage.name)?.enabled
-  ) {
+  if (!isAutomatic(snapshot, stage, origin)) {
     return [];
   }
   const current = index.freight(index.current(stage.name, origin) ?? '');
@@ -175,19 +229,23 @@ function withSuggested(
     return moving;
   }
   const suggestion = suggestFreight({ snapshot, stage, now });
-  if (
-    !suggestion ||
-    suggestion.current ||
-    pending.some(({ freight }) => freight.id === suggestion.freight.id)
-  ) {
+  if (!suggestion || suggestion.current) {
     return moving;
   }
-  const { freight, decision } = suggestion;
-  const known = moving.find(watched => watched.freight.id === freight.id);
-  if (known) {
-    return moving.map(watched =>
-      watched === known ? { ...watched, checked: true } : watched,
-    );
-  }
-  return [...moving, { stage, freight, decision, next: false, checked: true }];
+  const offered = memberDecisions(suggestion.decision).filter(
+    decision => !pending.some(({ freight }) => freight.id === decision.freight),
+  );
+  const isOffered = ({ freight }: Watched) =>
+    offered.some(decision => decision.freight === freight.id);
+  return [
+    ...moving.map(watched =>
+      isOffered(watched) ? { ...watched, checked: true } : watched,
+    ),
+    ...offered.flatMap(decision => {
+      const freight = snapshotIndex(snapshot).freight(decision.freight);
+      return freight && !moving.some(known => known.freight.id === freight.id)
+        ? { stage, freight, decision, next: false, checked: true }
+        : [];
+    }),
+  ];
 }

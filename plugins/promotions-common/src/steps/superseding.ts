@@ -45,7 +45,7 @@ export function supersededBy({
 export function givesWay(
   snapshot: Known,
   promotion: Promotion,
-  { origin }: Pick<Freight, 'origin'>,
+  ...newer: Array<Pick<Freight, 'origin'>>
 ): boolean {
   const { stage, phase, freight, startedAt = '' } = promotion;
   const open = snapshot.conditions.filter(
@@ -60,7 +60,13 @@ export function givesWay(
   return (
     phase === 'Running' &&
     promotion.abortRequestedBy === undefined &&
-    freightOf(snapshot, promotion)?.origin === origin &&
+    // Nothing of a set is left behind.
+    freight.every(id =>
+      newer.some(
+        ({ origin }) =>
+          origin === snapshot.freight.find(f => f.id === id)?.origin,
+      ),
+    ) &&
     open.length > 0 &&
     open.every(
       ({ source, reason }) => WAITING.includes(source) && reason !== 'Merging',
@@ -82,9 +88,8 @@ export function isSuperseding(
   const later =
     compareInstants(pending.createdAt, running.createdAt) ||
     compareText(pending.id, running.id);
-  const freight = freightOf(snapshot, pending);
   return (
-    later > 0 && freight !== undefined && givesWay(snapshot, running, freight)
+    later > 0 && givesWay(snapshot, running, ...freightOf(snapshot, pending))
   );
 }
 
@@ -96,20 +101,25 @@ export function isSuperseding(
  */
 export function mayOvertake(
   snapshot: Known,
-  candidate: Freight,
+  candidate: Freight | Freight[],
   inFlight: Promotion,
 ): boolean {
   const before = freightOf(snapshot, inFlight);
+  const members = [candidate].flat();
+  const order = members.map(member => {
+    const other = before.find(({ origin }) => origin === member.origin);
+    return other ? compareFreight(member, other) : -1;
+  });
   return (
-    before !== undefined &&
-    compareFreight(candidate, before) < 0 &&
-    givesWay(snapshot, inFlight, candidate)
+    order.some(n => n < 0) &&
+    order.every(n => n <= 0) &&
+    givesWay(snapshot, inFlight, ...members)
   );
 }
 
 function freightOf(
   { freight }: Pick<PipelineSnapshot, 'freight'>,
   promotion: Promotion,
-): Freight | undefined {
-  return freight.find(({ id }) => id === promotion.freight[0]);
+): Freight[] {
+  return freight.filter(({ id }) => promotion.freight.includes(id));
 }

@@ -36,10 +36,12 @@ export function useBreakGlass(options: {
   pipelineId: string;
   stage: string;
   freight: string;
+  /** Ids of what goes with it; only for who may promote. */
+  with?: string[];
   /** Without a response where there was nothing to promote. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
-  const { pipelineId, stage, freight, onDone } = options;
+  const { pipelineId, stage, freight, with: others, onDone } = options;
   const api = useApi(promotionsApiRef);
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [refusal, setRefusal] = useState<Decision>();
@@ -48,6 +50,10 @@ export function useBreakGlass(options: {
   const asked = usePolling({
     key: `${pipelineId} ${stage} ${freight}`,
     load: async () => {
+      if (others) {
+        const request = { stage, freight, with: others, dryRun: true };
+        return (await api.createPromotion(pipelineId, request)).decision;
+      }
       const { items } = await api.getDecisions(pipelineId, { stage, freight });
       return items.find(item => item.stage === stage);
     },
@@ -73,7 +79,7 @@ export function useBreakGlass(options: {
               pipelineId,
               // It waits for what is left to people and time, as a check that
               // was not asked before may need a moment.
-              { ...about, override: gates, request: true },
+              { ...about, with: others, override: gates, request: true },
               { idempotencyKey },
             ),
           );
@@ -88,7 +94,7 @@ export function useBreakGlass(options: {
         refresh();
       }
     },
-    [api, pipelineId, stage, freight, idempotencyKey, onDone, refresh],
+    [api, pipelineId, stage, freight, others, idempotencyKey, onDone, refresh],
   );
 
   const { data } = asked;

@@ -1,6 +1,8 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   Decision,
+  jointDecision,
+  memberDecisions,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
@@ -15,12 +17,18 @@ export function useDecisionNow(
 ): Polled<{ decision: Decision | undefined }> {
   const api = useApi(promotionsApiRef);
   const { pipeline, stage } = promotion;
-  const [freight] = promotion.freight;
   const polled = usePolling({
-    key: `${pipeline.id} ${stage} ${freight}`,
+    key: `${pipeline.id} ${stage} ${promotion.freight.join()}`,
     load: async () => {
-      const { items } = await api.getDecisions(pipeline.id, { stage, freight });
-      return { decision: items.find(item => item.stage === stage) };
+      const answers = await Promise.all(
+        promotion.freight.map(freight =>
+          api.getDecisions(pipeline.id, { stage, freight }),
+        ),
+      );
+      const found = answers.flatMap(
+        ({ items }) => items.find(item => item.stage === stage) ?? [],
+      );
+      return { decision: found.length > 0 ? jointDecision(found) : undefined };
     },
     interval: () => EVERY,
     same: (a, b) => withoutInstant(a) === withoutInstant(b),
@@ -30,5 +38,7 @@ export function useDecisionNow(
 }
 
 function withoutInstant({ decision }: { decision: Decision | undefined }) {
-  return JSON.stringify({ ...decision, at: '' });
+  return JSON.stringify(
+    decision && memberDecisions(decision).map(own => ({ ...own, at: '' })),
+  );
 }

@@ -40,9 +40,11 @@ export function usePromote(options: {
   pipelineId: string;
   stage: string;
   freight: string;
+  /** Ids of what goes with it. Another list is asked about anew. */
+  with?: string[];
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
-  const { pipelineId, stage, freight, onDone } = options;
+  const { pipelineId, stage, freight, with: others, onDone } = options;
   const api = useApi(promotionsApiRef);
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [decision, setDecision] = useState<Decision>();
@@ -54,10 +56,14 @@ export function usePromote(options: {
 
   useEffect(() => {
     let gone = false;
+    setDecision(undefined);
+    setError(undefined);
+    setChanged(false);
     api
       .createPromotion(pipelineId, {
         stage,
         freight,
+        with: others,
         dryRun: true,
         request: true,
       })
@@ -82,7 +88,7 @@ export function usePromote(options: {
     return () => {
       gone = true;
     };
-  }, [api, pipelineId, stage, freight]);
+  }, [api, pipelineId, stage, freight, others]);
 
   const submit = useCallback(
     async (reason: string) => {
@@ -96,6 +102,7 @@ export function usePromote(options: {
             {
               stage,
               freight,
+              with: others,
               reason: reason.trim() || undefined,
               // Who wants it to go at once hears when it cannot any more.
               ...(offer === 'request' && { request: true }),
@@ -113,7 +120,7 @@ export function usePromote(options: {
         setBusy(false);
       }
     },
-    [api, pipelineId, stage, freight, offer, idempotencyKey, onDone],
+    [api, pipelineId, stage, freight, others, offer, idempotencyKey, onDone],
   );
 
   return { decision, steps, offer, changed, error, busy, submit };

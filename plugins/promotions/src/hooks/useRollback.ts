@@ -13,7 +13,12 @@ export function useRollback(pipelineId: string) {
   const [stage, setStage] = useState<string>();
   const rollBack = useCallback(
     async (
-      about: { stage: string; freight: string; reason: string },
+      about: {
+        stage: string;
+        freight: string;
+        with?: string[];
+        reason: string;
+      },
       onDone: (response: CreatePromotionResponse) => void,
     ) => {
       setStage(about.stage);

@@ -5,6 +5,7 @@ import {
   Promotion,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
+import { companionsIn } from './together';
 
 export type BulkAction = BulkQuery['action'];
 
@@ -77,6 +78,7 @@ export async function carryOut(
     {
       stage,
       freight,
+      with: companionsIn(row.decision, freight),
       reason: comment,
       request: row.offer === 'request',
       replaces: row.replaces?.id ?? null,

@@ -97,7 +97,8 @@ export function rolledBackFrom(
         other.promotion.stage === promotion.stage &&
         other.promotion.phase === 'Succeeded',
     )
-    .flatMap(other => freightById.get(other.promotion.freight[0]) ?? [])
+    .flatMap(other => other.promotion.freight)
+    .flatMap(id => freightById.get(id) ?? [])
     .find(other => other.origin === freight?.origin);
   return freight && before && compareFreight(freight, before) > 0
     ? before.id

@@ -54,6 +54,12 @@ export const promotionTexts = {
     back: 'Back',
     reason: 'Reason',
     reasonHelp: 'Optional. Shown in the history.',
+    together: 'Together with {{origin}}',
+    togetherKeep: 'Keep {{freight}}',
+    togetherNone: 'No version',
+    togetherChanges: 'Changes of {{origin}}',
+    togetherHint:
+      'It is promoted together with versions of other origins, or not at all. The changes to files include them.',
     promote: 'Promote',
     rollback: 'Roll back',
     cancel: 'Cancel',

@@ -1,6 +1,7 @@
 import { CreatePromotionRequest } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../callers';
 import { EngineSnapshot, PipelineAccess } from '../changePipeline';
+import { namedIn } from '../lookUp';
 import { withGatesOverridden } from './overrideGates';
 
 /**
@@ -19,19 +20,22 @@ export function breakGlass(
   },
 ): EngineSnapshot {
   const { request, actor, now, promotionId } = options;
-  const { stage, freight, override: gates, reason = '' } = request;
+  const { stage, override: gates, reason = '' } = request;
   if (!gates) {
     return snapshot;
   }
   const { maxDurationMs } = configured.overrides;
   const expiresAt = new Date(now.getTime() + maxDurationMs).toISOString();
-  const { next = snapshot } = withGatesOverridden(snapshot, {
-    request: { stage, freight, gates, reason, expiresAt },
-    actor,
-    now,
-    maxDurationMs,
-    field: 'override',
-    promotionId,
-  });
-  return next;
+  return namedIn(request).reduce(
+    (before, freight) =>
+      withGatesOverridden(before, {
+        request: { stage, freight, gates, reason, expiresAt },
+        actor,
+        now,
+        maxDurationMs,
+        field: 'override',
+        promotionId,
+      }).next ?? before,
+    snapshot,
+  );
 }

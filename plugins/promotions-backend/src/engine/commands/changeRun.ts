@@ -5,6 +5,7 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  leadingRun,
   tell,
   withRuns,
   withTaskUpdates,
@@ -31,7 +32,11 @@ export async function changeRun(
   await changePipeline(access, pipelineId, (snapshot, now) => {
     // What the snapshot does not have is over, and does not change any more.
     const run = snapshot.runs.find(({ id }) => id === runId) ?? stored;
-    const { runs, tasksUpdated, timeline } = decide(snapshot, run, now);
+    const { runs, tasksUpdated, timeline } = decide(
+      snapshot,
+      leadingRun(snapshot, run),
+      now,
+    );
     const after = withTaskUpdates(withRuns(snapshot, runs), tasksUpdated);
     return { next: tell(after, ...timeline), result: undefined };
   });

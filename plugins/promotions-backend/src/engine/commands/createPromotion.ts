@@ -1,10 +1,11 @@
 import {
   CreatePromotionRequest,
   CreatePromotionResponse,
-  decide,
+  decideTogether,
   Decision,
   freightVersion,
   FreightWithStatus,
+  memberDecisions,
   newPromotion,
   PromotionRefusedError,
   promotionSteps,
@@ -12,6 +13,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   mayNotEnter,
+  memberName,
+  setName,
   tell,
   withNewPromotions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -27,12 +30,18 @@ import {
   assertActive,
   assertHasSteps,
   findFreight,
+  findMembers,
   findStage,
+  namedIn,
 } from '../lookUp';
 import { withOutcomes } from '../outcomes';
 import { assertReplaces } from './assertReplaces';
 import { breakGlass } from './breakGlass';
-import { openPromotion, promotionOfKey } from './existingPromotion';
+import {
+  assertNonePending,
+  openPromotion,
+  promotionOfKey,
+} from './existingPromotion';
 import { holdAfter } from './holds';
 
 /**
@@ -57,9 +66,9 @@ export async function createPromotion(
     now: Date,
   ): Promise<Change<CreatePromotionResponse>> => {
     const stage = findStage(before, request.stage);
-    const freight = findFreight(before, request.freight);
+    const members = findMembers(before, stage, request);
     assertHasSteps(stage);
-    const wanted = { stage: stage.name, freight: freight.id };
+    const wanted = { stage: stage.name, freight: members.map(({ id }) => id) };
     const retried = request.dryRun
       ? undefined
       : await promotionOfKey(access, before, wanted, idempotencyKey);
@@ -69,10 +78,12 @@ export async function createPromotion(
     const snapshot = retried
       ? before
       : breakGlass(access, before, { request, actor, now, promotionId });
-    const decision = decide({
+    const decision = decideTogether({
       snapshot,
       stage,
-      freight,
+      members,
+      // A member may be running in a promotion of somebody else.
+      requestedBy: existing ? undefined : actor.ref,
       now,
       actor: actor.ref,
     });
@@ -88,7 +99,7 @@ export async function createPromotion(
     if (existing) {
       const isHelped = snapshot !== before && existing.phase === 'Pending';
       if (isHelped) {
-        assertAccepted(freight, decision, request);
+        assertAccepted(members, decision, request);
       }
       return {
         ...(isHelped && { next: snapshot }),
@@ -96,13 +107,14 @@ export async function createPromotion(
       };
     }
     assertActive(snapshot);
-    assertReplaces(snapshot, freight, request);
-    assertAccepted(freight, decision, request);
+    assertNonePending(snapshot, stage.name, members);
+    assertReplaces(snapshot, findFreight(snapshot, request.freight), request);
+    assertAccepted(members, decision, request);
     return create({
       id: promotionId,
       snapshot,
       stage,
-      freight,
+      members,
       decision,
       steps,
       request,
@@ -112,7 +124,7 @@ export async function createPromotion(
     });
   };
   const response = await changePipeline(access, pipelineId, decideOn, {
-    freight: [request.freight],
+    freight: namedIn(request),
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
       count(access, error.decision);
@@ -141,7 +153,7 @@ function create(options: {
   id: string;
   snapshot: EngineSnapshot;
   stage: Stage;
-  freight: FreightWithStatus;
+  members: FreightWithStatus[];
   decision: Decision;
   steps: CreatePromotionResponse['steps'];
   request: CreatePromotionRequest;
@@ -149,12 +161,14 @@ function create(options: {
   idempotencyKey?: string;
   now: Date;
 }): Change<CreatePromotionResponse> {
-  const { snapshot, stage, freight, decision, actor, now } = options;
+  const { snapshot, stage, members, decision, actor, now } = options;
+  const [freight, ...others] = members;
   const created = newPromotion({
     id: options.id,
     pipelineId: snapshot.pipelineId,
     stage,
     freight,
+    with: others,
     current: snapshot.current,
     decision,
     trigger: actor.kind,
@@ -175,16 +189,19 @@ function create(options: {
     promotionId: created.promotion.id,
     message:
       decision.verdict === 'Eligible'
-        ? `The promotion of ${freightVersion(freight)} to ${
+        ? `The promotion of ${setName(members)} to ${stage.name} was requested.`
+        : `The promotion of ${setName(members)} to ${
             stage.name
-          } was requested.`
-        : `The promotion of ${freightVersion(freight)} to ${
-            stage.name
-          } was requested. It starts as soon as the version may enter.`,
+          } was requested. It starts as soon as ${
+            others.length > 0 ? 'all of them' : 'the version'
+          } may enter.`,
     data: { reason, decision },
   });
   return {
-    next: holdAfter(told, stage, freight, actor, now),
+    next: members.reduce(
+      (next, member) => holdAfter(next, stage, member, actor, now),
+      told,
+    ),
     result: {
       outcome: 'created',
       promotion: created.promotion,
@@ -200,15 +217,18 @@ function create(options: {
  * @throws PromotionRefusedError
  */
 function assertAccepted(
-  freight: FreightWithStatus,
+  members: FreightWithStatus[],
   decision: Decision,
   { request }: CreatePromotionRequest,
 ): void {
   const { verdict } = decision;
   if (verdict !== 'Eligible' && !(request === true && verdict === 'Waiting')) {
-    throw new PromotionRefusedError(
-      mayNotEnter(freightVersion(freight), decision),
-      decision,
+    const nameOf = members.length > 1 ? memberName : freightVersion;
+    const why = members.flatMap(member =>
+      memberDecisions(decision)
+        .filter(own => own.freight === member.id && own.verdict !== 'Eligible')
+        .map(own => mayNotEnter(nameOf(member), own)),
     );
+    throw new PromotionRefusedError(why.join(' '), decision);
   }
 }

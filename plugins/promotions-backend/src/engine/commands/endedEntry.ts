@@ -4,10 +4,7 @@ import {
   Promotion,
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  listed,
-  versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { setNameIn } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** That a promotion has ended, whether or not it had begun. */
 export function endedEntry(
@@ -16,8 +13,8 @@ export function endedEntry(
   end: { phase: PromotionPhase; actor: string; at: string; message?: string },
 ): Appended['timeline'][number] {
   const { phase, actor, at, message } = end;
-  const versions = versionsIn(snapshot, promotion.freight);
-  const what = `the promotion of ${listed(versions)} to ${promotion.stage}`;
+  const versions = setNameIn(snapshot, promotion.freight);
+  const what = `the promotion of ${versions} to ${promotion.stage}`;
   // Whether the release succeeds is told by what follows.
   const ended =
     phase === 'Succeeded'

@@ -1,14 +1,19 @@
 import { ConflictError } from '@backstage/errors';
 import {
+  type Freight,
   PipelineSnapshot,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPromotionEnded,
+  memberName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../changePipeline';
 
 interface Wanted {
   stage: string;
-  freight: string;
+  /** Id, or those of a set. */
+  freight: string | string[];
 }
 
 /**
@@ -45,5 +50,34 @@ export function openPromotion(
 }
 
 function isWanted(promotion: Promotion, { stage, freight }: Wanted): boolean {
-  return promotion.stage === stage && promotion.freight.includes(freight);
+  return (
+    promotion.stage === stage &&
+    [freight].flat().every(id => promotion.freight.includes(id))
+  );
+}
+
+/**
+ * Freight waits in one promotion at a time: else a member could go without its
+ * set, by approvals and overrides that were given for the set.
+ *
+ * @throws ConflictError
+ */
+export function assertNonePending(
+  { promotions }: PipelineSnapshot,
+  stage: string,
+  members: Freight[],
+): void {
+  for (const member of members) {
+    const pending = promotions.find(
+      one =>
+        one.phase === 'Pending' && isWanted(one, { stage, freight: member.id }),
+    );
+    if (pending) {
+      throw new ConflictError(
+        `${memberName(member)} already waits for ${stage} in the promotion ${
+          pending.id
+        }. Abort that first.`,
+      );
+    }
+  }
 }

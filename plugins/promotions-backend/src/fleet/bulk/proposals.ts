@@ -3,6 +3,7 @@ import {
   Decision,
   FreightWithStatus,
   InboxItem,
+  memberDecisions,
   PipelineSnapshot,
   Stage,
   stageFailures,
@@ -11,6 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightVersions,
+  setNameIn,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { whyUnsettled } from '../../engine/commands/assertReplaces';
@@ -121,7 +123,9 @@ export function nothing({ stage }: Situation, message: string): Proposal {
 }
 
 export function promotion(here: Situation, decision: Decision): Proposal {
-  const message = whyUnsettled(here.snapshot, decision);
+  const message = memberDecisions(decision)
+    .map(own => whyUnsettled(here.snapshot, own))
+    .find(Boolean);
   return {
     ...change(here, decision),
     ...(openPromotion(here.snapshot, decision)
@@ -143,7 +147,15 @@ function change(
   return {
     stage,
     decision,
-    freight: { id, version },
+    freight: {
+      id,
+      version: decision.with
+        ? setNameIn(
+            snapshot,
+            memberDecisions(decision).map(own => own.freight),
+          )
+        : version,
+    },
     replaces: current ? { id: current, version: before } : undefined,
   };
 }

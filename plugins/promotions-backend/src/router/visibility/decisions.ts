@@ -7,6 +7,7 @@ export function* decisionsIn(value: unknown): Generator<Decision> {
   }
   if (!Array.isArray(value) && isDecision(value)) {
     yield value;
+    yield* value.with ?? [];
     return;
   }
   for (const part of Object.values(value)) {

@@ -69,19 +69,26 @@ export class EngineWorld {
     databases: TestDatabases,
     options: WorldOptions & {
       stage: Omit<StageDocument, 'name'>;
+      origins?: string[];
       /** Of the document, which steps use as `task:<name>`. */
       bundles?: Parameters<typeof normalizeStage>[1]['bundles'];
     },
   ): Promise<EngineWorld> {
+    const { origins = ['app'] } = options;
     const database = await databases.create();
     const store = await DatabaseStore.create(database);
     const { id } = await store.savePipelineDocument(
       goodDocument({
         pipeline: pipeline({
+          origins: origins.map(name => ({
+            name,
+            subscriptions: [],
+            creation: 'Automatic',
+          })),
           stages: [
             normalizeStage(
               { name: 'dev', ...options.stage },
-              { origins: ['app'], bundles: options.bundles },
+              { origins, bundles: options.bundles },
             ),
           ],
         }),

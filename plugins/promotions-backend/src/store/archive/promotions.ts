@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { isPostgres, keyIn } from '../dialect';
-import { getPromotion } from '../promotions';
+import { carries, getPromotion, IS_SET } from '../promotions';
 import { toJson } from '../rows';
 import { allLines, deleteLines } from '../stepLogs';
 import { keepRecords, Moving } from './records';
@@ -96,6 +96,25 @@ export async function movePromotions(
       'p.stage',
       'p.finished_at',
     );
+  const anySet = await tx('promotions')
+    .where({ pipeline_id: pipelineId })
+    .whereRaw(IS_SET)
+    .first('id');
+  if (anySet) {
+    // Without it, a failure of a member in other company would seem the newest.
+    old.whereNotExists(
+      other('failed')
+        .joinRaw(
+          `join freight as f on f.pipeline_id = failed.pipeline_id and ${carries(
+            tx,
+            'failed',
+            'f.id',
+          )}`,
+        )
+        .whereRaw("failed.phase <> 'Succeeded' and failed.id < p.id")
+        .whereRaw(carries(tx, 'p', 'f.id')),
+    );
+  }
   if (isPostgres(tx)) {
     old.forUpdate('p').skipLocked();
   }

@@ -99,6 +99,7 @@ export class CalendarStore {
     const cases = days.map((_, n) => `when at < ? then ${n}`).join(' ');
     return this.database.single(async knex =>
       knex('deployments')
+        .whereNull('part_of')
         .where(keyIn(knex, 'pipeline_id', ids))
         .where('at', '>=', days[0].from)
         .where('at', '<', days[days.length - 1].to)

@@ -139,6 +139,7 @@ export class DeploymentStore {
 function selected(knex: Knex, selection: Selection): Knex.QueryBuilder {
   const { range, pipelineId, final, failed, rollbacks } = selection;
   const query = knex('deployments as d')
+    .whereNull('d.part_of')
     .where('d.at', '>=', range.from)
     .where('d.at', '<', range.to);
   if (pipelineId !== undefined) {

@@ -3,6 +3,7 @@ import {
   Freight,
   liveFreight,
   progressOf,
+  recordsOf,
   withDeployment,
   withProgress,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -41,7 +42,9 @@ export async function recordDeployments(
     let records = stored;
     for (const run of runs.filter(one => one.stage === stage)) {
       const { promotionId, freight, startedAt: at } = run;
-      const isKnown = records.some(one => one.promotionId === promotionId);
+      const isKnown = recordsOf(records, promotionId).some(
+        one => one.freight === freight,
+      );
       if (!isKnown && run.state !== 'Superseded') {
         records = withDeployment(
           records,

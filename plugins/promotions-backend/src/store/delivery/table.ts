@@ -27,6 +27,7 @@ export const deployments = new Table<DeploymentRecord>({
     restoreTimeMs: number('restore_ms'),
     reached: text('reached_id'),
     latest: flag('is_latest'),
+    partOf: text('part_of'),
   },
 });
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { Fields, Schema, text, timestamp } from '../../model/fields';
-import { freightRef, name } from './text';
+import { companions, freightRef, name } from './text';
 
 /** @public */
 export const changeRequestFields = {
@@ -84,7 +84,11 @@ export const freightChangesSchema: Schema<FreightChanges> =
   z.object(freightChangesFields);
 
 /** @public */
-export const previewRequestFields = { stage: name, freight: freightRef };
+export const previewRequestFields = {
+  stage: name,
+  freight: freightRef,
+  with: companions,
+};
 
 /** @public */
 export type PreviewRequest = Fields<typeof previewRequestFields>;

@@ -10,12 +10,13 @@ import {
 } from '../../model';
 import { Fields, flag, Schema, text } from '../../model/fields';
 import { pipelineNameSchema } from './pipeline';
-import { apiLimits, freightRef, gateId, name, prose } from './text';
+import { apiLimits, companions, freightRef, gateId, name, prose } from './text';
 
 /** @public */
 export const createPromotionFields = {
   stage: name,
   freight: freightRef,
+  with: companions,
   reason: prose(apiLimits.reason).optional(),
   replaces: freightRef
     .nullable()

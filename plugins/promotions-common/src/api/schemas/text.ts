@@ -185,3 +185,14 @@ export const link = z
   .refine(value => isPlain(value, false), {
     message: 'must not have control characters',
   });
+
+/** So that the ids of a set fit into one entry of an index. */
+export const MAX_TOGETHER = 20;
+
+export const companions = z
+  .array(freightRef)
+  .max(MAX_TOGETHER - 1)
+  .optional()
+  .describe(
+    'Freight of other origins, at most one of each, that goes with it: all in one promotion, or none.',
+  );

@@ -1,3 +1,4 @@
+import { MAX_TOGETHER } from '../../api/schemas/text';
 import { checkGates } from '../../gates/checkGates';
 import { formatDuration } from '../../time';
 import { Cursor } from '../Cursor';
@@ -34,6 +35,7 @@ export function checkStages(
     checkRequiredTargets(stage, report);
     checkConditions(stage, report);
     checkHealthy(stage, report);
+    checkTogether(spec, stage, report);
     checkPhases(stage, report);
     checkGates(stage.get('gates').items(), {
       ...options,
@@ -86,6 +88,18 @@ function checkRequiredTargets(stage: Cursor, report: Report) {
       } can never report success. ${
         count > 0 ? `Use at most ${count}, or add targets` : 'Add targets'
       }.`,
+    );
+  }
+}
+
+function checkTogether(spec: Cursor, stage: Cursor, report: Report) {
+  const together = stage.get('promotion').get('together');
+  const requests = stage.get('freight');
+  const { length } = (requests.exists ? requests : spec.get('origins')).items();
+  if (together.value === true && length > MAX_TOGETHER) {
+    report.add(
+      together.path,
+      `The stage takes ${length} origins, and at most ${MAX_TOGETHER} can go together. Name fewer in its \`freight\`.`,
     );
   }
 }

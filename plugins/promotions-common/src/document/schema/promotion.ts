@@ -20,6 +20,12 @@ export const promotionSchema = z
         'Whether only people, and no policies, promote into this stage. Default: false.',
       )
       .optional(),
+    together: z
+      .boolean()
+      .describe(
+        'Whether policies promote the new freight of all origins in one promotion, or none of it. Default: false.',
+      )
+      .optional(),
     forEachTarget: z
       .boolean()
       .describe(

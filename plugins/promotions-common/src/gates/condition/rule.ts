@@ -1,4 +1,5 @@
 import { conditionAt, expiryOf } from '../../conditions';
+import { cameTogether } from '../../freight/together';
 import { Condition, ConditionGate } from '../../model';
 import { own } from '../../support/own';
 import { aside, roughly } from '../../support/sentences';
@@ -110,7 +111,15 @@ function evaluateSubject(
     };
   }
   const found = answerBase(gate, condition);
-  if (gate.sameFreight && condition.freight !== question.freight.id) {
+  if (
+    gate.sameFreight &&
+    condition.freight !== question.freight.id &&
+    // What is said about one member of a set is about all of it.
+    !cameTogether(question.index.snapshot.current, gate.stage, [
+      question.freight.id,
+      condition.freight ?? '',
+    ])
+  ) {
     return {
       ...found,
       status: 'Unmet',

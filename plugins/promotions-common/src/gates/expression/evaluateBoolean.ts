@@ -4,6 +4,7 @@ import { conditionsNamed, variablesOf } from '../../expression/uses';
 import { FreightWithStatus, Stage } from '../../model';
 import { withoutMarks } from '../../support/sentences';
 import { GateQuestion } from '../GateRule';
+import { freightWithOrigins } from './origins';
 
 const NONE: readonly number[] = [];
 
@@ -27,6 +28,11 @@ export function evaluateBoolean(
   expression: string,
   question: GateQuestion,
 ): BooleanResult {
+  if (expression.includes('origins')) {
+    return evaluateWith(expression, question, {
+      freight: freightWithOrigins(question),
+    });
+  }
   for (const name of variablesOf(expression)) {
     if (!OF_FREIGHT.has(name)) {
       return evaluateWith(expression, question);

@@ -6,7 +6,8 @@ import { expressionRule } from './rule';
 
 const schema = expressionField(
   'CEL expression that is true if the gate is met, over `freight`, `stage`, `pipeline`, `entity`, `conditions` and `upstream`.',
-  gateScope,
+  // Unlike a check it is evaluated each time, so it may see `freight.origins`.
+  { variables: gateScope.variables },
 );
 
 export const expressionKind: GateKind<ExpressionGate, typeof schema> = {

@@ -14,19 +14,30 @@ export function endOutdated(stay: Stay) {
   const originOf = (id: string) =>
     snapshot.freight.find(freight => freight.id === id)?.origin;
   for (const promotion of snapshot.promotions) {
+    const place =
+      promotion.phase === 'Pending'
+        ? promotion.freight.map(originOf).indexOf(entry.origin)
+        : -1;
+    // Of a set, `rollbackOf` names the first member only.
+    const isReplaced =
+      place === 0
+        ? promotion.rollbackOf !== entry.freight
+        : place > 0 && entry.since > promotion.createdAt;
     if (
-      promotion.phase === 'Pending' &&
+      isReplaced &&
       promotion.stage === stage.name &&
       promotion.rollbackOf !== undefined &&
-      promotion.rollbackOf !== entry.freight &&
-      originOf(promotion.freight[0]) === entry.origin
+      !changes.promotionsUpdated.some(({ id }) => id === promotion.id)
     ) {
-      const message = `${versionIn(
-        snapshot,
-        promotion.rollbackOf,
-      )} is no longer current in ${
-        stage.name
-      }, so there is nothing to roll back.`;
+      const message =
+        place > 0
+          ? `${stage.name} has another version of ${entry.origin} now, so the set is not rolled back.`
+          : `${versionIn(
+              snapshot,
+              promotion.rollbackOf,
+            )} is no longer current in ${
+              stage.name
+            }, so there is nothing to roll back.`;
       changes.promotionsUpdated.push({
         id: promotion.id,
         phase: 'Aborted',

@@ -1,4 +1,6 @@
-import { originName, versionIn, versionsIn } from '../../freight';
+import { originName, versionIn } from '../../freight';
+import { namesOfChange } from '../../freight/name';
+import { currentSets } from '../../freight/together';
 import { Condition, Hold, isControlFlow } from '../../model';
 import { own } from '../../support/own';
 import { noChanges, PassChanges } from '../changes';
@@ -25,45 +27,56 @@ export function planRollback(context: PassContext): PassChanges {
     const policy = own(snapshot.autoRollback, stage.name);
     const by = policyActor(policy?.policy);
     const name = policy?.policy;
-    for (const entry of snapshot.current.filter(c => c.stage === stage.name)) {
-      const stay: Stay = { context, stage, entry, policy: name, by, changes };
-      endOutdated(stay);
+    for (const set of currentSets(snapshot.current, stage)) {
+      const stays = set.map(
+        (entry): Stay => ({ context, stage, entry, policy: name, by, changes }),
+      );
+      stays.forEach(endOutdated);
       if (policy?.enabled) {
-        planStay(stay);
+        planStays(stays);
       }
     }
   }
   return changes;
 }
 
-function planStay(stay: Stay) {
-  const { context, stage, entry } = stay;
-  const { snapshot } = context;
+/** What came together goes back together, whichever of it is bad. */
+function planStays(stays: Stay[]) {
+  const [stay] = stays;
+  const { context, stage } = stay;
   const told = rolledBack(stay);
-  const loss = lossOf(snapshot, stage, entry);
+  const loss = stays
+    .map(({ entry }) => lossOf(context.snapshot, stage, entry))
+    .find(Boolean);
   if (!loss || told?.status === 'True' || promotionRuns(stay)) {
     return;
   }
-  const back = wayBack(stay);
+  const back = wayBack(stays);
   if ('why' in back) {
     tellOnce(stay, told, loss, back.why);
   } else {
-    rollBack(stay, { ...back, loss });
+    rollBack(stays, { ...back, loss });
   }
 }
 
-function rollBack(stay: Stay, back: WayBack & { loss: string }) {
-  const { context, stage, entry, policy, by, changes } = stay;
+function rollBack(stays: Stay[], back: WayBack & { loss: string }) {
+  const [{ context, stage, entry, policy, by, changes }] = stays;
   const { snapshot, now } = context;
-  const { freight, decision, loss } = back;
+  const { members, decision, loss } = back;
+  const [freight, ...others] = members;
   const at = now.toISOString();
-  const [bad, good] = versionsIn(snapshot, [entry.freight, freight.id]);
-  const reason = `${bad} ${loss}`;
+  const [bad, good] = namesOfChange(
+    snapshot,
+    stays.map(stay => stay.entry.freight),
+    members.map(({ id }) => id),
+  );
+  const reason = `${others.length > 0 ? 'The set of ' : ''}${bad} ${loss}`;
   const created = newPromotion({
     id: context.newId(),
     pipelineId: snapshot.pipelineId,
     stage,
     freight,
+    with: others,
     current: snapshot.current,
     decision,
     trigger: 'policy',
@@ -73,6 +86,23 @@ function rollBack(stay: Stay, back: WayBack & { loss: string }) {
     now,
   });
   const message = `${stage.name} is rolled back from ${bad} to ${good}. ${reason}`;
+  changes.promotionsCreated.push(created);
+  changes.timeline.push({
+    at,
+    actor: by,
+    stage: stage.name,
+    kind: 'promotion.created',
+    freight: freight.id,
+    promotionId: created.promotion.id,
+    message,
+    data: { policy, rollbackOf: entry.freight, decision },
+  });
+  stays.forEach(stay => holdBack(stay, message));
+}
+
+function holdBack(stay: Stay, message: string) {
+  const { context, stage, entry, by, changes } = stay;
+  const at = context.now.toISOString();
   const hold: Hold = {
     stage: stage.name,
     origin: entry.origin,
@@ -80,31 +110,21 @@ function rollBack(stay: Stay, back: WayBack & { loss: string }) {
     at,
     reason: message,
   };
-  changes.promotionsCreated.push(created);
   changes.holdsSet.push(hold);
   changes.conditions.push(outcome(stay, 'True', 'Promoted', message));
-  const about = { at, actor: by, stage: stage.name };
-  changes.timeline.push(
-    {
-      ...about,
-      kind: 'promotion.created',
-      freight: freight.id,
-      promotionId: created.promotion.id,
-      message,
-      data: { policy, rollbackOf: entry.freight, decision },
-    },
-    {
-      ...about,
-      kind: 'hold.set',
-      freight: entry.freight,
-      message: `There is a hold on ${
-        stage.name
-      }: policies do not promote versions of ${originName(
-        entry.origin,
-      )} there until it is lifted.`,
-      data: { ...hold },
-    },
-  );
+  changes.timeline.push({
+    at,
+    actor: by,
+    stage: stage.name,
+    kind: 'hold.set',
+    freight: entry.freight,
+    message: `There is a hold on ${
+      stage.name
+    }: policies do not promote versions of ${originName(
+      entry.origin,
+    )} there until it is lifted.`,
+    data: { ...hold },
+  });
 }
 
 /** Told once for each stay, and tried again by each pass. */

@@ -1,6 +1,7 @@
-import { createDecider } from '../../decision';
+import { decideTogether } from '../../decision';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { compareFreight } from '../../freight';
+import { currentSets } from '../../freight/together';
 import {
   CurrentFreight,
   Decision,
@@ -18,7 +19,7 @@ import { verifiedBefore } from './verifiedBefore';
  * what the rollback by policy would choose, what is older than the current one.
  * Who has gone back once is not offered the way forward as another rollback.
  * In a stage with several origins it is the one that is bad, where one is, and
- * else the one that came last.
+ * else the one that came last. What came together goes back together.
  *
  * @public
  */
@@ -40,14 +41,22 @@ export function suggestRollback(options: {
     .filter(entry => from === undefined || entry.freight === from)
     .sort((a, b) => compareInstants(b.since, a.since));
   const bad = stays.filter(entry => isBad(snapshot, stage, entry));
-  for (const entry of bad.length > 0 ? bad : stays) {
+  const before = (entry: CurrentFreight) => {
     const current = index.freight(entry.freight);
-    const back = verifiedBefore(snapshot, entry).find(
+    return verifiedBefore(snapshot, entry).find(
       freight =>
         current && compareFreight(current, freight) < 0 && !avoid?.(freight),
     );
-    if (back) {
-      return createDecider(snapshot, now, { actor })(stage, back);
+  };
+  const sets = currentSets(snapshot.current, stage);
+  for (const entry of bad.length > 0 ? bad : stays) {
+    const others = sets
+      .filter(set => set.includes(entry))
+      .flat()
+      .filter(one => one !== entry);
+    const members = [entry, ...others].flatMap(one => before(one) ?? []);
+    if (members.length > others.length) {
+      return decideTogether({ snapshot, stage, members, now, actor });
     }
   }
   return undefined;

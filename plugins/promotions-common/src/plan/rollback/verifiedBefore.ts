@@ -1,3 +1,4 @@
+import { takenBackBy } from '../../candidate/takenBack';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { compareFreight } from '../../freight';
 import { hasRunFailed } from '../../lifecycle';
@@ -21,7 +22,7 @@ export function verifiedBefore(
   const index = snapshotIndex(snapshot);
   const { stage } = entry;
   const left = new Set(
-    index.promotions(stage).map(({ rollbackOf }) => rollbackOf),
+    index.promotions(stage).flatMap(one => takenBackBy(index, one)),
   );
   const lastThere = ({ status }: FreightWithStatus) => {
     const verified = own(status.verifiedIn, stage);

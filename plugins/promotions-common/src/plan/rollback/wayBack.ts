@@ -1,3 +1,4 @@
+import { decideTogether } from '../../decision';
 import { stagesOfRequirement } from '../../decision/hideStages';
 import { toldHere } from '../../decision/toldHere';
 import { originName, versionsIn } from '../../freight';
@@ -9,13 +10,14 @@ import { verifiedBefore } from './verifiedBefore';
 
 /** Freight to go back to, and the decision that lets it in. */
 export interface WayBack {
-  freight: FreightWithStatus;
+  /** One for each stay. */
+  members: FreightWithStatus[];
   decision: Decision;
 }
 
-/** The way back, or why there is none. */
-export function wayBack(stay: Stay): WayBack | { why: string } {
-  const { context, stage, entry, by } = stay;
+/** Where one stay would go back to, or why nowhere. */
+function freightBefore(stay: Stay): FreightWithStatus | { why: string } {
+  const { context, stage, entry } = stay;
   const { snapshot } = context;
   if (stage.promotion.manual) {
     return {
@@ -51,10 +53,31 @@ export function wayBack(stay: Stay): WayBack | { why: string } {
   if (waiting) {
     return { why: `A promotion of ${version} is already pending.` };
   }
-  const decision = context.decide(stage, freight, by);
-  if (decision.verdict !== 'Blocked') {
-    return { freight, decision };
+  return freight;
+}
+
+/** The way back for all that came together, or why there is none. */
+export function wayBack(stays: Stay[]): WayBack | { why: string } {
+  const [{ context, stage, entry, by }] = stays;
+  const { snapshot, now } = context;
+  const members: FreightWithStatus[] = [];
+  for (const before of stays.map(freightBefore)) {
+    if ('why' in before) {
+      return before;
+    }
+    members.push(before);
   }
+  const decision = decideTogether({
+    snapshot,
+    stage,
+    members,
+    now,
+    requestedBy: by,
+  });
+  if (decision.verdict !== 'Blocked') {
+    return { members, decision };
+  }
+  const [version] = versionsIn(snapshot, [decision.freight, entry.freight]);
   const [open] = decision.requirements.filter(isOpen);
   // Kept without the decision, and read by people who may see this stage only.
   const why =

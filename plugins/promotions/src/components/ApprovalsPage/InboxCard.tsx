@@ -47,6 +47,7 @@ export function InboxCard(props: InboxCardProps) {
   const title = pipeline.title ?? pipeline.name;
   // Most entities have one pipeline, which is called as they are.
   const isNamesake = parseEntityRef(pipeline.entityRef).name === pipeline.name;
+  const others = promotion?.freight.filter(one => one !== freight.id) ?? [];
   const about = { pipelineId: pipeline.id, stage, freight: freight.id };
   return (
     <Card aria-labelledby={id}>
@@ -92,7 +93,8 @@ export function InboxCard(props: InboxCardProps) {
             <ChangesTable from={item.replaces} to={freight} />
           </div>
           <CommitsFold {...about} />
-          <FilesFold {...about} />
+          {others.length > 0 && <Hint>{t('dialog.togetherHint')}</Hint>}
+          <FilesFold {...about} with={others.length > 0 ? others : undefined} />
           {item.gates.map(gate => (
             <InboxGate key={gate} {...props} gate={gate} />
           ))}

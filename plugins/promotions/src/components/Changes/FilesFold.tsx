@@ -17,6 +17,8 @@ export interface FilesFoldProps {
   pipelineId: string;
   stage: string;
   freight: string;
+  /** Ids of what goes with it. */
+  with?: string[];
   /** What would run, where that is known. */
   steps?: Step[];
 }
@@ -36,7 +38,13 @@ export function FilesFold(props: FilesFoldProps) {
   }
   const load = () =>
     run(async () =>
-      setPreview(await api.previewPromotion!(pipelineId, { stage, freight })),
+      setPreview(
+        await api.previewPromotion!(pipelineId, {
+          stage,
+          freight,
+          with: props.with,
+        }),
+      ),
     );
   return (
     <Fold title={t('files.title')} onOpen={() => preview ?? load()}>

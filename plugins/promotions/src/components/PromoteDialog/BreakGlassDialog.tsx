@@ -18,6 +18,7 @@ import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';
 import { ActionError, Dialog, Loading, Problem } from '../common';
+import { Companions } from './Companions';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
 import { NotToPass } from './NotToPass';
@@ -30,6 +31,9 @@ export interface BreakGlassDialogProps {
   freight: Freight;
   /** What the stage runs of the same origin. */
   current: Freight | undefined;
+  /** Ids of freight of other origins that goes with it. */
+  with?: string[];
+  freightById: ReadonlyMap<string, Freight>;
   /** What the person has said already. */
   reason?: string;
   onClose(): void;
@@ -59,6 +63,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     pipelineId,
     stage: stage.name,
     freight: freight.id,
+    with: promote ? props.with : undefined,
     onDone: props.onDone,
   });
   const { decision, busy } = glass;
@@ -117,6 +122,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
             freight={freight}
             current={props.current}
           />
+          {promote && <Companions {...props} />}
           {!decision && !glass.loadError && <Loading heights={[24, 24]} />}
           {glass.loadError && <Problem error={glass.loadError} />}
           {glass.notEnough && (

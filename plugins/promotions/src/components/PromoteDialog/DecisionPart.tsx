@@ -1,10 +1,13 @@
 import { Alert } from '@backstage/ui';
-import { Decision } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Decision,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
 import { Promote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
 import { verdictTone } from '../../lib/tones';
 import { Fold, StatusBadge } from '../common';
-import { RequirementList } from '../Decision';
+import { MemberRequirements } from '../Decision';
 import { WaitsFor } from './WaitsFor';
 import styles from './PromoteDialog.module.css';
 
@@ -12,6 +15,7 @@ import styles from './PromoteDialog.module.css';
 export function DecisionPart(props: {
   promote: Pick<Promote, 'offer' | 'changed'>;
   decision: Decision;
+  known: readonly Freight[];
 }) {
   const t = useTexts();
   const { decision } = props;
@@ -50,7 +54,7 @@ export function DecisionPart(props: {
           </>
         }
       >
-        <RequirementList decision={decision} />
+        <MemberRequirements known={props.known} decision={decision} />
       </Fold>
     </section>
   );

@@ -17,6 +17,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/passing';
 import { ActionError, Dialog, Loading, useVersion } from '../common';
+import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
 import { WhatHappens } from './WhatHappens';
 import { WhatShips } from './WhatShips';
@@ -28,6 +29,10 @@ export interface PromoteDialogProps {
   freight: Freight;
   /** What the stage runs of the same origin. */
   current: Freight | undefined;
+  /** Ids of freight of other origins that goes with it. */
+  with?: string[];
+  freightById: ReadonlyMap<string, Freight>;
+  onWith(ids: string[] | undefined): void;
   onClose(): void;
   onDone(response: CreatePromotionResponse): void;
   /** The person would rather pass over what is not met, for that reason. */
@@ -44,6 +49,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     pipelineId,
     stage: stage.name,
     freight: freight.id,
+    with: props.with,
     onDone: props.onDone,
   });
   const { offer, decision, steps, busy } = promote;
@@ -51,7 +57,10 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const request = offer === 'request';
   const rollback = isRollback(freight, current);
   const names = {
-    freight: version(freight, freight.id, [current]),
+    freight: [
+      version(freight, freight.id, [current]),
+      ...(props.with ?? []).map(id => version(props.freightById.get(id), id)),
+    ].join(', '),
     stage: stage.name,
   };
   const breakGlass =
@@ -87,16 +96,25 @@ export function PromoteDialog(props: PromoteDialogProps) {
             freight={freight}
             current={current}
           />
+          <Companions {...props} busy={busy} />
           {!decision && !promote.error && <Loading heights={[24, 24]} />}
           {!refused && steps && (
             <WhatHappens
+              key={props.with?.join()}
+              with={props.with}
               pipelineId={pipelineId}
               stage={stage.name}
               freight={freight.id}
               steps={steps}
             />
           )}
-          {decision && <DecisionPart promote={promote} decision={decision} />}
+          {decision && (
+            <DecisionPart
+              promote={promote}
+              decision={decision}
+              known={[...props.freightById.values()]}
+            />
+          )}
           {!refused && (
             <TextAreaField
               label={t('dialog.reason')}

@@ -10,6 +10,7 @@ export function WhatHappens(props: {
   pipelineId: string;
   stage: string;
   freight: string;
+  with?: string[];
   steps: CreatePromotionResponse['steps'];
 }) {
   const t = useTexts();

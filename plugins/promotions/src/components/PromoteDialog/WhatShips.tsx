@@ -8,6 +8,7 @@ import styles from './PromoteDialog.module.css';
 
 /** What a stage runs, what it is to run, and every commit between the two. */
 export function WhatShips(props: {
+  title?: string;
   pipelineId: string;
   stage: string;
   freight: Freight;
@@ -17,9 +18,9 @@ export function WhatShips(props: {
   const version = useVersion();
   const { pipelineId, stage, freight, current } = props;
   const changes = useChanges(pipelineId, { stage, freight: freight.id });
-  const title = t(
-    isRollback(freight, current) ? 'ships.titleBack' : 'dialog.changes',
-  );
+  const title =
+    props.title ??
+    t(isRollback(freight, current) ? 'ships.titleBack' : 'dialog.changes');
   const hasCommits = changes.data?.repositories.some(
     ({ commits }) => commits.length > 0,
   );

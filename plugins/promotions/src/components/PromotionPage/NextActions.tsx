@@ -1,6 +1,7 @@
 import { useNavigate } from 'react-router-dom';
 import { Button, ButtonLink } from '@backstage/ui';
 import {
+  memberDecisions,
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -9,6 +10,7 @@ import { useRollback } from '../../hooks/useRollback';
 import { useRunHref } from '../../hooks/useRunHref';
 import { StageNow } from '../../hooks/useStageNow';
 import { useTexts } from '../../hooks/useTexts';
+import { companionsIn } from '../../lib/together';
 import { wayBack } from '../../lib/wayBack';
 import { ActionError, useVersion } from '../common';
 import { RunActions } from '../StageRun';
@@ -55,6 +57,7 @@ export function NextActions(props: {
                 {
                   stage: name,
                   freight: back.freight,
+                  with: companionsIn(back, back.freight),
                   reason: t('action.rollbackReason', {
                     from: nameOf(current.freight),
                     stage: name,
@@ -71,7 +74,11 @@ export function NextActions(props: {
               )
             }
           >
-            {t('action.rollback', { freight: nameOf(back.freight) })}
+            {t('action.rollback', {
+              freight: memberDecisions(back)
+                .map(own => nameOf(own.freight))
+                .join(', '),
+            })}
           </Button>
         )}
         {stageHref && (

@@ -4,7 +4,7 @@ import { useDecisionNow } from '../../hooks/useDecisionNow';
 import { useTexts } from '../../hooks/useTexts';
 import { verdictTone } from '../../lib/tones';
 import { ExactTime, Hint, Loading, Section, StatusBadge } from '../common';
-import { DecisionTimes, RequirementList } from '../Decision';
+import { DecisionTimes, MemberRequirements } from '../Decision';
 import styles from './PromotionPage.module.css';
 
 /** Why it waits, as of now; or why it was let in, as it was then. */
@@ -36,7 +36,10 @@ function DecisionNow(props: { promotion: PromotionDetails }) {
                 </StatusBadge>
               </div>
               <DecisionTimes decision={data.decision} />
-              <RequirementList decision={data.decision} />
+              <MemberRequirements
+                known={props.promotion.freightDetails}
+                decision={data.decision}
+              />
             </>
           ) : (
             <Loading heights={[24, 44, 44]} />
@@ -57,7 +60,11 @@ function KeptDecision(props: { promotion: PromotionDetails }) {
           <Hint>
             {t('history.asOf')} <ExactTime at={decision.at} />
           </Hint>
-          <RequirementList decision={decision} asItWas />
+          <MemberRequirements
+            known={props.promotion.freightDetails}
+            decision={decision}
+            asItWas
+          />
         </CardBody>
       </Card>
     </Section>

@@ -14,6 +14,7 @@ import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
 import { TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
+import { companionsIn } from '../../lib/together';
 import { ActionError, Loading, Problem, useVersion } from '../common';
 import { EntityDelivery } from '../Delivery/Summary';
 import { FreightStrip } from '../FreightStrip';
@@ -44,6 +45,8 @@ const NOTHING_CHOSEN = {
 interface Offer {
   stage: string;
   freight: string;
+  /** Ids of freight of other origins that goes with it. */
+  with?: string[];
   breakGlass?: boolean;
   /** What the person has said already. */
   reason?: string;
@@ -95,10 +98,18 @@ export function PipelineView(props: PipelineViewProps) {
       from: bad ? version(bad, bad.id, [good]) : '',
       stage: stage.name,
     });
-    rollback.rollBack({ stage: stage.name, freight, reason }, response => {
-      setDone({ stage: stage.name, freight, response });
-      changed();
-    });
+    rollback.rollBack(
+      {
+        stage: stage.name,
+        freight,
+        with: companionsIn(stage.rollback, freight),
+        reason,
+      },
+      response => {
+        setDone({ stage: stage.name, freight, response });
+        changed();
+      },
+    );
   };
   const dialog = offer &&
     offered &&
@@ -106,6 +117,8 @@ export function PipelineView(props: PipelineViewProps) {
       pipelineId: pipeline.id,
       stage: offered,
       freight: offeredFreight,
+      with: offer.with,
+      freightById: live.freightById,
       current: currentOf(offered, offeredFreight.origin),
       onClose: () => setOffer(undefined),
       onDone: (response: CreatePromotionResponse | undefined) => {
@@ -154,7 +167,11 @@ export function PipelineView(props: PipelineViewProps) {
             selected={selected}
             decisions={decisions}
             onPromote={(stage, freight) =>
-              setOffer({ stage: stage.name, freight })
+              setOffer({
+                stage: stage.name,
+                freight,
+                with: companionsIn(stage.suggestion, freight),
+              })
             }
             onRollback={goBack}
             onOpen={(stage, view) => change({ stage, view })}
@@ -194,7 +211,12 @@ export function PipelineView(props: PipelineViewProps) {
             view={state.view}
             onChanged={changed}
             onBreakGlass={(stage, freight) =>
-              setOffer({ stage, freight, breakGlass: true })
+              setOffer({
+                stage,
+                freight,
+                with: companionsIn(open?.suggestion, freight),
+                breakGlass: true,
+              })
             }
             onView={view => change({ view })}
             onClose={() => change({ stage: undefined, view: undefined })}
@@ -209,6 +231,7 @@ export function PipelineView(props: PipelineViewProps) {
       {dialog && !offer.breakGlass && (
         <PromoteDialog
           {...dialog}
+          onWith={ids => setOffer({ ...offer, with: ids })}
           onBreakGlass={reason =>
             setOffer({ ...offer, breakGlass: true, reason })
           }

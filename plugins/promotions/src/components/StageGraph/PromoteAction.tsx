@@ -3,6 +3,7 @@ import {
   BoardStage,
   Decision,
   Freight,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { promoteState } from '../../lib/promoteState';
@@ -32,6 +33,10 @@ export function PromoteAction(props: PromoteActionProps) {
   const reasonId = useId();
   const version = useVersion();
   const freight = decision && freightById.get(decision.freight);
+  const namesOf = (about: Decision) =>
+    memberDecisions(about)
+      .map(({ freight: id }) => version(freightById.get(id), id))
+      .join(', ');
   const name = decision && version(freight, decision.freight);
   const back = chosen ? undefined : wayBack(stage);
   const state = promoteState({
@@ -68,23 +73,24 @@ export function PromoteAction(props: PromoteActionProps) {
         <>
           <ActionButton
             kind="rollback"
-            freight={version(freightById.get(back.freight), back.freight)}
+            freight={namesOf(back)}
             stage={stage.name}
             onPress={() => props.onRollback(stage, back.freight)}
           />
           <p className={styles.reason}>{t('action.lastGood')}</p>
         </>
       )}
-      {(state.kind === 'eligible' || state.kind === 'requestable') && name && (
-        <ActionButton
-          kind={kindOf(state, isAgain)}
-          freight={name}
-          stage={stage.name}
-          isSecond={back !== undefined || isAgain}
-          describedBy={state.kind === 'eligible' ? undefined : reasonId}
-          onPress={() => decision && props.onPromote(stage, decision.freight)}
-        />
-      )}
+      {(state.kind === 'eligible' || state.kind === 'requestable') &&
+        decision && (
+          <ActionButton
+            kind={kindOf(state, isAgain)}
+            freight={namesOf(decision)}
+            stage={stage.name}
+            isSecond={back !== undefined || isAgain}
+            describedBy={state.kind === 'eligible' ? undefined : reasonId}
+            onPress={() => props.onPromote(stage, decision.freight)}
+          />
+        )}
       <PromoteReason
         id={reasonId}
         state={state}

@@ -1,0 +1,230 @@
+import {
+  CreatePromotionRequest,
+  normalizeStage,
+  StageDocument,
+} from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '../store/testDatabases';
+import {
+  ADA,
+  line,
+  RITA,
+  setUp,
+  stagesOf,
+} from './__testUtils__/engineFixture';
+import { aPolicy } from './__testUtils__/rules';
+
+const steps = [{ uses: 'compose-output' }];
+const SAME = 'freight.origins.app.version == freight.origins.chart.version';
+
+describeEachDatabase('freight that goes together', databases => {
+  async function world(
+    stage: Partial<StageDocument> = {},
+    options: Parameters<typeof setUp>[1] = {},
+  ) {
+    const origins = ['app', 'chart'];
+    const setup = await setUp(databases, {
+      ...options,
+      pipeline: {
+        ...line(),
+        origins: origins.map(name => ({
+          name,
+          subscriptions: [],
+          creation: 'Automatic',
+        })),
+        stages: [
+          normalizeStage(
+            { name: 'dev', promotion: { steps, together: true }, ...stage },
+            { origins },
+          ),
+        ],
+      },
+    });
+    const { engine, id } = setup;
+    const make = async (origin: string, version: string) => {
+      setup.pass(1);
+      const { freight } = await engine.createFreight(
+        id,
+        { origin, artifacts: [{ kind: 'generic', name: origin, version }] },
+        ADA,
+      );
+      return freight.id;
+    };
+    const promote = async (
+      [freight, ...others]: string[],
+      more: Partial<CreatePromotionRequest> = {},
+    ) => {
+      setup.pass(1);
+      const request = { stage: 'dev', freight, with: others, ...more };
+      return (await engine.createPromotion(id, request, ADA)).promotion!;
+    };
+    const dev = async () => (await stagesOf(setup))[0];
+    return {
+      ...setup,
+      make,
+      promote,
+      dev,
+      pair: async (app: string, chart = app) => [
+        await make('app', app),
+        await make('chart', chart),
+      ],
+      current: async () =>
+        new Set((await dev()).current.map(({ freight }) => freight)),
+      outcome: async (of: { id: string }) =>
+        (await engine.getPromotion(of.id)).outcome?.state,
+    };
+  }
+
+  it('becomes current as a whole or not at all, in whatever order it is named', async () => {
+    const w = await world();
+    const set = await w.pair('1.0.0');
+    const first = await w.promote([...set].reverse());
+    expect(first.freight).toEqual(set);
+    expect((await w.promote(set)).id).toBe(first.id);
+    await w.finish('dev', 'Failed');
+    expect(await w.current()).toEqual(new Set());
+    await w.promote(set);
+    await w.finish('dev');
+    expect(await w.current()).toEqual(new Set(set));
+    const { items } = await w.store.listTimeline(w.id, {
+      freight: set[1],
+      limit: 50,
+    });
+    expect(items.map(({ message }) => message)).toContain(
+      'The promotion of app 1.0.0 and chart 1.0.0 to dev started.',
+    );
+  });
+
+  it('is refused with the member that is wrong', async () => {
+    const w = await world();
+    const [app, chart] = await w.pair('1.0.0');
+    await expect(w.promote([app, 'nope'])).rejects.toThrow(
+      'with[0]: the pipeline has no freight',
+    );
+    await expect(w.promote([app, chart, app])).rejects.toThrow(
+      'with[1]: the promotion already has app 1.0.0.',
+    );
+    await w.engine.rejectFreight(
+      w.id,
+      { freight: chart, reason: 'Leaks.' },
+      RITA,
+    );
+    await expect(w.promote([app, chart])).rejects.toThrow(
+      /^chart 1.0.0 may not enter dev now/,
+    );
+    expect(await w.promotions()).toEqual([]);
+  });
+
+  it('waits until every member is approved, and in one promotion only', async () => {
+    const w = await world({
+      gates: [{ expression: SAME }, { name: 'ok', approval: {} }],
+    });
+    const set = await w.pair('1.0.0');
+    await w.promote(set, { request: true });
+    const inbox = await w.engine.inboxOf(w.id, ['dev'], RITA);
+    expect(inbox.map(({ decision }) => decision.verdict)).toEqual([
+      'Waiting',
+      'Waiting',
+    ]);
+    await expect(
+      w.promote([set[0], await w.make('chart', '2.0.0')]),
+    ).rejects.toThrow('app 1.0.0 already waits');
+    const approve = (freight: string) =>
+      w.engine.approve(
+        w.id,
+        { stage: 'dev', freight, gate: 'ok', decision: 'approve' },
+        RITA,
+      );
+    await approve(set[0]);
+    expect(await w.promotions()).toMatchObject([
+      { phase: 'Pending', message: expect.stringMatching(/^chart 1.0.0: /) },
+    ]);
+    await approve(set[1]);
+    expect(await w.promotions()).toMatchObject([{ phase: 'Running' }]);
+  });
+
+  it('overrides a gate for every member', async () => {
+    const w = await world({ gates: [{ name: 'never', expression: 'false' }] });
+    expect(
+      await w.promote(await w.pair('1.0.0'), {
+        override: ['never'],
+        reason: 'Fire.',
+      }),
+    ).toMatchObject({ phase: 'Running' });
+  });
+
+  it('is deployed once the target has all of it, and verified by one task', async () => {
+    const w = await world({
+      targets: [{ name: 'dev' }],
+      verification: { tasks: steps },
+    });
+    const promotion = await w.promote(await w.pair('1.0.0', '5.0.0'));
+    await w.finish('dev');
+    await w.event('1', 'dev', '1.0.0');
+    expect(await w.outcome(promotion)).toBe('Deploying');
+    await w.event('2', 'dev', '5.0.0');
+    const { tasks, run } = await w.engine.getPromotion(promotion.id);
+    expect(tasks).toHaveLength(1);
+    expect((await w.dev()).tasks).toEqual(tasks);
+    const runs = async () => (await w.store.listRuns(w.id, { limit: 9 })).items;
+    const other = (await runs()).find(({ id }) => id !== run!.id)!;
+    await w.engine.abortRun(other.id, ADA);
+    expect((await runs()).map(({ state }) => state)).toEqual([
+      'Failed',
+      'Failed',
+    ]);
+  });
+
+  it('is promoted and rolled back by policies as one', async () => {
+    const w = await world(
+      { targets: [{ name: 'dev' }], gates: [{ expression: SAME }] },
+      {
+        policies: [aPolicy('all', { autoPromotion: true, autoRollback: true })],
+      },
+    );
+    const good = await w.pair('1.0.0');
+    await w.finish('dev');
+    await w.event('1', 'dev', '1.0.0');
+    const bad = await w.pair('2.0.0');
+    await w.finish('dev');
+    expect((await w.dev()).rollback?.with).toHaveLength(1);
+    await w.event('2', 'dev', '2.0.0', 'Failed');
+    await w.finish('dev');
+    const all = await w.promotions();
+    expect(all.map(({ freight }) => freight)).toEqual([good, bad, good]);
+    expect(await w.outcome(all[1])).toBe('RolledBack');
+    expect(await w.current()).toEqual(new Set(good));
+    expect((await w.dev()).holds).toHaveLength(2);
+  });
+
+  it('is remembered as failed where not all freight is read, and as mended after archiving', async () => {
+    const w = await world();
+    const set = await w.pair('1.0.0');
+    await w.promote(set);
+    await w.finish('dev', 'Failed');
+    for (const freight of [
+      set[0],
+      await w.make('app', '2.0.0'),
+      await w.make('app', '3.0.0'),
+    ]) {
+      await w.promote([freight]);
+      await w.finish('dev');
+    }
+    const part = await w.store.readSnapshot(w.id, {
+      freightLimit: 1,
+      freight: [set[1]],
+    });
+    expect(part?.promotions.map(({ freight }) => freight)).toContainEqual(set);
+    w.pass(60);
+    const { now } = w.clock;
+    for (let round = 0; round < 2; round++) {
+      await w.store.archiveHistory({
+        before: now.toISOString(),
+        keep: 1,
+        limit: 500,
+        now,
+      });
+    }
+    expect(await w.promotions()).toHaveLength(3);
+    expect((await w.dev()).failures).toMatchObject([{ freight: set[1] }]);
+  });
+});

@@ -1,0 +1,209 @@
+import fc from 'fast-check';
+import {
+  aCondition,
+  aRequest,
+  aSnapshot,
+  MINUTE,
+  someFreight,
+} from '../__testUtils__/builders';
+import { currentSets } from '../freight/together';
+import { isUnfinished } from '../lifecycle/tasks';
+import type { PipelineSnapshot } from '../model';
+import { withRejection } from '../state';
+import { automatic, changed, later, pass } from './__testUtils__/line';
+import { aTask, stageWithTasks } from './__testUtils__/tasks';
+import { applyToSnapshot, noChanges, type PassChanges } from './changes';
+import { isRunOf } from './context';
+
+const stage = stageWithTasks(
+  'prod',
+  { verification: { tasks: [aTask('smoke')] } },
+  { freight: [aRequest(), aRequest({}, 'chart')] },
+);
+stage.promotion.together = true;
+
+const HAPPENINGS = [
+  'app',
+  'chart',
+  'both',
+  'succeed',
+  'fail',
+  'verify',
+  'falsify',
+  'propose',
+  'reject',
+  'lift',
+] as const;
+type Happening = (typeof HAPPENINGS)[number];
+
+function happen(
+  snapshot: PipelineSnapshot,
+  what: Happening,
+  at: string,
+): PipelineSnapshot {
+  const write = (changes: Partial<PassChanges>) =>
+    applyToSnapshot(snapshot, { ...noChanges(), ...changes });
+  const running = snapshot.promotions.filter(
+    ({ phase }) => phase === 'Running',
+  );
+  switch (what) {
+    case 'succeed':
+    case 'fail':
+      return write({
+        promotionsUpdated: running.map(({ id }) => ({
+          id,
+          phase: what === 'fail' ? 'Failed' : 'Succeeded',
+          finishedAt: at,
+        })),
+        entered:
+          what === 'fail'
+            ? []
+            : running.flatMap(({ id, freight }) =>
+                freight.map(one => ({
+                  stage: 'prod',
+                  origin: originOf(one),
+                  freight: one,
+                  since: at,
+                  promotionId: id,
+                })),
+              ),
+      });
+    case 'verify':
+    case 'falsify':
+      return write({
+        tasksUpdated: snapshot.tasks.map(({ id }) => ({
+          id,
+          state: what === 'verify' ? 'Succeeded' : 'Failed',
+          finishedAt: at,
+        })),
+      });
+    case 'propose':
+      return write({
+        conditions: running.map(({ freight }) =>
+          aCondition('prod', 'PullRequestOpen', 'True', {
+            source: 'promotion:git-wait-for-pr',
+            freight: freight[0],
+            observedAt: at,
+          }),
+        ),
+      });
+    case 'reject':
+      return withRejection(snapshot, snapshot.freight.at(-1)?.id ?? '', {
+        by: 'user:default/rita',
+        at,
+        reason: 'No.',
+      });
+    case 'lift':
+      return { ...snapshot, holds: [] };
+    default:
+      return write({
+        freightCreated: (what === 'both' ? ['app', 'chart'] : [what]).map(
+          origin =>
+            someFreight(`${origin}-${snapshot.freight.length}`, {
+              origin,
+              createdAt: at,
+            }),
+        ),
+      });
+  }
+}
+
+function originOf(id: string) {
+  return id.split('-')[0];
+}
+
+type Check = (planned: ReturnType<typeof pass>, now: Date) => void;
+
+function tell(story: Happening[], check?: Check) {
+  return story.reduce((snapshot, what, n) => {
+    const now = later(n * MINUTE);
+    const planned = pass(happen(snapshot, what, now.toISOString()), now);
+    check?.(planned, now);
+    return planned.snapshot;
+  }, aSnapshot([stage], { autoPromotion: automatic('prod'), autoRollback: automatic('prod') }));
+}
+
+const always = (check: Check) =>
+  fc.assert(
+    fc.property(
+      fc.array(
+        fc.constantFrom<Happening[]>(...HAPPENINGS, 'succeed', 'succeed'),
+        { minLength: 15, maxLength: 40 },
+      ),
+      story => {
+        tell(['both', 'succeed', 'verify', ...story], check);
+      },
+    ),
+    { numRuns: 60 },
+  );
+
+describe('whatever happens to a stage that takes its origins together', () => {
+  it('a pass leaves nothing to do for a second one', () => {
+    always(({ snapshot }, now) =>
+      expect(changed(pass(snapshot, now))).toEqual([]),
+    );
+  });
+
+  it('nothing starts with a rejected member, or with two of one origin', () => {
+    always(({ snapshot }, now) => {
+      for (const { freight } of snapshot.promotions.filter(
+        ({ startedAt }) => startedAt === now.toISOString(),
+      )) {
+        expect(new Set(freight.map(originOf)).size).toBe(freight.length);
+        expect(
+          snapshot.freight
+            .filter(({ id }) => freight.includes(id))
+            .flatMap(({ status }) => status.rejections),
+        ).toEqual([]);
+      }
+    });
+  });
+
+  it('what came together has one state, and one task until that is known', () => {
+    always(({ snapshot }) => {
+      for (const set of currentSets(snapshot.current, stage)) {
+        const runs = snapshot.runs.filter(run =>
+          set.some(entry => isRunOf(run, entry)),
+        );
+        expect(runs.map(({ state }) => state)).toEqual(
+          set.map(() => runs[0].state),
+        );
+        expect(
+          snapshot.tasks.filter(
+            task =>
+              task.promotionId === set[0].promotionId && isUnfinished(task),
+          ),
+        ).toHaveLength(runs[0].state === 'Progressing' ? 1 : 0);
+      }
+    });
+  });
+
+  it('what came together goes back together', () => {
+    always(({ snapshot, changes }) => {
+      for (const { promotion } of changes.promotionsCreated.filter(
+        made => made.promotion.rollbackOf,
+      )) {
+        const set = currentSets(snapshot.current, stage).find(
+          ([first]) => first.freight === promotion.rollbackOf,
+        );
+        expect(promotion.freight.map(originOf)).toEqual(
+          set?.map(({ origin }) => origin),
+        );
+      }
+    });
+  });
+
+  it('an open pull request gives way to a set that has all its origins', () => {
+    const [first, second] = tell(['both', 'propose', 'chart']).promotions;
+    expect(second.freight).toEqual(['app-0', 'chart-2']);
+    expect(first.abortRequestedBy).toBe(`promotion:${second.id}`);
+
+    const open = tell(['both', 'propose']);
+    const alone = { ...second, freight: ['app-0'] };
+    const { snapshot } = pass(
+      { ...open, promotions: [...open.promotions, alone] },
+      later(9 * MINUTE),
+    );
+    expect(snapshot.promotions[0].abortRequestedBy).toBeUndefined();
+  });
+});

@@ -1,0 +1,88 @@
+import { Select } from '@backstage/ui';
+import {
+  BoardStage,
+  compareFreight,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { useVersion } from '../common';
+import styles from './PromoteDialog.module.css';
+import { WhatShips } from './WhatShips';
+
+const KEEP = 'keep';
+
+/** What goes with the freight, of each other origin of the stage. */
+export function Companions(props: {
+  pipelineId: string;
+  stage: BoardStage;
+  freight: Freight;
+  with?: string[];
+  freightById: ReadonlyMap<string, Freight>;
+  /** Without it they are only shown. */
+  onWith?(ids: string[] | undefined): void;
+  busy?: boolean;
+}) {
+  const t = useTexts();
+  const version = useVersion();
+  const { pipelineId, stage, freightById, with: ids = [], onWith } = props;
+  const others = stage.requests.filter(
+    ({ origin }) => origin !== props.freight.origin,
+  );
+  return (
+    <>
+      {others.map(({ origin }) => {
+        const all = [...freightById.values()]
+          .filter(one => one.origin === origin)
+          .sort(compareFreight);
+        const current = all.find(({ id }) =>
+          stage.current.some(({ freight }) => freight === id),
+        );
+        const chosen = all.find(({ id }) => ids.includes(id));
+        const choose = (key: string) => {
+          const next = [...ids.filter(id => id !== chosen?.id), key].filter(
+            id => id !== KEEP,
+          );
+          onWith?.(next.length > 0 ? next : undefined);
+        };
+        const title = t('dialog.together', { origin });
+        return (
+          <div key={origin} className={styles.part}>
+            {onWith && (
+              <Select
+                label={title}
+                isDisabled={props.busy}
+                value={chosen?.id ?? KEEP}
+                onChange={key => choose(String(key))}
+                options={[
+                  {
+                    value: KEEP,
+                    label: current
+                      ? t('dialog.togetherKeep', {
+                          freight: version(current, current.id, all),
+                        })
+                      : t('dialog.togetherNone'),
+                  },
+                  ...all
+                    .filter(one => one !== current || one === chosen)
+                    .map(one => ({
+                      value: one.id,
+                      label: version(one, one.id, all),
+                    })),
+                ]}
+              />
+            )}
+            {chosen && (
+              <WhatShips
+                title={t('dialog.togetherChanges', { origin })}
+                pipelineId={pipelineId}
+                stage={stage.name}
+                freight={chosen}
+                current={current}
+              />
+            )}
+          </div>
+        );
+      })}
+    </>
+  );
+}
