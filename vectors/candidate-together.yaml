@@ -179,3 +179,45 @@ cases:
         - { id: c3, origin: chart, createdAt: 2026-01-10T03:00:00Z }
       promotions: [{ freight: [a2, c2], phase: Failed }]
     expect: { all: [a2, c3] }
+  - name: a chart waits for the image that it was verified beside
+    source: domain, Promotion
+    input:
+      stage:
+        name: prod
+        autoPromotion: true
+        promotion: { together: true }
+        freight:
+          - { origin: app, sources: { stages: [dev] } }
+          - { origin: chart, sources: { stages: [dev] } }
+        current: { app: a1, chart: c1 }
+      freight:
+        - { id: a1, origin: app }
+        - { id: c1, origin: chart }
+        - id: a2
+          origin: app
+          currentlyIn: { dev: { since: 2026-01-10T08:00:00Z } }
+        - id: c2
+          origin: chart
+          verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } }
+    expect: { all: [], reason: none }
+  - name: a chart does not wait for an image that came after its verification
+    source: domain, Promotion
+    input:
+      stage:
+        name: prod
+        autoPromotion: true
+        promotion: { together: true }
+        freight:
+          - { origin: app, sources: { stages: [dev] } }
+          - { origin: chart, sources: { stages: [dev] } }
+        current: { app: a1, chart: c1 }
+      freight:
+        - { id: a1, origin: app }
+        - { id: c1, origin: chart }
+        - id: a2
+          origin: app
+          currentlyIn: { dev: { since: 2026-01-10T10:00:00Z } }
+        - id: c2
+          origin: chart
+          verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } }
+    expect: { all: [c2] }

@@ -1,6 +1,7 @@
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex, type SnapshotIndex } from '../decision/SnapshotIndex';
 import { compareFreight } from '../freight';
 import type { FreightWithStatus, PipelineSnapshot, Stage } from '../model';
+import { own } from '../support/own';
 
 /**
  * The set that a stage with `together` takes next: of each origin the newest
@@ -16,6 +17,32 @@ export function nextTogether(
 ): FreightWithStatus[] {
   const index = snapshotIndex(snapshot);
   const reaches = index.reaching(stage);
+  const arrived = newestOfEach(index, stage, reaches);
+  // What a member was verified beside is waited for, though not verified itself.
+  const wasBeside = ({ origin, status }: FreightWithStatus) =>
+    stage.freight
+      .filter(request => request.origin === origin)
+      .flatMap(({ sources }) => sources.stages)
+      .some(name => {
+        const stay = own(status.currentlyIn, name);
+        return (
+          stay &&
+          arrived.some(
+            member =>
+              member.origin !== origin &&
+              stay.since <=
+                (own(member.status.verifiedIn, name)?.verifiedAt ?? ''),
+          )
+        );
+      });
+  return newestOfEach(index, stage, one => reaches(one) || wasBeside(one));
+}
+
+function newestOfEach(
+  index: SnapshotIndex,
+  stage: Stage,
+  reaches: (freight: FreightWithStatus) => boolean,
+): FreightWithStatus[] {
   return stage.freight.flatMap(({ origin, sources }) => {
     const runsIn = (name = '') =>
       index.freight(index.current(name, origin) ?? '');

@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
-import { z } from 'zod/v4';
+import { z } from 'zod';
 import { ADA, EngineWorld, until } from '../../steps/__testUtils__/EngineWorld';
 import { describeEachDatabase } from '../../store/testDatabases';
 

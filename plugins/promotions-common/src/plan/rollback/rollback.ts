@@ -51,7 +51,7 @@ function planStays(stays: Stay[]) {
   if (!loss || told?.status === 'True' || promotionRuns(stay)) {
     return;
   }
-  const back = wayBack(stays);
+  const back = wayBack(...stays);
   if ('why' in back) {
     tellOnce(stay, told, loss, back.why);
   } else {

@@ -66,7 +66,7 @@ function back(
     by: 'policy:safe',
     changes: noChanges(),
   });
-  return 'why' in found ? found.why : found.freight.id;
+  return 'why' in found ? found.why : found.members[0].id;
 }
 
 const NONE =

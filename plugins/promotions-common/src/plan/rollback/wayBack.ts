@@ -57,7 +57,7 @@ function freightBefore(stay: Stay): FreightWithStatus | { why: string } {
 }
 
 /** The way back for all that came together, or why there is none. */
-export function wayBack(stays: Stay[]): WayBack | { why: string } {
+export function wayBack(...stays: Stay[]): WayBack | { why: string } {
   const [{ context, stage, entry, by }] = stays;
   const { snapshot, now } = context;
   const members: FreightWithStatus[] = [];
