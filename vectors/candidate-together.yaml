@@ -195,10 +195,10 @@ cases:
         - { id: c1, origin: chart }
         - id: a2
           origin: app
-          currentlyIn: { dev: { since: 2026-01-10T08:00:00Z } }
+          status: { currentlyIn: { dev: { since: 2026-01-10T08:00:00Z } } }
         - id: c2
           origin: chart
-          verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } }
+          status: { verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } } }
     expect: { all: [], reason: none }
   - name: a chart does not wait for an image that came after its verification
     source: domain, Promotion
@@ -216,8 +216,8 @@ cases:
         - { id: c1, origin: chart }
         - id: a2
           origin: app
-          currentlyIn: { dev: { since: 2026-01-10T10:00:00Z } }
+          status: { currentlyIn: { dev: { since: 2026-01-10T10:00:00Z } } }
         - id: c2
           origin: chart
-          verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } }
+          status: { verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } } }
     expect: { all: [c2] }
