@@ -59,6 +59,7 @@ import { withCauses } from './support/withCauses';
 import { metricsRef, Telemetry, tracingRef } from './telemetry';
 import { createTemplates } from './templates/createTemplates';
 import { Histories } from './watch/Histories';
+import { SeenDeployments } from './watch/SeenDeployments';
 import { Watcher } from './watch/Watcher';
 import { WatchedPipelines } from './watch/WatchedPipelines';
 
@@ -228,10 +229,18 @@ export const promotionsPlugin = createBackendPlugin({
           done: (outcome, count) =>
             telemetry.count('history', { outcome }, count),
         });
+        const receiver = new EventReceiver({
+          engine,
+          auditor: services.auditor,
+          now,
+          limits: config.events.limits,
+          refused: () => telemetry.count('events', { outcome: 'refused' }),
+        });
         const outside = { access, outboundFor: outbounds.outboundFor, logger };
         const watcher = new Watcher({
           probes: {
             ...outside,
+            deployments: new SeenDeployments(store, receiver),
             source: uses => {
               const source = registry.conditionSources.get(uses);
               return source && telemetry.measured(source);
@@ -322,13 +331,6 @@ export const promotionsPlugin = createBackendPlugin({
         const calls = { engine, store, authorizer, auditor };
         registerActions(services.actionsRegistry, calls);
         const senders = configuredSenders(config.senders);
-        const receiver = new EventReceiver({
-          engine,
-          auditor,
-          now,
-          limits: config.events.limits,
-          refused: () => telemetry.count('events', { outcome: 'refused' }),
-        });
         const asker = new SenderAsker({
           store,
           environments,

@@ -4,6 +4,8 @@
  * @packageDocumentation
  */
 export * from './changeEvents';
+export * from './controllers/argocd';
+export * from './controllers/flux';
 export * from './durationField';
 export * from './errors';
 export * from './extensions';

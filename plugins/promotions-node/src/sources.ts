@@ -17,6 +17,27 @@ export interface SourceContext<TConfig> {
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;
+  /** Of a condition of a stage; absent for checks and subscriptions. */
+  watch?: WatchedCondition;
+}
+
+/** For condition sources that learn of changes by themselves. @public */
+export interface WatchedCondition {
+  /** The same each time that this condition is asked for. */
+  key: string;
+  /** Has it asked for again at once. May be kept for later; never rejects. */
+  changed(): Promise<void>;
+  /** The answer must not come from a cache: a deployment is to be confirmed. */
+  fresh?: boolean;
+}
+
+/** What runs on a target now. It becomes a deployment event if it is new. @public */
+export interface SeenDeployment {
+  /** Where it was seen. The sender of the event is `<uses>:<place>`. */
+  place: string;
+  /** Several where each names freight of another origin. */
+  revisions: string[];
+  phase: 'Started' | 'Succeeded' | 'Failed';
 }
 
 /** @public */
@@ -35,6 +56,10 @@ export interface ConditionReport {
    * gate. Not kept for conditions.
    */
   response?: unknown;
+  /** Counts if the source `reportsDeployments`. */
+  deployment?: SeenDeployment;
+  /** It is being found out: the answer before stands until it expires. */
+  provisional?: boolean;
 }
 
 /**
@@ -47,6 +72,8 @@ export interface ConditionSource<TConfig = unknown> {
   description: string;
   schema: z.ZodType<TConfig>;
   needs?(config: TConfig): OutboundNeeds;
+  /** Of the conditions of a target, the first with such a source reports for it. */
+  reportsDeployments?: boolean;
   /** @throws any error: the condition becomes `Unknown` with its message. */
   probe(context: SourceContext<TConfig>): Promise<ConditionReport>;
 }

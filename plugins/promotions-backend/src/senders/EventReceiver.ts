@@ -9,7 +9,7 @@ import {
   apiLimits,
   formatDuration,
 } from '@promotions/backstage-plugin-promotions-common';
-import { EventOutcome } from '../engine/callers';
+import { EventOutcome, EventSender } from '../engine/callers';
 import { Engine } from '../engine/createEngine';
 import { audited } from '../router/audit';
 import { canonicalRef } from '../router/entityRef';
@@ -126,12 +126,12 @@ export class EventReceiver {
    * Takes in what somebody here has learned of a sender's controller, by the
    * same rules. When that was is not the word of anybody else.
    */
-  async observe(sender: KnownSender, event: SentEvent): Promise<EventOutcome> {
+  async observe(sender: EventSender, event: SentEvent): Promise<EventOutcome> {
     return this.#audited(sender, { event }, () => this.#take(sender, event));
   }
 
   async #audited(
-    sender: KnownSender,
+    sender: EventSender,
     read: { event: SentEvent } | { error: unknown },
     take: (event: SentEvent) => Promise<EventOutcome>,
   ): Promise<EventOutcome> {
@@ -182,7 +182,7 @@ export class EventReceiver {
     }
   }
 
-  async #take(sender: KnownSender, sent: SentEvent): Promise<EventOutcome> {
+  async #take(sender: EventSender, sent: SentEvent): Promise<EventOutcome> {
     const { engine } = this.options;
     const { entityRef } = sent;
     const outcome = await engine.acceptEvent(

@@ -12,6 +12,7 @@ import { Gathering } from './Gathering';
 import { isStillAsked, stageWatches } from './healthChecks';
 import { KnownAskers } from './KnownAskers';
 import { nextProbeIn, Probe, ProbeContext, probeOnce } from './probes';
+import { withReporters } from './SeenDeployments';
 import { SharedLooks, TakenLook } from './SharedLooks';
 import { DiscoveryContext, discoverOnce } from './subscriptions';
 import { Ticker } from './Ticker';
@@ -38,7 +39,7 @@ export class Watcher {
   constructor(
     private readonly options: {
       /** For the conditions that are watched, and for checks. */
-      probes: CheckContext;
+      probes: CheckContext & Pick<ProbeContext, 'deployments'>;
       discovery: DiscoveryContext;
       /** Milliseconds between two looks at the subscriptions of an origin. */
       discoveryIntervalMs: number;
@@ -73,7 +74,8 @@ export class Watcher {
     checks: ReadonlyArray<Pick<StageHealthChecks, 'stage' | 'healthChecks'>>,
   ) {
     const keys = new Set<string>();
-    for (const asked of stageWatches(pipeline, checks)) {
+    const watches = stageWatches(pipeline, checks);
+    for (const asked of withReporters(pipeline, watches, this.#probes)) {
       const probe: Probe = { pipelineId, ...asked };
       const key = probeKey(probe);
       keys.add(key);
@@ -160,6 +162,7 @@ export class Watcher {
   ): Promise<{ nextInMs: number } | undefined> {
     const { pipelineId, stage, watch } = probe;
     const nextMs = nextProbeIn(watch, 0);
+    const watched = { key, changed: () => this.probeStage(pipelineId, stage) };
     const answerMs = watch.timeout + SPARE_MS;
     return this.#shared.look(
       {
@@ -177,7 +180,7 @@ export class Watcher {
           if (asker === 'over') {
             return undefined;
           }
-          if (asker && (await probeOnce(this.#probes, probe, asker))) {
+          if (asker && (await probeOnce(this.#probes, probe, asker, watched))) {
             failures = 0;
           }
         } catch (error) {

@@ -7,6 +7,7 @@ import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/eng
 import {
   ConditionReport,
   ConditionSource,
+  WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { parseLeft } from '../engine/work/reports';
 import { Outbounds, ReachedBy, stagesOf } from '../outbound';
@@ -29,6 +30,7 @@ export interface Question {
   /** Milliseconds for the answer. */
   timeout: number;
   asker: Asker;
+  watch?: WatchedCondition;
 }
 
 /** The pipeline that something is asked for, and what may be reached for it. */
@@ -57,7 +59,7 @@ export function askerOf(snapshot: AskingPipeline): Asker {
  */
 export async function askSource(
   context: AskContext,
-  { uses, config, timeout, asker }: Question,
+  { uses, config, timeout, asker, watch }: Question,
 ): Promise<{ report: ConditionReport } | { error: string }> {
   const source = context.source(uses);
   if (!source) {
@@ -82,6 +84,7 @@ export async function askSource(
       candidate: asker.candidate,
       logger: context.logger,
       signal: controller.signal,
+      watch,
       outbound: context.outboundFor(asker.entity, { for: asker.reachedBy }),
     });
   try {

@@ -87,7 +87,12 @@ async function hear(
 }
 
 /** @throws Error for an answer that cannot be kept */
-function replyOf({ response, ...words }: ConditionReport): CheckReply {
+function replyOf({
+  response,
+  deployment: _deployment,
+  provisional: _provisional,
+  ...words
+}: ConditionReport): CheckReply {
   if (response === undefined) {
     return words;
   }

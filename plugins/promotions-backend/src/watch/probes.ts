@@ -7,21 +7,28 @@ import {
   findCondition,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
+import {
+  ConditionReport,
+  WatchedCondition,
+} from '@promotions/backstage-plugin-promotions-node';
 import { changePipeline, PipelineAccess } from '../engine/changePipeline';
 import { isOver } from '../engine/healthChecks';
 import { Observation, WatchedSnapshot } from '../store/Store';
 import { AskContext, askSource, Asker } from './askSource';
 import { isStillWatched, StageWatch } from './healthChecks';
+import { SeenDeployments } from './SeenDeployments';
 
 /** One condition that is watched. */
 export interface Probe extends StageWatch {
   pipelineId: string;
+  /** The target whose deployments it reports. */
+  reportsFor?: string;
 }
 
 /** What a probe needs of its surroundings. */
 export interface ProbeContext extends AskContext {
   access: PipelineAccess;
+  deployments?: SeenDeployments;
   /** Asks when there is a place for it. */
   inTurn<T>(ask: () => Promise<T>): Promise<T>;
   /** Whether the condition was extended, and nobody else has to know: see the store. */
@@ -45,15 +52,23 @@ export async function probeOnce(
   context: ProbeContext,
   probe: Probe,
   asker: Asker,
+  watched?: WatchedCondition,
 ): Promise<boolean> {
   const { pipelineId, stage, watch } = probe;
   const { store, now } = context.access;
-  const { askedAt, asked } = await context.inTurn(async () => ({
-    // When it was asked, not when it answered: what is deployed in between is
-    // not what the answer is about.
-    askedAt: now(),
-    asked: await askSource(context, { ...watch, asker }),
-  }));
+  const ask = (fresh: boolean) =>
+    context.inTurn(async () => ({
+      // When it was asked, not when it answered: what is deployed in between is
+      // not what the answer is about.
+      askedAt: now(),
+      asked: await askSource(context, {
+        ...watch,
+        asker,
+        watch: watched && { ...watched, fresh },
+      }),
+    }));
+  const { askedAt, asked } = await (context.deployments?.take(probe, ask) ??
+    ask(false));
   if ('error' in asked) {
     await writeNews(context, probe, known =>
       conditionOf(probe, unknown(asked.error, known), askedAt),
@@ -66,6 +81,12 @@ export async function probeOnce(
     await store.saveLeftOutside({ pipelineId, stage, watch, left });
   }
   const condition = conditionOf(probe, asked.report, askedAt);
+  if (asked.report.provisional) {
+    await writeNews(context, probe, known =>
+      (known?.expiresAt ?? '') > condition.observedAt ? undefined : condition,
+    );
+    return true;
+  }
   // Whether it counts depends on what the stage runs.
   const mayExtend = condition.status !== 'False';
   if (!mayExtend || !(await context.extend({ pipelineId, condition }))) {
@@ -78,7 +99,7 @@ export async function probeOnce(
 async function writeNews(
   { access, logger }: ProbeContext,
   probe: Probe,
-  conditionFrom: (known: Condition | undefined) => Condition,
+  conditionFrom: (known: Condition | undefined) => Condition | undefined,
 ): Promise<void> {
   const news = (snapshot: Omit<WatchedSnapshot, 'declared'>, now: Date) => {
     if (!isStillWatched(snapshot, probe) || isOver(snapshot, probe)) {
@@ -90,7 +111,11 @@ async function writeNews(
       ...probe.watch,
       stage: probe.stage,
     });
-    const condition = conditionWhileEmpty(snapshot, conditionFrom(known));
+    const found = conditionFrom(known);
+    if (!found) {
+      return undefined;
+    }
+    const condition = conditionWhileEmpty(snapshot, found);
     return known &&
       (known.observedAt > condition.observedAt ||
         !isWorthWriting(snapshot, probe.watch, { known, condition, now }))

@@ -1,6 +1,7 @@
 import {
   impossibleDeployment,
   IncomingDeployment,
+  matchesGlob,
 } from '@promotions/backstage-plugin-promotions-common';
 import { EventOutcome, EventSender } from '../callers';
 import { KnownPipeline } from './DeclaredPipelines';
@@ -51,7 +52,8 @@ export function judge(
   }
   const environment = pipeline.environments.get(event.stage);
   const senders = environment?.owns.senders ?? [];
-  return senders.length === 0 || senders.includes(sender.name)
+  return senders.length === 0 ||
+    senders.some(pattern => matchesGlob(pattern, sender.name))
     ? { pipelineId: pipeline.id }
     : refuse(
         403,

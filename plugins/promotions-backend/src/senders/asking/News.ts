@@ -82,8 +82,8 @@ export class News {
   }
 }
 
-interface Compared {
-  event: SentEvent;
+interface Compared<TEvent = SentEvent> {
+  event: TEvent;
   pipelineId: string;
   known?: Reported;
 }
@@ -96,20 +96,31 @@ function saying(
   return JSON.stringify([entityRef, pipeline, stage, target, revision, phase]);
 }
 
-function isNews(event: SentEvent, known: Reported, askedAt: Date): boolean {
-  const isKnown = [known, ...(known.reports ?? [])].some(
-    ({ revision, phase }) =>
-      revision === event.revision &&
-      // Whatever began has ended, or ends: that is what counts.
-      (phase === event.phase || event.phase === 'Started'),
+/** Whether the event adds nothing to the report. */
+export function repeats(
+  event: SentEvent,
+  { revision, phase }: Pick<Reported, 'revision' | 'phase'>,
+): boolean {
+  return (
+    revision === event.revision &&
+    // Whatever began has ended, or ends: that is what counts.
+    (phase === event.phase || event.phase === 'Started')
   );
+}
+
+/** Whether the target has said it last, of any origin. */
+export function isReported(event: SentEvent, known: Reported): boolean {
+  return [known, ...(known.reports ?? [])].some(one => repeats(event, one));
+}
+
+function isNews(event: SentEvent, known: Reported, askedAt: Date): boolean {
   const settled = askedAt.getTime() - SETTLED_MS;
-  return !isKnown && Date.parse(known.receivedAt) <= settled;
+  return !isReported(event, known) && Date.parse(known.receivedAt) <= settled;
 }
 
 /** The same id as long as nothing else is reported. */
-function after(
-  { event, pipelineId, known }: Compared,
+export function after(
+  { event, pipelineId, known }: Compared<Omit<SentEvent, 'id' | 'at'>>,
   askedAt: Date,
 ): SentEvent {
   const { stage, target, revision, phase } = event;

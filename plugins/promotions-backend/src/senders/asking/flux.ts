@@ -1,16 +1,8 @@
+import { fluxOutcome } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { AskConfig } from '../../config';
 import { addedTo, alertsIn } from './alerts';
 import { list, NoSuchListError } from './list';
-
-const text = z.string().default('');
-
-const condition = z.looseObject({
-  type: z.string(),
-  status: z.string(),
-  reason: text,
-  message: text,
-});
 
 /** A Kustomization or HelmRelease, as far as it matters here. */
 const reconciled = z.looseObject({
@@ -22,56 +14,21 @@ const reconciled = z.looseObject({
     annotations: z.record(z.string(), z.string()).default({}),
     deletionTimestamp: z.string().optional(),
   }),
-  status: z
-    .looseObject({
-      conditions: z.array(condition).default([]),
-      lastAttemptedRevision: text,
-      lastAppliedRevision: text,
-      lastAppliedOriginRevision: text,
-      history: z
-        .array(
-          z.looseObject({
-            version: z.number().default(0),
-            chartVersion: text,
-            appVersion: text,
-            ociDigest: text,
-          }),
-        )
-        .default([]),
-    })
-    .prefault({}),
+  status: z.unknown().optional(),
 });
-
-type Status = z.output<typeof reconciled>['status'];
-
-type Ready = z.output<typeof condition>;
 
 const KINDS = [
   {
     kind: 'Kustomization',
     group: 'kustomize.toolkit.fluxcd.io',
     path: ['v1', 'kustomizations'],
-    told: ofKustomization,
   },
   {
     kind: 'HelmRelease',
     group: 'helm.toolkit.fluxcd.io',
     path: ['v2', 'helmreleases'],
-    told: ofHelmRelease,
   },
-];
-
-/** Reasons for which a revision that was tried is not there. */
-const FAILED = new Set([
-  'BuildFailed',
-  'HealthCheckFailed',
-  'PruneFailed',
-  'ReconciliationFailed',
-  'InstallFailed',
-  'RollbackFailed',
-  'TestFailed',
-  'UpgradeFailed',
-]);
+] as const;
 
 /** Of annotations that Flux adds to events. */
 const OF_EVENTS = 'event.toolkit.fluxcd.io/';
@@ -114,14 +71,13 @@ export async function askFlux(
 /** One event for each Alert, or none where nothing is to be told. */
 function toldOf(
   item: unknown,
-  { kind, group, told }: (typeof KINDS)[number],
+  { kind, group }: (typeof KINDS)[number],
   alerts: ReturnType<typeof alertsIn>,
   at: string,
 ): unknown[] {
   const { data } = reconciled.safeParse(item);
-  const ready = data?.status.conditions.find(({ type }) => type === 'Ready');
-  const own = data && ready && told(ready, data.status);
-  if (!own || data.metadata.deletionTimestamp) {
+  const outcome = data && fluxOutcome(kind, data.status);
+  if (!outcome || data.metadata.deletionTimestamp) {
     return [];
   }
   const { name, namespace, uid, annotations } = data.metadata;
@@ -130,15 +86,18 @@ function toldOf(
   );
   return addedTo({ kind, ...data.metadata }, alerts).map(added => ({
     involvedObject: { kind, namespace, name, uid },
-    severity: FAILED.has(ready.reason) ? 'error' : 'info',
-    reason: ready.reason,
-    message: ready.message,
+    severity: outcome.failed ? 'error' : 'info',
+    reason: outcome.reason,
+    message: outcome.message,
     timestamp: at,
     metadata: {
       ...Object.fromEntries(annotated),
       ...added,
       ...Object.fromEntries(
-        Object.entries(own).map(([key, value]) => [`${group}/${key}`, value]),
+        Object.entries(outcome.revisions).map(([key, value]) => [
+          `${group}/${key}`,
+          value,
+        ]),
       ),
     },
   }));
@@ -176,43 +135,4 @@ async function listAll(
     }
     throw error;
   }
-}
-
-/**
- * What events of a Kustomization would have for metadata. While it reconciles
- * the revision again that it has, that says nothing.
- */
-function ofKustomization(
-  { status, reason }: Ready,
-  {
-    lastAttemptedRevision: tried,
-    lastAppliedRevision: applied,
-    lastAppliedOriginRevision: originRevision,
-  }: Status,
-): Record<string, string> | undefined {
-  if (status === 'True') {
-    return { revision: applied, ...(originRevision && { originRevision }) };
-  }
-  const isTried =
-    FAILED.has(reason) || (reason === 'Progressing' && tried !== applied);
-  return isTried ? { revision: tried } : undefined;
-}
-
-/** The same of a HelmRelease; the newest release is there also after a rollback. */
-function ofHelmRelease(
-  { status, reason }: Ready,
-  { lastAttemptedRevision: tried, history }: Status,
-): Record<string, string> | undefined {
-  const [release] = [...history].sort((a, b) => b.version - a.version);
-  const isThere = status === 'True' || reason === 'RollbackSucceeded';
-  if (!isThere && !FAILED.has(reason)) {
-    return undefined;
-  }
-  return release && (isThere || release.chartVersion === tried)
-    ? {
-        revision: release.chartVersion,
-        ...(release.appVersion && { 'app-version': release.appVersion }),
-        ...(release.ociDigest && { 'oci-digest': release.ociDigest }),
-      }
-    : { revision: tried };
 }

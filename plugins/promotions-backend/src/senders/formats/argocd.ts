@@ -1,5 +1,9 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
+import {
+  argoCdPhase,
+  argoCdRevisions,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { parseAs } from '../../router/parse';
 import { EventRefusedError } from '../errors';
@@ -37,7 +41,7 @@ type ArgoCdEvent = z.output<typeof argoCdEvent>;
 /** Reads what Argo CD's notifications send by the documented template. */
 export function readArgoCd(body: unknown, sender: KnownSender): Reading {
   const event = parseAs(argoCdEvent, body);
-  const phase = phaseOf(event);
+  const phase = argoCdPhase(event);
   if (!phase) {
     return {
       ignored: `Application ${event.application} is ${
@@ -90,65 +94,29 @@ function given(
   );
 }
 
-/**
- * A sync that went through is a deployment once the application is healthy;
- * one without an operation is judged by its state alone.
- */
-function phaseOf({
-  phase,
-  sync,
-  health,
-}: ArgoCdEvent): DeploymentEvent['phase'] | undefined {
-  if (phase === 'Failed' || phase === 'Error') {
-    return 'Failed';
-  }
-  if (phase === 'Running' || phase === 'Terminating') {
-    return 'Started';
-  }
-  if (phase !== 'Succeeded' && sync !== 'Synced') {
-    return undefined;
-  }
-  switch (health) {
-    case 'Healthy':
-      return 'Succeeded';
-    case 'Degraded':
-    case 'Missing':
-      return 'Failed';
-    default:
-      return 'Started';
-  }
-}
-
-const OF_SOURCE = /^revisions\.(\d{1,2})$/;
-const OF_IMAGE = /^image:(.+)$/;
-
 /** @throws EventRefusedError where the mapping asks for what it cannot have */
 function revisionOf(
   event: ArgoCdEvent,
   phase: DeploymentEvent['phase'],
   from = 'revision',
 ): string | undefined {
-  const revisions = event.revisions ?? [];
-  const [, source] = OF_SOURCE.exec(from) ?? [];
-  const [, repository] = OF_IMAGE.exec(from) ?? [];
-  if (repository) {
-    return phase === 'Started' ? undefined : versionOf(event, repository);
+  const { found, image } = argoCdRevisions(event, from);
+  if (image) {
+    return phase === 'Started' ? undefined : versionOf(event, image, found);
   }
-  return source ? revisions[Number(source)] : event.revision || revisions[0];
+  return found[0];
 }
 
 /**
- * The version of an image that runs. Argo CD lists the images of all pods, also
- * of those that are about to end, so that there may be two for a while.
+ * The version of an image that runs.
  *
  * @throws ServiceUnavailableError while it is not decided
  */
-function versionOf(event: ArgoCdEvent, repository: string): string {
-  const versions = (event.images ?? [])
-    .map(parseImage)
-    .flatMap(image =>
-      image.repository === repository && image.version ? [image.version] : [],
-    );
+function versionOf(
+  event: ArgoCdEvent,
+  repository: string,
+  versions: string[],
+): string {
   if (versions.length === 0) {
     throw new EventRefusedError(
       `Application ${event.application} runs no image ${repository} with a tag or digest, which the mapping needs for the revision.`,
@@ -163,14 +131,4 @@ function versionOf(event: ArgoCdEvent, repository: string): string {
     );
   }
   return versions[0];
-}
-
-/** `registry:5000/name:tag@digest`, where tag and digest may be missing. */
-function parseImage(image: string): { repository: string; version?: string } {
-  const [reference, digest] = image.split('@');
-  const [, repository, tag] = /^(.*?)(?::([^:/]+))?$/.exec(reference) ?? [];
-  return {
-    repository: repository ?? reference,
-    version: [tag, digest].filter(Boolean).join('@') || undefined,
-  };
 }

@@ -64,7 +64,10 @@ export function readFormat(
 ): CheckedReading {
   assertNoOther(format, body, sender);
   const read = READERS[format](body, sender);
-  return 'ignored' in read
-    ? read
-    : { event: parseAs(operations.receiveDeploymentEvent.body!, read.event) };
+  return 'ignored' in read ? read : { event: checkedEvent(read.event) };
+}
+
+/** @throws InputError that names the field */
+export function checkedEvent(event: unknown): SentEvent {
+  return parseAs(operations.receiveDeploymentEvent.body!, event);
 }
