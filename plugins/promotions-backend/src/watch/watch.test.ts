@@ -159,6 +159,19 @@ const chart = (version: string): Artifact => ({
 });
 
 describeSqlite('a watched condition', databases => {
+  it('stands while answers are provisional, until it expires', async () => {
+    const { probe, answers, condition, later } = await setUp(databases);
+    await probe();
+    const before = await condition();
+    answers(async () => ({ status: 'Unknown', reason: 'Busy', provisional: true }));
+    later(WATCH.ttl - 1);
+    await probe();
+    expect(await condition()).toEqual(before);
+    later(1);
+    await probe();
+    expect(await condition()).toMatchObject({ status: 'Unknown', reason: 'Busy' });
+  });
+
   it('is what its source says, since it says so', async () => {
     const { probe, answers, condition, later, clock } = await setUp(databases);
     await probe();

@@ -1,0 +1,93 @@
+import { APPLICATIONS } from '../argocd/application';
+import { FLUX_KINDS } from '../flux/objects';
+import { ControlPlane } from './ControlPlane';
+import { until } from './until';
+
+// Argo CD and Flux are simulated: tests write the statuses that they would.
+
+export const NOON = '2026-01-10T12:00:00Z';
+
+/** With open schemas. As in the real ones, only those of Flux have `status` as a subresource. */
+export async function installKinds(plane: ControlPlane) {
+  const kinds = Object.entries({ Application: APPLICATIONS, ...FLUX_KINDS });
+  for (const [kind, { apiVersion, plural }] of kinds) {
+    const [group, name] = apiVersion.split('/');
+    await plane.admin().create(
+      {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        plural: 'customresourcedefinitions',
+      },
+      {
+        metadata: { name: `${plural}.${group}` },
+        spec: {
+          group,
+          scope: 'Namespaced',
+          names: { kind, plural },
+          versions: [
+            {
+              name,
+              served: true,
+              storage: true,
+              subresources: kind === 'Application' ? {} : { status: {} },
+              schema: {
+                openAPIV3Schema: {
+                  type: 'object',
+                  'x-kubernetes-preserve-unknown-fields': true,
+                },
+              },
+            },
+          ],
+        },
+      },
+    );
+  }
+  await Promise.all(
+    kinds.map(([, kind]) =>
+      until(() =>
+        plane
+          .admin()
+          .list(kind)
+          .catch(() => false),
+      ),
+    ),
+  );
+}
+
+/** Of an Application after a sync. */
+export function synced(revision: string, health = 'Healthy') {
+  return {
+    sync: { status: 'Synced', revision },
+    health: { status: health },
+    reconciledAt: NOON,
+    operationState: {
+      phase: 'Succeeded',
+      finishedAt: NOON,
+      syncResult: { revision },
+    },
+  };
+}
+
+/** Of an object of Flux in its first generation. */
+export function ready(status: string, reason: string, message = 'It says so.') {
+  return {
+    observedGeneration: 1,
+    conditions: [
+      {
+        type: 'Ready',
+        status,
+        reason,
+        message,
+        observedGeneration: 1,
+        lastTransitionTime: NOON,
+      },
+    ],
+  };
+}
+
+export function released(chartVersion: string) {
+  return {
+    ...ready('True', 'UpgradeSucceeded'),
+    lastAttemptedRevision: chartVersion,
+    history: [{ version: 1, chartVersion, appVersion: '6.0.0' }],
+  };
+}

@@ -1,0 +1,112 @@
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { Application, Source } from './application';
+
+const word = z
+  .string()
+  .max(500)
+  .regex(
+    /^[^\s-]\S*$/,
+    'must not be empty, contain spaces or begin with a hyphen',
+  );
+
+export const sourceUpdate = z
+  .strictObject({
+    index: z
+      .number()
+      .int()
+      .min(0)
+      .optional()
+      .describe('Which of several sources, from 0.'),
+    targetRevision: word.optional(),
+    images: z.array(word).min(1).max(100).optional().describe('For Kustomize.'),
+    parameters: z
+      .record(word, z.string().max(10_000))
+      .optional()
+      .describe('For Helm.'),
+  })
+  .refine(
+    ({ targetRevision, images, parameters }) =>
+      targetRevision ?? images ?? parameters,
+    'needs targetRevision, images or parameters',
+  );
+
+type SourceUpdate = z.output<typeof sourceUpdate>;
+
+/**
+ * The sources with the updates, and all else that they had.
+ *
+ * @throws TerminalError
+ */
+export function updatedSpec(
+  { metadata, spec = {} }: Application,
+  updates: SourceUpdate[],
+): Application['spec'] {
+  // It deploys what nobody has reviewed in git, which is more than to sync.
+  if (metadata.annotations?.['promotions.update'] !== 'true') {
+    throw new TerminalError(
+      `Application ${metadata.name} does not allow changes to its sources. If it should, annotate it with "promotions.update: 'true'".`,
+    );
+  }
+  const sources = spec.sources?.length
+    ? [...spec.sources]
+    : [spec.source ?? []].flat();
+  for (const update of updates) {
+    const { index = sources.length === 1 ? 0 : -1 } = update;
+    if (!sources[index]) {
+      throw new TerminalError(
+        `Say which source of Application ${metadata.name} is meant, with an index below ${sources.length}.`,
+      );
+    }
+    sources[index] = updated(sources[index], update);
+  }
+  return spec.sources?.length ? { sources } : { source: sources[0] };
+}
+
+function updated(
+  source: Source,
+  { targetRevision, images, parameters }: SourceUpdate,
+): Source {
+  const next = { ...source, ...(targetRevision && { targetRevision }) };
+  if (images) {
+    next.kustomize = {
+      ...source.kustomize,
+      images: replaced(source.kustomize?.images, images, imageName),
+    };
+  }
+  if (parameters) {
+    // Helm would make a number of the tag 20260110.
+    const texts = Object.entries(parameters).map(([name, value]) => ({
+      name,
+      value,
+      forceString: true,
+    }));
+    next.helm = {
+      ...source.helm,
+      parameters: replaced(source.helm?.parameters, texts, ({ name }) => name),
+    };
+  }
+  if (next.kustomize && (next.helm || next.chart)) {
+    throw new TerminalError(
+      'A source cannot use both Helm and Kustomize. Use parameters for Helm, and images for Kustomize.',
+    );
+  }
+  return next;
+}
+
+function replaced<T>(
+  old: T[] | undefined,
+  added: T[],
+  keyOf: (item: T) => string,
+): T[] {
+  return [
+    ...new Map(
+      [...(old ?? []), ...added].map(item => [keyOf(item), item]),
+    ).values(),
+  ];
+}
+
+/** Of `name=other:tag`, `host:5000/name:tag` or `name@digest`. */
+function imageName(image: string): string {
+  return image.split(/[=@]/)[0].replace(/:[^:/]*$/, '');
+}

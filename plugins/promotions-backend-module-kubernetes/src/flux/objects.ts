@@ -1,0 +1,90 @@
+import { z } from 'zod';
+import { KubeCondition, KubeObject } from '../cluster';
+import { objectFields } from '../watch/objects';
+
+const SOURCE = 'source.toolkit.fluxcd.io/v1';
+
+export const FLUX_KINDS = {
+  Kustomization: {
+    apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
+    plural: 'kustomizations',
+  },
+  HelmRelease: {
+    apiVersion: 'helm.toolkit.fluxcd.io/v2',
+    plural: 'helmreleases',
+  },
+  GitRepository: { apiVersion: SOURCE, plural: 'gitrepositories' },
+  OCIRepository: { apiVersion: SOURCE, plural: 'ocirepositories' },
+  Bucket: { apiVersion: SOURCE, plural: 'buckets' },
+  HelmRepository: { apiVersion: SOURCE, plural: 'helmrepositories' },
+  HelmChart: { apiVersion: SOURCE, plural: 'helmcharts' },
+};
+
+export const fluxFields = {
+  ...objectFields,
+  kind: z.enum(['Kustomization', 'HelmRelease']),
+};
+
+export type DeployingKind = z.output<typeof fluxFields.kind>;
+
+export interface Reference {
+  kind: string;
+  name: string;
+  namespace?: string;
+}
+
+export interface FluxCondition extends KubeCondition {
+  observedGeneration?: number;
+}
+
+/** Any of the kinds, as far as it matters here. */
+export interface FluxObject extends KubeObject {
+  spec?: {
+    suspend?: boolean;
+    type?: string;
+    sourceRef?: Reference;
+    chartRef?: Reference;
+    values?: unknown;
+  };
+  status?: {
+    observedGeneration?: number;
+    conditions?: FluxCondition[];
+    lastHandledReconcileAt?: string;
+    lastAttemptedRevision?: string;
+    /** `namespace/name` */
+    helmChart?: string;
+  };
+}
+
+/** Undefined also where it is about an earlier `spec`. */
+export function currentCondition(
+  { metadata, status = {} }: FluxObject,
+  type: string,
+): FluxCondition | undefined {
+  const found = status.conditions?.find(one => one.type === type);
+  // That of the status is written last, and may stay behind after a failure.
+  const generation =
+    type === 'Ready' && found?.status === 'True'
+      ? status.observedGeneration
+      : found?.observedGeneration ?? status.observedGeneration;
+  return generation === metadata.generation ? found : undefined;
+}
+
+/** Whether the controller is still finding out. */
+export function isUndecided({ status, reason }: FluxCondition): boolean {
+  return status === 'Unknown' || reason === 'DependencyNotReady';
+}
+
+/** Why a release was rolled back or uninstalled: `Ready` only says that it was. */
+export function remediated(
+  object: FluxObject,
+  ready: FluxCondition,
+): FluxCondition | undefined {
+  return ['RollbackSucceeded', 'UninstallSucceeded'].includes(
+    ready.reason ?? '',
+  )
+    ? ['Released', 'TestSuccess']
+        .map(type => currentCondition(object, type))
+        .find(one => one?.status === 'False') ?? ready
+    : undefined;
+}

@@ -1,0 +1,114 @@
+import { ready, released } from '../__testUtils__/controllers';
+import { fluxReport } from './condition';
+import { DeployingKind, FluxObject } from './objects';
+import { fluxState } from './state';
+
+function read(
+  kind: DeployingKind,
+  object: Partial<FluxObject>,
+  revisionFrom = 'revision',
+) {
+  return fluxReport(
+    fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
+    { cluster: 'c', namespace: 'n', name: 'shop', kind, revisionFrom },
+  );
+}
+
+const tried = (
+  revision: string,
+  status: string,
+  reason: string,
+  more = {},
+) => ({
+  status: {
+    ...ready(status, reason),
+    lastAppliedRevision: 'a',
+    lastAttemptedRevision: revision,
+    ...more,
+  },
+});
+const applied = tried('a', 'True', 'ReconciliationSucceeded');
+
+describe('a Kustomization', () => {
+  it.each<[string, Partial<FluxObject>, string]>([
+    ['is new', {}, 'provisional'],
+    ['is ready', applied, 'True Succeeded a'],
+    [
+      'was ready before a change',
+      { ...applied, metadata: { name: 'shop', generation: 2 } },
+      'provisional',
+    ],
+    ['is suspended', { ...applied, spec: { suspend: true } }, 'Unknown'],
+    ['is at its interval', tried('a', 'Unknown', 'Progressing'), 'provisional'],
+    [
+      'applies a commit',
+      tried('b', 'Unknown', 'Progressing'),
+      'provisional Started b',
+    ],
+    [
+      'waits for another',
+      tried('a', 'False', 'DependencyNotReady'),
+      'provisional',
+    ],
+    ['has no source', tried('a', 'False', 'ArtifactFailed'), 'False'],
+    [
+      'has never succeeded',
+      tried('b', 'False', 'BuildFailed', { observedGeneration: -1 }),
+      'False Failed b',
+    ],
+  ])('that %s', (_, object, expected) => {
+    const { status, provisional, deployment } = read('Kustomization', object);
+    expect(
+      [
+        provisional ? 'provisional' : status,
+        deployment?.phase,
+        deployment?.revisions,
+      ]
+        .join(' ')
+        .trim(),
+    ).toBe(expected);
+  });
+});
+
+describe('a HelmRelease', () => {
+  const release = {
+    status: released('1.0.0'),
+    spec: { values: { image: { tag: 7 }, password: 'hidden' } },
+  };
+
+  it.each([
+    ['revision', '1.0.0'],
+    ['app-version', '6.0.0'],
+    ['values.image.tag', '7'],
+  ])('reports its %s', (from, revision) => {
+    expect(read('HelmRelease', release, from).deployment?.revisions).toEqual([
+      revision,
+    ]);
+  });
+
+  it('offers no other values', () => {
+    expect(read('HelmRelease', release, 'values.password').message).toMatch(
+      /one of: revision, app-version, values.image.tag.$/,
+    );
+  });
+
+  it('that was rolled back tells what failed, and why', () => {
+    const conditions = [
+      ...ready('False', 'RollbackSucceeded').conditions,
+      { type: 'Released', status: 'False', message: 'timed out' },
+    ];
+    expect(
+      read('HelmRelease', {
+        status: {
+          ...release.status,
+          conditions,
+          lastAttemptedRevision: '2.0.0',
+        },
+      }),
+    ).toMatchObject({
+      status: 'False',
+      message: 'HelmRelease shop: timed out',
+      deployment: { phase: 'Failed', revisions: ['2.0.0'] },
+    });
+  });
+});

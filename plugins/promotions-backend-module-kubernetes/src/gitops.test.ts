@@ -1,0 +1,435 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createMockOutbound,
+  createMockStepContext,
+} from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { RunningBackend, startBackend } from './__testUtils__/Backend';
+import {
+  installKinds,
+  ready,
+  released,
+  synced,
+} from './__testUtils__/controllers';
+import { ControlPlane } from './__testUtils__/ControlPlane';
+import { until } from './__testUtils__/until';
+import { Application, APPLICATIONS } from './argocd/application';
+import { argoCdSync } from './argocd/steps';
+import { Cluster } from './cluster';
+import { FLUX_KINDS } from './flux/objects';
+import { fluxReconcile } from './flux/reconcile';
+import { Watches } from './watch/Watches';
+
+jest.setTimeout(240_000);
+
+const KINDS = { Application: APPLICATIONS, ...FLUX_KINDS };
+const OURS = {
+  'promotions.entityRef': 'component:default/example',
+  'promotions.stage': 'dev',
+};
+const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
+
+// On the page, the cluster is called `main`.
+const [document, settings, annotated, role] = Array.from(
+  readFileSync(join(__dirname, '../../../docs/argo-cd-and-flux.md'), 'utf8')
+    .replace(/\bmain\b/g, 'test')
+    .matchAll(/```yaml\n(.*?)```/gs),
+  ([, text]) => text,
+);
+
+let plane: ControlPlane;
+let namespace: string;
+const running: Array<{ stop(): unknown }> = [];
+const stopAll = () => Promise.all(running.splice(0).map(one => one.stop()));
+
+beforeAll(async () => {
+  plane = await ControlPlane.start();
+  await installKinds(plane);
+});
+beforeEach(async () => {
+  namespace = await plane.namespace();
+});
+afterEach(async () => {
+  await stopAll();
+  jest.restoreAllMocks();
+});
+afterAll(() => plane?.stop());
+
+async function create(
+  kind: keyof typeof KINDS,
+  name: string,
+  rest = {},
+  where = namespace,
+) {
+  const [cluster, of] = [plane.admin(where), KINDS[kind]];
+  await cluster.create(of, {
+    apiVersion: of.apiVersion,
+    kind,
+    metadata: { name, annotations: OURS },
+    ...rest,
+  });
+  return {
+    get: async () => (await cluster.get<Application>(of, name))!,
+    patch: (change: object) => cluster.patch(of, name, change),
+    status: (status: object) =>
+      cluster.patch(
+        of,
+        name,
+        { status },
+        kind === 'Application' ? {} : { subresource: 'status' },
+      ),
+  };
+}
+
+function stepOf(runner: StepRunner, config = {}) {
+  const place = { cluster: 'test', namespace };
+  const context = createMockStepContext({
+    config: runner.schema.config.parse({ ...place, name: 'shop', ...config }),
+    outbound: createMockOutbound({ clusters: [place] }),
+  });
+  return {
+    context,
+    withdraw: () => runner.withdraw!(context, { message: 'Aborted.' }),
+    async run() {
+      const result = await runner.run(context);
+      context.lastOutput = result.output;
+      return result;
+    },
+  };
+}
+
+describe('argocd-sync', () => {
+  const step = () => stepOf(argoCdSync(plane.clusters));
+
+  it('waits for an operation that gets in first, and then syncs once', async () => {
+    const app = await create('Application', 'shop', {
+      spec: {
+        syncPolicy: { automated: { prune: true }, syncOptions: ['A=b'] },
+      },
+    });
+    const { run, withdraw, context } = step();
+    const other = { initiatedBy: { username: 'ann' }, sync: {} };
+    context.beforeEffect = jest
+      .fn()
+      .mockImplementationOnce(() => app.patch({ operation: other }));
+    expect((await run()).message).toMatch(/another operation/);
+    await withdraw();
+    expect((await app.get()).operation).toEqual(other);
+
+    await app.patch({ operation: null, status: synced('a') });
+    expect((await run()).status).toBe('Running');
+    const { operation } = await app.get();
+    expect(operation?.sync).toEqual({ prune: true, syncOptions: ['A=b'] });
+    await app.patch({
+      operation: other,
+      status: {
+        history: [{ revision: 'b', initiatedBy: operation?.initiatedBy }],
+      },
+    });
+    expect(await step().run()).toMatchObject({
+      status: 'Succeeded',
+      output: { revisions: ['b'] },
+    });
+  });
+
+  it('takes its sync back, and tells why one failed', async () => {
+    const app = await create('Application', 'shop');
+    const { run, withdraw } = step();
+    await run();
+    await withdraw();
+    expect((await app.get()).operation).toBeUndefined();
+    await run();
+    await app.status({
+      operationState: {
+        phase: 'Running',
+        operation: (await app.get()).operation,
+      },
+    });
+    await withdraw();
+    expect((await app.get()).status?.operationState?.phase).toBe('Terminating');
+    await app.patch({
+      operation: null,
+      status: { operationState: { phase: 'Failed', message: 'terminated' } },
+    });
+    expect(await run()).toMatchObject({
+      status: 'Failed',
+      message: 'The sync of shop failed: terminated',
+    });
+  });
+
+  it.each([
+    ['promotions.entityRef', 'component:default/other'],
+    ['promotions.entityRef', null],
+    ['promotions.stage', 'prod'],
+    ['promotions.pipeline', 'other'],
+  ])('leaves an Application alone whose %s is %s', async (key, value) => {
+    const app = await create('Application', 'shop');
+    await app.patch({ metadata: { annotations: { [key]: value } } });
+    await expect(step().run()).rejects.toThrow(`annotate it with "${key}`);
+    expect((await app.get()).operation).toBeUndefined();
+  });
+});
+
+describe('flux-reconcile', () => {
+  const step = (kind: string) =>
+    stepOf(fluxReconcile(plane.clusters), { kind });
+  const requestOf = async (object: { get(): Promise<Application> }) =>
+    (await object.get()).metadata.annotations?.[REQUESTED_AT];
+
+  it('fetches a shared source first, and tells why the Kustomization failed', async () => {
+    const git = await create('GitRepository', 'all');
+    await git.status(ready('True', 'Succeeded'));
+    const shop = await create('Kustomization', 'shop', {
+      spec: { sourceRef: { kind: 'GitRepository', name: 'all' } },
+    });
+    const { run } = step('Kustomization');
+    await run();
+    await run();
+    expect(await requestOf(git)).toBeDefined();
+    expect(await requestOf(shop)).toBeUndefined();
+    await git.patch({ metadata: { annotations: { [REQUESTED_AT]: 'later' } } });
+    await git.status({ lastHandledReconcileAt: 'later' });
+    await run();
+    await shop.status(ready('False', 'BuildFailed', 'no such file'));
+    expect((await run()).status).toBe('Running');
+    await shop.status({ lastHandledReconcileAt: await requestOf(shop) });
+    expect(await run()).toMatchObject({
+      status: 'Failed',
+      message: expect.stringContaining('no such file'),
+    });
+  });
+
+  it('reconciles a chart and its release, but no OCI HelmRepository', async () => {
+    await create('HelmRepository', 'all', { spec: { type: 'oci' } });
+    const chart = await create('HelmChart', 'chart', {
+      spec: { sourceRef: { kind: 'HelmRepository', name: 'all' } },
+    });
+    const shop = await create('HelmRelease', 'shop');
+    await shop.status({ helmChart: `${namespace}/chart` });
+    const { run } = step('HelmRelease');
+    for (const object of [chart, shop]) {
+      expect((await run()).status).toBe('Running');
+      await object.status({
+        ...released('1.0.0'),
+        lastHandledReconcileAt: await requestOf(object),
+      });
+    }
+    expect(await run()).toMatchObject({
+      status: 'Succeeded',
+      output: { revision: '1.0.0' },
+    });
+  });
+
+  it.each([
+    [{ spec: { suspend: true } }, /is suspended/],
+    [{ metadata: { name: 'shop' } }, /does not belong/],
+    [
+      {
+        spec: {
+          sourceRef: { kind: 'Bucket', namespace: 'other', name: 'all' },
+        },
+      },
+      /grant.*source: false/,
+    ],
+  ])('refuses %j', async (object, why) => {
+    await create('Kustomization', 'shop', object);
+    await expect(step('Kustomization').run()).rejects.toThrow(why);
+  });
+});
+
+describe('a watch', () => {
+  /** Reads an Application again only when it is told to. */
+  function watching(cluster = 'test') {
+    const watches = new Watches(plane.clusters, mockServices.logger.mock());
+    running.push(watches);
+    const seen: Record<string, string | undefined> = {};
+    const read = async (name: string, clusters = [{ cluster, namespace }]) => {
+      seen[name] = await watches
+        .read(
+          {
+            config: { cluster, namespace, name },
+            outbound: createMockOutbound({ clusters }),
+            signal: new AbortController().signal,
+            watch: { key: name, changed: () => read(name) },
+          },
+          {
+            kind: APPLICATIONS,
+            stateOf: (app: Application) => app.status?.sync?.revision,
+          },
+        )
+        .catch(error => error.message);
+    };
+    return { seen, read };
+  }
+
+  it('serves many objects, but only to those with a grant', async () => {
+    const begun = jest.spyOn(plane.clusters, 'configured');
+    const { seen, read } = watching();
+    const names = Array.from({ length: 20 }, (_, index) => `app-${index}`);
+    await Promise.all(names.map(name => read(name)));
+    expect(begun).toHaveBeenCalledTimes(1);
+    await Promise.all(
+      names.map(name => create('Application', name, { status: synced(name) })),
+    );
+    await until(() => names.every(name => seen[name] === name));
+    await plane.admin(namespace).delete(APPLICATIONS, 'app-0');
+    await until(() => seen['app-0'] === undefined);
+    const get = jest.spyOn(Cluster.prototype, 'get');
+    await Promise.all(names.map(name => read(name)));
+    expect(get).not.toHaveBeenCalled();
+    await read('app-1', []);
+    expect(seen['app-1']).toMatch(/grant/);
+  });
+
+  it.each([
+    ['the server ends it', { timeoutSeconds: 1 }, 1],
+    ['its version is gone', { resourceVersion: '1' }, 2],
+  ])('goes on when %s', async (_, first, lists) => {
+    const { watch } = Cluster.prototype;
+    const list = jest.spyOn(Cluster.prototype, 'list');
+    const opened = jest
+      .spyOn(Cluster.prototype, 'watch')
+      .mockImplementationOnce((kind, options) =>
+        watch.call(plane.admin(), kind, { ...options, ...first }),
+      );
+    const { seen, read } = watching();
+    await read('shop');
+    await until(() => opened.mock.calls.length > 1);
+    await create('Application', 'shop', { status: synced('a') });
+    await until(() => seen.shop === 'a');
+    expect(list).toHaveBeenCalledTimes(lists);
+  });
+
+  it('makes do with the documented role in one namespace', async () => {
+    const apiVersion = 'rbac.authorization.k8s.io/v1';
+    const {
+      metadata: { name },
+    } = await plane
+      .admin()
+      .create({ apiVersion, plural: 'clusterroles' }, parse(role));
+    await plane
+      .admin(namespace)
+      .create(
+        { apiVersion, plural: 'rolebindings' },
+        {
+          metadata: { name },
+          roleRef: { kind: 'ClusterRole', name },
+          subjects: [{ kind: 'User', name: 'limited' }],
+        },
+      );
+    await until(() =>
+      plane.clusters
+        .configured({ cluster: 'limited', namespace })
+        .list(APPLICATIONS)
+        .catch(() => false),
+    );
+    const opened = jest.spyOn(Cluster.prototype, 'watch');
+    const { seen, read } = watching('limited');
+    await read('shop');
+    await until(() => opened.mock.calls.length > 0);
+    await create('Application', 'shop', { status: synced('a') });
+    expect(await until(() => seen.shop)).toBe('a');
+  });
+});
+
+describe('a whole backend', () => {
+  const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+  let backend: RunningBackend;
+
+  async function start(options: Partial<Parameters<typeof startBackend>[0]>) {
+    backend = await startBackend({
+      plane,
+      document,
+      ...parse(settings),
+      ...options,
+    });
+    running.push(backend);
+  }
+  const stage = async (name: string) =>
+    (await backend.client.getBoard(backend.pipelineId)).stages.find(
+      one => one.name === name,
+    )!;
+  const becomes = (name: string, type: string, status: string, text = '') =>
+    until(async () =>
+      (await stage(name)).conditions.find(
+        one =>
+          one.type === type &&
+          one.status === status &&
+          (one.message ?? '').includes(text),
+      ),
+    );
+
+  beforeAll(() =>
+    Promise.all(['apps', 'argocd'].map(name => plane.namespace(name))),
+  );
+
+  it('lets no other Application report for production', async () => {
+    await create(
+      'Application',
+      'podinfo-test',
+      { status: synced('1.0.0') },
+      'argocd',
+    );
+    await start({ document: document.replace('podinfo-prod', 'podinfo-test') });
+    await becomes(
+      'prod',
+      'Healthy',
+      'Unknown',
+      'sender argocd:test/argocd/podinfo-test may not report',
+    );
+    expect((await stage('prod')).targets[0].state).toBeUndefined();
+  });
+
+  it('runs the documented example, and catches up after an outage', async () => {
+    const release = await create('HelmRelease', 'podinfo-dev', {}, 'apps');
+    const app = await create(
+      'Application',
+      'podinfo-prod',
+      {
+        ...parse(annotated),
+        spec: { source: { repoURL: 'charts.example.com', chart: 'podinfo' } },
+      },
+      'argocd',
+    );
+    const database = await databases.init('SQLITE_3');
+    // Two replicas.
+    await start({ database });
+    await start({ database });
+    await release.status(released('1.0.0'));
+    await becomes('dev', 'Verified', 'True');
+    const [{ freight }] = (await stage('dev')).current;
+    await backend.client.createPromotion(backend.pipelineId, {
+      stage: 'prod',
+      freight,
+    });
+    const operation = await until(async () => (await app.get()).operation);
+    expect((await app.get()).spec?.source?.targetRevision).toBe('1.0.0');
+    await app.status({ operationState: { phase: 'Running', operation } });
+    await app.patch({ operation: null, status: synced('1.0.0') });
+    await becomes('prod', 'Verified', 'True');
+    expect(await database('deployment_events').select('sender')).toHaveLength(
+      2,
+    );
+
+    await stopAll();
+    await app.status(synced('0.9.0'));
+    await plane.down();
+    // As if the next look were due.
+    await database('probes').delete();
+    await start({ database });
+    await becomes(
+      'prod',
+      'Healthy',
+      'Unknown',
+      'cannot reach the cluster test',
+    );
+    await plane.up();
+    await becomes('prod', 'Drifted', 'True');
+    await app.status(synced('1.0.0'));
+    await becomes('prod', 'Drifted', 'False');
+    await becomes('prod', 'Healthy', 'True');
+  });
+});

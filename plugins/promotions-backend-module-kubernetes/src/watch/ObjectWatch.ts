@@ -1,0 +1,220 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { WatchedCondition } from '@promotions/backstage-plugin-promotions-node';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { Cluster, ClusterError, Kind, KubeObject } from '../cluster';
+
+/** Then it is read again, in case that something between holds events back. */
+const TRUSTED_MS = 5 * 60_000;
+/** A connection that has died silently is noticed when it does not end. */
+const CONNECTION_SECONDS = 30;
+const FORGOTTEN_MS = 60 * 60_000;
+const SHORTEST_PAUSE_MS = 500;
+const LONGEST_PAUSE_MS = 30_000;
+
+interface Entry<T> {
+  /** Without a state, there is no such object. */
+  known?: { state?: T; at: number };
+  /** Counts what makes an answer outdated that is under way. */
+  changes: number;
+  askedAt: number;
+  conditions: Map<string, WatchedCondition>;
+}
+
+/** A kind, and the little that is kept of each of its objects. */
+export interface WatchedKind<T> {
+  kind: Kind;
+  stateOf(object: KubeObject): T;
+}
+
+/**
+ * One connection that keeps the objects of a kind up to date that somebody has
+ * asked for. It is only a cache: without the connection each is read itself,
+ * and so tells the truth, or why there is none.
+ */
+export class ObjectWatch<T> {
+  readonly #entries = new Map<string, Entry<T>>();
+  readonly #due = new Set<Entry<T>>();
+  #state: 'idle' | 'connecting' | 'live' = 'idle';
+  #isWaking = false;
+  #failures = 0;
+
+  /** The cluster does not allow this watch. */
+  isForbidden = false;
+
+  constructor(
+    private readonly options: WatchedKind<T> & {
+      cluster: Pick<Cluster, 'list' | 'watch'>;
+      /** For the log. */
+      place: string;
+      signal: AbortSignal;
+      logger: LoggerService;
+    },
+  ) {}
+
+  /** @param get - reads the object itself */
+  async read(
+    object: { namespace: string; name: string },
+    condition: WatchedCondition,
+    get: () => Promise<T | undefined>,
+  ): Promise<T | undefined> {
+    const at = performance.now();
+    const entry: Entry<T> = this.#entries.get(keyOf(object)) ?? {
+      changes: 0,
+      askedAt: at,
+      conditions: new Map(),
+    };
+    this.#entries.set(keyOf(object), entry);
+    entry.askedAt = at;
+    entry.conditions.set(condition.key, condition);
+    if (this.#state === 'idle') {
+      void this.#run();
+    }
+    const { known, changes } = entry;
+    if (known && !condition.fresh && at - known.at < TRUSTED_MS) {
+      return known.state;
+    }
+    const state = await get();
+    if (this.#state === 'live' && entry.changes === changes) {
+      entry.known = { state, at };
+    }
+    return state;
+  }
+
+  async #run() {
+    this.#state = 'connecting';
+    while (this.#isNeeded()) {
+      try {
+        await this.#follow();
+      } catch (error) {
+        this.#lost(error);
+        await this.#pause(
+          Math.min(SHORTEST_PAUSE_MS * 2 ** this.#failures++, LONGEST_PAUSE_MS),
+        );
+      }
+    }
+    this.#state = 'idle';
+    this.isForbidden = false;
+  }
+
+  async #follow() {
+    const { cluster, kind } = this.options;
+    // No object has this name: all that is wanted is where to begin.
+    let { resourceVersion } = await cluster.list(kind, {
+      fieldSelector: 'metadata.name=-',
+    });
+    // A cluster may allow the list and refuse the watch, each time.
+    if (!this.isForbidden) {
+      this.#become('live');
+    }
+    while (this.#isNeeded()) {
+      for await (const { type, object } of cluster.watch<KubeObject>(kind, {
+        resourceVersion,
+        timeoutSeconds: CONNECTION_SECONDS,
+      })) {
+        this.#worked();
+        resourceVersion = object.metadata.resourceVersion ?? resourceVersion;
+        this.#take(object, type === 'DELETED');
+      }
+      this.#worked();
+      await this.#pause(SHORTEST_PAUSE_MS);
+    }
+  }
+
+  #worked() {
+    this.#failures = 0;
+    this.isForbidden = false;
+    this.#become('live');
+  }
+
+  #lost(error: unknown) {
+    const { kind, place, logger, signal } = this.options;
+    const status = error instanceof ClusterError ? error.status : undefined;
+    if (this.#failures === 0 && status !== 410 && !signal.aborted) {
+      logger.warn(
+        `The ${kind.plural} of ${place} cannot be watched at present. ${error}`,
+      );
+    }
+    if (status === 403 && !this.isForbidden) {
+      this.isForbidden = true;
+      this.#entries.forEach(entry => this.#wake(entry));
+    }
+    this.#become('connecting');
+  }
+
+  /** Anything may have happened while nobody listened. */
+  #become(state: 'connecting' | 'live') {
+    if (this.#state !== state) {
+      this.#state = state;
+      for (const entry of this.#entries.values()) {
+        entry.known = undefined;
+        entry.changes++;
+        this.#wake(entry);
+      }
+    }
+  }
+
+  #take(object: KubeObject, isDeleted: boolean) {
+    const entry = this.#entries.get(keyOf(object.metadata));
+    if (!entry) {
+      return;
+    }
+    const { known } = entry;
+    entry.changes++;
+    try {
+      entry.known = {
+        state: isDeleted ? undefined : this.options.stateOf(object),
+        at: performance.now(),
+      };
+    } catch {
+      // Its own condition will say what is wrong with it.
+      entry.known = undefined;
+    }
+    if (
+      !known ||
+      !entry.known ||
+      !isDeepStrictEqual(known.state, entry.known.state)
+    ) {
+      this.#wake(entry);
+    }
+  }
+
+  #wake(entry: Entry<T>) {
+    this.#due.add(entry);
+    if (!this.#isWaking) {
+      void this.#wakeAll();
+    }
+  }
+
+  /** One after the other: each is a write, and there may be thousands. */
+  async #wakeAll() {
+    this.#isWaking = true;
+    for (const entry of this.#due) {
+      this.#due.delete(entry);
+      for (const condition of entry.conditions.values()) {
+        if (!this.options.signal.aborted) {
+          await condition.changed();
+        }
+      }
+    }
+    this.#isWaking = false;
+  }
+
+  /** Forgets what nobody asks for any more. */
+  #isNeeded(): boolean {
+    for (const [key, { askedAt }] of this.#entries) {
+      if (performance.now() - askedAt > FORGOTTEN_MS) {
+        this.#entries.delete(key);
+      }
+    }
+    return this.#entries.size > 0 && !this.options.signal.aborted;
+  }
+
+  async #pause(ms: number) {
+    await sleep(ms, undefined, { signal: this.options.signal }).catch(() => {});
+  }
+}
+
+function keyOf({ namespace, name }: { namespace?: string; name: string }) {
+  return `${namespace}/${name}`;
+}

@@ -1,0 +1,74 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
+import { Clusters, KubeObject } from '../cluster';
+import { ObjectPlace } from './objects';
+import { ObjectWatch, WatchedKind } from './ObjectWatch';
+
+/** Beyond these, objects are read at the interval of their conditions. */
+const MOST_OF_NAMESPACES = 100;
+
+/** One watch for each cluster and kind; where that is forbidden, for each namespace. */
+export class Watches {
+  readonly #ofClusters = new Map<string, ObjectWatch<unknown>>();
+  readonly #ofNamespaces = new Map<string, ObjectWatch<unknown>>();
+  readonly #stopped = new AbortController();
+
+  constructor(
+    private readonly clusters: Pick<Clusters, 'reach' | 'configured'>,
+    private readonly logger: LoggerService,
+  ) {}
+
+  /** @returns undefined where there is no such object */
+  async read<T>(
+    context: Pick<
+      SourceContext<ObjectPlace>,
+      'config' | 'outbound' | 'signal' | 'watch'
+    >,
+    watched: WatchedKind<T>,
+  ): Promise<T | undefined> {
+    const { cluster, namespace, name } = context.config;
+    // Each time: all pipelines share the cache, but not their grants.
+    const granted = await this.clusters.reach(context, {
+      cluster,
+      namespace,
+      name,
+    });
+    const get = async () => {
+      const object = await granted.get<KubeObject>(watched.kind, name);
+      return object && watched.stateOf(object);
+    };
+    if (!context.watch) {
+      return get();
+    }
+    const whole = this.#watch(watched, cluster);
+    const watch = whole?.isForbidden
+      ? this.#watch(watched, cluster, namespace)
+      : whole;
+    return watch ? watch.read({ namespace, name }, context.watch, get) : get();
+  }
+
+  stop() {
+    this.#stopped.abort();
+  }
+
+  #watch<T>(watched: WatchedKind<T>, cluster: string, namespace?: string) {
+    const all = namespace ? this.#ofNamespaces : this.#ofClusters;
+    const key = JSON.stringify([cluster, namespace, watched.kind]);
+    if (!all.has(key) && (!namespace || all.size < MOST_OF_NAMESPACES)) {
+      const signal = AbortSignal.any([this.#stopped.signal]);
+      all.set(
+        key,
+        new ObjectWatch({
+          ...watched,
+          cluster: this.clusters.configured({ cluster, namespace }, signal),
+          place: `${
+            namespace ? `namespace ${namespace} in ` : ''
+          }cluster ${cluster}`,
+          signal,
+          logger: this.logger,
+        }),
+      );
+    }
+    return all.get(key) as ObjectWatch<T> | undefined;
+  }
+}
