@@ -53,9 +53,7 @@ export class News {
         .filter(
           ({ event, known }) =>
             !known ||
-            (isNews(event, known, askedAt) &&
-              // Of several origins each has a report of its own.
-              (known.reports || !said.has(saying(event, known)))),
+            (isSettled(known, askedAt) && isNews(event, known, said)),
         )
         .map(one => after(one, askedAt));
     }
@@ -113,9 +111,19 @@ export function isReported(event: SentEvent, known: Reported): boolean {
   return [known, ...(known.reports ?? [])].some(one => repeats(event, one));
 }
 
-function isNews(event: SentEvent, known: Reported, askedAt: Date): boolean {
-  const settled = askedAt.getTime() - SETTLED_MS;
-  return !isReported(event, known) && Date.parse(known.receivedAt) <= settled;
+/** @param said - all that the controller says */
+function isNews(event: SentEvent, known: Reported, said: Set<string>): boolean {
+  const { reports, revision } = known;
+  const stands = said.has(saying(event, known));
+  // Of several origins each has a report of its own. They outlast an unknown
+  // revision, whose end is news although they say the same as before.
+  return reports && (stands || reports.some(one => one.revision === revision))
+    ? !isReported(event, known)
+    : !stands && !repeats(event, known);
+}
+
+function isSettled({ receivedAt }: Reported, askedAt: Date): boolean {
+  return Date.parse(receivedAt) <= askedAt.getTime() - SETTLED_MS;
 }
 
 /** The same id as long as nothing else is reported. */

@@ -97,6 +97,16 @@ describeSqlite('asking Argo CD', databases => {
     expect(await api.ask()).toBe('Succeeded 1.0.0');
   });
 
+  it('sees the known version return after an unknown one', async () => {
+    let revision = '';
+    const api = await argoCd(() => applications(application(revision)));
+    await api.freight('1.0.0');
+    for (revision of ['1.0.0', '6.6.6', '1.0.0']) {
+      api.pass(HOUR);
+      expect(await api.ask()).toBe(`Succeeded ${revision}`);
+    }
+  });
+
   it('takes nothing in that the sender may not say, or that there is not', async () => {
     const nowhere = { annotations: { ...ALERT, 'promotions.stage': 'no' } };
     const api = await argoCd(() =>
