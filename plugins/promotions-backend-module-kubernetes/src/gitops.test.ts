@@ -310,16 +310,14 @@ describe('a watch', () => {
     } = await plane
       .admin()
       .create({ apiVersion, plural: 'clusterroles' }, parse(role));
-    await plane
-      .admin(namespace)
-      .create(
-        { apiVersion, plural: 'rolebindings' },
-        {
-          metadata: { name },
-          roleRef: { kind: 'ClusterRole', name },
-          subjects: [{ kind: 'User', name: 'limited' }],
-        },
-      );
+    await plane.admin(namespace).create(
+      { apiVersion, plural: 'rolebindings' },
+      {
+        metadata: { name },
+        roleRef: { kind: 'ClusterRole', name },
+        subjects: [{ kind: 'User', name: 'limited' }],
+      },
+    );
     await until(() =>
       plane.clusters
         .configured({ cluster: 'limited', namespace })

@@ -3,7 +3,14 @@ import { Reported } from '../store/Store';
 import { pipeline, stage } from '../store/testFixtures';
 import { SeenDeployments, withReporters } from './SeenDeployments';
 
-const watch = { type: 'Healthy', uses: 'seeing', config: {}, every: 1, timeout: 1, ttl: 1 };
+const watch = {
+  type: 'Healthy',
+  uses: 'seeing',
+  config: {},
+  every: 1,
+  timeout: 1,
+  ttl: 1,
+};
 const asked = { stage: 'dev', watch, askedBy: 'probe' as const };
 
 function setUp() {
@@ -18,10 +25,22 @@ function setUp() {
     },
   );
   return async (cached: string[], real = cached) => {
-    await deployments.take({ ...asked, pipelineId: 'shop', reportsFor: 'eu' }, async fresh => ({
-      askedAt: new Date(),
-      asked: { report: { status: 'True', deployment: { place: 'here', phase: 'Succeeded', revisions: fresh ? real : cached } } },
-    }));
+    await deployments.take(
+      { ...asked, pipelineId: 'shop', reportsFor: 'eu' },
+      async fresh => ({
+        askedAt: new Date(),
+        asked: {
+          report: {
+            status: 'True',
+            deployment: {
+              place: 'here',
+              phase: 'Succeeded',
+              revisions: fresh ? real : cached,
+            },
+          },
+        },
+      }),
+    );
     return told.map(({ revision }) => revision);
   };
 }
@@ -42,8 +61,15 @@ describe('a deployment that a condition sees', () => {
   });
 
   it('is reported by one condition for each target', () => {
-    const watches = ['eu', 'eu', 'us'].map(target => ({ ...asked, watch: { ...watch, target } }));
+    const watches = ['eu', 'eu', 'us'].map(target => ({
+      ...asked,
+      watch: { ...watch, target },
+    }));
     const source = () => ({ reportsDeployments: true } as ConditionSource);
-    expect(withReporters(pipeline({ stages: [stage('dev')] }), watches, { source }).map(one => one.reportsFor)).toEqual(['eu', undefined, 'us']);
+    expect(
+      withReporters(pipeline({ stages: [stage('dev')] }), watches, {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual(['eu', undefined, 'us']);
   });
 });

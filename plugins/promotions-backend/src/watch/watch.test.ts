@@ -163,13 +163,20 @@ describeSqlite('a watched condition', databases => {
     const { probe, answers, condition, later } = await setUp(databases);
     await probe();
     const before = await condition();
-    answers(async () => ({ status: 'Unknown', reason: 'Busy', provisional: true }));
+    answers(async () => ({
+      status: 'Unknown',
+      reason: 'Busy',
+      provisional: true,
+    }));
     later(WATCH.ttl - 1);
     await probe();
     expect(await condition()).toEqual(before);
     later(1);
     await probe();
-    expect(await condition()).toMatchObject({ status: 'Unknown', reason: 'Busy' });
+    expect(await condition()).toMatchObject({
+      status: 'Unknown',
+      reason: 'Busy',
+    });
   });
 
   it('is what its source says, since it says so', async () => {

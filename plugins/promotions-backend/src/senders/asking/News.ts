@@ -52,8 +52,7 @@ export class News {
       yield compared
         .filter(
           ({ event, known }) =>
-            !known ||
-            (isSettled(known, askedAt) && isNews(event, known, said)),
+            !known || (isSettled(known, askedAt) && isNews(event, known, said)),
         )
         .map(one => after(one, askedAt));
     }
