@@ -39,7 +39,7 @@ export function checkLiteralConfiguration(
   for (const path of templatedPaths(config.value)) {
     report.add(
       [...config.path, ...path],
-      'Expressions in `${{ }}` work only in the steps of a promotion. Write the value itself.',
+      'Expressions in `${{ }}` work only in the steps of a promotion. Write the value itself, but never a secret: credentials belong in a grant.',
     );
   }
   const checked = checkSchema(schema, config.value ?? {});
