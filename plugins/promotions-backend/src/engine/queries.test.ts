@@ -2,8 +2,11 @@ import { describeEachDatabase, TestDatabase } from '../store/testDatabases';
 import { queriesOf } from '../store/testQueries';
 import { ADA, setUp } from './__testUtils__/engineFixture';
 
-/** Enough for freight that is new, enters a stage, and is verified there. */
-const MAX_QUERIES = { 'better-sqlite3': 19, pg: 14 };
+/**
+ * Enough for freight that is new, enters a stage, and is verified there. Up to
+ * three of them record the deployment for the delivery metrics.
+ */
+const MAX_QUERIES = { 'better-sqlite3': 21, pg: 16 };
 
 /** To create a promotion, on either. */
 const MAX_FOR_PROMOTION = 10;
