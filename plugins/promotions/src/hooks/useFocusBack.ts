@@ -13,7 +13,13 @@ export function useFocusBack(stage: string | undefined): void {
     if (stage !== undefined || before === undefined) {
       return undefined;
     }
-    const timer = setTimeout(() => focusStage(before), GONE);
-    return () => clearTimeout(timer);
+    const timer = setInterval(() => {
+      // On a busy machine, a panel that is leaving may still have the focus.
+      if (!document.querySelector('[role=dialog][aria-modal=true]')) {
+        clearInterval(timer);
+      }
+      focusStage(before);
+    }, GONE);
+    return () => clearInterval(timer);
   }, [stage]);
 }
