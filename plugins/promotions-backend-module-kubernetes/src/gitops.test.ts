@@ -381,6 +381,70 @@ describe('a whole backend', () => {
     expect((await stage('prod')).targets[0].state).toBeUndefined();
   });
 
+  it('blames a failed rollout on the image that was promoted, and not on its rollback', async () => {
+    const name = 'podinfo-image';
+    const runs = (health: string, ...tags: string[]) => ({
+      ...synced('c0ffee1', health),
+      summary: { images: tags.map(tag => `example.com/shop:${tag}`) },
+    });
+    const app = await create('Application', name, {}, 'argocd');
+    const config = {
+      cluster: 'test',
+      namespace: 'argocd',
+      name,
+      revisionFrom: 'image:example.com/shop',
+    };
+    const stages = [
+      {
+        name: 'dev',
+        targets: [{ name: 'eu' }],
+        conditions: [{ type: 'Up', uses: 'argocd', with: config }],
+      },
+    ];
+    const database = await databases.init('SQLITE_3');
+    await start({
+      database,
+      document: JSON.stringify({ ...parse(document), spec: { stages } }),
+    });
+    const { client, pipelineId } = backend;
+    const [first, second] = await Promise.all(
+      ['1.0.0', '2.0.0'].map(tag =>
+        client.createFreight(pipelineId, {
+          artifacts: [{ kind: 'image', repository: 'example.com/shop', tag }],
+        }),
+      ),
+    );
+    const promote = async (freight: string) => {
+      await client.createPromotion(pipelineId, { stage: 'dev', freight });
+      await until(
+        async () => (await stage('dev')).current[0]?.freight === freight,
+      );
+    };
+    const reports = (phase: string) =>
+      until(async () => (await stage('dev')).targets[0].state?.phase === phase);
+
+    await promote(first.id);
+    await app.status(runs('Healthy', '1.0.0'));
+    await reports('Succeeded');
+    await promote(second.id);
+    await app.status(runs('Degraded', '1.0.0', '2.0.0'));
+    await reports('Failed');
+    expect((await stage('dev')).targets[0].state).toMatchObject({
+      freight: second.id,
+      drift: false,
+    });
+
+    await promote(first.id);
+    await app.status({
+      sync: { status: 'OutOfSync' },
+      reconciledAt: '2026-01-10T12:03:00Z',
+    });
+    await becomes('dev', 'Up', 'False', 'OutOfSync');
+    expect(await database('deployment_events').select('sender')).toHaveLength(
+      2,
+    );
+  });
+
   it('runs the documented example, and catches up after an outage', async () => {
     const release = await create('HelmRelease', 'podinfo-dev', {}, 'apps');
     const app = await create(

@@ -30,6 +30,7 @@ import { PipelineAccess } from './engine/changePipeline';
 import { KnownEnvironments } from './environments/KnownEnvironments';
 import { EngineEvents } from './engine/EngineEvents';
 import { readHealth, unaskedFor } from './engine/health';
+import { readSnapshotIfDeclared } from './engine/changePipeline';
 import { createEngine } from './engine/createEngine';
 import { createRegistry } from './engine/registry';
 import { StepWorker } from './engine/work/StepWorker';
@@ -240,7 +241,9 @@ export const promotionsPlugin = createBackendPlugin({
         const watcher = new Watcher({
           probes: {
             ...outside,
-            deployments: new SeenDeployments(store, receiver),
+            deployments: new SeenDeployments(store, receiver, id =>
+              readSnapshotIfDeclared(outside.access, id),
+            ),
             source: uses => {
               const source = registry.conditionSources.get(uses);
               return source && telemetry.measured(source);

@@ -38,6 +38,11 @@ export interface SeenDeployment {
   /** Several where each names freight of another origin. */
   revisions: string[];
   phase: 'Started' | 'Succeeded' | 'Failed';
+  /**
+   * Instead of `revisions`, where it is unclear which has failed: the first
+   * that names the freight which the stage waits for is reported.
+   */
+  suspects?: string[];
 }
 
 /** @public */

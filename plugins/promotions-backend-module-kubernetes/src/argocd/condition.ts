@@ -11,6 +11,7 @@ import {
   objectFields,
   revisionFromField,
   seenAt,
+  suspectedAt,
 } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, hasFailed } from './application';
@@ -77,6 +78,16 @@ export function applicationReport(
         phase,
         selected.flatMap(({ found }) => found),
       ),
+    };
+  }
+  if (phase === 'Failed') {
+    // Old pods run on beside those that fail. A sync may fail before any is new.
+    const running = selected.flatMap(({ found }) =>
+      found.length > 1 ? found : [],
+    );
+    return {
+      ...report,
+      deployment: suspectedAt(config, [...running, ...(facts.revisions ?? [])]),
     };
   }
   return phase === 'Succeeded'

@@ -20,7 +20,10 @@ function read(status: Application['status'], config = {}) {
   );
 }
 
-const behind = { sync: { status: 'OutOfSync', revision: 'b' } };
+const behind = {
+  sync: { status: 'OutOfSync', revision: 'b' },
+  reconciledAt: '2026-01-10T12:03:00Z',
+};
 const toB = (phase: string, more = {}) => ({
   operationState: { phase, syncResult: { revision: 'b' }, ...more },
 });
@@ -47,6 +50,12 @@ describe('an Application', () => {
     [
       'has the health of before its sync',
       { reconciledAt: '2026-01-10T11:59:59Z' },
+      {},
+      'Unknown',
+    ],
+    [
+      'was synced in the second of its last comparison',
+      { ...synced('b'), sync: behind.sync },
       {},
       'Unknown',
     ],
@@ -94,12 +103,24 @@ describe('an Application', () => {
       'failed to replace an image',
       { ...running('1'), ...behind, ...toB('Failed') },
       image,
-      'False',
+      'False Failed b?',
+    ],
+    [
+      'failed to roll out an image',
+      { ...synced('b', 'Degraded'), ...running('1', '2') },
+      image,
+      'False Failed 1?,2?,b?',
     ],
   ])('that %s', (_, given, config, expected) => {
     const { status, deployment } = read(given, config);
     expect(
-      [status, deployment?.phase, deployment?.revisions].join(' ').trim(),
+      [
+        status,
+        deployment?.phase,
+        deployment?.suspects?.map(one => `${one}?`) ?? deployment?.revisions,
+      ]
+        .join(' ')
+        .trim(),
     ).toBe(expected);
   });
 

@@ -113,11 +113,16 @@ function hasFailedAfterwards(state?: OperationState) {
 
 /** Syncs and health have a loop each: the health may still be that of the version before. */
 function isAssessedBefore(
-  { reconciledAt = '' }: Status,
+  { reconciledAt = '', sync }: Status,
   state?: OperationState,
 ) {
+  const { phase, finishedAt = '' } = state ?? {};
+  // Times are whole seconds, and a quick sync ends in that of the comparison which began it.
   return (
-    state?.phase === 'Succeeded' && reconciledAt < (state.finishedAt ?? '')
+    phase === 'Succeeded' &&
+    (sync?.status === 'Synced'
+      ? reconciledAt < finishedAt
+      : reconciledAt <= finishedAt)
   );
 }
 

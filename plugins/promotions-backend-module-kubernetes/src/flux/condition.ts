@@ -8,6 +8,7 @@ import {
   notFound,
   revisionFromField,
   seenAt,
+  suspectedAt,
 } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { FLUX_KINDS, fluxFields } from './objects';
@@ -63,6 +64,9 @@ export function fluxReport(
         wanted.flatMap(from => revisions[from] ?? []),
       ),
     };
+  }
+  if (phase === 'Failed' && revisions.revision) {
+    return { ...report, deployment: suspectedAt(config, [revisions.revision]) };
   }
   return phase === 'Succeeded'
     ? {

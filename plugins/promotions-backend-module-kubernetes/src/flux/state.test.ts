@@ -68,6 +68,16 @@ describe('a Kustomization', () => {
         .trim(),
     ).toBe(expected);
   });
+
+  it('suspects the artifact that failed, whose commit is not told', () => {
+    expect(
+      read(
+        'Kustomization',
+        tried('b', 'False', 'BuildFailed'),
+        'originRevision',
+      ).deployment,
+    ).toMatchObject({ phase: 'Failed', revisions: [], suspects: ['b'] });
+  });
 });
 
 describe('a HelmRelease', () => {

@@ -52,6 +52,11 @@ export class ObjectWatch<T> {
     },
   ) {}
 
+  /** Nobody has asked for long, so it holds neither objects nor a connection. */
+  get isIdle(): boolean {
+    return this.#state === 'idle';
+  }
+
   /** @param get - reads the object itself */
   async read(
     object: { namespace: string; name: string },

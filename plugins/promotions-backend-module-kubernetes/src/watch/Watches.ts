@@ -54,6 +54,10 @@ export class Watches {
   #watch<T>(watched: WatchedKind<T>, cluster: string, namespace?: string) {
     const all = namespace ? this.#ofNamespaces : this.#ofClusters;
     const key = JSON.stringify([cluster, namespace, watched.kind]);
+    if (!all.has(key)) {
+      // Namespaces of previews come and go, and must not use up the places.
+      all.forEach((watch, other) => watch.isIdle && all.delete(other));
+    }
     if (!all.has(key) && (!namespace || all.size < MOST_OF_NAMESPACES)) {
       const signal = AbortSignal.any([this.#stopped.signal]);
       all.set(

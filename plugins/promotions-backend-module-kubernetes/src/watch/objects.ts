@@ -53,6 +53,14 @@ export function seenAt(
   return { place: `${cluster}/${namespace}/${name}`, phase, revisions };
 }
 
+/** Of a failure for which the controller does not tell what `revisionFrom` selects. */
+export function suspectedAt(
+  place: ObjectPlace,
+  suspects: string[],
+): SeenDeployment {
+  return { ...seenAt(place, 'Failed', []), suspects };
+}
+
 /** Controllers quote the addresses of repositories, with what credentials they hold. */
 export function controllerText(text = ''): string {
   return text.replace(/:\/\/[^\s/]*@/g, '://').slice(0, 800);

@@ -13,6 +13,24 @@ const watch = {
 };
 const asked = { stage: 'dev', watch, askedBy: 'probe' as const };
 
+const source = () => ({ reportsDeployments: true } as ConditionSource);
+const twoTargets = pipeline({
+  stages: [
+    {
+      ...stage('dev'),
+      targets: ['eu', 'us'].map(name => ({ name, labels: {} })),
+    },
+  ],
+});
+
+function seen(revisions: string[]) {
+  const deployment = { place: 'here', phase: 'Succeeded' as const, revisions };
+  return {
+    askedAt: new Date(),
+    asked: { report: { status: 'True', deployment } },
+  };
+}
+
 function setUp() {
   const told: Reported[] = [];
   const deployments = new SeenDeployments(
@@ -23,41 +41,71 @@ function setUp() {
         return { status: 202, message: '' };
       },
     },
+    async () => undefined,
   );
-  return async (cached: string[], real = cached) => {
+  const see = async (cached: string[], real = cached) => {
     await deployments.take(
       { ...asked, pipelineId: 'shop', reportsFor: 'eu' },
-      async fresh => ({
-        askedAt: new Date(),
-        asked: {
-          report: {
-            status: 'True',
-            deployment: {
-              place: 'here',
-              phase: 'Succeeded',
-              revisions: fresh ? real : cached,
-            },
-          },
-        },
-      }),
+      async fresh => seen(fresh ? real : cached),
     );
     return told.map(({ revision }) => revision);
   };
+  return { see, told, deployments };
 }
 
 describe('a deployment that a condition sees', () => {
   it('is not undone by a cache that is behind', async () => {
-    const see = setUp();
+    const { see } = setUp();
     await see(['2']);
     expect(await see(['1'], ['2'])).toEqual(['2']);
     expect(await see(['1'])).toEqual(['2', '1']);
   });
 
   it('is told once, though the target keeps only one of its revisions', async () => {
-    const see = setUp();
+    const { see } = setUp();
     await see(['a', 'b']);
     expect(await see(['a', 'b'])).toEqual(['a', 'b']);
     expect(await see(['c', 'b'])).toContain('c');
+  });
+
+  it('is told again after another replica has reported something else of one origin', async () => {
+    const { see, told } = setUp();
+    await see(['a', 'b']);
+    told[1].reports = [
+      {
+        ...told[0],
+        revision: 'c',
+        origin: 'image',
+        drift: false,
+        sender: 'other',
+      },
+    ];
+    expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
+  });
+
+  it('asks for a target where the stage has several', async () => {
+    const { deployments, told } = setUp();
+    const [probe] = withReporters(twoTargets, [asked], { source });
+    const answer = await deployments.take(
+      { ...probe, pipelineId: 'shop' },
+      async () => seen(['a']),
+    );
+    expect(answer.asked).toMatchObject({
+      report: {
+        status: 'True',
+        message: expect.stringContaining('`target` to eu or us'),
+      },
+    });
+    expect(told).toEqual([]);
+  });
+
+  it('is reported by the condition of the document, and not by that of a step', () => {
+    const declared = { ...asked, watch: { ...watch, target: 'eu' } };
+    expect(
+      withReporters(twoTargets, [{ ...declared, askedBy: 'step' }, declared], {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual([undefined, 'eu']);
   });
 
   it('is reported by one condition for each target', () => {
@@ -65,7 +113,6 @@ describe('a deployment that a condition sees', () => {
       ...asked,
       watch: { ...watch, target },
     }));
-    const source = () => ({ reportsDeployments: true } as ConditionSource);
     expect(
       withReporters(pipeline({ stages: [stage('dev')] }), watches, {
         source,

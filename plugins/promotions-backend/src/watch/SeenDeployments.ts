@@ -1,4 +1,8 @@
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Pipeline,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common';
+import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 import DataLoader from 'dataloader';
 import { after, isReported, repeats } from '../senders/asking/News';
 import { EventReceiver } from '../senders/EventReceiver';
@@ -7,6 +11,7 @@ import { messageOf as eventMessage } from '../senders/formats/text';
 import { Reported, Store } from '../store/Store';
 import { messageOf } from '../support/messageOf';
 import { AskContext, askSource } from './askSource';
+import { failedAmong } from './failedAmong';
 import { StageWatch } from './healthChecks';
 import type { Probe } from './probes';
 
@@ -19,30 +24,62 @@ type Place = Parameters<Store['readReported']>[0][number];
 
 /**
  * Says which watch reports for which target. One for each: two would
- * contradict each other without end.
+ * contradict each other without end. The document stands before steps.
  */
 export function withReporters(
   { stages }: Pipeline,
   watches: StageWatch[],
   sources: Pick<AskContext, 'source'>,
 ): Array<Omit<Probe, 'pipelineId'>> {
-  const taken = new Set<string>();
+  const able = (['probe', 'step'] as const).flatMap(by =>
+    watches.filter(
+      ({ askedBy, watch }) =>
+        askedBy === by && sources.source(watch.uses)?.reportsDeployments,
+    ),
+  );
   return watches.map(asked => {
-    const { stage, watch } = asked;
-    const [only, another] =
-      stages.find(({ name }) => name === stage)?.targets ?? [];
-    const target = watch.target ?? (another ? undefined : only?.name);
-    const key = `${stage}/${target}`;
-    if (
-      !target ||
-      taken.has(key) ||
-      !sources.source(watch.uses)?.reportsDeployments
-    ) {
+    if (!able.includes(asked)) {
       return asked;
     }
-    taken.add(key);
-    return { ...asked, reportsFor: target };
+    const targets =
+      stages
+        .find(({ name }) => name === asked.stage)
+        ?.targets.map(({ name }) => name) ?? [];
+    const targetOf = ({ watch }: StageWatch) =>
+      watch.target ?? (targets.length === 1 ? targets[0] : undefined);
+    const reporterOf = (name: string) =>
+      able.find(one => one.stage === asked.stage && targetOf(one) === name);
+    const target = targetOf(asked);
+    if (!target) {
+      return {
+        ...asked,
+        couldReportFor: targets.filter(name => !reporterOf(name)),
+      };
+    }
+    return reporterOf(target) === asked
+      ? { ...asked, reportsFor: target }
+      : asked;
   });
+}
+
+/** The status stands: events may report for the targets. */
+function withTargetHint(
+  answer: Answer,
+  { couldReportFor = [] }: Probe,
+): Answer {
+  const { asked } = answer;
+  if (
+    'error' in asked ||
+    !asked.report.deployment?.revisions.length ||
+    couldReportFor.length === 0
+  ) {
+    return answer;
+  }
+  const hint = `This condition reports no deployments, because the stage has several targets. Set its \`target\` to ${couldReportFor.join(
+    ' or ',
+  )}.`;
+  const message = `${hint} ${asked.report.message ?? ''}`.trim();
+  return { ...answer, asked: { report: { ...asked.report, message } } };
 }
 
 /**
@@ -52,11 +89,14 @@ export function withReporters(
 export class SeenDeployments {
   readonly #known: DataLoader<Place, Reported | undefined>;
   /** A target keeps one unknown revision only: others must not be news for ever. */
-  readonly #told = new Map<string, string>();
+  readonly #told = new Map<string, Record<string, string>>();
 
   constructor(
     store: Pick<Store, 'readReported'>,
     private readonly receiver: Pick<EventReceiver, 'observe'>,
+    private readonly snapshotOf: (
+      pipelineId: string,
+    ) => Promise<PipelineSnapshot | undefined>,
   ) {
     this.#known = new DataLoader(places => store.readReported([...places]), {
       cache: false,
@@ -72,7 +112,7 @@ export class SeenDeployments {
     const first = await ask(false);
     const { pipelineId, stage, reportsFor: target } = probe;
     if (!target) {
-      return first;
+      return withTargetHint(first, probe);
     }
     const place = { pipelineId, stage, target };
     try {
@@ -91,7 +131,10 @@ export class SeenDeployments {
         for (const event of news.events) {
           await this.receiver.observe(sender, checkedEvent(event));
         }
-        this.#told.set(news.key, news.said);
+        this.#told.set(pipelineId, {
+          ...this.#told.get(pipelineId),
+          [news.key]: news.said,
+        });
       }
       return confirmed;
     } catch (error) {
@@ -104,14 +147,35 @@ export class SeenDeployments {
     }
   }
 
+  forget(pipelineId: string) {
+    this.#told.delete(pipelineId);
+  }
+
+  async #revisionsOf(
+    place: Place,
+    { revisions, phase, suspects }: SeenDeployment,
+    now: Date,
+  ): Promise<string[]> {
+    if (phase !== 'Failed' || !suspects?.length) {
+      return revisions;
+    }
+    const snapshot = await this.snapshotOf(place.pipelineId);
+    const failed = snapshot && failedAmong(snapshot, place, suspects, now);
+    return failed ? [failed] : [];
+  }
+
   async #news(place: Place, { asked, askedAt }: Answer) {
-    if ('error' in asked || !asked.report.deployment?.revisions.length) {
+    if ('error' in asked || !asked.report.deployment) {
       return undefined;
     }
     const { pipelineId, stage, target } = place;
     const { deployment, message = '', url } = asked.report;
+    const revisions = await this.#revisionsOf(place, deployment, askedAt);
+    if (revisions.length === 0) {
+      return undefined;
+    }
     const known = await this.#known.load(place);
-    const events = deployment.revisions.map(
+    const events = revisions.map(
       (revision): SentEvent =>
         after(
           {
@@ -130,12 +194,16 @@ export class SeenDeployments {
           askedAt,
         ),
     );
-    const key = JSON.stringify(place);
-    const said = JSON.stringify(deployment);
+    const key = `${stage}/${target}`;
+    // What another replica has reported since makes the same words news again.
+    const contrary = known?.reports?.filter(
+      report => !events.some(event => repeats(event, report)),
+    );
+    const said = JSON.stringify([deployment, contrary ?? []]);
     const isKnown =
       known &&
       events.some(event => repeats(event, known)) &&
-      (this.#told.get(key) === said ||
+      (this.#told.get(pipelineId)?.[key] === said ||
         events.every(event => isReported(event, known)));
     return isKnown ? undefined : { events, key, said, from: deployment.place };
   }

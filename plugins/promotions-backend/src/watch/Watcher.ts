@@ -97,6 +97,7 @@ export class Watcher {
     this.#origins.delete(pipelineId);
     this.#ticker.keepOnly(`${pipelineId}/`, new Set());
     this.#askers.forget(pipelineId);
+    this.#probes.deployments?.forget(pipelineId);
   }
 
   /** Looks at the conditions of a stage at once: something happened there. */

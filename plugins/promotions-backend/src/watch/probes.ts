@@ -23,6 +23,8 @@ export interface Probe extends StageWatch {
   pipelineId: string;
   /** The target whose deployments it reports. */
   reportsFor?: string;
+  /** Targets without a reporter, where it would be one if it named any. */
+  couldReportFor?: string[];
 }
 
 /** What a probe needs of its surroundings. */

@@ -1,0 +1,54 @@
+import {
+  acceptDeployment,
+  PipelineSnapshot,
+  reportAbout,
+} from '@promotions/backstage-plugin-promotions-common';
+
+/**
+ * Of revisions that may have failed, the one whose freight the target is
+ * expected to deploy. A suspicion never makes drift or new freight.
+ */
+export function failedAmong(
+  snapshot: PipelineSnapshot,
+  { stage, target }: { stage: string; target: string },
+  suspects: string[],
+  now: Date,
+): string | undefined {
+  const state = snapshot.targets.find(
+    one => one.stage === stage && one.target === target,
+  );
+  const named = suspects.flatMap(revision => {
+    const { about, creates } = acceptDeployment({
+      snapshot: { ...snapshot, targets: [] },
+      event: {
+        id: '',
+        at: now.toISOString(),
+        stage,
+        target,
+        revision,
+        phase: 'Failed',
+      },
+      sender: '',
+      now,
+    });
+    return about?.freight && !creates
+      ? [
+          {
+            ...about,
+            revision,
+            phase: state && reportAbout(state, about.freight)?.phase,
+          },
+        ]
+      : [];
+  });
+  // The failure is explained, and no fault of what is rolled back to.
+  if (named.some(({ phase }) => phase === 'Failed')) {
+    return undefined;
+  }
+  const awaited = named.filter(
+    ({ drift, phase }) => !drift && phase !== 'Succeeded',
+  );
+  return new Set(awaited.map(({ freight }) => freight)).size === 1
+    ? awaited[0].revision
+    : undefined;
+}
