@@ -172,6 +172,21 @@ it('takes a push through its checks and a pull request by webhooks alone, and sh
   ]);
 });
 
+it('asks again when a check ends while the first answer is on its way', async () => {
+  github.delay = async asked => {
+    const sha = /commits\/(\w{40})\/status$/.exec(asked)?.[1];
+    if (sha) {
+      github.delay = undefined;
+      github.statuses = [{ context: 'build', state: 'success' }];
+      await webhook('status', { sha });
+    }
+  };
+  const { first, request } = await open();
+  await request(first.id);
+  await until(async () => github.pulls[0]);
+  expect(github.delay).toBeUndefined();
+});
+
 it('merges when a status comes while deployments get no answer, and reports one later', async () => {
   github.statuses = [
     { context: 'build', state: 'success' },

@@ -4,7 +4,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-const hash = z.string().regex(/^[0-9a-f]{40,64}$/);
 const any = z.object({
   repository: z
     .object({ html_url: z.url().max(1_000) })
@@ -28,7 +27,7 @@ const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
   ),
   'github.pull_request': request,
   'github.pull_request_review': request,
-  'github.status': any.extend({ sha: hash }).transform(
+  'github.status': any.extend({ sha: z.string() }).transform(
     ({ repository, sha }): ForgeNews => ({
       kind: 'status',
       repository,
@@ -36,7 +35,7 @@ const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
     }),
   ),
   'github.check_run': any
-    .extend({ check_run: z.object({ head_sha: hash }) })
+    .extend({ check_run: z.object({ head_sha: z.string() }) })
     .transform(
       ({ repository, check_run: run }): ForgeNews => ({
         kind: 'status',

@@ -61,6 +61,11 @@ export interface ConditionReport {
    * gate. Not kept for conditions.
    */
   response?: unknown;
+  /**
+   * With the status `Unknown`: a result is on its way, so a `check` gate
+   * without `expect` is `Waiting` and not `Unmet`. Not kept for conditions.
+   */
+  pending?: boolean;
   /** Counts if the source `reportsDeployments`. */
   deployment?: SeenDeployment;
   /** It is being found out: the answer before stands until it expires. */

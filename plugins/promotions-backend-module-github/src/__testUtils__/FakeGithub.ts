@@ -85,6 +85,8 @@ export class FakeGithub {
     moment: 'before' | 'after',
     request: string,
   ) => Answer | 'cut' | 'hang' | undefined = () => undefined;
+  /** An answer that is ready is sent once this is over. */
+  delay?: (request: string) => Promise<void>;
   private api?: Server;
 
   readonly git: GitServer;
@@ -199,6 +201,7 @@ export class FakeGithub {
     const carriedOut =
       before ?? (await this.#answer(req, { path, query: url, body }));
     const answer = this.intercept('after', request) ?? carriedOut;
+    await this.delay?.(request);
     if (answer === 'cut') {
       req.socket.destroy();
     }

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventsService } from '@backstage/plugin-events-node';
-import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAnswer, findQuestion, PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
 import { withChecks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ForgeNews,
@@ -10,8 +10,8 @@ import { changePipeline, PipelineAccess } from '../engine/changePipeline';
 import { WaitingStore } from '../store/forges/WaitingStore';
 import { Watcher } from '../watch/Watcher';
 import { Bursts } from './Bursts';
-import { isAbout } from './commitStatus';
-import { repositoryKey } from './repositories';
+import { asksAbout, isAbout } from './commitStatus';
+import { HASH, repositoryKey } from './repositories';
 import { WatchedRepositories } from './WatchedRepositories';
 
 /** A build reports many checks in a row, and each look costs requests. */
@@ -72,7 +72,7 @@ export class ForgeWebhooks {
       await this.#bursts.run(`${key} #${news.number}`, () =>
         this.#wakeRequest(key, news.number),
       );
-    } else if (news.kind === 'status') {
+    } else if (news.kind === 'status' && HASH.test(news.commit)) {
       await this.#bursts.run(`${key} @${news.commit}`, () =>
         this.#wakeCommit(key, news.commit),
       );
@@ -110,15 +110,22 @@ export class ForgeWebhooks {
     }
     const isOutdated = ({ answer }: CheckAnswer) =>
       isAbout(answer?.response, key, commit);
+    // A first answer that is on its way may be from before the news.
+    const isOvertaken = (snapshot: PipelineSnapshot, check: CheckAnswer) => {
+      const question = !check.answer && findQuestion(snapshot, check);
+      return question && asksAbout(question, commit);
+    };
+    // In this order, one that arrives in between is found too.
+    const asking = await waiting.askingFirst(access.now());
     const answers = await waiting.answersWith(key, access.now());
     for (const pipelineId of new Set(
-      answers.filter(isOutdated).map(one => one.pipelineId),
+      [...asking, ...answers.filter(isOutdated).map(one => one.pipelineId)],
     )) {
       await changePipeline(access, pipelineId, (snapshot, now) => ({
         next: withChecks(
           snapshot,
           snapshot.checks
-            .filter(isOutdated)
+            .filter(check => isOutdated(check) || isOvertaken(snapshot, check))
             .map(check => ({ ...check, askAgainAt: now.toISOString() })),
         ),
         result: undefined,

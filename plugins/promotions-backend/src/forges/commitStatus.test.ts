@@ -4,6 +4,8 @@ import { commitStatusSource, isAbout } from './commitStatus';
 
 const GOOD = 'https://forge.test/acme/good';
 const BAD = 'https://forge.test/acme/bad';
+const BUSY = 'https://forge.test/acme/busy';
+const HIDDEN = 'https://forge.test/acme/hidden';
 const commit = 'a'.repeat(40);
 
 const source = commitStatusSource([
@@ -11,7 +13,8 @@ const source = commitStatusSource([
     name: 'simulated',
     handles: url => url.startsWith('https://forge.test/'),
     statuses: async ({ repository }) => ({
-      statuses: [
+      incomplete: repository.url === HIDDEN ? 'No access.' : undefined,
+      statuses: repository.url === BUSY ? [] : [
         { name: 'build', state: repository.url === BAD ? 'failed' : 'passed' },
       ],
     }),
@@ -64,6 +67,11 @@ describe('commit-status', () => {
     ],
   ])('refuses %j', async (config, message) => {
     await expect(probe(config)).rejects.toThrow(message);
+  });
+
+  it('is pending only where waiting can make all commits pass', async () => {
+    expect(await probe({}, [GOOD, BUSY])).toHaveProperty('pending', true);
+    expect(await probe({}, [BUSY, HIDDEN])).not.toHaveProperty('pending');
   });
 
   it('is outdated by statuses of its own commit alone', async () => {

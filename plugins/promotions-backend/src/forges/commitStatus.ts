@@ -1,4 +1,4 @@
-import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import { CheckQuestion, repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import {
   ConditionReport,
   ConditionSource,
@@ -7,12 +7,10 @@ import {
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { commitsOf, repositoryKey } from './repositories';
+import { commitsOf, HASH, repositoryKey } from './repositories';
 import { verdictOf } from './verdict';
 
 export const COMMIT_STATUS = 'commit-status';
-
-const HASH = /^([0-9a-f]{40}|[0-9a-f]{64})$/;
 
 const names = z.array(z.string().min(1).max(255)).min(1).max(100);
 
@@ -76,7 +74,8 @@ export function commitStatusSource(
       );
       const worst =
         reports.find(({ status }) => status === 'False') ??
-        reports.find(({ status }) => status !== 'True') ??
+        reports.find(({ status, pending }) => status !== 'True' && !pending) ??
+        reports.find(({ pending }) => pending) ??
         reports[0];
       if (!worst) {
         const { repository } = context.config;
@@ -109,6 +108,17 @@ export function isAbout(
   return asked.some(
     ({ repository, ref }) =>
       repository === key && (ref === commit || !HASH.test(ref)),
+  );
+}
+
+/** Whether a gate asks this source about a version that has the commit. */
+export function asksAbout(
+  { check, freight }: CheckQuestion,
+  commit: string,
+): boolean {
+  return (
+    check.uses === COMMIT_STATUS &&
+    commitsOf(freight).some(one => one.commit === commit)
   );
 }
 

@@ -3,6 +3,8 @@ import {
   repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
 
+export const HASH = /^([0-9a-f]{40}|[0-9a-f]{64})$/;
+
 /** The same for all spellings of an address; forges ignore the case of names. */
 export function repositoryKey(url: string): string {
   return URL.canParse(url)

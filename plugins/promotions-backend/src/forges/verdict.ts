@@ -8,6 +8,8 @@ import {
 /** So many are named in a message. */
 const NAMED = 5;
 
+const PENDING = { status: 'Unknown', reason: 'Pending', pending: true };
+
 /**
  * Whether the statuses of a commit let it pass. Nothing passes for want of
  * news: a commit that was just pushed has no statuses either.
@@ -30,40 +32,33 @@ export function verdictOf(
     counted.every(one => one.name !== name || one.state === 'skipped'),
   );
   if (those('failed').length > 0) {
-    return told('False', 'Failed', those('failed'), 'failed');
+    return { status: 'False', reason: 'Failed', ...naming(those('failed'), 'failed') };
   }
   if (required && skipped.length > 0) {
-    return told('False', 'Skipped', skipped, 'ended without passing');
+    return { status: 'False', reason: 'Skipped', ...naming(skipped, 'ended without passing') };
   }
   if (incomplete && (!required || missing.length > 0)) {
     return { status: 'Unknown', reason: 'Incomplete', message: incomplete };
   }
   if (those('pending').length > 0) {
-    return told('Unknown', 'Pending', those('pending'), 'did not finish yet');
+    return { ...PENDING, ...naming(those('pending'), 'did not finish yet') };
   }
   if (missing.length > 0) {
-    return told('Unknown', 'Pending', missing, 'did not start yet');
+    return { ...PENDING, ...naming(missing, 'did not start yet') };
   }
   return passed.length > 0
-    ? told('True', 'Passed', passed, 'passed')
-    : {
-        status: 'Unknown',
-        reason: 'Pending',
-        message: 'no check has run yet.',
+    ? { status: 'True', reason: 'Passed', ...naming(passed, 'passed') }
+    : { ...PENDING,        message: 'no check has run yet.',
       };
 }
 
-function told(
-  status: string,
-  reason: string,
+function naming(
   about: Array<Pick<CommitStatus, 'name' | 'url'>>,
   what: string,
-): ConditionReport {
+): Pick<ConditionReport, 'message' | 'url'> {
   const names = [...new Set(about.map(({ name }) => name))];
   const more = names.length > NAMED ? [`${names.length - NAMED} more`] : [];
   return {
-    status,
-    reason,
     message: `${listed([...names.slice(0, NAMED), ...more])} ${what}.`,
     // Whoever reports a status chooses its link.
     url: about.find(({ url }) => /^https?:\/\//.test(url ?? ''))?.url,

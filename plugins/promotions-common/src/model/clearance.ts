@@ -109,6 +109,8 @@ export interface CheckAnswer {
     reason?: string;
     message?: string;
     url?: string;
+    /** The source is still working towards a result. */
+    pending?: boolean;
     /** What `response` is in the expression of the gate. */
     response?: unknown;
   };

@@ -56,5 +56,10 @@ describeEachDatabase('what waits for a forge', databases => {
       { pipelineId: id, gate: 'ci' },
     ]);
     expect(await waiting.answersWith('acme/%', clock.now)).toEqual([]);
+    expect(await waiting.askingFirst(clock.now)).toEqual([]);
+    await store.database.write(async tx => {
+      await tx(checks.name).update({ answer: null });
+    });
+    expect(await waiting.askingFirst(clock.now)).toEqual([id]);
   });
 });

@@ -62,6 +62,16 @@ export class WaitingStore {
     });
   }
 
+  /** Pipelines in which a check gate is being asked for the first time. */
+  askingFirst(now: Date): Promise<string[]> {
+    return this.database.single(async tx =>
+      tx(checks.name)
+        .where('ask_again_at', '>', now.getTime())
+        .where({ answer: null, failures: 0 })
+        .pluck('pipeline_id'),
+    );
+  }
+
   wakeSteps(pipelineId: string, uses: string[]): Promise<void> {
     return this.database.write(async tx =>
       markDue(tx, await wakeSteps(tx, pipelineId, uses)),

@@ -96,6 +96,14 @@ describe('a check', () => {
     });
   });
 
+  it.each([
+    [{ status: 'Unknown', pending: true }, 'Waiting'],
+    [{ status: 'Unknown', reason: 'Pending' }, 'Unmet'],
+    [{ status: 'False', pending: true }, 'Unmet'],
+  ])('waits only for a result that is announced: %j is %s', (answered, is) => {
+    expect(ask(gate, [known(gate, { answered })]).status).toBe(is);
+  });
+
   it.each(['True', 'False'])('tells all that was answered: %s', status => {
     expect(ask(gate, [known(gate, { answered: { status } })])).toMatchObject({
       who: ['http'],

@@ -123,7 +123,7 @@ function answered(
     answer: { ...answer },
     ...(expect !== undefined && { expect }),
   };
-  if (expect === undefined && status === 'Unknown' && reason === 'Pending') {
+  if (expect === undefined && status === 'Unknown' && answer.pending) {
     return {
       ...base,
       status: 'Waiting',
