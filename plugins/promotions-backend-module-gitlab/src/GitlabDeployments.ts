@@ -56,6 +56,8 @@ export class GitlabDeployments implements ForgeDeployments {
       .filter(
         each =>
           each.sha === commit &&
+          // One whose id was lost has never been updated.
+          each.status === 'running' &&
           !each.deployable &&
           Date.parse(each.created_at) >= since,
       )

@@ -67,7 +67,8 @@ export interface ForgeDeployments {
   /**
    * Ids of those that an attempt whose answer was lost may have created, newest
    * first. A forge that cannot store the key gives those of the environment and
-   * commit since `startedAt`; the backend leaves out the ids that it knows.
+   * commit since `startedAt` that are still as `create` left them; the backend
+   * leaves out the ids that it knows.
    */
   find(call: ForgeCall, deployment: ForgeDeployment): Promise<string[]>;
   /** Creates it, and its environment if that is missing. `update` follows. */
