@@ -139,7 +139,9 @@ describe('a deployment', () => {
   it('is not mistaken for one of the same commit that has just ended', async () => {
     const id = await create();
     await deployments.update(gitlab.call(), id, of({ state: 'failure' }));
-    expect(await deployments.find(gitlab.call(), of({ key: 'two' }))).toEqual([]);
+    expect(await deployments.find(gitlab.call(), of({ key: 'two' }))).toEqual(
+      [],
+    );
   });
 
   it('is found again among those of jobs, earlier times and other places', async () => {

@@ -1,6 +1,10 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventsService } from '@backstage/plugin-events-node';
-import { CheckAnswer, findQuestion, PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
+import {
+  CheckAnswer,
+  findQuestion,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common';
 import { withChecks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ForgeNews,
@@ -118,9 +122,10 @@ export class ForgeWebhooks {
     // In this order, one that arrives in between is found too.
     const asking = await waiting.askingFirst(access.now());
     const answers = await waiting.answersWith(key, access.now());
-    for (const pipelineId of new Set(
-      [...asking, ...answers.filter(isOutdated).map(one => one.pipelineId)],
-    )) {
+    for (const pipelineId of new Set([
+      ...asking,
+      ...answers.filter(isOutdated).map(one => one.pipelineId),
+    ])) {
       await changePipeline(access, pipelineId, (snapshot, now) => ({
         next: withChecks(
           snapshot,

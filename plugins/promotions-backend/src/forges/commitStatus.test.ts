@@ -14,9 +14,15 @@ const source = commitStatusSource([
     handles: url => url.startsWith('https://forge.test/'),
     statuses: async ({ repository }) => ({
       incomplete: repository.url === HIDDEN ? 'No access.' : undefined,
-      statuses: repository.url === BUSY ? [] : [
-        { name: 'build', state: repository.url === BAD ? 'failed' : 'passed' },
-      ],
+      statuses:
+        repository.url === BUSY
+          ? []
+          : [
+              {
+                name: 'build',
+                state: repository.url === BAD ? 'failed' : 'passed',
+              },
+            ],
     }),
   },
 ]);

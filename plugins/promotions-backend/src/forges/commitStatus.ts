@@ -1,4 +1,7 @@
-import { CheckQuestion, repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import {
+  CheckQuestion,
+  repositoryName,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   ConditionReport,
   ConditionSource,

@@ -32,10 +32,18 @@ export function verdictOf(
     counted.every(one => one.name !== name || one.state === 'skipped'),
   );
   if (those('failed').length > 0) {
-    return { status: 'False', reason: 'Failed', ...naming(those('failed'), 'failed') };
+    return {
+      status: 'False',
+      reason: 'Failed',
+      ...naming(those('failed'), 'failed'),
+    };
   }
   if (required && skipped.length > 0) {
-    return { status: 'False', reason: 'Skipped', ...naming(skipped, 'ended without passing') };
+    return {
+      status: 'False',
+      reason: 'Skipped',
+      ...naming(skipped, 'ended without passing'),
+    };
   }
   if (incomplete && (!required || missing.length > 0)) {
     return { status: 'Unknown', reason: 'Incomplete', message: incomplete };
@@ -48,8 +56,7 @@ export function verdictOf(
   }
   return passed.length > 0
     ? { status: 'True', reason: 'Passed', ...naming(passed, 'passed') }
-    : { ...PENDING,        message: 'no check has run yet.',
-      };
+    : { ...PENDING, message: 'no check has run yet.' };
 }
 
 function naming(
