@@ -30,6 +30,8 @@ const tokenAnswer = z.object({
 });
 
 const MAX_BYTES = 4 * 1024 * 1024;
+/** Harbor says 412 of a vulnerable image, which must not hide the one that mends it. */
+const NOT_TO_BE_HAD = [404, 412];
 
 /** One look at one repository: signs in, and respects rate limits. */
 export class Session {
@@ -48,7 +50,7 @@ export class Session {
     this.memory = options.memory;
   }
 
-  /** @returns undefined where it is not there */
+  /** @returns undefined where it is not there, or is withheld */
   async find(
     url: string,
     request: OutboundRequest = {},
@@ -73,7 +75,9 @@ export class Session {
         response = await this.#send(url, request, basic);
       }
     }
-    return response.status === 404 ? undefined : this.#accepted(response);
+    return NOT_TO_BE_HAD.includes(response.status)
+      ? undefined
+      : this.#accepted(response);
   }
 
   /** For servers that hide what is private, and so never ask for credentials. */

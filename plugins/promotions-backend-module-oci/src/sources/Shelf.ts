@@ -19,8 +19,10 @@ export interface Tagged extends Build {
 export interface Progress {
   /** The last that became freight. */
   newest?: Tagged;
-  /** Short hashes of the tags whose time is known. */
+  /** Short hashes of the tags that were read. */
   seen?: string;
+  /** Tags that may count later, and are read again; in the order of finding. */
+  unfinished?: string[];
   /** The newest so far, while tags are still unread. */
   waiting?: Tagged[];
 }
@@ -55,7 +57,7 @@ export function flawOf(
   { kind, platforms }: Selection,
 ): string | undefined {
   if (!build) {
-    return `The registry does not have the tag ${tag}, or not all of it.`;
+    return `The registry does not have the tag ${tag}, lacks a part of it, or withholds it by a policy.`;
   }
   if (build.kind !== kind) {
     return `The tag ${tag} is no ${kind}, or one in a format that is not read.`;

@@ -4,6 +4,7 @@ import { flawOf, Progress, Selected, Shelf, Tagged } from './Shelf';
 
 const PER_LOOK = 200;
 const TOGETHER = 4;
+const MOST_UNFINISHED = 50;
 /** So long after it was built, an image may still get its other platforms. */
 const UNFINISHED_MS = 6 * 60 * 60_000;
 
@@ -17,14 +18,15 @@ export async function selectByTime(
   shelf: Shelf,
   tags: string[],
   selection: Selection,
-  { newest, seen = '', waiting = [] }: Progress,
+  { newest, seen = '', waiting = [], unfinished: before = [] }: Progress,
 ): Promise<Selected> {
   const known = new Set(seen.match(/.{8}/g));
   const unread = tags.filter(
-    tag => tag === newest?.tag || !known.has(short(tag)),
+    tag =>
+      tag === newest?.tag || before.includes(tag) || !known.has(short(tag)),
   );
   const found = waiting.filter(({ tag }) => tags.includes(tag));
-  const unfinished: string[] = [];
+  const unfinished = new Set(before.filter(tag => tags.includes(tag)));
   let message: string | undefined;
   let done = 0;
 
@@ -33,12 +35,15 @@ export async function selectByTime(
     const flaw = flawOf(tag, build, selection);
     if (!flaw && build?.createdAt) {
       found.push({ ...build, tag });
-    } else if (
+    }
+    if (
       flaw &&
       (!build || Date.now() - Date.parse(build.createdAt ?? '') < UNFINISHED_MS)
     ) {
-      unfinished.push(tag);
+      unfinished.add(tag);
       message = flaw;
+    } else {
+      unfinished.delete(tag);
     }
     known.add(short(tag));
     done++;
@@ -55,17 +60,20 @@ export async function selectByTime(
   if (failure && done < TOGETHER) {
     throw failure;
   }
-  unfinished.slice(0, PER_LOOK / 4).forEach(tag => known.delete(short(tag)));
-  const stored = tags
-    .map(short)
-    .filter(one => known.has(one))
-    .join('');
+  const progress = {
+    seen: tags
+      .map(short)
+      .filter(one => known.has(one))
+      .join(''),
+    // Old tags that never get ready make room for new ones.
+    unfinished: [...unfinished].slice(-MOST_UNFINISHED),
+  };
   const newer = newerThan(newest, found);
   const builds = newer.slice(newest ? -selection.limit : -1);
   if (done < unread.length) {
     return {
       builds: [],
-      seen: stored,
+      ...progress,
       waiting: builds,
       message: `To find the newest build, ${
         unread.length - done
@@ -80,7 +88,7 @@ export async function selectByTime(
   }
   return {
     builds,
-    seen: stored,
+    ...progress,
     message,
     isCut: newest && newer.length > builds.length,
   };

@@ -102,6 +102,38 @@ it('reads many builds over several looks, and keeps its progress when one fails'
   expect((await look()).tags).toEqual(['z']);
 });
 
+it.each(['semver', 'newest-build'])(
+  'finds the fix of an image that is withheld, by %s',
+  async select => {
+    const path = `acme/withheld-${select}`;
+    await push(path, { '1.0.0': 1 });
+    const look = world.subscribe('image', path, { select });
+    await look();
+    front.plays = ({ url }) =>
+      url.pathname.endsWith('/1.0.0') && { status: 412 };
+    expect((await look()).message).toContain('withholds it');
+    await push(path, { '1.0.1': 2 });
+    expect((await look()).tags).toEqual(['1.0.1']);
+  },
+);
+
+it('waits for a new build, however many old ones are withheld', async () => {
+  await push('acme/scanned', { new: 1 });
+  const tags = Array.from({ length: 60 }, (_, n) => `old${n}`);
+  let withheld = /\/(old\d+|new)$/;
+  front.plays = ({ url: { pathname } }) =>
+    (pathname.endsWith('/list') && { body: { tags } }) ||
+    (withheld.test(pathname) && { status: 412 });
+  const look = world.subscribe('image', 'acme/scanned', {
+    select: 'newest-build',
+  });
+  await look();
+  tags.push('new');
+  expect((await look()).tags).toEqual([]);
+  withheld = /\/old\d+$/;
+  expect((await look()).tags).toEqual(['new']);
+});
+
 it('follows one tag, with the version that the image names', async () => {
   const look = world.subscribe('image', 'acme/c', {
     select: 'digest',
@@ -109,11 +141,9 @@ it('follows one tag, with the version that the image names', async () => {
   });
   expect((await look()).message).toContain('does not have the tag latest');
   for (const version of ['1.0', '1.1']) {
-    const { digest } = await world
-      .repository('acme/c')
-      .image('latest', {
-        annotations: { 'org.opencontainers.image.version': version },
-      });
+    const { digest } = await world.repository('acme/c').image('latest', {
+      annotations: { 'org.opencontainers.image.version': version },
+    });
     expect(await look()).toMatchObject({
       artifacts: [{ digest, version }],
       notes: [],
