@@ -144,6 +144,19 @@ it('signs in with a password, and follows blobs to storage without it', async ()
   await expect(subscribe()()).rejects.toThrow('does not have the digest');
 });
 
+it('does not sign in where the storage asks for it', async () => {
+  front.plays = ({ url }) =>
+    url.pathname.includes('/blobs/') && {
+      status: 307,
+      headers: { location: `${storage.url}/blob` },
+    };
+  storage.plays = () => challenge(`Bearer realm="${front.url}/elsewhere"`);
+  await expect(subscribe()()).rejects.toThrow('401');
+  expect(front.asked.map(({ url }) => url.pathname)).not.toContain(
+    '/elsewhere',
+  );
+});
+
 it('waits as long as a rate limit says', async () => {
   const look = subscribe();
   front.plays = () => ({ status: 429, headers: { 'retry-after': '600' } });

@@ -19,7 +19,6 @@ import {
 } from '../environments/Environments';
 import { Connections } from './Connections';
 import { checkedFetch } from './fetch';
-import { hostPermission } from './registries';
 import { HostLimits } from './HostLimits';
 import { integrationCredentials } from './integrationCredentials';
 import { checkedAddresses, LookupAll, systemLookup } from './lookup';
@@ -190,9 +189,11 @@ export function createOutbounds(options: {
       fetch: async (text, request) => {
         const { permissions, reach } = await reachOf(entity, stages);
         const { url, rules } = allowed(
-          request.forge
-            ? permissions.forge(text, request.forge.repository)
-            : hostPermission(permissions, text, request.registry),
+          (request.forge &&
+            permissions.forge(text, request.forge.repository)) ??
+            (request.registry &&
+              permissions.registry(text, request.registry.repository)) ??
+            permissions.url(text),
         );
         // What a forge offers is reached by way of the repository.
         const check = (to: URL) =>

@@ -66,6 +66,10 @@ export async function checkedFetch(
       const response = await send({ ...next, ...route });
       const target = redirectOf(next.url, response, Boolean(request.registry));
       if (!target) {
+        if (next.url.origin !== url.origin) {
+          // Storage has no say in where the credentials of a registry go.
+          delete response.headers['www-authenticate'];
+        }
         return response;
       }
       options.check?.(target);

@@ -12,6 +12,7 @@ import { coversCluster, shownPlace } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { forgeApi, isBelow } from './forgeApi';
 import { coversHost, coversRepository } from './patterns';
+import { servesRegistry } from './registries';
 import { coversTopic, isOwnTopic } from './topics';
 import {
   hostProblem,
@@ -31,6 +32,11 @@ export interface Permissions {
   url(url: string): Permission;
   /** An address of the API of the forge that has the repository. */
   forge(url: string, repository: string): Permission;
+  /**
+   * An address of the registry that has the repository, or of a granted host.
+   * The entity's own git repository opens no images or charts of the same name.
+   */
+  registry(url: string, repository: string): Permission;
   /** How the forge of the repository names environments, if it is told of deployments. */
   forgeEnvironment(repository: string): string | undefined;
   /** By name, with what they are. */
@@ -78,7 +84,15 @@ export function permissionsFor(
       found.length > 0 ? `selected by ${found.join(', ')}` : 'selected by none'
     }).`;
   };
-  const repository = (text: string) =>
+  const byHost = (url: URL): Permission => {
+    const grant = grants
+      .flatMap(({ hosts }) => hosts)
+      .find(({ host }) => coversHost(host, url));
+    return grant
+      ? checked(url, grant)
+      : { refusal: lacks(`reach the host ${url.host}`, 'hosts') };
+  };
+  const repository = (text: string, { orOwn = true } = {}) =>
     reading(text, parseRepositoryUrl, url => {
       const grant = grants
         .flatMap(({ repositories }) => repositories)
@@ -86,7 +100,7 @@ export function permissionsFor(
       if (grant) {
         return checked(url, grant, grant.credentials);
       }
-      const own = ownRepository(entity, options.integrations);
+      const own = orOwn && ownRepository(entity, options.integrations);
       return own && coversRepository(own.href, url)
         ? checked(url, { allowLoopback: false })
         : {
@@ -128,15 +142,18 @@ export function permissionsFor(
             };
       });
     },
-    url: text =>
-      reading(text, parseHttpUrl, url => {
-        const grant = grants
-          .flatMap(({ hosts }) => hosts)
-          .find(({ host }) => coversHost(host, url));
-        return grant
-          ? checked(url, grant)
-          : { refusal: lacks(`reach the host ${url.host}`, 'hosts') };
-      }),
+    registry: (text, of) => {
+      const granted = repository(of, { orOwn: false });
+      if ('refusal' in granted) {
+        return granted;
+      }
+      return reading(text, parseHttpUrl, url =>
+        servesRegistry(url, granted.url)
+          ? checked(url, granted.rules)
+          : byHost(url),
+      );
+    },
+    url: text => reading(text, parseHttpUrl, byHost),
     get secrets() {
       const names = secretNames();
       return new Map([...options.secrets].filter(([name]) => names.has(name)));

@@ -1,4 +1,17 @@
+import { entity, outbounds, refusal } from './__testUtils__/outbounds';
 import { servesRegistry } from './registries';
+
+it("does not take the entity's own git repository for the grant of a registry", async () => {
+  const repository = 'https://github.com/acme/podinfo';
+  const outbound = outbounds([], async () => {
+    throw new Error('Nothing is to be looked up.');
+  }).outboundFor(entity);
+  expect(
+    await refusal(
+      outbound.fetch(`${repository}/index.yaml`, { registry: { repository } }),
+    ),
+  ).toContain('may not reach the repository');
+});
 
 it.each([
   ['https://registry-1.docker.example', 'https://docker.example', true],
