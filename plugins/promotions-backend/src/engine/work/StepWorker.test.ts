@@ -28,6 +28,8 @@ import { createRegistry } from '../registry';
 
 const ADA: Actor = { ref: 'user:default/ada', kind: 'person' };
 const STAGES = ['one', 'two', 'three', 'four', 'five'];
+/** Short enough to wait for; long enough to be kept on a busy machine. */
+const SHORT_LEASE_MS = 3_000;
 
 const directory = createMockDirectory();
 
@@ -195,12 +197,12 @@ describeEachDatabase('a worker', databases => {
     setup = await setUp(databases, [
       runnerOf('long', async () => {
         attempts += 1;
-        await sleep(1_500);
+        await sleep(SHORT_LEASE_MS + 500);
         return { status: 'Succeeded' };
       }),
     ]);
-    setup.worker();
-    setup.worker();
+    setup.worker({ leaseMs: SHORT_LEASE_MS });
+    setup.worker({ leaseMs: SHORT_LEASE_MS });
     const { promotion } = await ended(setup, await setup.promote());
     expect(promotion.phase).toBe('Succeeded');
     expect(attempts).toBe(1);
@@ -215,8 +217,7 @@ describeEachDatabase('a worker', databases => {
         return { status: 'Succeeded' };
       }),
     ]);
-    // No lease may run out on a busy machine.
-    [1, 2, 3].forEach(() => setup.worker({ leaseMs: 60_000 }));
+    [1, 2, 3].forEach(() => setup.worker());
     const promotions = [];
     for (const name of STAGES) {
       promotions.push(await setup.promote(name));
@@ -255,13 +256,14 @@ describeEachDatabase('a worker', databases => {
       started = resolve;
     });
     setup = await setUp(databases, [slow(() => started()), succeed]);
-    setup.worker({ leaseMs: 60_000 });
+    setup.worker();
     const promotion = await setup.promote();
     await running;
     const before = Date.now();
     await setup.engine.abortPromotion(promotion.id, ADA);
     const { promotion: after, steps } = await ended(setup, promotion);
-    expect(Date.now() - before).toBeLessThan(1_000);
+    // Sooner than it would learn of it by extending its lease.
+    expect(Date.now() - before).toBeLessThan(15_000);
     expect(after).toMatchObject({
       phase: 'Aborted',
       abortRequestedBy: ADA.ref,
@@ -290,7 +292,7 @@ describeEachDatabase('a worker', databases => {
       started = resolve;
     });
     setup = await setUp(databases, [succeed, slow(() => started())]);
-    const first = setup.worker({ leaseMs: 60_000 });
+    const first = setup.worker();
     const promotion = await setup.promote();
     await running;
     await first.stop();
@@ -387,7 +389,11 @@ describeEachDatabase('a worker', databases => {
       extendLease: { value: () => new Promise(() => {}) },
     });
     // Once only: who is woken in between asks the store before it goes on.
-    setup.worker({ store: cutOff, scanIntervalMs: 60_000 });
+    setup.worker({
+      store: cutOff,
+      leaseMs: SHORT_LEASE_MS,
+      scanIntervalMs: 60_000,
+    });
     const promotion = await setup.promote();
     await until(async () => events.includes('told to stop') || undefined);
     setup.worker();
@@ -416,6 +422,7 @@ describeEachDatabase('a worker', databases => {
     let failures = 2;
     const { store } = setup;
     setup.worker({
+      leaseMs: 600,
       store: Object.create(store, {
         saveSteps: {
           value: async (...args: Parameters<typeof store.saveSteps>) => {

@@ -41,7 +41,8 @@ export class RunningWorker {
       now: () => new Date(),
       logger,
       uiBaseUrl: 'http://localhost:3000',
-      leaseMs: 600,
+      // No lease runs out on a busy machine, unless a test wants it to.
+      leaseMs: 60_000,
       drainMs: 50,
       graceMs: 50,
       ...options,
