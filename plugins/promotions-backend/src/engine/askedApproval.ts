@@ -1,11 +1,11 @@
 import {
   askStepApproval,
-  createDecider,
   Promotion,
   Requirement,
   StepApproval,
   stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common';
+import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   EngineSnapshot,
   PipelineAccess,
@@ -71,11 +71,12 @@ export async function askedApproval(
     ({ phase, stage: into, freight: moved }) =>
       phase === 'Pending' && into === stageName && moved.includes(freightId),
   );
-  const requirements = createDecider(snapshot, access.now())(
+  const requirements = decideForApprovers({
+    snapshot,
     stage,
     freight,
-    promotion?.requestedBy,
-  ).requirements.filter(
+    now: access.now(),
+  }).requirements.filter(
     ({ kind, status }) => kind === 'approval' && status === 'Waiting',
   );
   const spoken = spokenIn(requirements);

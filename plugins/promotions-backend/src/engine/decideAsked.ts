@@ -1,5 +1,4 @@
 import {
-  createDecider,
   decideStepApproval,
   Decision,
   FreightWithStatus,
@@ -7,6 +6,7 @@ import {
   Stage,
   StepApproval,
 } from '@promotions/backstage-plugin-promotions-common';
+import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * The decision that somebody is asked about. Of nobody in particular: for who
@@ -23,5 +23,5 @@ export function decideAsked(
 ): Decision {
   return asked
     ? decideStepApproval(snapshot, asked, now)
-    : createDecider(snapshot, now)(stage, freight);
+    : decideForApprovers({ snapshot, stage, freight, now });
 }

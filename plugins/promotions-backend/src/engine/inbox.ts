@@ -1,5 +1,4 @@
 import {
-  createDecider,
   decideStepApproval,
   FreightWithStatus,
   InboxItem,
@@ -9,6 +8,7 @@ import {
   stepApprovals,
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
+import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
 import { refusalOf, stepRefusalOf } from './approvalRefusals';
 import {
   EngineSnapshot,
@@ -57,9 +57,8 @@ function atGates(
   actor: Actor,
   now: Date,
 ): InboxItem[] {
-  const decide = createDecider(snapshot, now);
   return waiting(snapshot, stages).flatMap(({ stage, freight }) => {
-    const decision = decide(stage, freight);
+    const decision = decideForApprovers({ snapshot, stage, freight, now });
     const gates = decision.requirements
       .filter(asked => isFor(snapshot, stage, freight, asked, actor))
       .map(({ id }) => id);

@@ -3,6 +3,8 @@ import {
   normalizeStage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
+import { toPromote, toRollBack } from '../fleet/bulk/proposals';
+import { toTakeOut } from '../fleet/bulk/toTakeOut';
 import { describeEachDatabase } from '../store/testDatabases';
 import {
   ADA,
@@ -12,6 +14,8 @@ import {
   stagesOf,
 } from './__testUtils__/engineFixture';
 import { aPolicy } from './__testUtils__/rules';
+import { askedApproval } from './askedApproval';
+import { readSnapshot } from './changePipeline';
 
 const steps = [{ uses: 'compose-output' }];
 const SAME = 'freight.origins.app.version == freight.origins.chart.version';
@@ -63,6 +67,11 @@ describeEachDatabase('freight that goes together', databases => {
       make,
       promote,
       dev,
+      situation: async () => {
+        const snapshot = await readSnapshot(setup.access, id);
+        const [only] = snapshot.pipeline.stages;
+        return { snapshot, stage: only, now: setup.clock.now, actor: ADA.ref };
+      },
       pair: async (app: string, chart = app) => [
         await make('app', app),
         await make('chart', chart),
@@ -226,5 +235,51 @@ describeEachDatabase('freight that goes together', databases => {
     }
     expect(await w.promotions()).toHaveLength(3);
     expect((await w.dev()).failures).toMatchObject([{ freight: set[1] }]);
+  });
+
+  it('asks approvers about the set of a policy, whose members may not enter alone', async () => {
+    const w = await world(
+      { gates: [{ expression: SAME }, { name: 'ok', approval: {} }] },
+      { policies: [aPolicy('all', { autoPromotion: true })] },
+    );
+    const set = await w.pair('1.0.0');
+    expect(await w.engine.inboxOf(w.id, ['dev'], RITA)).toHaveLength(2);
+    for (const freight of set) {
+      expect(await askedApproval(w.access, w.id, 'dev', freight)).toMatchObject(
+        { requirements: [{ id: 'ok' }] },
+      );
+      expect(
+        await w.engine.approve(
+          w.id,
+          { stage: 'dev', freight, gate: 'ok', decision: 'approve' },
+          RITA,
+        ),
+      ).toMatchObject({ verdict: 'Eligible' });
+    }
+    expect(await w.promotions()).toMatchObject([
+      { phase: 'Running', freight: set },
+    ]);
+  });
+
+  it('is one row of a bulk rollback', async () => {
+    const w = await world();
+    await w.promote(await w.pair('1.0.0'));
+    await w.finish('dev');
+    const bad = await w.pair('2.0.0');
+    await w.promote(bad);
+    await w.finish('dev');
+    const here = await w.situation();
+    const row = { offer: 'go', decision: { with: [{ verdict: 'Eligible' }] } };
+    expect(toRollBack(here)).toMatchObject(row);
+    expect(toTakeOut(here, ({ id }) => bad.includes(id))).toMatchObject([row]);
+  });
+
+  it('is offered in bulk after a failure only with a new member', async () => {
+    const w = await world();
+    await w.promote(await w.pair('1.0.0'));
+    await w.finish('dev', 'Failed');
+    expect(toPromote(await w.situation()).offer).toBe('refused');
+    await w.make('chart', '1.0.1');
+    expect(toPromote(await w.situation()).offer).toBe('go');
   });
 });

@@ -53,9 +53,11 @@ describeSqlite('a preview', databases => {
   const previewOf = async (
     promotion: StageDocument['promotion'],
     more: Partial<StageDocument> = {},
+    others: string[] = [],
   ) => {
     world = await EngineWorld.create(databases, {
       workDirBase: directory.resolve('work'),
+      origins: ['app', ...others],
       stage: { ...more, promotion },
     });
     const registry = createRegistry();
@@ -75,10 +77,20 @@ describeSqlite('a preview', databases => {
       uiBaseUrl: 'http://localhost:3000',
       longestMs: 4_000,
     });
-    const freight = await world.freight('1.4.2');
+    for (const origin of ['app', ...others]) {
+      await world.engine.createFreight(
+        world.id,
+        {
+          origin,
+          alias: origin,
+          artifacts: [{ kind: 'generic', name: origin, version: '1.4.2' }],
+        },
+        ADA,
+      );
+    }
     const answer = await previewer.preview(
       world.id,
-      { stage: 'dev', freight },
+      { stage: 'dev', freight: 'app', with: others },
       ADA,
     );
     expect(readdirSync(workDirBase)).toEqual([]);
@@ -104,6 +116,16 @@ describeSqlite('a preview', databases => {
     expect(answer).toEqual({
       files: [{ ...file, diff: '1.4.2 ***' }],
       stoppedBefore: 'call',
+    });
+  });
+
+  it('sees every member of a set', async () => {
+    const steps = [
+      { uses: 'open' },
+      write('${{ freight.alias }} ${{ freight.origins.chart.version }}'),
+    ];
+    expect(await previewOf({ steps }, {}, ['chart'])).toEqual({
+      files: [{ ...file, diff: 'app 1.4.2' }],
     });
   });
 

@@ -18,7 +18,7 @@ export function movedFreight(context: {
 }): Freight[] {
   const { freight, promotion, task } = context;
   const ids = task ? [task.freight] : promotion?.freight ?? [];
-  return freight.filter(({ id }) => ids.includes(id));
+  return ids.flatMap(id => freight.find(one => one.id === id) ?? []);
 }
 
 /** Who acts, for what a step writes to its pipeline. */

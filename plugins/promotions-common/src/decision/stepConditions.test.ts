@@ -1,5 +1,6 @@
 import {
   aCondition,
+  aPromotion,
   aSnapshot,
   aStage,
   currentlyIn,
@@ -8,13 +9,14 @@ import {
   NOW,
   someFreight,
 } from '../__testUtils__/builders';
-import { Condition, ConditionGate } from '../model';
+import { Condition, ConditionGate, PipelineSnapshot } from '../model';
 import { askStepCondition, StepConditionQuestion } from './stepConditions';
 
 function ask(
   gate: Partial<ConditionGate>,
   conditions: Condition[],
   more: Partial<StepConditionQuestion> = {},
+  state: Partial<PipelineSnapshot> = {},
 ) {
   return askStepCondition(
     aSnapshot([aStage('dev', { targets: ['eu', 'us'] })], {
@@ -22,6 +24,7 @@ function ask(
         someFreight('f1', { status: { currentlyIn: currentlyIn({ dev: 2 }) } }),
       ],
       conditions,
+      ...state,
     }),
     {
       gate: {
@@ -149,3 +152,48 @@ describe('a condition that ends the waiting of a step', () => {
     );
   });
 });
+
+describe.each(['Running', 'Succeeded'] as const)(
+  'a condition about another member of a set that is %s',
+  phase => {
+    const freight = ['f1', 'chart'];
+    const state = {
+      promotions: [
+        aPromotion('dev', 'f1', phase, {
+          id: 'set',
+          freight,
+          startedAt: minutesAgo(5),
+        }),
+      ],
+      current: (phase === 'Running' ? [] : freight).map(id => ({
+        stage: 'dev',
+        origin: id,
+        freight: id,
+        promotionId: 'set',
+        since: minutesAgo(2),
+      })),
+    };
+
+    it.each([
+      ['True', 4, 'Met'],
+      ['False', 4, 'Failed'],
+      ['True', 6, 'Waiting'],
+      ['False', 6, 'Waiting'],
+    ])('counts from its start: %s, %d minutes ago', (status, ago, answer) => {
+      const said = {
+        ...ready,
+        status,
+        freight: 'chart',
+        observedAt: minutesAgo(ago),
+      };
+      expect(
+        ask(
+          { sameFreight: true },
+          [said],
+          { failWhen: { equals: 'False' } },
+          state,
+        ).status,
+      ).toBe(answer);
+    });
+  },
+);

@@ -1,5 +1,6 @@
 import { conditionAt } from '../conditions';
 import { compares, Comparisons } from '../gates/condition/comparison';
+import { isAbout } from '../gates/condition/isAbout';
 import { conditionRule } from '../gates/condition/rule';
 import {
   Condition,
@@ -108,9 +109,9 @@ function failure(
   const found = index
     .conditions(gate.stage, gate.type)
     .filter(
-      ({ target, freight: about }) =>
-        (gate.target === undefined || target === gate.target) &&
-        (!gate.sameFreight || about === freight),
+      condition =>
+        (gate.target === undefined || condition.target === gate.target) &&
+        (!gate.sameFreight || isAbout(index, condition, freight)),
     )
     .map(condition => conditionAt(condition, now.getTime()))
     .find(({ status }) => compares(status, failWhen));

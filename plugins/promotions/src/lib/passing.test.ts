@@ -53,3 +53,27 @@ describe('breaking glass', () => {
     );
   });
 });
+
+describe('breaking glass for a set', () => {
+  const scan = makeRequirement('scan', { kind: 'expression', status: 'Unmet' });
+  const beside = (...ofChart: Requirement[]) => ({
+    ...makeDecision('prod', 'app', [freeze, { ...scan, status: 'Met' }]),
+    with: [makeDecision('prod', 'chart', [freeze, ...ofChart])],
+  });
+
+  it('offers what stands in the way of any member, once', () => {
+    expect(passingOf(beside(scan)).choices).toEqual([freeze, scan]);
+  });
+
+  it('does not help where one member is not available', () => {
+    expect(canBreakGlass(beside(soak))).toBe(false);
+  });
+
+  it('learns from a refusal of any member', () => {
+    const before = beside({ ...scan, status: 'NotEvaluated' });
+    expect(passingOf(withRefusal(before, beside(scan))).choices).toEqual([
+      freeze,
+      scan,
+    ]);
+  });
+});

@@ -2,6 +2,7 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import { jointRequirements } from './together';
 
 const AVAILABILITY: ReadonlySet<Requirement['kind']> = new Set([
   'origin',
@@ -19,7 +20,7 @@ export interface Passing {
 }
 
 export function passingOf(decision: Decision): Passing {
-  const open = decision.requirements.filter(
+  const open = jointRequirements(decision).filter(
     ({ status }) => status !== 'Met' && status !== 'Overridden',
   );
   return {
@@ -35,8 +36,8 @@ export function passingOf(decision: Decision): Passing {
 export function withRefusal(decision: Decision, refusal: Decision): Decision {
   return {
     ...decision,
-    requirements: decision.requirements.map(requirement => {
-      const found = refusal.requirements.find(
+    requirements: jointRequirements(decision).map(requirement => {
+      const found = jointRequirements(refusal).find(
         ({ id }) => id === requirement.id,
       );
       return requirement.status === 'NotEvaluated' && found && isOpen(found)

@@ -1,6 +1,7 @@
 import {
   Decision,
   memberDecisions,
+  Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 
 /** Ids of what goes with the freight, if the decision is about a set that has it. */
@@ -11,4 +12,27 @@ export function companionsIn(
   const ids =
     decision?.with && memberDecisions(decision).map(own => own.freight);
   return ids?.includes(freight) ? ids.filter(id => id !== freight) : undefined;
+}
+
+const WORST_FIRST: Requirement['status'][] = [
+  'Unmet',
+  'Waiting',
+  'NotEvaluated',
+  'Overridden',
+  'Met',
+];
+
+/** Each requirement once; of a set, as it is for the member furthest from meeting it. */
+export function jointRequirements(decision: Decision): Requirement[] {
+  const rank = ({ status }: Requirement) => WORST_FIRST.indexOf(status);
+  const worst = new Map<string, Requirement>();
+  for (const one of memberDecisions(decision).flatMap(
+    own => own.requirements,
+  )) {
+    const known = worst.get(one.id);
+    if (!known || rank(one) < rank(known)) {
+      worst.set(one.id, one);
+    }
+  }
+  return [...worst.values()];
 }

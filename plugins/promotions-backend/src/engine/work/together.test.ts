@@ -42,7 +42,9 @@ describeEachDatabase('the steps of a set', databases => {
         origins,
         stage: {
           targets: [{ name: 'eu' }],
-          promotion: { steps },
+          promotion: {
+            steps: [...steps, { uses: 'set-alias', with: { alias: 'spring' } }],
+          },
           verification: { tasks: steps },
         },
         runners: [push],
@@ -74,6 +76,9 @@ describeEachDatabase('the steps of a set', databases => {
         async () =>
           (await world.details(promotion!)).run?.state === 'Succeeded',
       );
+      expect(
+        await world.store.getFreight(world.id, promotion!.freight[0]),
+      ).toMatchObject({ origin: 'app', alias: 'spring' });
       expect(seen).toEqual(['1.0.0 2.0.0', '1.0.0 2.0.0']);
       expect(await world.timeline('stage.verified')).toHaveLength(4);
       const live = await world.knex('deployments').whereNotNull('live_at');

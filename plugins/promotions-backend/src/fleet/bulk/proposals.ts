@@ -42,8 +42,10 @@ export function toPromote(here: Situation): Proposal {
     return nothing(here, 'There is no newer version.');
   }
   const proposal = promotion(here, next.decision);
-  const hasFailed = stageFailures(here.snapshot, here.stage).some(
-    ({ freight }) => freight === next.freight.id,
+  const failures = stageFailures(here.snapshot, here.stage);
+  // As for policies: one new member may be the fix for the others.
+  const hasFailed = memberDecisions(next.decision).every(own =>
+    failures.some(({ freight }) => freight === own.freight),
   );
   return hasFailed && proposal.offer !== 'nothing'
     ? {

@@ -1,5 +1,6 @@
 import {
   Freight,
+  memberDecisions,
   suggestRollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -20,6 +21,7 @@ export function toTakeOut(
 ): Proposal[] {
   const { snapshot } = here;
   const stage = here.stage.name;
+  const offered = new Set<string>();
   return snapshot.freight.flatMap((freight): Proposal[] => {
     const { id } = freight;
     const runs = snapshot.current.some(
@@ -32,12 +34,16 @@ export function toTakeOut(
       return [];
     }
     const back = runs && suggestRollback({ ...here, from: id, avoid: isBad });
+    if (back) {
+      // A set has one way back, however many of its members are bad.
+      if (offered.has(back.freight)) {
+        return [];
+      }
+      memberDecisions(back).forEach(own => offered.add(own.freight));
+      return [promotion(here, back)];
+    }
     const replaces = { id, version: versionIn(snapshot, id) };
-    return [
-      back
-        ? promotion(here, back)
-        : { stage, offer: 'refused', replaces, message },
-    ];
+    return [{ stage, offer: 'refused', replaces, message }];
   });
 }
 

@@ -27,9 +27,10 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
     changesFacts: true,
     async run(context) {
       const { alias } = context.withoutSecrets(context.config);
-      const [freight, ...others] = movedFreight(context);
-      if (!freight || others.length > 0) {
-        const message = 'Only one version can have the alias.';
+      // Of a set the first member, which is the one of `freight.alias`.
+      const [freight] = movedFreight(context);
+      if (!freight) {
+        const message = 'There is no version to give the alias to.';
         return { status: 'Failed', message, terminal: true };
       }
       await context.beforeEffect();

@@ -1,10 +1,10 @@
 import { conditionAt, expiryOf } from '../../conditions';
-import { cameTogether } from '../../freight/together';
 import { Condition, ConditionGate } from '../../model';
 import { own } from '../../support/own';
 import { aside, roughly } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import { nextStatusChange } from '../nextStatusChange';
+import { isAbout } from './isAbout';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 import { compares, describeComparison } from './comparison';
 
@@ -113,12 +113,7 @@ function evaluateSubject(
   const found = answerBase(gate, condition);
   if (
     gate.sameFreight &&
-    condition.freight !== question.freight.id &&
-    // What is said about one member of a set is about all of it.
-    !cameTogether(question.index.snapshot.current, gate.stage, [
-      question.freight.id,
-      condition.freight ?? '',
-    ])
+    !isAbout(question.index, condition, question.freight.id)
   ) {
     return {
       ...found,

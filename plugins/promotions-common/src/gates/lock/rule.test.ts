@@ -1,10 +1,12 @@
 import {
+  aCondition,
   aPromotion,
   minutesAgo,
   someFreight,
 } from '../../__testUtils__/builders';
 import { aQuestion } from '../../decision/__testUtils__/question';
 import { HeldLock, PipelineSnapshot } from '../../model';
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../../steps/phase';
 import { lockRule } from './rule';
 
 const held = (options: Partial<HeldLock> = {}): HeldLock => ({
@@ -96,5 +98,38 @@ describe('a lock', () => {
       ask({ promotions: [promotion], locks: [held({ pipelineId: 'p1' })] })
         .status,
     ).toBe('Waiting');
+  });
+});
+
+describe('the lock of a set that waits for its merge', () => {
+  it.each([
+    [['f1', 'c1'], 'Met'],
+    [['f1'], 'Waiting'],
+  ])('is for %j: %s', (together, status) => {
+    expect(
+      ask({
+        together,
+        freight: [
+          ...['f0', 'f1'].map(id => someFreight(id)),
+          ...['c0', 'c1'].map(id => someFreight(id, { origin: 'chart' })),
+        ],
+        promotions: [
+          aPromotion('prod', 'f0', 'Running', {
+            id: 'x',
+            freight: ['f0', 'c0'],
+            startedAt: minutesAgo(3),
+          }),
+        ],
+        conditions: [
+          {
+            ...aCondition('prod', 'PullRequestOpen', 'True'),
+            freight: 'f0',
+            source: `promotion:${STEPS_THAT_WAIT_FOR_MERGE[0]}`,
+            observedAt: minutesAgo(1),
+          },
+        ],
+        locks: [held({ pipelineId: 'p1' })],
+      }).status,
+    ).toBe(status);
   });
 });

@@ -2,6 +2,7 @@ import { freightVersion } from '../../freight';
 import { HeldLock, LockGate } from '../../model';
 import { givesWay } from '../../steps/superseding';
 import { entityName } from '../../support/sentences';
+import { comingWith } from '../comingWith';
 import { GateQuestion, GateRule } from '../GateRule';
 
 /**
@@ -36,13 +37,15 @@ export const lockRule: GateRule<LockGate> = {
 /** Who holds it, other than the promotion that is asked about. */
 function holderBeside(
   lock: string,
-  { index, stage, freight }: GateQuestion,
+  question: GateQuestion,
 ): HeldLock | undefined {
+  const { index, stage, freight } = question;
+  const members = [freight, ...comingWith(question)];
   const mine = [
     ...index.inFlight(stage.name, freight.id),
     ...index
       .promotions(stage.name)
-      .filter(running => givesWay(index.snapshot, running, freight)),
+      .filter(running => givesWay(index.snapshot, running, ...members)),
   ];
   return index
     .holders(lock)

@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { requirementName } from '../../lib/requirementName';
+import { jointRequirements } from '../../lib/together';
 import { Sentence } from '../common';
 import { DecisionTimes, WhoList } from '../Decision';
 import styles from './PromoteDialog.module.css';
@@ -11,7 +12,7 @@ import styles from './PromoteDialog.module.css';
 /** What a request would wait for, and who is told that it does. */
 export function WaitsFor(props: { decision: Decision }) {
   const t = useTexts();
-  const waiting = props.decision.requirements.filter(
+  const waiting = jointRequirements(props.decision).filter(
     ({ status }) => status === 'Waiting',
   );
   return (
