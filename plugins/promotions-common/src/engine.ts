@@ -31,3 +31,43 @@ export { entityName, listed, withoutMarks } from './support/sentences';
 export * from './templates';
 export * from './windows/month';
 export * from './windows/spans';
+
+// What the signatures above refer to.
+export type {
+  AutoPromotionView,
+  AutoRollbackView,
+  BoardGate,
+  BoardStage,
+  DeliveryFigures,
+  Deployment,
+  DocumentError,
+  DocumentNeeds,
+  DocumentReach,
+  DocumentRegistry,
+  ParsePipelineOptions,
+  STAGE_STATUSES,
+  SourceKind,
+  StageEnvironment,
+  StageFailure,
+  StagePermissions,
+  StageStatus,
+  StepKind,
+  StepPlace,
+  StepProblem,
+  TemplateAssignment,
+  TemplateDifference,
+  TemplateRollout,
+  autoPromotionViewFields,
+  autoRollbackViewFields,
+  boardGateFields,
+  boardStageFields,
+  deliveryFiguresFields,
+  deploymentFields,
+  documentErrorFields,
+  stageEnvironmentFields,
+  stageFailureFields,
+  stagePermissionsFields,
+  templateAssignmentFields,
+  templateDifferenceFields,
+  templateRolloutFields,
+} from './index';

@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { TerminalError } from './errors';
 import { Outbound, OutboundResponse } from './outbound';
-import { ConditionSource, FreightSource, SourceContext } from './sources';
+import { SourceContext } from './sources';
 import { StepContext } from './steps';
 
 export type {
@@ -20,7 +20,7 @@ export type {
   OutboundRequest,
   OutboundResponse,
 } from './outbound';
-export type { ConditionSource, FreightSource, SourceContext } from './sources';
+export type { SourceContext, WatchedCondition } from './sources';
 export type { StepContext } from './steps';
 
 const silentLogger: LoggerService = {
@@ -201,7 +201,7 @@ export function createMockTaskContext<TConfig>(
  * @public
  */
 export function createMockSourceContext<TConfig>(
-  source: FreightSource<TConfig> | ConditionSource<TConfig>,
+  source: { schema: { parse(config: unknown): TConfig } },
   options: Partial<SourceContext<unknown>> & {
     config: unknown;
     cursor?: unknown;
