@@ -1,13 +1,39 @@
-import {
-  TranslationFunction,
-  useTranslationRef,
-} from '@backstage/frontend-plugin-api';
+import { useTranslationRef } from '@backstage/frontend-plugin-api';
 import { promotionsTranslationRef } from '../translation';
 
-/** Gives the text of a key, in the language of the page. */
-export type Texts = TranslationFunction<typeof promotionsTranslationRef.T>;
+type Messages = typeof promotionsTranslationRef.T;
+type Plural<K extends string> = `${K}_${'zero' | 'one' | 'other'}`;
+type Singular<K> = K extends Plural<infer Stem> ? Stem : K;
+type Key = Singular<keyof Messages>;
+
+type NamesIn<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
+  ? Name | NamesIn<Rest>
+  : never;
+
+/** What has to be filled in, by key. */
+type Names = {
+  [K in Key]: K extends keyof Messages
+    ? NamesIn<Messages[K]>
+    : NamesIn<Messages[Extract<Plural<K>, keyof Messages>]> | 'count';
+};
+
+type Values<Name extends string, Value> = [Name] extends [never]
+  ? [values?: Record<string, never>]
+  : [values: { [N in Name]: N extends 'count' ? number : Value }];
+
+/**
+ * Gives the text of a key, in the language of the page. With Backstage's
+ * `TranslationFunction`, checking the types of so many texts takes minutes.
+ */
+export interface Texts {
+  <K extends Key>(key: K, ...values: Values<Names[K], string>): string;
+  <K extends Key>(
+    key: K,
+    ...values: Values<Names[K], string | JSX.Element>
+  ): JSX.Element;
+}
 
 /** The texts of this plugin. */
 export function useTexts(): Texts {
-  return useTranslationRef(promotionsTranslationRef).t;
+  return useTranslationRef(promotionsTranslationRef).t as unknown as Texts;
 }
