@@ -24,12 +24,10 @@ export function RolloutFields(props: {
       value={String(form[field])}
       isDisabled={field === 'others' && isForAll(form)}
       onChange={key => change({ [field]: Number(key) })}
-      options={props.versions
-        .map(String)
-        .map(version => ({
-          value: version,
-          label: t('templates.version', { version }),
-        }))}
+      options={props.versions.map(String).map(version => ({
+        value: version,
+        label: t('templates.version', { version }),
+      }))}
     />
   );
   return (
