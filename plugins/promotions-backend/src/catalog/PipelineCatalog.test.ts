@@ -323,6 +323,8 @@ describeSqlite('the pipelines of the catalog', databases => {
       'select',
       'update',
       'select',
+      // Which entities have a template.
+      'select',
     ]);
     for (const { id, document, ...rest } of before) {
       const { readAt, ...unchanged } = document;
