@@ -174,7 +174,11 @@ describe('a webhook', () => {
       { object_attributes: { sha: 'abc' } },
       { kind: 'status', commit: 'abc' },
     ],
-    ['build', { sha: 'abc' }, { kind: 'status', commit: 'abc' }],
+    [
+      'build',
+      { sha: 'abc', project: undefined, repository: { homepage: repository } },
+      { kind: 'status', commit: 'abc' },
+    ],
     ['issue', { object_attributes: { iid: 3 } }, undefined],
     ['push', { project: null }, undefined],
   ])('of the kind %s with %j means %j', (kind, fields, news) => {

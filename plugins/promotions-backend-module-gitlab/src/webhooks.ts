@@ -15,7 +15,12 @@ const eventSchema = z.discriminatedUnion('object_kind', [
     project,
     object_attributes: z.object({ sha: z.string() }),
   }),
-  z.object({ object_kind: z.literal('build'), project, sha: z.string() }),
+  z.object({
+    object_kind: z.literal('build'),
+    // Older versions send no `project` for a job.
+    repository: z.object({ homepage: z.string() }),
+    sha: z.string(),
+  }),
 ]);
 
 export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
@@ -26,7 +31,10 @@ export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
     if (!event) {
       return undefined;
     }
-    const repository = event.project.web_url;
+    const repository =
+      event.object_kind === 'build'
+        ? event.repository.homepage
+        : event.project.web_url;
     switch (event.object_kind) {
       case 'merge_request':
         return {
