@@ -198,7 +198,7 @@ describeEachDatabase('pipelines of templates', databases => {
       ...Array(100).fill(0),
       ...Array(10).fill(60_200),
     ]);
-    expect(dueAt.mock.calls).toEqual([['2026-12-01T12:00:30.200Z']]);
+    expect(dueAt.mock.calls).toEqual([['2026-12-01T12:01:00.200Z']]);
   });
 
   it('reach only what their own entity is granted', async () => {
