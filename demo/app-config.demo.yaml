@@ -6,6 +6,13 @@ backend:
       - host: localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}
         paths: [/raw/]
 
+# The simulated GitHub is the git server by its second name. As `localhost`, it
+# would take over the catalog's raw files and the links of all components.
+integrations:
+  github:
+    - host: 127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}
+      apiBaseUrl: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/api/v3
+
 catalog:
   # Short, so that a component appears soon when the repositories come later.
   processingInterval: { seconds: 15 }
@@ -43,6 +50,9 @@ promotions:
       - $file: templates/service-2.yaml
   discovery:
     interval: { seconds: 5 }
+  git:
+    pullRequests:
+      interval: { seconds: 3 }
   grants:
     - name: demo-components
       entities: { kind: Component }
@@ -51,6 +61,10 @@ promotions:
           allowLoopback: true
         - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/images/*
           allowLoopback: true
+        - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
+          allowLoopback: true
+          # The module needs a token; the simulation takes any.
+          credentials: { username: x-access-token, password: not-a-real-token }
       hosts:
         - host: localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
           allowLoopback: true
@@ -76,6 +90,8 @@ promotions:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: ['staging*']
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
+            paths: [staging]
     - name: production
       title: Production
       color: '#c62828'
@@ -84,6 +100,8 @@ promotions:
         repositories:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: [prod, eu, us]
+          - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
+            paths: [prod]
     - name: payments
       title: Payments
       description: Whoever owns a component may ask for a promotion; two release managers approve.

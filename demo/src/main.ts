@@ -7,6 +7,7 @@ import { SimulatedCluster } from './cluster/SimulatedCluster';
 import { components, findComponent } from './components';
 import { GitServer } from './git-server';
 import { Repositories } from './git-server/Repositories';
+import { SimulatedGithub } from './github/SimulatedGithub';
 import { forward, startRegistry } from './registry';
 import { releaseFleet } from './releases/fleet';
 import { pushNewestImage } from './releases/image';
@@ -26,17 +27,20 @@ async function main(): Promise<void> {
     );
   }
   const root = join(dataDir, 'git');
-  await seed(new Repositories(root), { git: gitPort, cluster: clusterPort });
+  const repositories = new Repositories(root);
+  await seed(repositories, { git: gitPort, cluster: clusterPort });
 
   // Nothing waits for it, and all other components work without it.
   const registry = startRegistry(join(dataDir, 'registry'));
   registry.catch(error => say(`Receipts gets no versions: ${error.message}`));
+  const github = new SimulatedGithub(repositories, git);
   const gitServer = new GitServer({
     root,
     host,
     port: gitPort,
     pushLog: join(dataDir, 'pushes.jsonl'),
     administer,
+    forge: (req, res) => github.serve(req, res),
     registry: (req, res) =>
       registry.then(
         ({ url }) => forward(req, res, url),

@@ -5,7 +5,7 @@ import { Versions } from '../Versions';
 import { until } from '../Demo';
 
 export const registry: Scenario = {
-  name: 'an image in a registry becomes a version with its commit, is verified in staging, and goes to production by request',
+  name: 'an image in a registry becomes a version with its commit, is verified in staging, and goes to production by pull request',
   async run({ demo, person }) {
     const receipts = new Versions(demo, 'receipts');
     await until(
@@ -22,17 +22,31 @@ export const registry: Scenario = {
       throw new Error(`No image with its commit: ${JSON.stringify(freight)}`);
     }
     const rita = await person('rita');
-    const ben = await person('ben');
     await rita.openPromotions('receipts');
     await receipts.verified(freight, 'staging');
 
-    await rita.press(rita.button(`Request ${image.tag} for prod`));
-    const request = rita.page.getByRole('dialog');
-    await request.getByText(commit.subject).first().waitFor();
-    await rita.press(request.getByRole('button', { name: 'Request' }));
-    await rita.stage('prod').getByText('waits for 1 more approval').waitFor();
-    await ben.open('/promotions/approvals');
-    await ben.press(ben.button(`Approve ${image.tag} for prod (team)`));
+    await rita.press(rita.button(`Promote ${image.tag} to prod`));
+    await rita.page
+      .getByRole('dialog')
+      .getByText(commit.subject)
+      .first()
+      .waitFor();
+    await rita.press(rita.button('Promote'));
+    await rita.page.getByRole('dialog').waitFor({ state: 'detached' });
+    await rita.openStage('prod', 'Conditions');
+    const link = rita.page
+      .getByRole('tabpanel')
+      .locator('a[href*="/pull/"]')
+      .first();
+    await rita.page.goto((await link.getAttribute('href'))!);
+    await rita.page.getByText('This GitHub is simulated').waitFor();
+    await rita.press(rita.page.getByRole('link', { name: 'Diff' }));
+    await rita.page.locator('ins', { hasText: image.digest }).waitFor();
+    await rita.page.goBack();
+    const { current } = await receipts.stage('prod');
+    expectTrue(current[0]?.freight !== freight.id, 'prod waits for the merge');
+    await rita.press(rita.button('Merge'));
+    await rita.page.getByText('Merged as').waitFor();
 
     await receipts.verified(freight, 'prod');
     await withClone(demo, 'receipts-deploy', async clone => {

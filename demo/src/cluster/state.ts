@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { z } from 'zod';
+import { writeJson } from '../shared/writeJson';
 
 const runningSchema = z.object({
   /** Commit of the source repository. */
@@ -156,11 +155,7 @@ export class ClusterState {
 
   /** Writes it down, one after the other. */
   save(): Promise<void> {
-    this.saving = this.saving.then(async () => {
-      await mkdir(dirname(this.file), { recursive: true });
-      await writeFile(`${this.file}.new`, JSON.stringify(this.state));
-      await rename(`${this.file}.new`, this.file);
-    });
+    this.saving = this.saving.then(() => writeJson(this.file, this.state));
     return this.saving;
   }
 }

@@ -28,6 +28,8 @@ export interface GitServerOptions {
   administer?: Administer;
   /** Answers below `/v2`, as a forge that has a registry does. */
   registry?: (req: IncomingMessage, res: ServerResponse) => Promise<void>;
+  /** Is asked first, and says whether it has answered. */
+  forge?: (req: IncomingMessage, res: ServerResponse) => Promise<boolean>;
 }
 
 /**
@@ -82,6 +84,9 @@ export class GitServer {
     req: IncomingMessage,
     res: ServerResponse,
   ): Promise<void> {
+    if (await this.options.forge?.(req, res)) {
+      return;
+    }
     const [target, query = ''] = (req.url ?? '/').split(/\?(.*)/s);
     const [, kind, ...segments] = target.split('/').map(decodeSegment);
     if (kind === 'git') {

@@ -17,9 +17,15 @@ const step = { schema: { config: z.looseObject({}) } };
 function check(text: string) {
   return parsePipelineDocument(text, {
     steps: new Map(
-      ['git-clone', 'yaml-update', 'git-commit', 'git-push', 'http'].map(
-        uses => [uses, step],
-      ),
+      [
+        'git-clone',
+        'yaml-update',
+        'git-commit',
+        'git-push',
+        'git-open-pr',
+        'git-wait-for-pr',
+        'http',
+      ].map(uses => [uses, step]),
     ),
     conditionSources: new Map([['http', kind]]),
     freightSources: new Map([
@@ -85,7 +91,7 @@ describe('the repositories of the demo', () => {
           `http://localhost:2222/health/${name}/${target.name}`,
         );
       }
-      expect(text).not.toMatch(/localhost:(7008|7009)/);
+      expect(text).not.toMatch(/:(7008|7009)/);
     },
   );
 

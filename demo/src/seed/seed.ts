@@ -103,11 +103,11 @@ async function replacePorts(
       const text = await readFile(path, 'utf8');
       // In one go: the one port may be the other's new one.
       const changed = text.replace(
-        /\/\/localhost:(\d+)\b/g,
-        (address, port) =>
+        /\/\/(localhost|127\.0\.0\.1):(\d+)\b/g,
+        (address, host, port) =>
           ({
-            [from.git]: `//localhost:${to.git}`,
-            [from.cluster]: `//localhost:${to.cluster}`,
+            [from.git]: `//${host}:${to.git}`,
+            [from.cluster]: `//${host}:${to.cluster}`,
           }[Number(port)] ?? address),
       );
       if (changed !== text) {

@@ -3,7 +3,7 @@ kind: Pipeline
 metadata:
   name: receipts
   title: Receipts
-  description: Images from a registry go to staging, and to production when the team approves.
+  description: Images from a registry go to staging by commit, and to production by pull request.
 spec:
   origins:
     - name: app
@@ -44,9 +44,6 @@ spec:
     - name: prod
       labels: { environment: production }
       freight: [{ origin: app, sources: { stages: [staging] } }]
-      gates:
-        - name: team
-          approval: { from: ['group:default/team-payments'] }
       targets: [{ name: prod }]
       healthy: [Healthy]
       conditions:
@@ -56,8 +53,10 @@ spec:
           every: 3s
           timeout: 2s
       promotion:
-        strategy: commit
-        repository: http://localhost:7008/git/receipts-deploy.git
+        # Pushes a branch, then runs git-open-pr and git-wait-for-pr.
+        strategy: pull-request
+        # By this name, the git server is a simulated GitHub.
+        repository: http://127.0.0.1:7008/git/receipts-deploy.git
         update:
           path: prod/values.yaml
           set:

@@ -1,6 +1,12 @@
+import {
+  Answer,
+  Body,
+  ok,
+  pageOf,
+  Query,
+  refuse,
+} from '@promotions/demo/github';
 import { z } from 'zod';
-import { Answer, ok, pageOf, refuse } from './answers';
-import { Body, Query } from './github';
 
 // With the defaults that GitHub documents.
 const createSchema = z.strictObject({

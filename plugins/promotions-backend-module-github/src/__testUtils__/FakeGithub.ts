@@ -1,4 +1,21 @@
 import { GitServer } from '@promotions/demo';
+import { commitIn, git } from '@promotions/demo/forges';
+import {
+  Answer,
+  BranchProtection,
+  BranchRule,
+  CheckRun,
+  MergePull,
+  MergeResult,
+  mergeSchema,
+  ok,
+  OWNER,
+  pageOf,
+  pageQuery,
+  refuse,
+  SimulatedPulls,
+  Status,
+} from '@promotions/demo/github';
 import { mkdtemp, rm } from 'node:fs/promises';
 import {
   createServer,
@@ -9,57 +26,16 @@ import {
 import { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Answer, ok, pageOf, refuse, text } from './answers';
+import { text } from 'node:stream/consumers';
 import { FakeDeployments } from './FakeDeployments';
-import {
-  BranchProtection,
-  BranchRule,
-  CheckRun,
-  Comment,
-  CreatePull,
-  ListedPull,
-  ListPulls,
-  MergePull,
-  MergeResult,
-  Pull,
-  Status,
-  UpdatePull,
-  ValidationError,
-} from './github';
-import {
-  commentSchema,
-  createSchema,
-  listQuery,
-  mergeSchema,
-  pageQuery,
-  updateSchema,
-} from './requests';
-import { commitIn, git, mergeIn } from '@promotions/demo/forges';
 
 export const TOKEN = 'ghs_a-token-that-nobody-may-see';
-/** The repositories of the git server lie below it. */
-const OWNER = 'git';
-
-interface StoredPull {
-  number: number;
-  title: string;
-  body: string;
-  head: string;
-  base: string;
-  state: 'open' | 'closed';
-  draft: boolean;
-  comments: Comment[];
-  /** Of its branch, as long as it is open. */
-  sha: string;
-  merged?: string;
-}
 
 /**
  * Speaks the few calls of the REST API of GitHub that are needed, over real
  * repositories behind a real git server. What it merges is merged by git.
  */
-export class FakeGithub {
-  readonly pulls: StoredPull[] = [];
+export class FakeGithub extends SimulatedPulls {
   /** `<method> <path>` of each request that came, and whether it was answered. */
   readonly asked: string[] = [];
   readonly deployments = new FakeDeployments();
@@ -70,10 +46,6 @@ export class FakeGithub {
     protection: [],
     ruleset: [],
   };
-  /** Set where the rules of the branch ask for something. */
-  mergeableState?: string;
-  /** GitHub needs a moment for it: this many times it is not known yet. */
-  unknownMergeability = 0;
   /** The branch is merged to by a queue alone. */
   mergeQueue = false;
   allowed: string[] = ['merge', 'squash', 'rebase'];
@@ -92,6 +64,10 @@ export class FakeGithub {
   readonly git: GitServer;
 
   private constructor(private readonly dir: string, server: GitServer) {
+    super({
+      directory: server.repositories.directory('deploy'),
+      pageUrl: `${server.baseUrl}/${OWNER}/deploy`,
+    });
     this.git = server;
   }
 
@@ -159,13 +135,6 @@ export class FakeGithub {
     return commitIn(this.bare(), { base, branch, files, message });
   }
 
-  async head(branch: string): Promise<string | undefined> {
-    const ref = `refs/heads/${branch}`;
-    return git(this.bare(), 'rev-parse', '--verify', '--quiet', ref).catch(
-      () => undefined,
-    );
-  }
-
   /** A file as it is on the branch. */
   file(path: string, branch = 'main'): Promise<string> {
     return git(this.bare(), 'show', `${branch}:${path}`);
@@ -174,21 +143,6 @@ export class FakeGithub {
   /** As a person does it on the page of the request. */
   async close(number: number): Promise<void> {
     this.pulls[number - 1].state = 'closed';
-  }
-
-  async merge(
-    number: number,
-    method: 'merge' | 'squash' | 'rebase' = 'merge',
-  ): Promise<string | undefined> {
-    const pull = this.pulls[number - 1];
-    const head = await this.#headOf(pull);
-    const { base, title } = pull;
-    const merging = { method, base, head, title };
-    const merged = await mergeIn(this.bare(), merging, true);
-    if (merged) {
-      Object.assign(pull, { merged, sha: head, state: 'closed' });
-    }
-    return merged;
   }
 
   async #handle(req: IncomingMessage, res: ServerResponse): Promise<void> {
@@ -236,24 +190,8 @@ export class FakeGithub {
       return this.deployments.answer({ method: req.method, id, asked, body });
     }
     switch (`${req.method} ${kind} ${rest.length}`) {
-      case 'GET pulls 1':
-        return this.#list(listQuery.parse(asked));
-      case 'POST pulls 1':
-        return this.#create(createSchema.parse(JSON.parse(body)));
-      case 'GET pulls 2':
-        return this.#show(Number(id));
       case 'PUT pulls 3':
         return this.#mergeNow(Number(id), mergeSchema.parse(JSON.parse(body)));
-      case 'PATCH pulls 2':
-        return this.#update(Number(id), updateSchema.parse(JSON.parse(body)));
-      case 'GET issues 3':
-        pageQuery.parse(asked);
-        return ok(this.pulls[Number(id) - 1].comments);
-      case 'POST issues 3':
-        return this.#comment(
-          Number(id),
-          commentSchema.parse(JSON.parse(body)).body,
-        );
       case 'GET branches 2':
         return ok(this.#protection(id));
       case 'GET rules 3':
@@ -266,7 +204,7 @@ export class FakeGithub {
             : { check_runs: pageOf(this.checkRuns, pageQuery.parse(asked)) },
         );
       default:
-        return refuse(404, 'Not Found');
+        return this.answer(req.method, rest, asked, body);
     }
   }
 
@@ -301,93 +239,6 @@ export class FakeGithub {
         ];
   }
 
-  async #update(
-    number: number,
-    { state, ...texts }: UpdatePull,
-  ): Promise<Answer> {
-    const pull = this.pulls[number - 1];
-    Object.assign(pull, texts);
-    if (state === 'closed' && pull.state === 'open') {
-      pull.sha = await this.#headOf(pull);
-      pull.state = state;
-    }
-    return ok(await this.#whole(pull));
-  }
-
-  #comment(number: number, body: string): Answer {
-    const { comments } = this.pulls[number - 1];
-    const comment: Comment = { id: comments.length + 1, body };
-    comments.push(comment);
-    return { status: 201, body: comment };
-  }
-
-  async #list({
-    state = 'open',
-    head,
-    base,
-    per_page: size = 30,
-    page = 1,
-  }: ListPulls): Promise<Answer> {
-    const found = this.pulls.filter(
-      pull =>
-        (state === 'all' || pull.state === state) &&
-        (!head || head === `${OWNER}:${pull.head}`) &&
-        (!base || base === pull.base),
-    );
-    const listed: ListedPull[] = [];
-    for (const pull of found.reverse().slice((page - 1) * size, page * size)) {
-      listed.push(await this.#shown(pull));
-    }
-    return ok(listed);
-  }
-
-  async #create({
-    title = '',
-    head,
-    base,
-    body = '',
-  }: CreatePull): Promise<Answer> {
-    const sha = await this.head(head);
-    const onto = await this.head(base);
-    const invalid = (message: string): Answer => {
-      const error: ValidationError = {
-        message: 'Validation Failed',
-        documentation_url: 'https://docs.github.com/rest',
-        errors: [{ resource: 'PullRequest', code: 'custom', message }],
-      };
-      return { status: 422, body: error };
-    };
-    if (!sha || !onto) {
-      return invalid(`${sha ? 'base' : 'head'} is invalid`);
-    }
-    if (
-      this.pulls.some(
-        pull =>
-          pull.state === 'open' && pull.head === head && pull.base === base,
-      )
-    ) {
-      return invalid(`A pull request already exists for ${OWNER}:${head}.`);
-    }
-    const range = `${onto}..${sha}`;
-    if ((await git(this.bare(), 'rev-list', '--count', range)) === '0') {
-      return invalid(`No commits between ${base} and ${head}`);
-    }
-    const pull: StoredPull = {
-      number: this.pulls.length + 1,
-      ...{ title, body, head, base, sha },
-      state: 'open',
-      draft: false,
-      comments: [],
-    };
-    this.pulls.push(pull);
-    return { status: 201, body: await this.#whole(pull) };
-  }
-
-  async #show(number: number): Promise<Answer> {
-    const pull = this.pulls[number - 1];
-    return pull ? ok(await this.#whole(pull)) : refuse(404, 'Not Found');
-  }
-
   async #mergeNow(
     number: number,
     { merge_method: method = 'merge', sha }: MergePull,
@@ -402,7 +253,7 @@ export class FakeGithub {
         `${method} merges are not allowed on this repository.`,
       );
     }
-    const state = (await this.#whole(pull)).mergeable_state;
+    const state = (await this.whole(pull)).mergeable_state;
     if (this.mergeQueue) {
       return refuse(
         405,
@@ -412,7 +263,7 @@ export class FakeGithub {
     if (pull.state === 'closed' || state === 'blocked' || state === 'draft') {
       return refuse(405, 'Pull Request is not mergeable');
     }
-    if (sha && sha !== (await this.#headOf(pull))) {
+    if (sha && sha !== (await this.headOf(pull))) {
       return refuse(409, 'Head branch was modified. Review and try again.');
     }
     const merged = await this.merge(number, method);
@@ -425,54 +276,5 @@ export class FakeGithub {
       message: 'Pull Request successfully merged',
     };
     return ok(result);
-  }
-
-  async #shown(
-    pull: StoredPull,
-  ): Promise<ListedPull & Pick<StoredPull, 'state'>> {
-    const sha = await this.#headOf(pull);
-    const baseSha = (await this.head(pull.base)) ?? '';
-    // As it is at one moment: it may be merged meanwhile.
-    const { number, head, base, title, body, state, draft } = pull;
-    return {
-      id: 1000 + number,
-      node_id: `PR_${number}`,
-      ...{ number, title, body, state, draft },
-      html_url: `${this.git.baseUrl}/${OWNER}/deploy/pull/${number}`,
-      merged_at: pull.merged ? '2026-01-02T03:04:05Z' : null,
-      // While it is open this is a commit that was made to try it.
-      merge_commit_sha: pull.merged ?? 'f'.repeat(40),
-      head: { label: `${OWNER}:${head}`, ref: head, sha },
-      base: { label: `${OWNER}:${base}`, ref: base, sha: baseSha },
-    };
-  }
-
-  async #whole(pull: StoredPull): Promise<Pull> {
-    const mergeability = await this.#mergeability(pull);
-    const shown = await this.#shown(pull);
-    return { ...shown, ...mergeability, merged: shown.merged_at !== null };
-  }
-
-  async #mergeability(
-    pull: StoredPull,
-  ): Promise<Pick<Pull, 'mergeable' | 'mergeable_state'>> {
-    if (pull.state === 'closed' || this.unknownMergeability > 0) {
-      this.unknownMergeability -= 1;
-      return { mergeable: null, mergeable_state: 'unknown' };
-    }
-    const { base, title } = pull;
-    const head = await this.#headOf(pull);
-    const merging = { method: 'merge' as const, base, head, title };
-    if (!(await mergeIn(this.bare(), merging, false))) {
-      return { mergeable: false, mergeable_state: 'dirty' };
-    }
-    return {
-      mergeable: true,
-      mergeable_state: pull.draft ? 'draft' : this.mergeableState ?? 'clean',
-    };
-  }
-
-  async #headOf({ state, head, sha }: StoredPull): Promise<string> {
-    return (state === 'open' && (await this.head(head))) || sha;
   }
 }

@@ -1,4 +1,3 @@
-import { IncomingMessage } from 'node:http';
 import { BasicError } from './github';
 
 export interface Answer {
@@ -25,12 +24,4 @@ export function refuse(status: number, message: string): Answer {
     status: String(status),
   };
   return { status, body };
-}
-
-export async function text(req: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of req) {
-    chunks.push(chunk as Buffer);
-  }
-  return Buffer.concat(chunks).toString('utf8');
 }

@@ -1,0 +1,84 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { GitServer } from '../git-server';
+import { commitIn, git } from '../shared/scratch';
+import { SimulatedGithub } from './SimulatedGithub';
+
+const API = '/api/v3/repos/git/deploy/pulls';
+const PAGE = '/git/deploy/pull/1';
+
+describe('a pull request of the simulated GitHub', () => {
+  let root: string;
+  let bare: string;
+  let server: GitServer;
+  let github: SimulatedGithub;
+
+  async function start() {
+    server = new GitServer({
+      root,
+      forge: (req, res) => github.serve(req, res),
+    });
+    await server.start();
+    github = new SimulatedGithub(server.repositories, server.baseUrl);
+  }
+
+  async function ask(path: string, method = 'GET', body?: object) {
+    const response = await fetch(`${server.baseUrl}${path}`, {
+      method,
+      body: JSON.stringify(body),
+    });
+    return response.text();
+  }
+
+  const commit = (text: string, branch: string, base?: string) =>
+    commitIn(bare, { base, branch, files: { a: text }, message: text });
+
+  beforeEach(async () => {
+    root = await mkdtemp(join(tmpdir(), 'github-'));
+    await start();
+    await server.repositories.create('deploy');
+    bare = server.repositories.directory('deploy');
+    await commit('old', 'main');
+    await commit('new', 'change', 'main');
+    await ask(API, 'POST', { title: '<b>', head: 'change', base: 'main' });
+  });
+
+  afterEach(async () => {
+    await server.stop();
+    await rm(root, { recursive: true, force: true });
+  });
+
+  it('survives a restart, and is merged once by two presses', async () => {
+    await server.stop();
+    await start();
+    expect(await ask(PAGE)).toContain('#1: &lt;b&gt;');
+    for (const said of await Promise.all([1, 2].map(() => ask(PAGE, 'POST')))) {
+      expect(said).toContain('is merged');
+    }
+    expect(await git(bare, 'show', 'main:a')).toBe('new');
+    expect(JSON.parse(await ask(`${API}/1`))).toMatchObject({
+      merged: true,
+      merge_commit_sha: await git(bare, 'rev-list', '--merges', 'main'),
+    });
+  });
+
+  it('is not merged when it conflicts or is closed', async () => {
+    await commit('other', 'main', 'main');
+    expect(await ask(PAGE, 'POST')).toContain('conflicts with "main"');
+    await ask(`${API}/1`, 'PATCH', { state: 'closed' });
+    expect(await ask(PAGE, 'POST')).toContain('is closed');
+    expect(await ask(PAGE)).not.toContain('<button');
+  });
+
+  it('has its commit where GitHub has it', async () => {
+    const hash = await git(bare, 'rev-parse', 'change');
+    expect(await ask(`/git/deploy/commit/${hash}`)).toContain('<ins>+new');
+  });
+
+  it('says when it is missing or its file is damaged', async () => {
+    expect(await ask(`${PAGE}0`)).toContain('no pull request #10');
+    await writeFile(join(bare, 'pulls.json'), '[');
+    expect(await ask(`${API}/1`)).toContain('pulls.json cannot be read');
+  });
+});

@@ -1,0 +1,4 @@
+export * from './answers';
+export * from './github';
+export * from './requests';
+export * from './SimulatedPulls';

@@ -1,0 +1,33 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { z } from 'zod';
+
+const pullSchema = z.object({
+  number: z.number(),
+  title: z.string(),
+  body: z.string(),
+  head: z.string(),
+  base: z.string(),
+  state: z.enum(['open', 'closed']),
+  draft: z.boolean(),
+  comments: z.array(z.object({ id: z.number(), body: z.string().optional() })),
+  /** Of its branch, as long as it is open. */
+  sha: z.string(),
+  merged: z.string().optional(),
+});
+
+export type StoredPull = z.infer<typeof pullSchema>;
+
+/** @throws Error for a damaged file: beginning anew would give out numbers twice */
+export async function readPulls(file: string): Promise<StoredPull[]> {
+  if (!existsSync(file)) {
+    return [];
+  }
+  try {
+    return pullSchema.array().parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch {
+    throw new Error(
+      `The pull requests in ${file} cannot be read. Reset the demo with \`npm start -- --fresh\`.`,
+    );
+  }
+}
