@@ -131,9 +131,11 @@ describe('the repositories of the demo', () => {
 
   it('get new versions, also when several come at once', async () => {
     const ledger = components.find(({ name }) => name === 'ledger')!;
+    // All choose the same author and change, so their commits may be the same.
+    const random = jest.spyOn(Math, 'random').mockReturnValue(0);
     const released = await Promise.all(
       [1, 2, 3].map(() => release(server.baseUrl, ledger)),
-    );
+    ).finally(() => random.mockRestore());
     expect(released.map(({ version }) => version).sort()).toEqual([
       '1.0.1',
       '1.0.2',

@@ -38,9 +38,18 @@ export async function commitAndPush(
       if (tag) {
         refs.push(`HEAD:refs/tags/${tag}`);
       }
-      await git(['push', '--quiet', '--atomic', 'origin', ...refs], {
-        cwd: directory,
-      });
+      const said = await git(
+        ['push', '--porcelain', '--atomic', 'origin', ...refs],
+        {
+          cwd: directory,
+        },
+      );
+      // The same change by the same author in the same second is the same commit.
+      if (said.includes('[up to date]')) {
+        throw new Error(
+          'The push is rejected: somebody else made this commit.',
+        );
+      }
       return commit;
     } catch (error) {
       const lost = /rejected|cannot lock ref/.test(String(error));
