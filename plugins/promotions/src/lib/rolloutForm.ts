@@ -78,8 +78,10 @@ function toPredicate({ by, values, kept }: FilterForm): Predicate {
   if (by === 'none' || by === 'kept') {
     return by === 'kept' ? kept : undefined;
   }
-  const anyOf = { $in: values.split(/[\s,]+/).filter(Boolean) };
-  return { [PATHS[by]]: by === 'tag' ? { $contains: anyOf } : anyOf };
+  const wanted = values.split(/[\s,]+/).filter(Boolean);
+  return by === 'tag'
+    ? { $any: wanted.map(tag => ({ [PATHS.tag]: { $contains: tag } })) }
+    : { [PATHS[by]]: { $in: wanted } };
 }
 
 function textsIn(value: unknown): string[] {

@@ -21,6 +21,12 @@ describe('the way from page to page', () => {
       within(screen.getByRole('navigation', { name: 'Promotions' }))
         .getAllByRole('link')
         .map(link => link.textContent),
-    ).toEqual(['Pipelines', 'Needs my approval']);
+    ).toEqual([
+      'Pipelines',
+      'Find a version',
+      'Calendar',
+      'Needs my approval',
+      'Metrics',
+    ]);
   });
 });
