@@ -252,6 +252,7 @@ export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined | null | false>,
   timeoutMs = 60_000,
+  pauseMs = 150,
 ): Promise<T> {
   const end = Date.now() + timeoutMs;
   let last: unknown;
@@ -271,7 +272,7 @@ export async function until<T>(
         last ? { cause: last } : undefined,
       );
     }
-    await new Promise(resolve => setTimeout(resolve, 150));
+    await new Promise(resolve => setTimeout(resolve, pauseMs));
   }
 }
 

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { Locator } from 'playwright-core';
+import { until } from './Demo';
 
 export function expectEqual<T>(actual: T, expected: T, what: string): void {
   assert.deepEqual(actual, expected, what);
@@ -6,6 +8,17 @@ export function expectEqual<T>(actual: T, expected: T, what: string): void {
 
 export function expectMatch(text: string | null, pattern: RegExp): void {
   assert.match(text ?? '', pattern);
+}
+
+/** For text that a later answer may still complete. */
+export async function untilMatch(
+  element: Locator,
+  pattern: RegExp,
+): Promise<void> {
+  await until(`${pattern} in ${element}`, async () => {
+    expectMatch(await element.innerText(), pattern);
+    return true;
+  });
 }
 
 export function expectTrue(value: unknown, what: string): void {

@@ -1,7 +1,7 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { Person } from '../Browser';
 import { Demo, until } from '../Demo';
-import { expectEqual, expectMatch, expectTrue } from '../expect';
+import { expectEqual, expectMatch, expectTrue, untilMatch } from '../expect';
 import { Story } from '../Scenario';
 import { Versions } from '../Versions';
 
@@ -41,6 +41,8 @@ export const approving: Story = {
     }
 
     // Release managers are told, wherever in Backstage they are.
+    // One that arrives while the page is open is shown twice.
+    await linkSentTo(demo, 'rita', freight.id);
     await rita.open('/notifications');
     await rita.page.getByText(`${version} needs approval for prod.`).waitFor();
     await rita.page
@@ -98,13 +100,7 @@ export const approving: Story = {
     await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
     // The other one follows the link. That was the last thing missing.
-    const { body: told } = await demo.api('rolf', '/?topic=approval-wanted', {
-      plugin: 'notifications',
-    });
-    const links: string[] = told.notifications.map(
-      ({ payload }: { payload: { link: string } }) => payload.link,
-    );
-    await rolf.open(links.find(link => link.includes(freight.id))!);
+    await rolf.open(await linkSentTo(demo, 'rolf', freight.id));
     await rolf.press(rolf.button(approve));
     await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();
     const prod = await billing.verified(freight, 'prod');
@@ -146,6 +142,26 @@ export const approving: Story = {
       .waitFor();
   },
 };
+
+/** Where the notification of the request leads, once it has arrived. */
+function linkSentTo(
+  demo: Demo,
+  user: string,
+  freight: string,
+): Promise<string> {
+  return until(`${user} is told of the request`, async () => {
+    const { body } = await demo.api(user, '/?topic=approval-wanted', {
+      plugin: 'notifications',
+    });
+    const told: Array<{ payload: { link: string; description?: string } }> =
+      body.notifications;
+    return told.find(
+      ({ payload }) =>
+        payload.link.includes(freight) &&
+        payload.description?.includes('Requested by'),
+    )?.payload.link;
+  });
+}
 
 function urgency(version: string): string {
   return `The tax office asks for ${version} today.`;
@@ -247,22 +263,27 @@ async function showsItAll(person: Person, version: string, closing: string) {
   await person.press(
     started.getByRole('button', { name: /^Why it was allowed/ }),
   );
-  const told = await started.innerText();
-  expectMatch(told, /Freeze closing[^]*Reason: The tax office asks for/);
-  expectMatch(told, /Approval release[^]*2 of 2 approved/);
-  expectMatch(told, /Rita Release approved/);
-  expectMatch(told, /Rolf Release approved/);
+  await untilMatch(
+    started,
+    /Freeze closing[^]*Reason: The tax office asks for/,
+  );
+  await untilMatch(started, /Approval release[^]*2 of 2 approved/);
+  await untilMatch(started, /Rita Release approved/);
+  await untilMatch(started, /Rolf Release approved/);
   // All of that fits a telephone, with every tab in sight.
   const { width, height } = person.page.viewportSize()!;
   await person.page.setViewportSize({ width: 380, height });
-  const cut = await person.page
-    .getByRole('dialog', { name: 'Stage prod' })
-    .evaluate(element => [
-      element.scrollWidth - element.clientWidth,
-      ...[...element.querySelectorAll('[role="tab"]')].map(tab =>
-        Math.max(0, tab.getBoundingClientRect().right - window.innerWidth),
-      ),
-    ]);
-  expectEqual(Math.max(...cut), 0, 'what is cut off at 380 px');
+  await until('the panel has followed the window', async () => {
+    const cut = await person.page
+      .getByRole('dialog', { name: 'Stage prod' })
+      .evaluate(element => [
+        element.scrollWidth - element.clientWidth,
+        ...[...element.querySelectorAll('[role="tab"]')].map(tab =>
+          Math.max(0, tab.getBoundingClientRect().right - window.innerWidth),
+        ),
+      ]);
+    expectEqual(Math.max(...cut), 0, 'what is cut off at 380 px');
+    return true;
+  });
   await person.page.setViewportSize({ width, height });
 }

@@ -5,6 +5,9 @@ import { Scenario } from '../Scenario';
 
 const STEPS = ['git-clone', 'yaml-update', 'git-commit', 'git-push'];
 
+/** A fast machine gets from the clone through the push within the usual pause. */
+const QUICK_PAUSE_MS = 20;
+
 /** What the API tells of a promotion. */
 interface Run {
   id: string;
@@ -20,6 +23,7 @@ async function promoteUntil(
   demo: Demo,
   what: string,
   wanted: (run: Run) => boolean,
+  pauseMs?: number,
 ): Promise<Run> {
   const before = await demo.board('podinfo');
   await demo.release('podinfo');
@@ -42,6 +46,7 @@ async function promoteUntil(
       return wanted(run) && run;
     },
     90_000,
+    pauseMs,
   );
 }
 
@@ -88,6 +93,7 @@ const withinPush: Scenario = {
         demo,
         'a promotion to dev has cloned',
         run => stateOf(run, 'git-clone') === 'Succeeded',
+        QUICK_PAUSE_MS,
       );
       demo.signal('demo', 'SIGSTOP');
       try {

@@ -32,11 +32,14 @@ export const legacy: Scenario[] = [
       await link('Podinfo').click();
       await rita.page.getByRole('tab', { name: 'Promotions' }).click();
       await rita.promote('staging', 'It looks good.');
-      await rita.stage('staging').getByText('Verified').waitFor();
       await until('staging has it', async () => {
         const { current, run } = await demo.stage('podinfo', 'staging');
         return current[0]?.freight === freight && run?.state === 'Succeeded';
       });
+      await rita
+        .stage('staging')
+        .getByText('Verified', { exact: true })
+        .waitFor();
 
       await link('Promotions').click();
       await rita.page.getByRole('grid').getByText('Billing').first().waitFor();

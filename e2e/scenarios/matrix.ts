@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
 import { releaseFleet } from '../../demo/src/releases/fleet';
 import { until } from '../Demo';
-import { expectMatch, expectTrue } from '../expect';
+import { expectMatch, expectTrue, untilMatch } from '../expect';
 import { Scenario } from '../Scenario';
 
 export const matrix: Scenario = {
@@ -14,12 +14,15 @@ export const matrix: Scenario = {
     await releaseFleet(demo.url);
     const pia = await person('pia');
     const { page } = pia;
+    // An open menu hides the rows from roles, long before they are gone.
     const link = (name: string) =>
-      page.getByRole('grid').getByRole('link', { name, exact: true });
+      page
+        .locator('[role=grid]')
+        .getByRole('link', { name, exact: true, includeHidden: true });
     await pia.open('/promotions');
     await link('Billing').waitFor();
-    expectMatch(
-      await page.getByRole('row', { name: /Accounts/ }).innerText(),
+    await untilMatch(
+      page.getByRole('row', { name: /Accounts/ }),
       /1\.0\.1.*1\.0\.0.*behind/s,
     );
     for (const [filter, name] of [

@@ -149,7 +149,9 @@ export const tasks: Scenario[] = [
       const back: any = await until(
         'prod goes back',
         async () => {
-          const { promotion } = await demo.stage('search', 'prod');
+          const stage = await demo.stage('search', 'prod');
+          // It may have ended between two looks.
+          const promotion = stage.promotion ?? stage.lastPromotion;
           return promotion?.rollbackOf === bad.id && promotion;
         },
         120_000,
