@@ -1,4 +1,5 @@
 import pLimit, { Limit } from 'p-limit';
+import { abortable } from '../support/abortable';
 
 /** Lets only so many calls to one host run at a time; the others wait. */
 export class HostLimits {
@@ -38,14 +39,4 @@ export class HostLimits {
       });
     return signal ? abortable(turn, signal) : turn;
   }
-}
-
-function abortable<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(signal.reason);
-    signal.addEventListener('abort', abort, { once: true });
-    work
-      .then(resolve, reject)
-      .finally(() => signal.removeEventListener('abort', abort));
-  });
 }

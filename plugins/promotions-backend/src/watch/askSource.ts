@@ -9,11 +9,12 @@ import {
   ConditionSource,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
+import { Mask } from '../engine/work/Mask';
 import { parseLeft } from '../engine/work/reports';
 import { Outbounds, ReachedBy, stagesOf } from '../outbound';
 import { PipelineIdentity } from '../environments/Environments';
-import { messageOf } from '../support/messageOf';
-import { LONGEST_TIMER } from './Ticker';
+import { inTime } from './inTime';
+import { masking } from './masking';
 
 /** What asking a condition source needs of its surroundings. */
 export interface AskContext {
@@ -56,6 +57,7 @@ export function askerOf(snapshot: AskingPipeline): Asker {
 /**
  * Asks a condition source once, within its time and within what the pipeline's
  * entity is granted. Whatever goes wrong is an error in words, and never thrown.
+ * Neither holds credentials.
  */
 export async function askSource(
   context: AskContext,
@@ -67,28 +69,20 @@ export async function askSource(
       error: `No installed module provides the condition source ${uses}.`,
     };
   }
-  const controller = new AbortController();
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => {
-      const error = new Error(`There was no answer within ${timeout} ms.`);
-      reject(error);
-      controller.abort(error);
-    }, Math.min(timeout, LONGEST_TIMER));
-  });
-  const probe = async () =>
+  const mask = new Mask([]);
+  const probe = (signal: AbortSignal) =>
     source.probe({
       config: checked(source, config),
       pipeline: asker.pipeline,
       entity: asker.entity,
       candidate: asker.candidate,
-      logger: context.logger,
-      signal: controller.signal,
-      watch,
-      outbound: context.outboundFor(asker.entity, { for: asker.reachedBy }),
+signal, watch, ...masking(mask, context.outboundFor(asker.entity, { for: asker.reachedBy }), context.logger),
     });
   try {
-    const report = await Promise.race([probe(), late]);
+    const late = `There was no answer within ${timeout} ms.`;
+const said = await inTime(timeout, late, probe);
+// As JSON first, which refuses what contains itself.
+const report = mask.json<ConditionReport | null>(JSON.parse(JSON.stringify(said ?? null)));
     return typeof report?.status === 'string'
       ? {
           report: {
@@ -102,9 +96,7 @@ export async function askSource(
         }
       : { error: `The condition source ${uses} returned no status.` };
   } catch (error) {
-    return { error: withoutMarks(messageOf(error)) };
-  } finally {
-    clearTimeout(timer);
+    return { error: withoutMarks(mask.error(error).message) };
   }
 }
 

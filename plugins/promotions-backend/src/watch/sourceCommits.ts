@@ -9,7 +9,9 @@ import {
   DiscoveredArtifact,
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
-import { messageOf } from '../support/messageOf';
+import { Mask } from '../engine/work/Mask';
+import { abortable } from '../support/abortable';
+import { masking } from './masking';
 
 type Source = NonNullable<DiscoveredArtifact['builtFrom']>;
 type Details = Pick<CommitArtifact, 'subject' | 'author' | 'createdAt'>;
@@ -29,7 +31,9 @@ export async function withSourceCommits(
     timeoutMs: number;
   },
 ): Promise<{ sets: Artifact[][]; unread: string[] }> {
-  const { histories = [], outbound, logger, timeoutMs } = context;
+  const { histories = [], timeoutMs } = context;
+const mask = new Mask([]);
+const tools = masking(mask, context.outbound, context.logger);
   const unread: string[] = [];
   const known = new Map<string, Details>();
   let signal: AbortSignal | undefined;
@@ -39,12 +43,8 @@ export async function withSourceCommits(
     let why = 'Install the git module.';
     for (const history of histories) {
       try {
-        const commit = await history.describe?.({
-          ...source,
-          outbound,
-          logger,
-          signal,
-        });
+        signal.throwIfAborted();
+const commit = await abortable(Promise.resolve(history.describe?.({ ...source, ...tools, signal })), signal);
         if (commit) {
           return {
             subject: commit.subject,
@@ -54,7 +54,7 @@ export async function withSourceCommits(
         }
         why = 'The repository does not have it.';
       } catch (error) {
-        why = withoutMarks(messageOf(error));
+        why = withoutMarks(mask.error(error).message);
       }
     }
     unread.push(

@@ -4,6 +4,7 @@ import {
   Discovery,
   FreightSource,
 } from '@promotions/backstage-plugin-promotions-node';
+import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { z } from 'zod';
 import { rulesOf } from '../engine/__testUtils__/rules';
 import { readOriginNotes } from '../engine/board';
@@ -12,7 +13,11 @@ import { createFreight } from '../engine/commands/createFreight';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
 import { goodDocument, pipeline, stage } from '../store/testFixtures';
-import { discoverOnce } from './subscriptions';
+import { discoverOnce, DiscoveryContext } from './subscriptions';
+
+const REPOSITORY = 'https://git.example.com/app';
+const SECRET = 'k7Qz-very-long-and-secret';
+const builtFrom = { repository: REPOSITORY, commit: 'a'.repeat(40) };
 
 const image = (tag: string, createdAt?: string): Artifact => ({
   kind: 'image',
@@ -63,7 +68,8 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
     uses: 'list',
     description: 'Finds what the test wants.',
     schema: z.unknown(),
-    discover: async ({ config }) => {
+    discover: async ({ config, outbound }) => {
+await outbound.repository(REPOSITORY);
       const result = found[(config as { of: string }).of];
       if (result instanceof Error) {
         throw result;
@@ -71,16 +77,15 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
       return result ?? { artifacts: [] };
     },
   };
-  const context = {
+  const context: DiscoveryContext = {
     access,
     source: () => list,
-    outboundFor: () => mockServices.logger.mock() as never,
+    outboundFor: () => createMockOutbound({ repositories: { [REPOSITORY]: { username: 'bot', password: SECRET } } }),
     logger: mockServices.logger.mock(),
     timeoutMs: 1000,
   };
   return {
-    access,
-    id,
+access, context, list, id,
     store,
     /** One minute later, with what is found then. */
     look: async (next: Record<string, Discovery | Error>) => {
@@ -178,6 +183,36 @@ describeEachDatabase('an origin that looks for freight', databases => {
       'Only the newest 200 were taken; 3 older ones were skipped.',
     );
   });
+
+  it('shows no credentials that a source or a history repeats', async () => {
+const { context, look, notes, told } = await setUp(databases);
+await look({ images: new Error(`Bad: ${SECRET}`) });
+expect(await notes()).toMatchObject([{ message: 'Bad: ***' }]);
+
+context.histories = [{ held: async () => [], describe: async ({ outbound }) => {
+await outbound.repository(REPOSITORY);
+throw new Error(SECRET);
+} }];
+const artifacts = [{ ...image('1.0.0'), builtFrom }];
+await look({ images: { artifacts, message: SECRET, notes: [SECRET] } });
+expect(await notes()).toMatchObject([{ message: '***' }]);
+expect((await told()).sort()).toEqual(['***', expect.stringContaining('lead time. ***')]);
+});
+
+it('does not wait for a history or a source that ignores its signal', async () => {
+const { context, list, look, notes, told, versions } = await setUp(databases);
+const never = jest.fn().mockReturnValue(new Promise(() => {}));
+context.timeoutMs = 10;
+context.histories = [{ held: never, describe: never }];
+await look({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
+expect(await versions()).toHaveLength(1);
+expect(await told()).toEqual([expect.stringContaining('not be read')]);
+
+list.discover = never;
+await look({});
+expect(await notes()).toMatchObject([{ failed: true, message: expect.stringContaining('discovery.timeout') }]);
+expect(never.mock.lastCall[0].signal.aborted).toBe(true);
+});
 
   it('says on the board why nothing counts, or why it cannot look', async () => {
     const { look, notes } = await setUp(databases);

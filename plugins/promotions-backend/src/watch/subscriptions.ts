@@ -12,9 +12,11 @@ import {
 import { Outbounds, stagesOf } from '../outbound';
 import { PipelineAccess } from '../engine/changePipeline';
 import { createAllFreight } from '../engine/commands/createFreight';
+import { Mask } from '../engine/work/Mask';
 import { SubscriptionState } from '../store/Store';
-import { messageOf } from '../support/messageOf';
 import { AskingPipeline } from './askSource';
+import { inTime } from './inTime';
+import { masking } from './masking';
 import { withSourceCommits } from './sourceCommits';
 
 /** What looking for freight needs of its surroundings. */
@@ -137,8 +139,11 @@ async function look(
       `No installed module provides the source ${subscription.uses}.`,
     );
   }
-  try {
-    const found = await source.discover({
+const { timeoutMs } = context;
+const late = `The search did not end within ${timeoutMs / 1000} s. If it needs longer, ask an administrator to raise promotions.discovery.timeout.`;
+const mask = new Mask([]);
+try {
+const found = await inTime(timeoutMs, late, signal => source.discover({
       config: subscription.config,
       cursor: before.cursor,
       pipeline: {
@@ -147,13 +152,13 @@ async function look(
         entityRef: snapshot.entityRef,
       },
       entity: snapshot.entity,
-      logger: context.logger,
-      signal: AbortSignal.timeout(context.timeoutMs),
-      outbound: context.outboundFor(snapshot.entity, {
-        for: stagesOf(snapshot),
-      }),
-    });
-    const { artifacts, cursor, message, notes = [] } = found;
+signal,
+...masking(mask, context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }), context.logger),
+}));
+// Not masked: an artifact with other text would be another version.
+const { artifacts, cursor } = found;
+const message = mask.json(found.message);
+const notes = mask.json(found.notes ?? []);
     const isFirst =
       known.length === 0 &&
       before.cursor === undefined &&
@@ -186,7 +191,7 @@ async function look(
           : notes,
     };
   } catch (error) {
-    const message = withoutMarks(messageOf(error));
+    const message = withoutMarks(mask.error(error).message);
     if (message !== before.error) {
       context.logger.warn(
         `The search for freight of origin ${before.origin} of ${snapshot.entityRef} failed: ${message}`,

@@ -14,14 +14,26 @@ const MAX_DEPTH = 100;
 const SHORTEST_HEAD = 8;
 
 /**
- * Replaces secrets by `***` in what leaves a step, in every form in which they
- * usually travel, also where the text was cut off within the later half of one.
+ * Replaces secrets by `***` in what leaves a step or a source, in every form in
+ * which they usually travel, also where the text was cut off within the later
+ * half of one.
  */
 export class Mask {
-  readonly #forms: string[];
+  readonly #values = new Set<string>();
+  #forms: string[] = [];
 
   constructor(values: Iterable<string>) {
-    this.#forms = [...new Set([...values].flatMap(formsOf))];
+    for (const value of values) {
+      this.add(value);
+    }
+  }
+
+  /** From now on, also in the loggers that were made before. */
+  add(value: string): void {
+    if (!this.#values.has(value)) {
+      this.#values.add(value);
+      this.#forms = [...new Set([...this.#forms, ...formsOf(value)])];
+    }
   }
 
   text(text: string): string {
