@@ -45,13 +45,14 @@ export class ControlPlane {
 
   private constructor(
     private readonly ports: Record<'api' | 'etcd' | 'peer', number>,
+private readonly otherClusters: JsonObject[] = [],
   ) {}
 
   static async start(
-    options: { controllers?: string[] } = {},
+    options: { controllers?: string[]; otherClusters?: JsonObject[] } = {},
   ): Promise<ControlPlane> {
     const [api, etcd, peer] = await freePorts(3);
-    const plane = new ControlPlane({ api, etcd, peer });
+    const plane = new ControlPlane({ api, etcd, peer }, options.otherClusters);
     try {
       await plane.#start(options.controllers);
     } catch (error) {
@@ -72,7 +73,7 @@ export class ControlPlane {
     }));
     return {
       serviceLocatorMethod: { type: 'multiTenant' },
-      clusterLocatorMethods: [{ type: 'config', clusters }],
+      clusterLocatorMethods: [{ type: 'config', clusters: [...clusters, ...this.otherClusters] }],
     };
   }
 

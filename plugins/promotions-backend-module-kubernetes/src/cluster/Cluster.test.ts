@@ -2,16 +2,26 @@ import {
   createMockOutbound,
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { AddressInfo } from 'node:net';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { patiently } from './errors';
 
 const MAPS = { apiVersion: 'v1', plural: 'configmaps' };
 const named = (name: string) => ({ metadata: { name } });
 
+const ANONYMOUS = ['localKubectlProxy', 'aks'];
+/** A simulated cluster that tells what it was sent. */
+const echo = createServer(({ headers }, response) => response.end(JSON.stringify({ ...named('a'), data: headers })));
+
 let plane: ControlPlane;
 beforeAll(async () => {
-  plane = await ControlPlane.start();
+  await once(echo.listen(0, '127.0.0.1'), 'listening');
+const url = `http://127.0.0.1:${(echo.address() as AddressInfo).port}`;
+plane = await ControlPlane.start({ otherClusters: ANONYMOUS.map(name => ({ name, url, authProvider: name })) });
 });
+afterAll(() => echo.close().closeAllConnections());
 afterAll(() => plane?.stop());
 
 describe("a cluster behind Backstage's Kubernetes plugin", () => {
@@ -33,6 +43,10 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     await cluster.delete(MAPS, 'a');
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
   });
+
+it.each(ANONYMOUS)('gets no token of Backstage with %s', async cluster => {
+expect(await plane.clusters.configured({ cluster }).get(MAPS, 'a')).toMatchObject({ data: { authorization: '' } });
+});
 
   it('lists more than a page', async () => {
     const cluster = plane.admin(await plane.namespace());

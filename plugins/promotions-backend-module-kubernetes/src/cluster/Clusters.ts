@@ -3,12 +3,15 @@ import {
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { AuthProviders } from './AuthProviders';
 import { Cluster } from './Cluster';
 import { ProxyServices } from './proxy';
 
 /** The clusters of Backstage's Kubernetes plugin. */
 export class Clusters {
-  constructor(private readonly services: ProxyServices) {}
+  private readonly services: ProxyServices & { providers: AuthProviders };
+
+constructor(services: ProxyServices) { this.services = { ...services, providers: new AuthProviders() }; }
 
   /** @throws TerminalError unless the stage may reach the place */
   async reach(

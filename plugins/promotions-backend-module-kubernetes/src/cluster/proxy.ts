@@ -1,4 +1,5 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { AuthProviders } from './AuthProviders';
 import { ClusterError, refusalOf } from './errors';
 
 export interface ProxyServices {
@@ -8,6 +9,7 @@ export interface ProxyServices {
 
 /** The way to one cluster, for one caller. */
 export interface Connection extends ProxyServices {
+  providers: AuthProviders;
   cluster: string;
   signal?: AbortSignal;
   beforeEffect?(): Promise<void>;
@@ -30,10 +32,22 @@ export async function* ask(
   connection: Connection,
   call: Call,
 ): AsyncGenerator<string> {
+const { cluster, providers } = connection;
+const isAnonymous = await providers.isAnonymous(cluster, async () => {
+const list = askPlugin(connection, { path: '/clusters', about: call.about });
+return jsonOrText(await whole(cluster, list));
+});
+yield* askPlugin(connection, { ...call, path: `/proxy${call.path}` },
+// Without a token for the cluster, the proxy would pass ours on. This header
+// replaces it, but also any credentials, so it cannot always be sent.
+isAnonymous ? { 'backstage-kubernetes-authorization': '' } : {});
+}
+
+async function* askPlugin(connection: Connection, call: Call, headers: Record<string, string> = {}): AsyncGenerator<string> {
   const { auth, discovery, cluster, signal } = connection;
   const { path, about, query = {}, change, timeoutMs = 20_000 } = call;
   const url = new URL(
-    `${await discovery.getBaseUrl('kubernetes')}/proxy${path}`,
+    `${await discovery.getBaseUrl('kubernetes')}${path}`,
   );
   for (const [key, value] of Object.entries(query)) {
     if (value !== undefined) {
@@ -57,6 +71,7 @@ export async function* ask(
       method: change?.method,
       body: change && JSON.stringify(change.body),
       headers: {
+...headers,
         authorization: `Bearer ${token}`,
         'backstage-kubernetes-cluster': cluster,
         // Backstage would hold the events of a watch back to compress them.
