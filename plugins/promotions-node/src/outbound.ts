@@ -77,7 +77,8 @@ export interface OutboundRequest {
    * grant counts in place of one for the host: for its own server and, by https,
    * for the domain above it and those below it, where token services are.
    * Redirects to other hosts, where the content is stored, are followed without
-   * credentials. The path is not checked: never take it from a document as it is.
+   * credentials: to public addresses, and to granted hosts. The path is not
+   * checked: never take it from a document as it is.
    */
   registry?: { repository: string };
 }

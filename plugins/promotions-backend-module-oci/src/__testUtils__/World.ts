@@ -49,6 +49,7 @@ export class World {
   readonly directory = createMockDirectory();
   readonly front = new Front();
   /** No grant names it. */
+  readonly stranger = new Front();
   readonly storage = new Front();
   readonly git = new GitServer({ root: this.directory.resolve('git') });
   readonly #documents = new Front();
@@ -63,7 +64,7 @@ export class World {
 
   async start() {
     await Promise.all(
-      [this.front, this.storage, this.#documents, this.git].map(one =>
+      [this.front, this.storage, this.stranger, this.#documents, this.git].map(one =>
         one.start(),
       ),
     );
@@ -98,7 +99,7 @@ export class World {
     await this.#registry?.stop();
     await this.#backend?.stop();
     await Promise.all(
-      [this.front, this.storage, this.#documents, this.git].map(one =>
+      [this.front, this.storage, this.stranger, this.#documents, this.git].map(one =>
         one.stop(),
       ),
     );
@@ -216,7 +217,7 @@ export class World {
               discovery: { interval: '1h' },
               oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
               grants: [
-                { name: 'all', entities: { kind: 'Component' }, repositories },
+                { name: 'all', entities: { kind: 'Component' }, repositories, hosts: [{ host: new URL(this.storage.url).host, allowLoopback: true }] },
               ],
             },
           },
@@ -235,7 +236,7 @@ export function createWorld(): World {
   const world = new World();
   started.push(world);
   beforeAll(() => world.start());
-  beforeEach(() => [world.front, world.storage].forEach(one => one.reset()));
+  beforeEach(() => [world.front, world.storage, world.stranger].forEach(one => one.reset()));
   return world;
 }
 

@@ -2,7 +2,7 @@ import { BASIC, createWorld } from '../__testUtils__/World';
 
 jest.setTimeout(120_000);
 const world = createWorld();
-const { front, storage } = world;
+const { front, storage, stranger } = world;
 const subscribe = (path = 'acme/app') => world.subscribe('image', path);
 const challenge = (text: string) => ({
   status: 401,
@@ -119,14 +119,16 @@ it('gets a token for each scope where Azure wants one for tags and one for pulls
   expect(await subscribe()()).toMatchObject(found);
 });
 
-it('reaches neither a repository nor a token service without a grant', async () => {
+it('reaches no repository, token service or local storage without a grant', async () => {
   await expect(subscribe('others/app')()).rejects.toThrow(
     'may not reach the repository',
   );
   expect(front.asked).toEqual([]);
-  front.plays = () => challenge(`Bearer realm="${storage.url}/token"`);
+  front.plays = () => challenge(`Bearer realm="${stranger.url}/token"`);
   await expect(subscribe()()).rejects.toThrow('may not reach the host');
-  expect(storage.asked).toEqual([]);
+  front.plays = () => ({ status: 307, headers: { location: stranger.url } });
+  await expect(subscribe()()).rejects.toThrow('The registry redirects there');
+  expect(stranger.asked).toEqual([]);
 });
 
 it('signs in with a password, and follows blobs to storage without it', async () => {

@@ -17,8 +17,8 @@ export class Connections {
   readonly #agents = new Map<string, http.Agent>();
 
   /** For requests that may be sent twice: a server may close one at any time. */
-  for({ protocol }: URL, { allowLoopback }: AddressRules): http.Agent {
-    const key = `${protocol} ${allowLoopback}`;
+  for({ protocol }: URL, { allowLoopback, publicOnly }: AddressRules): http.Agent {
+    const key = `${protocol} ${allowLoopback} ${publicOnly}`;
     const agent = this.#agents.get(key) ?? createAgent(protocol);
     this.#agents.set(key, agent);
     return agent;

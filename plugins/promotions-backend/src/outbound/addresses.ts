@@ -1,12 +1,14 @@
 import { BlockList, isIP, isIPv6 } from 'node:net';
 
 /** Why nothing is sent to an address. */
-type AddressKind = 'loopback' | 'link-local' | 'special';
+type AddressKind = 'loopback' | 'link-local' | 'private' | 'special';
 
 /** What a grant may open beside ordinary addresses. */
 export interface AddressRules {
   /** Loopback and link-local addresses too; never the others. */
   allowLoopback: boolean;
+  /** For a host that no grant names, to which a registry redirects. */
+  publicOnly?: boolean;
 }
 
 const RANGES: ReadonlyArray<[AddressKind, string, number]> = [
@@ -28,6 +30,13 @@ const RANGES: ReadonlyArray<[AddressKind, string, number]> = [
   ['special', 'fec0::', 10],
   ['special', '2001::', 32],
   ['special', '100::', 64],
+  // Last, since some of those above lie within them.
+  ['private', '10.0.0.0', 8],
+  ['private', '100.64.0.0', 10],
+  ['private', '172.16.0.0', 12],
+  ['private', '192.168.0.0', 16],
+  ['private', '198.18.0.0', 15],
+  ['private', 'fc00::', 7],
 ];
 
 /** IPv6 addresses that stand for an IPv4 one, and the word where it begins. */
@@ -49,14 +58,17 @@ for (const [kind, network, prefix] of RANGES) {
 
 /**
  * Why the address must not be reached; nothing where it may. Private networks
- * may: a host has to be granted anyway, and most of them are there.
+ * may where the host is granted: most of those are there.
  */
 export function addressProblem(
   address: string,
-  { allowLoopback }: AddressRules,
+  { allowLoopback, publicOnly }: AddressRules,
 ): string | undefined {
   const kind = kindOf(address);
-  if (kind === undefined || (allowLoopback && kind !== 'special')) {
+if (publicOnly && kind !== undefined && kind !== 'special') {
+return `the ${kind} address ${address}. The registry redirects there: if that is its storage, ask an administrator to add the host, with its port if it has one, to \`hosts\` of the grant${kind === 'private' ? '' : ', with `allowLoopback: true`'}`;
+}
+  if (kind === undefined || kind === 'private' || (allowLoopback && kind !== 'special')) {
     return undefined;
   }
   return kind === 'special'

@@ -199,13 +199,17 @@ export function createOutbounds(options: {
         const check = (to: URL) =>
           request.forge ? undefined : assertReached(reach.url(to));
         check(url);
+const rulesOf = ({ href }: URL) => {
+const granted = request.registry && permissions.registry(href, request.registry.repository);
+return granted && 'rules' in granted ? granted.rules : undefined;
+};
         return limits.run(
           url.host,
           () =>
             checkedFetch(
               url,
               { ...request, ...within(request, config.limits) },
-              { rules, lookup, beforeEffect, check, connections },
+              { rules, rulesOf, lookup, beforeEffect, check, connections },
             ),
           request.signal,
         );

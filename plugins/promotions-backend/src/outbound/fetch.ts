@@ -15,6 +15,7 @@ import { hostnameOf, parseHttpUrl } from './urls';
 const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_MAX_BYTES = 1024 * 1024;
 const MAX_REDIRECTS = 5;
+const NOT_GRANTED: AddressRules = { allowLoopback: false, publicOnly: true };
 
 /** A request before it is known where it goes. */
 type Prepared = Omit<CheckedRequest, 'lookup' | 'agent'>;
@@ -34,6 +35,8 @@ export async function checkedFetch(
     beforeEffect?: () => Promise<void>;
     /** Throws where a redirect must not be followed. */
     check?: (url: URL) => void;
+    /** Of another origin to which a registry redirects, if a grant covers it. */
+    rulesOf?: (url: URL) => AddressRules | undefined;
     /** Certificates of authorities in PEM, in place of those that are known. */
     ca?: string;
     /** Left out: each request has a connection of its own. */
@@ -57,6 +60,7 @@ export async function checkedFetch(
       const onlyLooks = ['GET', 'HEAD'].includes(next.method);
       const route = await routeTo(next.url, {
         ...options,
+rules: next.url.origin === url.origin ? options.rules : options.rulesOf?.(next.url) ?? NOT_GRANTED,
         connections: onlyLooks ? options.connections : undefined,
       });
       if (!onlyLooks) {
@@ -106,7 +110,7 @@ async function routeTo(
 
 /**
  * Within the same origin only: another one would need a grant of its own. But
- * registries keep their content on hosts that nobody can list.
+ * registries keep their content on public hosts that nobody can list.
  */
 function redirectOf(
   url: URL,
