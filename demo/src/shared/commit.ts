@@ -1,16 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { git } from './git';
+import { untilPushed } from './untilPushed';
 
 /** Who makes a commit of the demo. */
 export interface Author {
   name: string;
   email: string;
 }
-
-const ATTEMPTS = 10;
 
 /**
  * Clones a repository, lets `change` work on the files, commits and pushes, as
@@ -23,7 +21,7 @@ export async function commitAndPush(
   author: Author,
   change: (directory: string) => Promise<{ message: string; tag?: string }>,
 ): Promise<string | undefined> {
-  for (let attempt = 1; ; attempt++) {
+  return untilPushed(async () => {
     const directory = await mkdtemp(join(tmpdir(), 'promotions-demo-'));
     try {
       await git(['clone', '--quiet', '--branch=main', '--', url, directory], {
@@ -51,16 +49,10 @@ export async function commitAndPush(
         );
       }
       return commit;
-    } catch (error) {
-      const lost = /rejected|cannot lock ref/.test(String(error));
-      if (!lost || attempt === ATTEMPTS) {
-        throw error;
-      }
-      await sleep(50 * attempt);
     } finally {
       await rm(directory, { recursive: true, force: true });
     }
-  }
+  });
 }
 
 /** Commits all files of a folder; gives the hash, if there was a change. */

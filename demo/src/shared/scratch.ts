@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { untilPushed } from './untilPushed';
 
 const run = promisify(execFile);
 
@@ -40,7 +41,7 @@ export async function mergeIn(
   { method, base, head, title }: Merging,
   push: boolean,
 ): Promise<string | undefined> {
-  return inClone(bare, base, async dir => {
+  const merge = async (dir: string) => {
     try {
       if (method === 'merge') {
         await git(dir, 'merge', '--quiet', '--no-ff', '-m', title, head);
@@ -59,7 +60,8 @@ export async function mergeIn(
       await git(dir, 'push', '--quiet', 'origin', `HEAD:refs/heads/${base}`);
     }
     return merged;
-  });
+};
+return untilPushed(() => inClone(bare, base, merge));
 }
 
 /** Commits files to a branch, which begins at `base`, or with nothing. */
@@ -93,7 +95,8 @@ async function inClone<T>(
   const dir = await mkdtemp(join(tmpdir(), 'promotions-forge-'));
   try {
     const of = branch ? ['--branch', branch] : [];
-    await git(dir, 'clone', '--quiet', ...of, bare, '.');
+// Copying the objects would fail on those that a push moves meanwhile.
+    await git(dir, 'clone', '--quiet', '--shared', ...of, bare, '.');
     return await work(dir);
   } finally {
     await rm(dir, { recursive: true, force: true });

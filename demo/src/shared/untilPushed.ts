@@ -1,0 +1,18 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const ATTEMPTS = 10;
+
+/** Does all of the work again when somebody else has pushed first. */
+export async function untilPushed<T>(work: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await work();
+    } catch (error) {
+      const lost = /rejected|cannot lock ref/.test(String(error));
+      if (!lost || attempt === ATTEMPTS) {
+        throw error;
+      }
+      await sleep(50 * attempt);
+    }
+  }
+}
