@@ -63,14 +63,23 @@ describe('a pull request of the simulated GitHub', () => {
     });
   });
 
-it('is merged although somebody pushes to its base meanwhile', async () => {
-await commitIn(bare, { base: 'main', branch: 'staging', files: { b: 'staged' }, message: 'Stage' });
-await mkdir(join(bare, 'hooks'), { recursive: true });
-await writeFile(join(bare, 'hooks/update'), '#!/bin/sh\ngit update-ref refs/heads/main staging\n', { mode: 0o755 });
-expect(await ask(PAGE, 'POST')).toContain('is merged');
-expect(await git(bare, 'show', 'main:a')).toBe('new');
-expect(await git(bare, 'show', 'main:b')).toBe('staged');
-});
+  it('is merged although somebody pushes to its base meanwhile', async () => {
+    await commitIn(bare, {
+      base: 'main',
+      branch: 'staging',
+      files: { b: 'staged' },
+      message: 'Stage',
+    });
+    await mkdir(join(bare, 'hooks'), { recursive: true });
+    await writeFile(
+      join(bare, 'hooks/update'),
+      '#!/bin/sh\ngit update-ref refs/heads/main staging\n',
+      { mode: 0o755 },
+    );
+    expect(await ask(PAGE, 'POST')).toContain('is merged');
+    expect(await git(bare, 'show', 'main:a')).toBe('new');
+    expect(await git(bare, 'show', 'main:b')).toBe('staged');
+  });
 
   it('is not merged when it conflicts or is closed', async () => {
     await commit('other', 'main', 'main');

@@ -60,8 +60,8 @@ export async function mergeIn(
       await git(dir, 'push', '--quiet', 'origin', `HEAD:refs/heads/${base}`);
     }
     return merged;
-};
-return untilPushed(() => inClone(bare, base, merge));
+  };
+  return untilPushed(() => inClone(bare, base, merge));
 }
 
 /** Commits files to a branch, which begins at `base`, or with nothing. */
@@ -95,7 +95,7 @@ async function inClone<T>(
   const dir = await mkdtemp(join(tmpdir(), 'promotions-forge-'));
   try {
     const of = branch ? ['--branch', branch] : [];
-// Copying the objects would fail on those that a push moves meanwhile.
+    // Copying the objects would fail on those that a push moves meanwhile.
     await git(dir, 'clone', '--quiet', '--shared', ...of, bare, '.');
     return await work(dir);
   } finally {

@@ -45,7 +45,7 @@ export class ControlPlane {
 
   private constructor(
     private readonly ports: Record<'api' | 'etcd' | 'peer', number>,
-private readonly otherClusters: JsonObject[] = [],
+    private readonly otherClusters: JsonObject[] = [],
   ) {}
 
   static async start(
@@ -73,7 +73,9 @@ private readonly otherClusters: JsonObject[] = [],
     }));
     return {
       serviceLocatorMethod: { type: 'multiTenant' },
-      clusterLocatorMethods: [{ type: 'config', clusters: [...clusters, ...this.otherClusters] }],
+      clusterLocatorMethods: [
+        { type: 'config', clusters: [...clusters, ...this.otherClusters] },
+      ],
     };
   }
 

@@ -6,7 +6,9 @@ const ANONYMOUS = ['localKubectlProxy', 'aks'];
 const KEPT_MS = 60_000;
 
 const listSchema = z.object({
-  items: z.array(z.object({ name: z.string(), authProvider: z.string().default('') })),
+  items: z.array(
+    z.object({ name: z.string(), authProvider: z.string().default('') }),
+  ),
 });
 
 /** How the Kubernetes plugin signs in to its clusters. */
@@ -19,7 +21,10 @@ export class AuthProviders {
    *
    * @param list - asks the plugin for its clusters
    */
-  async isAnonymous(cluster: string, list: () => Promise<unknown>): Promise<boolean> {
+  async isAnonymous(
+    cluster: string,
+    list: () => Promise<unknown>,
+  ): Promise<boolean> {
     const find = () => this.#clusters.find(({ name }) => name === cluster);
     if (!find() || this.#until < performance.now()) {
       const { data } = listSchema.safeParse(await list());

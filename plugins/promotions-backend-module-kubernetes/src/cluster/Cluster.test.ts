@@ -13,13 +13,17 @@ const named = (name: string) => ({ metadata: { name } });
 
 const ANONYMOUS = ['localKubectlProxy', 'aks'];
 /** A simulated cluster that tells what it was sent. */
-const echo = createServer(({ headers }, response) => response.end(JSON.stringify({ ...named('a'), data: headers })));
+const echo = createServer(({ headers }, response) =>
+  response.end(JSON.stringify({ ...named('a'), data: headers })),
+);
 
 let plane: ControlPlane;
 beforeAll(async () => {
   await once(echo.listen(0, '127.0.0.1'), 'listening');
-const url = `http://127.0.0.1:${(echo.address() as AddressInfo).port}`;
-plane = await ControlPlane.start({ otherClusters: ANONYMOUS.map(name => ({ name, url, authProvider: name })) });
+  const url = `http://127.0.0.1:${(echo.address() as AddressInfo).port}`;
+  plane = await ControlPlane.start({
+    otherClusters: ANONYMOUS.map(name => ({ name, url, authProvider: name })),
+  });
 });
 afterAll(() => echo.close().closeAllConnections());
 afterAll(() => plane?.stop());
@@ -44,9 +48,11 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
   });
 
-it.each(ANONYMOUS)('gets no token of Backstage with %s', async cluster => {
-expect(await plane.clusters.configured({ cluster }).get(MAPS, 'a')).toMatchObject({ data: { authorization: '' } });
-});
+  it.each(ANONYMOUS)('gets no token of Backstage with %s', async cluster => {
+    expect(
+      await plane.clusters.configured({ cluster }).get(MAPS, 'a'),
+    ).toMatchObject({ data: { authorization: '' } });
+  });
 
   it('lists more than a page', async () => {
     const cluster = plane.admin(await plane.namespace());

@@ -11,7 +11,9 @@ import { ProxyServices } from './proxy';
 export class Clusters {
   private readonly services: ProxyServices & { providers: AuthProviders };
 
-constructor(services: ProxyServices) { this.services = { ...services, providers: new AuthProviders() }; }
+  constructor(services: ProxyServices) {
+    this.services = { ...services, providers: new AuthProviders() };
+  }
 
   /** @throws TerminalError unless the stage may reach the place */
   async reach(

@@ -35,17 +35,22 @@ it.each<[string, (response: ServerResponse) => void, RegExp]>([
 ])(
   'tries again after %s, and shows nothing of it',
   async (_what, answer, message) => {
-for (const listsClusters of [true, false]) {
-const server = createServer(({ url }, response) => listsClusters && url?.endsWith('/clusters') ? response.end('{"items":[]}') : answer(response));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    const error = await getFrom((server.address() as AddressInfo).port).catch(
-      thrown => thrown,
-    );
-    server.close().closeAllConnections();
-    expect(error).toMatchObject({
-      terminal: false,
-      message: expect.stringMatching(message),
-    });
-    expect(error.message).not.toContain('private');}
+    for (const listsClusters of [true, false]) {
+      const server = createServer(({ url }, response) =>
+        listsClusters && url?.endsWith('/clusters')
+          ? response.end('{"items":[]}')
+          : answer(response),
+      );
+      await once(server.listen(0, '127.0.0.1'), 'listening');
+      const error = await getFrom((server.address() as AddressInfo).port).catch(
+        thrown => thrown,
+      );
+      server.close().closeAllConnections();
+      expect(error).toMatchObject({
+        terminal: false,
+        message: expect.stringMatching(message),
+      });
+      expect(error.message).not.toContain('private');
+    }
   },
 );

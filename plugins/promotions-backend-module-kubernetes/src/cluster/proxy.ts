@@ -32,23 +32,31 @@ export async function* ask(
   connection: Connection,
   call: Call,
 ): AsyncGenerator<string> {
-const { cluster, providers } = connection;
-const isAnonymous = await providers.isAnonymous(cluster, async () => {
-const list = askPlugin(connection, { path: '/clusters', about: call.about });
-return jsonOrText(await whole(cluster, list));
-});
-yield* askPlugin(connection, { ...call, path: `/proxy${call.path}` },
-// Without a token for the cluster, the proxy would pass ours on. This header
-// replaces it, but also any credentials, so it cannot always be sent.
-isAnonymous ? { 'backstage-kubernetes-authorization': '' } : {});
+  const { cluster, providers } = connection;
+  const isAnonymous = await providers.isAnonymous(cluster, async () => {
+    const list = askPlugin(connection, {
+      path: '/clusters',
+      about: call.about,
+    });
+    return jsonOrText(await whole(cluster, list));
+  });
+  yield* askPlugin(
+    connection,
+    { ...call, path: `/proxy${call.path}` },
+    // Without a token for the cluster, the proxy would pass ours on. This header
+    // replaces it, but also any credentials, so it cannot always be sent.
+    isAnonymous ? { 'backstage-kubernetes-authorization': '' } : {},
+  );
 }
 
-async function* askPlugin(connection: Connection, call: Call, headers: Record<string, string> = {}): AsyncGenerator<string> {
+async function* askPlugin(
+  connection: Connection,
+  call: Call,
+  headers: Record<string, string> = {},
+): AsyncGenerator<string> {
   const { auth, discovery, cluster, signal } = connection;
   const { path, about, query = {}, change, timeoutMs = 20_000 } = call;
-  const url = new URL(
-    `${await discovery.getBaseUrl('kubernetes')}${path}`,
-  );
+  const url = new URL(`${await discovery.getBaseUrl('kubernetes')}${path}`);
   for (const [key, value] of Object.entries(query)) {
     if (value !== undefined) {
       url.searchParams.set(key, String(value));
@@ -71,7 +79,7 @@ async function* askPlugin(connection: Connection, call: Call, headers: Record<st
       method: change?.method,
       body: change && JSON.stringify(change.body),
       headers: {
-...headers,
+        ...headers,
         authorization: `Bearer ${token}`,
         'backstage-kubernetes-cluster': cluster,
         // Backstage would hold the events of a watch back to compress them.

@@ -64,8 +64,8 @@ export class World {
 
   async start() {
     await Promise.all(
-      [this.front, this.storage, this.stranger, this.#documents, this.git].map(one =>
-        one.start(),
+      [this.front, this.storage, this.stranger, this.#documents, this.git].map(
+        one => one.start(),
       ),
     );
     const manual = readFileSync(
@@ -99,8 +99,8 @@ export class World {
     await this.#registry?.stop();
     await this.#backend?.stop();
     await Promise.all(
-      [this.front, this.storage, this.stranger, this.#documents, this.git].map(one =>
-        one.stop(),
+      [this.front, this.storage, this.stranger, this.#documents, this.git].map(
+        one => one.stop(),
       ),
     );
   }
@@ -217,7 +217,17 @@ export class World {
               discovery: { interval: '1h' },
               oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
               grants: [
-                { name: 'all', entities: { kind: 'Component' }, repositories, hosts: [{ host: new URL(this.storage.url).host, allowLoopback: true }] },
+                {
+                  name: 'all',
+                  entities: { kind: 'Component' },
+                  repositories,
+                  hosts: [
+                    {
+                      host: new URL(this.storage.url).host,
+                      allowLoopback: true,
+                    },
+                  ],
+                },
               ],
             },
           },
@@ -236,7 +246,9 @@ export function createWorld(): World {
   const world = new World();
   started.push(world);
   beforeAll(() => world.start());
-  beforeEach(() => [world.front, world.storage, world.stranger].forEach(one => one.reset()));
+  beforeEach(() =>
+    [world.front, world.storage, world.stranger].forEach(one => one.reset()),
+  );
   return world;
 }
 

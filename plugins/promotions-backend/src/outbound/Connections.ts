@@ -17,7 +17,10 @@ export class Connections {
   readonly #agents = new Map<string, http.Agent>();
 
   /** For requests that may be sent twice: a server may close one at any time. */
-  for({ protocol }: URL, { allowLoopback, publicOnly }: AddressRules): http.Agent {
+  for(
+    { protocol }: URL,
+    { allowLoopback, publicOnly }: AddressRules,
+  ): http.Agent {
     const key = `${protocol} ${allowLoopback} ${publicOnly}`;
     const agent = this.#agents.get(key) ?? createAgent(protocol);
     this.#agents.set(key, agent);

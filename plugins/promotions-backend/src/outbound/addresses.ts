@@ -65,10 +65,16 @@ export function addressProblem(
   { allowLoopback, publicOnly }: AddressRules,
 ): string | undefined {
   const kind = kindOf(address);
-if (publicOnly && kind !== undefined && kind !== 'special') {
-return `the ${kind} address ${address}. The registry redirects there: if that is its storage, ask an administrator to add the host, with its port if it has one, to \`hosts\` of the grant${kind === 'private' ? '' : ', with `allowLoopback: true`'}`;
-}
-  if (kind === undefined || kind === 'private' || (allowLoopback && kind !== 'special')) {
+  if (publicOnly && kind !== undefined && kind !== 'special') {
+    return `the ${kind} address ${address}. The registry redirects there: if that is its storage, ask an administrator to add the host, with its port if it has one, to \`hosts\` of the grant${
+      kind === 'private' ? '' : ', with `allowLoopback: true`'
+    }`;
+  }
+  if (
+    kind === undefined ||
+    kind === 'private' ||
+    (allowLoopback && kind !== 'special')
+  ) {
     return undefined;
   }
   return kind === 'special'

@@ -199,10 +199,12 @@ export function createOutbounds(options: {
         const check = (to: URL) =>
           request.forge ? undefined : assertReached(reach.url(to));
         check(url);
-const rulesOf = ({ href }: URL) => {
-const granted = request.registry && permissions.registry(href, request.registry.repository);
-return granted && 'rules' in granted ? granted.rules : undefined;
-};
+        const rulesOf = ({ href }: URL) => {
+          const granted =
+            request.registry &&
+            permissions.registry(href, request.registry.repository);
+          return granted && 'rules' in granted ? granted.rules : undefined;
+        };
         return limits.run(
           url.host,
           () =>

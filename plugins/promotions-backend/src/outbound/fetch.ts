@@ -60,7 +60,10 @@ export async function checkedFetch(
       const onlyLooks = ['GET', 'HEAD'].includes(next.method);
       const route = await routeTo(next.url, {
         ...options,
-rules: next.url.origin === url.origin ? options.rules : options.rulesOf?.(next.url) ?? NOT_GRANTED,
+        rules:
+          next.url.origin === url.origin
+            ? options.rules
+            : options.rulesOf?.(next.url) ?? NOT_GRANTED,
         connections: onlyLooks ? options.connections : undefined,
       });
       if (!onlyLooks) {

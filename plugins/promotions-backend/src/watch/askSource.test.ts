@@ -81,6 +81,8 @@ describe('a condition source shows no credentials', () => {
 });
 
 it('a condition source keeps what it sends in other headers', async () => {
-const headers = { 'X-Project-Key': SECRET };
-expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({ report: { response: { body: `Bad: ${SECRET}` } } });
+  const headers = { 'X-Project-Key': SECRET };
+  expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({
+    report: { response: { body: `Bad: ${SECRET}` } },
+  });
 });

@@ -76,13 +76,21 @@ export async function askSource(
       pipeline: asker.pipeline,
       entity: asker.entity,
       candidate: asker.candidate,
-signal, watch, ...masking(mask, context.outboundFor(asker.entity, { for: asker.reachedBy }), context.logger),
+      signal,
+      watch,
+      ...masking(
+        mask,
+        context.outboundFor(asker.entity, { for: asker.reachedBy }),
+        context.logger,
+      ),
     });
   try {
     const late = `There was no answer within ${timeout} ms.`;
-const said = await inTime(timeout, late, probe);
-// As JSON first, which refuses what contains itself.
-const report = mask.json<ConditionReport | null>(JSON.parse(JSON.stringify(said ?? null)));
+    const said = await inTime(timeout, late, probe);
+    // As JSON first, which refuses what contains itself.
+    const report = mask.json<ConditionReport | null>(
+      JSON.parse(JSON.stringify(said ?? null)),
+    );
     return typeof report?.status === 'string'
       ? {
           report: {

@@ -41,6 +41,11 @@ export function masking(
 function secretsIn(header: string): string[] {
   const token = header.replace(/^\w+ +/, '');
   return /^basic /i.test(header)
-    ? [token, Buffer.from(token, 'base64').toString().replace(/^[^:]*:/, '')]
+    ? [
+        token,
+        Buffer.from(token, 'base64')
+          .toString()
+          .replace(/^[^:]*:/, ''),
+      ]
     : [token];
 }

@@ -32,8 +32,8 @@ export async function withSourceCommits(
   },
 ): Promise<{ sets: Artifact[][]; unread: string[] }> {
   const { histories = [], timeoutMs } = context;
-const mask = new Mask([]);
-const tools = masking(mask, context.outbound, context.logger);
+  const mask = new Mask([]);
+  const tools = masking(mask, context.outbound, context.logger);
   const unread: string[] = [];
   const known = new Map<string, Details>();
   let signal: AbortSignal | undefined;
@@ -44,7 +44,10 @@ const tools = masking(mask, context.outbound, context.logger);
     for (const history of histories) {
       try {
         signal.throwIfAborted();
-const commit = await abortable(Promise.resolve(history.describe?.({ ...source, ...tools, signal })), signal);
+        const commit = await abortable(
+          Promise.resolve(history.describe?.({ ...source, ...tools, signal })),
+          signal,
+        );
         if (commit) {
           return {
             subject: commit.subject,

@@ -69,7 +69,7 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
     description: 'Finds what the test wants.',
     schema: z.unknown(),
     discover: async ({ config, outbound }) => {
-await outbound.repository(REPOSITORY);
+      await outbound.repository(REPOSITORY);
       const result = found[(config as { of: string }).of];
       if (result instanceof Error) {
         throw result;
@@ -80,12 +80,18 @@ await outbound.repository(REPOSITORY);
   const context: DiscoveryContext = {
     access,
     source: () => list,
-    outboundFor: () => createMockOutbound({ repositories: { [REPOSITORY]: { username: 'bot', password: SECRET } } }),
+    outboundFor: () =>
+      createMockOutbound({
+        repositories: { [REPOSITORY]: { username: 'bot', password: SECRET } },
+      }),
     logger: mockServices.logger.mock(),
     timeoutMs: 1000,
   };
   return {
-access, context, list, id,
+    access,
+    context,
+    list,
+    id,
     store,
     /** One minute later, with what is found then. */
     look: async (next: Record<string, Discovery | Error>) => {
@@ -185,34 +191,46 @@ describeEachDatabase('an origin that looks for freight', databases => {
   });
 
   it('shows no credentials that a source or a history repeats', async () => {
-const { context, look, notes, told } = await setUp(databases);
-await look({ images: new Error(`Bad: ${SECRET}`) });
-expect(await notes()).toMatchObject([{ message: 'Bad: ***' }]);
+    const { context, look, notes, told } = await setUp(databases);
+    await look({ images: new Error(`Bad: ${SECRET}`) });
+    expect(await notes()).toMatchObject([{ message: 'Bad: ***' }]);
 
-context.histories = [{ held: async () => [], describe: async ({ outbound }) => {
-await outbound.repository(REPOSITORY);
-throw new Error(SECRET);
-} }];
-const artifacts = [{ ...image('1.0.0'), builtFrom }];
-await look({ images: { artifacts, message: SECRET, notes: [SECRET] } });
-expect(await notes()).toMatchObject([{ message: '***' }]);
-expect((await told()).sort()).toEqual(['***', expect.stringContaining('lead time. ***')]);
-});
+    context.histories = [
+      {
+        held: async () => [],
+        describe: async ({ outbound }) => {
+          await outbound.repository(REPOSITORY);
+          throw new Error(SECRET);
+        },
+      },
+    ];
+    const artifacts = [{ ...image('1.0.0'), builtFrom }];
+    await look({ images: { artifacts, message: SECRET, notes: [SECRET] } });
+    expect(await notes()).toMatchObject([{ message: '***' }]);
+    expect((await told()).sort()).toEqual([
+      '***',
+      expect.stringContaining('lead time. ***'),
+    ]);
+  });
 
-it('does not wait for a history or a source that ignores its signal', async () => {
-const { context, list, look, notes, told, versions } = await setUp(databases);
-const never = jest.fn().mockReturnValue(new Promise(() => {}));
-context.timeoutMs = 10;
-context.histories = [{ held: never, describe: never }];
-await look({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
-expect(await versions()).toHaveLength(1);
-expect(await told()).toEqual([expect.stringContaining('not be read')]);
+  it('does not wait for a history or a source that ignores its signal', async () => {
+    const { context, list, look, notes, told, versions } = await setUp(
+      databases,
+    );
+    const never = jest.fn().mockReturnValue(new Promise(() => {}));
+    context.timeoutMs = 10;
+    context.histories = [{ held: never, describe: never }];
+    await look({ images: { artifacts: [{ ...image('1.0.0'), builtFrom }] } });
+    expect(await versions()).toHaveLength(1);
+    expect(await told()).toEqual([expect.stringContaining('not be read')]);
 
-list.discover = never;
-await look({});
-expect(await notes()).toMatchObject([{ failed: true, message: expect.stringContaining('discovery.timeout') }]);
-expect(never.mock.lastCall[0].signal.aborted).toBe(true);
-});
+    list.discover = never;
+    await look({});
+    expect(await notes()).toMatchObject([
+      { failed: true, message: expect.stringContaining('discovery.timeout') },
+    ]);
+    expect(never.mock.lastCall[0].signal.aborted).toBe(true);
+  });
 
   it('says on the board why nothing counts, or why it cannot look', async () => {
     const { look, notes } = await setUp(databases);

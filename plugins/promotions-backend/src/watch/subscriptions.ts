@@ -139,26 +139,34 @@ async function look(
       `No installed module provides the source ${subscription.uses}.`,
     );
   }
-const { timeoutMs } = context;
-const late = `The search did not end within ${timeoutMs / 1000} s. If it needs longer, ask an administrator to raise promotions.discovery.timeout.`;
-const mask = new Mask([]);
-try {
-const found = await inTime(timeoutMs, late, signal => source.discover({
-      config: subscription.config,
-      cursor: before.cursor,
-      pipeline: {
-        id: snapshot.pipelineId,
-        name: snapshot.pipeline.name,
-        entityRef: snapshot.entityRef,
-      },
-      entity: snapshot.entity,
-signal,
-...masking(mask, context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }), context.logger),
-}));
-// Not masked: an artifact with other text would be another version.
-const { artifacts, cursor } = found;
-const message = mask.json(found.message);
-const notes = mask.json(found.notes ?? []);
+  const { timeoutMs } = context;
+  const late = `The search did not end within ${
+    timeoutMs / 1000
+  } s. If it needs longer, ask an administrator to raise promotions.discovery.timeout.`;
+  const mask = new Mask([]);
+  try {
+    const found = await inTime(timeoutMs, late, signal =>
+      source.discover({
+        config: subscription.config,
+        cursor: before.cursor,
+        pipeline: {
+          id: snapshot.pipelineId,
+          name: snapshot.pipeline.name,
+          entityRef: snapshot.entityRef,
+        },
+        entity: snapshot.entity,
+        signal,
+        ...masking(
+          mask,
+          context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
+          context.logger,
+        ),
+      }),
+    );
+    // Not masked: an artifact with other text would be another version.
+    const { artifacts, cursor } = found;
+    const message = mask.json(found.message);
+    const notes = mask.json(found.notes ?? []);
     const isFirst =
       known.length === 0 &&
       before.cursor === undefined &&
