@@ -1,8 +1,33 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
-import { isEnabled, waitUntilEnabled } from '../Browser';
+import { isEnabled, Person, waitUntilEnabled } from '../Browser';
 import { until } from '../Demo';
-import { expectEqual, expectTrue } from '../expect';
+import { expectEqual, expectMatch, expectTrue } from '../expect';
 import { Scenario } from '../Scenario';
+import { Versions } from '../Versions';
+
+/** Opens the dialog; what it gives confirms it, and reads the notice. */
+async function readyToPromote(someone: Person) {
+  await someone.openPromotions('podinfo');
+  const button = someone.promoteButton('staging');
+  await waitUntilEnabled(button);
+  await button.click();
+  const { page } = someone;
+  const confirm = page
+    .getByRole('dialog')
+    .getByRole('button', { name: 'Promote', exact: true });
+  await waitUntilEnabled(confirm);
+  const notice = page
+    .getByRole('status')
+    .getByText(/(being|already) promoted to staging/);
+  return async () => {
+    // It goes when the release ends, so it is looked for from before the click.
+    const [text] = await Promise.all([
+      notice.first().textContent(),
+      confirm.click(),
+    ]);
+    return text;
+  };
+}
 
 export const people: Scenario[] = [
   {
@@ -48,7 +73,7 @@ export const people: Scenario[] = [
     },
   },
   {
-    name: 'two people press Promote at the same moment: one promotion, and both see it',
+    name: 'two people press Promote at the same moment, and a third too late: one promotion, and all see it',
     async run({ demo, person }) {
       const before = await until('podinfo has freight', async () => {
         const board = await demo.board('podinfo');
@@ -67,29 +92,12 @@ export const people: Scenario[] = [
         },
         90_000,
       );
-      const both = [await person('rita'), await person('ada')];
-      for (const someone of both) {
-        await someone.openPromotions('podinfo');
-        const button = someone.promoteButton('staging');
-        await waitUntilEnabled(button);
-        await button.click();
-      }
-      const confirm = both.map(({ page }) =>
-        page
-          .getByRole('dialog')
-          .getByRole('button', { name: 'Promote', exact: true }),
-      );
-      await Promise.all(confirm.map(button => waitUntilEnabled(button)));
-      await Promise.all(confirm.map(button => button.click()));
-      const told = await Promise.all(
-        both.map(async ({ page }) => {
-          const notice = page.getByText(
-            /is (already )?being promoted to staging/,
-          );
-          await notice.first().waitFor();
-          return notice.first().textContent();
-        }),
-      );
+      const rita = await readyToPromote(await person('rita'));
+      const ada = await readyToPromote(await person('ada'));
+      const rolf = await readyToPromote(await person('rolf'));
+      const told = await Promise.all([rita(), ada()]);
+      await new Versions(demo, 'podinfo').verified(freight, 'staging');
+      expectMatch(await rolf(), /was already promoted to staging/);
       expectTrue(
         told.every(text => text?.includes(freightVersion(freight))),
         `both are told of ${freightVersion(freight)}: ${told}`,

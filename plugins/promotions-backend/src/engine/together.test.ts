@@ -103,6 +103,18 @@ describeEachDatabase('freight that goes together', databases => {
     );
   });
 
+  it('replaces no fix of any member that came after the plan', async () => {
+    const w = await world();
+    const [app, chart] = await w.pair('1.0.0');
+    await w.promote([app, chart]);
+    await w.finish('dev');
+    const next = await w.pair('2.0.0');
+    const { seen } = toPromote(await w.situation());
+    await w.promote([app, await w.make('chart', '1.0.1')]);
+    await w.finish('dev');
+    await expect(w.promote(next, { seen })).rejects.toThrow('1.0.1 now');
+  });
+
   it('is refused with the member that is wrong', async () => {
     const w = await world();
     const [app, chart] = await w.pair('1.0.0');

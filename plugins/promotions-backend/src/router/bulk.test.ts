@@ -215,6 +215,30 @@ describeEachDatabase('many pipelines at once', databases => {
     await post('promotions', { ...back, replaces: fix }).expect(201);
   });
 
+  it('does not replace what the caller has not seen', async () => {
+    const { add, ship, post } = await setUp();
+    const seen = [await ship(await add('1', 'good'))];
+    const next = { stage: 'dev', freight: await add('2', 'next') };
+    const fix = await ship(await add('3', 'fixed'));
+
+    const late = await post('promotions', { ...next, seen }).expect(409);
+    expect(late.body.error.message).toMatch('it runs 3 now');
+    await post('promotions', { ...next, seen: [fix] }).expect(201);
+  });
+
+  it('promotes again only what the caller has seen arrive', async () => {
+    const { add, ship, post } = await setUp();
+    const freight = await ship(await add('1', 'good'));
+    const again = { stage: 'dev', freight };
+
+    const late = await post('promotions', { ...again, seen: [] }).expect(200);
+    expect(late.body).toMatchObject({
+      outcome: 'existing',
+      promotion: { phase: 'Succeeded' },
+    });
+    await post('promotions', { ...again, seen: [freight] }).expect(201);
+  });
+
   it('does not queue a rollback behind a fix that is on its way', async () => {
     const { add, ship, post, plan } = await setUp();
     const freight = await ship(await add('1', 'good', 'b'));

@@ -38,10 +38,12 @@ export function useBreakGlass(options: {
   freight: string;
   /** Ids of what goes with it; only for who may promote. */
   with?: string[];
+  /** Ids of what the person has seen the stage run. */
+  seen: string[];
   /** Without a response where there was nothing to promote. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
-  const { pipelineId, stage, freight, with: others, onDone } = options;
+  const { pipelineId, stage, freight, with: others, seen, onDone } = options;
   const api = useApi(promotionsApiRef);
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [refusal, setRefusal] = useState<Decision>();
@@ -79,7 +81,7 @@ export function useBreakGlass(options: {
               pipelineId,
               // It waits for what is left to people and time, as a check that
               // was not asked before may need a moment.
-              { ...about, with: others, override: gates, request: true },
+              { ...about, with: others, seen, override: gates, request: true },
               { idempotencyKey },
             ),
           );
@@ -94,7 +96,17 @@ export function useBreakGlass(options: {
         refresh();
       }
     },
-    [api, pipelineId, stage, freight, others, idempotencyKey, onDone, refresh],
+    [
+      api,
+      pipelineId,
+      stage,
+      freight,
+      others,
+      seen,
+      idempotencyKey,
+      onDone,
+      refresh,
+    ],
   );
 
   const { data } = asked;

@@ -42,9 +42,11 @@ export function usePromote(options: {
   freight: string;
   /** Ids of what goes with it. Another list is asked about anew. */
   with?: string[];
+  /** Ids of what the person has seen the stage run. */
+  seen: string[];
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
-  const { pipelineId, stage, freight, with: others, onDone } = options;
+  const { pipelineId, stage, freight, with: others, seen, onDone } = options;
   const api = useApi(promotionsApiRef);
   const [idempotencyKey] = useState(newIdempotencyKey);
   const [decision, setDecision] = useState<Decision>();
@@ -103,6 +105,7 @@ export function usePromote(options: {
               stage,
               freight,
               with: others,
+              seen,
               reason: reason.trim() || undefined,
               // Who wants it to go at once hears when it cannot any more.
               ...(offer === 'request' && { request: true }),
@@ -120,7 +123,17 @@ export function usePromote(options: {
         setBusy(false);
       }
     },
-    [api, pipelineId, stage, freight, others, offer, idempotencyKey, onDone],
+    [
+      api,
+      pipelineId,
+      stage,
+      freight,
+      others,
+      seen,
+      offer,
+      idempotencyKey,
+      onDone,
+    ],
   );
 
   return { decision, steps, offer, changed, error, busy, submit };

@@ -1,8 +1,12 @@
 import { useCallback, useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BoardStage,
+  CreatePromotionResponse,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
+import { companionsIn } from '../lib/together';
 import { useAction } from './useAction';
 
 /** Goes back at once: who sees a bad release has no time for a dialog. */
@@ -13,15 +17,17 @@ export function useRollback(pipelineId: string) {
   const [stage, setStage] = useState<string>();
   const rollBack = useCallback(
     async (
-      about: {
-        stage: string;
-        freight: string;
-        with?: string[];
-        reason: string;
-      },
+      wanted: { stage: BoardStage; freight: string; reason: string },
       onDone: (response: CreatePromotionResponse) => void,
     ) => {
-      setStage(about.stage);
+      const { name, rollback, current } = wanted.stage;
+      const about = {
+        ...wanted,
+        stage: name,
+        with: companionsIn(rollback, wanted.freight),
+        seen: current.map(({ freight }) => freight),
+      };
+      setStage(name);
       await run(async () =>
         onDone(
           await api.createPromotion(pipelineId, about, {

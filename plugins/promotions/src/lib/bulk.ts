@@ -82,6 +82,7 @@ export async function carryOut(
       reason: comment,
       request: row.offer === 'request',
       replaces: row.replaces?.id ?? null,
+      seen: row.seen,
     },
     { idempotencyKey: `${key}-${stage}-${freight}` },
   );

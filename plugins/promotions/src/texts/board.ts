@@ -28,6 +28,7 @@ export const boardTexts = {
       '{{freight}} waits to be promoted to {{stage}}. The promotion starts automatically.',
     passedOver:
       'The selected rules of {{stage}} are overridden for {{freight}}.',
+    promotedBefore: '{{freight}} was already promoted to {{stage}}.',
     promotedExisting:
       '{{freight}} is already being promoted to {{stage}}, at the request of somebody else.',
     followRun: 'Open the promotion',

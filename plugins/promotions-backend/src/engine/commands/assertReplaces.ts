@@ -5,6 +5,7 @@ import {
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
 import { versionIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stageHasChanged } from './unseen';
 
 /** Why it is not known what a promotion of the freight would replace. */
 export function whyUnsettled(
@@ -48,10 +49,6 @@ export function assertReplaces(
       ?.freight ?? null;
   const alias = snapshot.freight.find(it => it.id === id)?.alias;
   if (replaces !== id && replaces !== alias) {
-    throw new ConflictError(
-      `The stage ${stage} has changed: it runs ${
-        id ? versionIn(snapshot, id) : 'nothing'
-      } now. Look at it again before you replace that.`,
-    );
+    throw stageHasChanged(snapshot, stage, id);
   }
 }

@@ -40,8 +40,10 @@ import { breakGlass } from './breakGlass';
 import {
   assertNonePending,
   openPromotion,
+  promotionOfId,
   promotionOfKey,
 } from './existingPromotion';
+import { assertSeen, doneMeanwhile } from './unseen';
 import { holdAfter } from './holds';
 
 /**
@@ -69,9 +71,11 @@ export async function createPromotion(
     const members = findMembers(before, stage, request);
     assertHasSteps(stage);
     const wanted = { stage: stage.name, freight: members.map(({ id }) => id) };
+    const doneBy = doneMeanwhile(before, members, request);
     const retried = request.dryRun
       ? undefined
-      : await promotionOfKey(access, before, wanted, idempotencyKey);
+      : (await promotionOfKey(access, before, wanted, idempotencyKey)) ??
+        (await promotionOfId(access, doneBy));
     const existing = retried ?? openPromotion(before, wanted);
     const promotionId = existing?.id ?? ulid(now.getTime());
     // What was asked for once is not overridden again.
@@ -108,6 +112,7 @@ export async function createPromotion(
     }
     assertActive(snapshot);
     assertNonePending(snapshot, stage.name, members);
+    assertSeen(snapshot, members, request);
     assertReplaces(snapshot, findFreight(snapshot, request.freight), request);
     assertAccepted(members, decision, request);
     return create({

@@ -39,6 +39,14 @@ export async function promotionOfKey(
   return sameKey;
 }
 
+/** Also one that has ended, which a snapshot need not have. */
+export async function promotionOfId(
+  { store }: PipelineAccess,
+  id: string | undefined,
+): Promise<Promotion | undefined> {
+  return id ? (await store.getPromotion(id))?.promotion : undefined;
+}
+
 /** One that was requested, and has not ended. */
 export function openPromotion(
   { promotions }: PipelineSnapshot,

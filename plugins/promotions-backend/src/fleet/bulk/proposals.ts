@@ -142,9 +142,8 @@ function change(
 ): Omit<Proposal, 'offer'> {
   const { stage, freight: id } = decision;
   const origin = snapshot.freight.find(it => it.id === id)?.origin;
-  const current = snapshot.current.find(
-    it => it.stage === stage && it.origin === origin,
-  )?.freight;
+  const running = snapshot.current.filter(it => it.stage === stage);
+  const current = running.find(it => it.origin === origin)?.freight;
   const [version, before] = versionsIn(snapshot, [id, current ?? id]);
   return {
     stage,
@@ -159,5 +158,6 @@ function change(
         : version,
     },
     replaces: current ? { id: current, version: before } : undefined,
+    seen: running.map(it => it.freight),
   };
 }

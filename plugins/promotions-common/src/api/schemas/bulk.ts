@@ -92,6 +92,7 @@ export const bulkRowFields = {
     .object(named)
     .optional()
     .describe('What the stage runs of the same origin.'),
+  seen: z.array(text).optional().describe('Ids of all that the stage runs.'),
   gates: z
     .array(text)
     .optional()

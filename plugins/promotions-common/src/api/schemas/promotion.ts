@@ -24,6 +24,12 @@ export const createPromotionFields = {
     .describe(
       'Refuse it unless this is what the stage runs of the same origin; null: unless it runs nothing. Also refuse it while other freight of the origin is being promoted there.',
     ),
+  seen: z
+    .array(freightRef)
+    .optional()
+    .describe(
+      'All that the stage ran when you looked. Refuse to replace anything else; where the freight has arrived since, answer `existing`.',
+    ),
   dryRun: flag.optional().describe('Decide and answer, but create nothing.'),
   request: flag
     .optional()
@@ -52,7 +58,7 @@ export const createPromotionResponseFields = {
   outcome: z
     .enum(['created', 'existing', 'dryRun'])
     .describe(
-      '`existing`: the freight is pending or running in the stage already.',
+      '`existing`: the freight is pending or running in the stage already, or has arrived there since `seen`.',
     ),
   promotion: promotionSchema.optional(),
   decision: decisionSchema,

@@ -15,6 +15,7 @@ const row = (id: string, more: Partial<BulkRow> = {}): BulkRow => ({
   offer: 'go',
   freight: { id: 'new', version: '2' },
   replaces: { id: 'old', version: '1' },
+  seen: ['old', 'chart'],
   ...more,
 });
 
@@ -65,7 +66,12 @@ describe('actions in bulk', () => {
     );
 
     const { calls } = createPromotion.mock;
-    const shown = { stage: 'prod', freight: 'new', replaces: 'old' };
+    const shown = {
+      stage: 'prod',
+      freight: 'new',
+      replaces: 'old',
+      seen: ['old', 'chart'],
+    };
     const key = { idempotencyKey: expect.any(String) };
     expect(calls).toEqual([
       ['a', { ...shown, request: false }, key],

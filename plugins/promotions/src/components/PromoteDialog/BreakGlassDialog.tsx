@@ -15,6 +15,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
+import { useSeen } from '../../hooks/useSeen';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';
 import { ActionError, Dialog, Loading, Problem } from '../common';
@@ -64,6 +65,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     stage: stage.name,
     freight: freight.id,
     with: promote ? props.with : undefined,
+    seen: useSeen(stage, freight.id),
     onDone: props.onDone,
   });
   const { decision, busy } = glass;

@@ -101,6 +101,7 @@ describe('the dialog before a promotion', () => {
     expect(preview[1]).toMatchObject({ dryRun: true });
     expect(first[1]).toEqual({
       stage: 'staging',
+      seen: ['id-of-quiet-heron'],
       freight: 'id-of-calm-fox',
       reason: 'Release of the week',
     });

@@ -13,6 +13,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { usePromote } from '../../hooks/usePromote';
+import { useSeen } from '../../hooks/useSeen';
 import { useTexts } from '../../hooks/useTexts';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/passing';
@@ -50,6 +51,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     stage: stage.name,
     freight: freight.id,
     with: props.with,
+    seen: useSeen(stage, freight.id),
     onDone: props.onDone,
   });
   const { offer, decision, steps, busy } = promote;

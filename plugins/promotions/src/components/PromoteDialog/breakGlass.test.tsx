@@ -131,6 +131,7 @@ describe('breaking glass', () => {
       'pipeline-guarded',
       {
         stage: 'prod',
+        seen: ['id-of-quiet-heron'],
         freight: 'id-of-calm-fox',
         reason: 'The shop is down',
         override: ['freeze/year-end', 'release'],

@@ -42,6 +42,7 @@ describe('promoting versions of several origins', () => {
     await userEvent.click(button);
     expect(create.mock.lastCall?.[1]).toEqual({
       stage: 'prod',
+      seen: ['id-of-quiet-heron'],
       freight: 'id-of-calm-fox',
       with: ['id-of-new-chart'],
     });

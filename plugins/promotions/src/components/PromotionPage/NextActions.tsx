@@ -10,7 +10,6 @@ import { useRollback } from '../../hooks/useRollback';
 import { useRunHref } from '../../hooks/useRunHref';
 import { StageNow } from '../../hooks/useStageNow';
 import { useTexts } from '../../hooks/useTexts';
-import { companionsIn } from '../../lib/together';
 import { wayBack } from '../../lib/wayBack';
 import { ActionError, useVersion } from '../common';
 import { RunActions } from '../StageRun';
@@ -32,10 +31,11 @@ export function NextActions(props: {
   const { promotion, now, onChanged } = props;
   const { pipeline, stage: name } = promotion;
   const { busy, error, rollBack } = useRollback(pipeline.id);
-  const current = now.stage?.current.find(({ freight }) =>
+  const { stage } = now;
+  const current = stage?.current.find(({ freight }) =>
     promotion.freight.includes(freight),
   );
-  const back = current && now.stage && wayBack(now.stage);
+  const back = current && stage && wayBack(stage);
   const stageHref = pipelineHref(pipeline, { stage: name });
   const nameOf = (id: string) =>
     version(
@@ -55,9 +55,8 @@ export function NextActions(props: {
             onPress={() =>
               rollBack(
                 {
-                  stage: name,
+                  stage,
                   freight: back.freight,
-                  with: companionsIn(back, back.freight),
                   reason: t('action.rollbackReason', {
                     from: nameOf(current.freight),
                     stage: name,

@@ -24,7 +24,7 @@ import { StageGraph } from '../StageGraph';
 import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
 import { PipelineHistory } from './PipelineHistory';
-import { Promoted } from './Promoted';
+import { cameTooLate, Promoted } from './Promoted';
 import { TabHead } from './TabHead';
 import styles from './PromotionsTab.module.css';
 
@@ -98,18 +98,10 @@ export function PipelineView(props: PipelineViewProps) {
       from: bad ? version(bad, bad.id, [good]) : '',
       stage: stage.name,
     });
-    rollback.rollBack(
-      {
-        stage: stage.name,
-        freight,
-        with: companionsIn(stage.rollback, freight),
-        reason,
-      },
-      response => {
-        setDone({ stage: stage.name, freight, response });
-        changed();
-      },
-    );
+    rollback.rollBack({ stage, freight, reason }, response => {
+      setDone({ stage: stage.name, freight, response });
+      changed();
+    });
   };
   const dialog = offer &&
     offered &&
@@ -146,15 +138,16 @@ export function PipelineView(props: PipelineViewProps) {
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}
       <DocumentErrors pipeline={pipeline} />
-      {done && !isOver(board, done.response) && (
-        <Promoted
-          response={done.response}
-          isHelped={done.breakGlass}
-          stage={done.stage}
-          freight={version(live.freightById.get(done.freight), done.freight)}
-          onDismiss={() => setDone(undefined)}
-        />
-      )}
+      {done &&
+        (cameTooLate(done.response) || !isOver(board, done.response)) && (
+          <Promoted
+            response={done.response}
+            isHelped={done.breakGlass}
+            stage={done.stage}
+            freight={version(live.freightById.get(done.freight), done.freight)}
+            onDismiss={() => setDone(undefined)}
+          />
+        )}
       <ActionError error={rollback.error} title={t('dialog.failedTitle')} />
       {live.loading && <Loading heights={[200, 320]} />}
       {!board && error && <Problem error={error} onRetry={live.refresh} />}

@@ -23,7 +23,7 @@ export function Promoted(props: {
       role="status"
       status={existing ? 'info' : 'success'}
       icon
-      title={t(`tab.${existing ? 'promotedExisting' : textOf(response)}`, {
+      title={t(`tab.${textOf(response, existing)}`, {
         freight,
         stage,
       })}
@@ -43,7 +43,24 @@ export function Promoted(props: {
   );
 }
 
-function textOf(response: CreatePromotionResponse | undefined) {
+/** It had been done before the person asked. */
+export function cameTooLate(response: CreatePromotionResponse | undefined) {
+  return (
+    response?.outcome === 'existing' &&
+    response.promotion?.phase === 'Succeeded'
+  );
+}
+
+function textOf(
+  response: CreatePromotionResponse | undefined,
+  existing: boolean,
+) {
+  if (cameTooLate(response)) {
+    return 'promotedBefore';
+  }
+  if (existing) {
+    return 'promotedExisting';
+  }
   if (!response) {
     return 'passedOver';
   }
