@@ -72,6 +72,7 @@ async function measure(database: BenchDatabase): Promise<void> {
       ['back', 1],
     ] as const) {
       const answers: number[] = [];
+      let lag = 0;
       const before = await backend.ask('memory');
       await client.setTemplateRollout('service', { version });
       const wave = await until(async () => {
@@ -80,6 +81,14 @@ async function measure(database: BenchDatabase): Promise<void> {
           artifacts: [{ kind: 'generic', name: 'app', version: String(asked) }],
         });
         answers.push(Date.now() - asked);
+        const oldest = await knex('outbox')
+          .where({ pipeline_id: id, is_quiet: false })
+          .orderBy('id')
+          .first('created_at');
+        lag = Math.max(
+          lag,
+          oldest ? Date.now() - Number(oldest.created_at) : 0,
+        );
         return isOn(version);
       });
       const { cpuMs } = await backend.ask('memory');
@@ -97,6 +106,7 @@ async function measure(database: BenchDatabase): Promise<void> {
           answers[answers.length >> 1]
         } ms, at most ${answers.at(-1)} ms`,
       );
+      say(`  its event waited ${seconds(lag)} at most to be sent`);
     }
     const asked = Date.now();
     const { counts } = await client.previewTemplateRollout('service', {

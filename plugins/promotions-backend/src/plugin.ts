@@ -274,7 +274,8 @@ export const promotionsPlugin = createBackendPlugin({
           config: services.config,
           database: store.database,
           reachFor: outbounds.reachFor,
-          saved: summary => watched.follow(summary, { isWoken: true }),
+          saved: (summary, pipeline) =>
+            watched.follow(summary, { isWoken: true, pipeline }),
           dueAt: at => queue.schedule(at),
         });
         const pipelines = new PipelineCatalog({

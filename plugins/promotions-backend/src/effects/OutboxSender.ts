@@ -11,7 +11,11 @@ export interface Effects {
   /** Tells pages that the pipeline has changed. */
   signal(pipelineId: string): Promise<void>;
   /** Tells other plugins. */
-  publish(pipelineId: string, entry: TimelineEntry): Promise<void>;
+  publish(
+    pipelineId: string,
+    entry: TimelineEntry,
+    entityRef: string | undefined,
+  ): Promise<void>;
   /** Whether people are told of what happened. */
   concernsPeople(entry: TimelineEntry): boolean;
   /** Skips the audiences in `reached`, and adds those that it reaches. */
@@ -141,7 +145,7 @@ export class OutboxSender {
         limits.leaseMs,
         limit,
       );
-      this.#again ||= entries.length === limit;
+      this.#again ||= entries.length >= limit;
       this.#send(entries, claim);
     } catch (error) {
       logger.warn(
@@ -207,7 +211,7 @@ export class OutboxSender {
     let failed: Failure | undefined;
     for (const entry of group) {
       failed = await this.#attempt(entry, claim, effects =>
-        effects.publish(entry.pipelineId, toldOf(entry)),
+        effects.publish(entry.pipelineId, toldOf(entry), entry.entityRef),
       );
       if (failed) {
         break;

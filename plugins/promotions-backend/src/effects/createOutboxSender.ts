@@ -30,9 +30,6 @@ export interface OutboxServices {
   signals: SignalsService;
 }
 
-/** Of so many pipelines it is remembered to which entity they belong. */
-const MAX_KNOWN = 10_000;
-
 /** What sends on what changes have left in the outbox. */
 export function createOutboxSender(options: {
   services: OutboxServices;
@@ -73,24 +70,11 @@ export function createOutboxSender(options: {
     store,
     asked: (...args) => askedApproval(access, ...args),
   });
-  const entityRefs = new Map<string, string>();
-  const entityRefOf = async (id: string): Promise<string | undefined> => {
-    const known =
-      entityRefs.get(id) ?? (await store.getPipeline(id))?.entityRef;
-    if (known !== undefined) {
-      if (entityRefs.size >= MAX_KNOWN) {
-        entityRefs.clear();
-      }
-      entityRefs.set(id, known);
-    }
-    return known;
-  };
   return new OutboxSender({
     store,
     effects: {
       signal: id => signalChange(services.signals, id),
-      publish: async (id, entry) => {
-        const entityRef = await entityRefOf(id);
+      publish: async (id, entry, entityRef) => {
         // Its pipeline is gone, and all that was told of it.
         if (entityRef !== undefined) {
           await publishChange(services.events, { id, entityRef }, entry);

@@ -220,11 +220,13 @@ function declaresOther(before: PipelineRow, after: PipelineRow): boolean {
   );
 }
 
-/** The order of keys does not matter. */
+/** The order of keys does not matter, and does not change the length. */
 function sameJson(a: string | null, b: string | null): boolean {
   return (
     a === b ||
-    (a !== null && b !== null && isDeepStrictEqual(fromJson(a), fromJson(b)))
+    (a !== null &&
+      a.length === b?.length &&
+      isDeepStrictEqual(fromJson(a), fromJson(b)))
   );
 }
 

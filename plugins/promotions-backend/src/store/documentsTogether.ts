@@ -64,7 +64,14 @@ export async function saveOnlyDocuments(
       entries: entriesOf(update, known, row, now),
     }))
     .filter(({ entries }) => entries.length > 0);
-  await writeOutbox(tx, await appendTimelines(tx, told, now), now);
+  // Each signal is a request, and hardly any page of a large wave is open.
+  const isQuiet = wakeAt > now;
+  const appended = await appendTimelines(tx, told, now);
+  await writeOutbox(
+    tx,
+    appended.map(each => ({ ...each, isQuiet })),
+    now,
+  );
 
   const changed = readings.filter(({ known, row }) => isAnother(known, row));
   const withConditions: string[] = await tx(conditions.name)

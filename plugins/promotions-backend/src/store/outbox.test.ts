@@ -10,6 +10,7 @@ import {
   when,
 } from './testFixtures';
 import { DatabaseStore } from './DatabaseStore';
+import { writeOutbox } from './outbox';
 import { write } from './testChanges';
 
 const LEASE_MS = 60_000;
@@ -45,6 +46,30 @@ async function quiet(made: Promise<StoreWithPipeline>) {
 }
 
 describeEachDatabase('the outbox', databases => {
+  it('lets a pipeline overtake the quiet entries of others, but not its own', async () => {
+    const { store, id, change } = await quiet(storeWithPipeline(databases));
+    const other = await store.savePipelineDocument(
+      { ...goodDocument(), entityRef: 'component:default/other' },
+      when(0),
+    );
+    await store.settleOutbox((await claim(store)).map(each => each.id));
+    const wave = [...Array(9).fill(other.id), id].map(pipelineId => ({
+      pipelineId,
+      entries: [{ id: 'e', ...entry('document.changed') }],
+      isQuiet: true,
+    }));
+    await store.database.write(tx => writeOutbox(tx, wave, when(0)));
+    await change({ timeline: [entry('hold.set')] });
+
+    const claimed = await claim(store, 'a', 3);
+    expect(kinds(claimed.filter(each => each.pipelineId === id))).toEqual([
+      'document.changed',
+      'hold.set',
+      'signal',
+    ]);
+    expect(claimed[0].entityRef).toBe('component:default/other');
+  });
+
   it('has one entry for each that the timeline got, and a signal, as of the same transaction', async () => {
     const { store, id, change } = await quiet(storeWithPipeline(databases));
 

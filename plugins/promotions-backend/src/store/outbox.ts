@@ -11,6 +11,7 @@ import {
   fromOptionalJson,
   inBatches,
   Millis,
+  optional,
   toIso,
   toJson,
 } from './rows';
@@ -28,7 +29,10 @@ interface OutboxRow {
   lease_worker: string | null;
   due_at: Millis | null;
   reached: string | null;
+  is_quiet: boolean | number;
 }
+
+type ClaimedRow = OutboxRow & { entity_ref: string | null };
 
 /** Characters of a text of an entry's data that is kept. */
 const SHORT = 200;
@@ -42,6 +46,8 @@ interface Outgoing {
   begun?: Wait[];
   /** Runs that got through for the first time. */
   released?: StageRun[];
+  /** Nobody waits for it: pages get no signal, and others' entries go first. */
+  isQuiet?: boolean;
 }
 
 /** In the transaction of the changes. @internal */
@@ -57,7 +63,7 @@ export async function writeOutbox(
 }
 
 function rowsOf(
-  { pipelineId, entries, begun = [], released = [] }: Outgoing,
+  { pipelineId, entries, begun = [], released = [], isQuiet = false }: Outgoing,
   now: Date,
 ): OutboxRow[] {
   const row = (
@@ -73,13 +79,14 @@ function rowsOf(
     lease_worker: null,
     due_at: null,
     reached: null,
+    is_quiet: isQuiet,
   });
   return [
     ...entries.map(entry => row('timeline', entry)),
     ...[...asked(begun, now), ...succeeded(released, now)].map(entry =>
       row('notification', entry),
     ),
-    row('signal'),
+    ...(isQuiet ? [] : [row('signal')]),
   ];
 }
 
@@ -152,8 +159,40 @@ export async function claimOutbox(
   limit: number,
 ): Promise<OutboxEntry[]> {
   await oneAtATime(tx, 'outbox');
+  const next = () => claimable(tx, now, limit);
+  const take = (chosen: Knex.QueryBuilder) => {
+    if (isPostgres(tx)) {
+      chosen.forUpdate('waiting').skipLocked();
+    }
+    return tx<OutboxRow>('outbox')
+      .whereIn('id', chosen.select('waiting.id'))
+      .update({
+        lease_worker: worker,
+        due_at: later(tx, now, leaseMs),
+        attempts: tx.raw('attempts + 1'),
+      })
+      .returning<ClaimedRow[]>([
+        '*',
+        tx.raw(
+          '(select entity_ref from pipelines where pipelines.id = outbox.pipeline_id) as entity_ref',
+        ),
+      ]);
+  };
+  const rows = await take(next());
+  if (rows.length === limit && rows.some(row => row.is_quiet)) {
+    // By pipeline, so that its own quiet entries still come first.
+    const awaited = next()
+      .where('waiting.is_quiet', false)
+      .select('waiting.pipeline_id');
+    rows.push(...(await take(next().whereIn('waiting.pipeline_id', awaited))));
+  }
+  return rows.map(toEntry).sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** The oldest that are due, and wait for no other. */
+function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
   const clock = leaseClock(tx, now);
-  const claimable = tx('outbox as waiting')
+  return tx('outbox as waiting')
     .where(query =>
       query.whereNull('waiting.due_at').orWhere('waiting.due_at', '<=', clock),
     )
@@ -167,20 +206,7 @@ export async function claimOutbox(
         .select('older.id'),
     )
     .orderBy('waiting.id')
-    .limit(limit)
-    .select('waiting.id');
-  if (isPostgres(tx)) {
-    claimable.forUpdate('waiting').skipLocked();
-  }
-  const rows = await tx<OutboxRow>('outbox')
-    .whereIn('id', claimable)
-    .update({
-      lease_worker: worker,
-      due_at: later(tx, now, leaseMs),
-      attempts: tx.raw('attempts + 1'),
-    })
-    .returning<OutboxRow[]>('*');
-  return rows.map(toEntry).sort((a, b) => (a.id < b.id ? -1 : 1));
+    .limit(limit);
 }
 
 /** @internal */
@@ -220,10 +246,11 @@ function later(tx: Knex, now: Date, ms: number): Knex.Raw {
   return tx.raw('? + cast(? as bigint)', [leaseClock(tx, now), ms]);
 }
 
-function toEntry(row: OutboxRow): OutboxEntry {
+function toEntry(row: ClaimedRow): OutboxEntry {
   return compact({
     id: row.id,
     pipelineId: row.pipeline_id,
+    entityRef: optional(row.entity_ref),
     kind: row.kind,
     entry: fromOptionalJson<TimelineEntry>(row.entry),
     createdAt: toIso(row.created_at),

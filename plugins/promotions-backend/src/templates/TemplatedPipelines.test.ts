@@ -199,6 +199,8 @@ describeEachDatabase('pipelines of templates', databases => {
       ...Array(10).fill(60_200),
     ]);
     expect(dueAt.mock.calls).toEqual([['2026-12-01T12:01:00.200Z']]);
+    expect(await knex('outbox').where({ kind: 'timeline' })).toHaveLength(110);
+    expect(await knex('outbox').where({ kind: 'signal' })).toHaveLength(100);
   });
 
   it('reach only what their own entity is granted', async () => {

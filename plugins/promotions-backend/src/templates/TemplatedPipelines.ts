@@ -2,6 +2,7 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
+  Pipeline,
   PipelineSummary,
   TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -21,6 +22,12 @@ const TOGETHER = 25;
 /** Entities that the catalog is asked for by name at once. */
 const ASKED = 500;
 
+interface Saved {
+  summary: PipelineSummary;
+  /** Absent where none could be made. */
+  pipeline?: Pipeline;
+}
+
 /** What {@link TemplatedPipelines} need. */
 export interface TemplatedPipelinesOptions {
   library: TemplateLibrary;
@@ -31,7 +38,7 @@ export interface TemplatedPipelinesOptions {
   logger: LoggerService;
   now(): Date;
   /** A pipeline was written, and is due if that changed it. */
-  saved(summary: PipelineSummary): Promise<void>;
+  saved(summary: PipelineSummary, pipeline?: Pipeline): Promise<void>;
   /** Pipelines become due then. */
   dueAt?(at: string): void;
 }
@@ -69,8 +76,11 @@ export class TemplatedPipelines {
       ? await planner.plan([entity], await library.all())
       : [];
     if (plan) {
-      const [summary] = await this.#save([plan], await uses.list([entityRef]));
-      await saved(summary);
+      const [{ summary, pipeline }] = await this.#save(
+        [plan],
+        await uses.list([entityRef]),
+      );
+      await saved(summary, pipeline);
     } else {
       await uses.archive(entityRef, now());
     }
@@ -147,12 +157,12 @@ export class TemplatedPipelines {
     const due = plans.filter(isDue);
     const following: Promise<void>[] = [];
     while (due.length > 0 && !signal?.aborted) {
-      for (const summary of await this.#saveWhatCan(
+      for (const { summary, pipeline } of await this.#saveWhatCan(
         due.splice(0, TOGETHER),
         known,
       )) {
         following.push(
-          saved(summary).catch(error =>
+          saved(summary, pipeline).catch(error =>
             logger.warn(
               `What to watch of ${summary.entityRef} could not be read`,
               error,
@@ -168,7 +178,7 @@ export class TemplatedPipelines {
   async #saveWhatCan(
     plans: Plan[],
     known: Map<string, TemplateUse>,
-  ): Promise<PipelineSummary[]> {
+  ): Promise<Saved[]> {
     try {
       return await this.#save(plans, known, this.#pace);
     } catch (error) {
@@ -179,7 +189,7 @@ export class TemplatedPipelines {
         );
         return [];
       }
-      const saved: PipelineSummary[] = [];
+      const saved: Saved[] = [];
       for (const plan of plans) {
         saved.push(...(await this.#saveWhatCan([plan], known)));
       }
@@ -197,7 +207,12 @@ export class TemplatedPipelines {
     if (wakeAt) {
       dueAt?.(wakeAt.toISOString());
     }
-    return saved;
+    return saved.map(
+      (summary, index): Saved => ({
+        summary,
+        pipeline: made[index].update.pipeline,
+      }),
+    );
   }
 }
 

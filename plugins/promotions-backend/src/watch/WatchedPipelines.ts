@@ -1,4 +1,7 @@
-import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Pipeline,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
 import DataLoader from 'dataloader';
 import { StageHealthChecks, Store } from '../store/Store';
 import { Watcher } from './Watcher';
@@ -12,6 +15,14 @@ interface Watched {
   inForce: string;
   /** What steps asked for, as JSON. */
   checks: string;
+}
+
+/** What is known to whoever has just written a document. */
+interface Written {
+  /** They have seen to it that the engine looks. */
+  isWoken?: boolean;
+  /** What is in force, which need not be read again. */
+  pipeline?: Pipeline;
 }
 
 /**
@@ -72,17 +83,10 @@ export class WatchedPipelines {
     }
   }
 
-  /**
-   * Watches what the pipeline's document asks for.
-   *
-   * @param options - `isWoken`: whoever changed the document has seen to that
-   */
-  async follow(
-    summary: PipelineSummary,
-    { isWoken = false } = {},
-  ): Promise<void> {
+  /** Watches what the pipeline's document asks for. */
+  async follow(summary: PipelineSummary, written?: Written): Promise<void> {
     const checks = await this.#checksOf(summary.id);
-    await this.#follow(summary, checks, isWoken);
+    await this.#follow(summary, checks, written);
   }
 
   /** Something has happened in a stage: steps may ask for something else now. */
@@ -100,7 +104,7 @@ export class WatchedPipelines {
   async #follow(
     { id, document: { inForceSince: inForce } }: PipelineSummary,
     asked: StageHealthChecks[],
-    isWoken = false,
+    written: Written = {},
   ): Promise<void> {
     const known = this.#watched.get(id);
     const checks = JSON.stringify(asked);
@@ -110,13 +114,14 @@ export class WatchedPipelines {
     ) {
       return;
     }
-    const document = await this.store.getPipelineDocument(id);
-    if (!document?.pipeline) {
+    const pipeline =
+      written.pipeline ?? (await this.store.getPipelineDocument(id))?.pipeline;
+    if (!pipeline) {
       return;
     }
-    this.watcher.watch(id, document.pipeline, asked);
+    this.watcher.watch(id, pipeline, asked);
     this.#watched.set(id, { inForce, checks });
-    if (!known || (known.inForce !== inForce && !isWoken)) {
+    if (!known || (known.inForce !== inForce && !written.isWoken)) {
       this.changed(id);
     }
   }

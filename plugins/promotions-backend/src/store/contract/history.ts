@@ -9,6 +9,8 @@ export interface OutboxEntry {
   /** ULID. */
   id: string;
   pipelineId: string;
+  /** Absent where the pipeline is gone. */
+  entityRef?: string;
   /**
    * `timeline`: what was appended; `signal`: that something changed;
    * `notification`: what only people are still to be told.
@@ -30,6 +32,8 @@ export interface HistoryStore {
    * a notification `approval.asked` for each freight that begins to wait for
    * people. Of a pipeline and kind nothing comes before what is older: while
    * that is held or deferred, the younger waits. Notifications wait for none.
+   * Where the entries of a large roll-out are next, up to `limit` more come
+   * from behind them.
    */
   claimOutbox(
     worker: string,

@@ -6,6 +6,7 @@ import {
   renderTemplate,
   templateExpressions,
 } from '../../expression';
+import { withoutStackTraces } from '../../support/withoutStackTraces';
 import { Cursor } from '../Cursor';
 import { checkSchema, valueAt } from '../issues';
 import { Path } from '../path';
@@ -175,7 +176,7 @@ export function fillIn(
       return value;
     }
     try {
-      return renderTemplate(value, known);
+      return withoutStackTraces(() => renderTemplate(value, known));
     } catch (error) {
       if (error instanceof ExpressionError) {
         return value;
