@@ -17,7 +17,10 @@ export * from './forges';
 export * from './freight';
 export { memberName, setName, setNameIn } from './freight/name';
 export { inStageOrder } from './freight/together';
-export { decideForApprovers } from './candidate/decideForApprovers';
+export {
+  decideForApprovers,
+  setForApprovers,
+} from './candidate/decideForApprovers';
 export { leadingRun } from './plan/runsTogether';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';

@@ -1,16 +1,21 @@
 import {
   askStepApproval,
+  Freight,
   Promotion,
   Requirement,
   StepApproval,
   stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common';
-import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  decideForApprovers,
+  setForApprovers,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   EngineSnapshot,
   PipelineAccess,
   readSnapshotIfDeclared,
 } from './changePipeline';
+import { otherMembers } from './lookUp';
 
 /** What freight waits for that people can give. */
 export interface AskedApproval {
@@ -20,6 +25,8 @@ export interface AskedApproval {
   step?: StepApproval;
   /** What asks for it, where it is not only what a policy would promote. */
   promotion?: Promotion;
+  /** The other members of its set. */
+  with?: Freight[];
   /** Entity refs of people of whom nothing is wanted: they have spoken, or may not. */
   except: string[];
 }
@@ -65,7 +72,10 @@ export async function askedApproval(
     access.now(),
   );
   if (ofStep) {
-    return ofStep;
+    return {
+      ...ofStep,
+      with: otherMembers(snapshot, ofStep.promotion?.freight, freightId),
+    };
   }
   const promotion = snapshot.promotions.find(
     ({ phase, stage: into, freight: moved }) =>
@@ -90,6 +100,11 @@ export async function askedApproval(
   return {
     requirements,
     promotion,
+    with: otherMembers(
+      snapshot,
+      setForApprovers(snapshot, stage, freightId),
+      freightId,
+    ),
     except: [
       ...new Set([
         ...spoken,

@@ -8,7 +8,10 @@ import {
   stepApprovals,
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
-import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  decideForApprovers,
+  setForApprovers,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { refusalOf, stepRefusalOf } from './approvalRefusals';
 import {
   EngineSnapshot,
@@ -16,7 +19,7 @@ import {
   readSnapshotIfDeclared,
 } from './changePipeline';
 import { Actor } from './callers';
-import { withoutStatus } from './lookUp';
+import { otherMembers, withoutStatus } from './lookUp';
 
 /**
  * What the pipeline waits for that the actor may decide about now, and has not
@@ -68,8 +71,12 @@ function atGates(
           {
             pipeline: pipelineOf(snapshot),
             stage: stage.name,
-            freight: withoutStatus(freight),
-            replaces: replacedBy(snapshot, stage, freight),
+            ...whatShips(
+              snapshot,
+              stage,
+              freight,
+              setForApprovers(snapshot, stage, freight.id),
+            ),
             promotion: snapshot.promotions.find(
               promotion =>
                 promotion.phase === 'Pending' &&
@@ -94,6 +101,9 @@ function atSteps(
     const stage = snapshot.pipeline.stages.find(s => s.name === asked.stage);
     const freight = snapshot.freight.find(f => f.id === asked.freight);
     const decision = decideStepApproval(snapshot, asked, now);
+    const promotion = snapshot.promotions.find(
+      ({ id }) => id === promotionOf(snapshot, asked),
+    );
     return stage &&
       freight &&
       stages.includes(stage.name) &&
@@ -102,11 +112,8 @@ function atSteps(
           {
             pipeline: pipelineOf(snapshot),
             stage: stage.name,
-            freight: withoutStatus(freight),
-            replaces: replacedBy(snapshot, stage, freight),
-            promotion: snapshot.promotions.find(
-              ({ id }) => id === promotionOf(snapshot, asked),
-            ),
+            ...whatShips(snapshot, stage, freight, promotion?.freight),
+            promotion,
             gates: [asked.gate.name],
             decision,
           },
@@ -189,6 +196,22 @@ function isFor(
 function pipelineOf({ summary }: EngineSnapshot): InboxItem['pipeline'] {
   const { id, entityRef, name, title } = summary;
   return { id, entityRef, name, title };
+}
+
+function whatShips(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+  freight: FreightWithStatus,
+  set: string[] | undefined,
+): Pick<InboxItem, 'freight' | 'replaces' | 'with'> {
+  const [own, ...others] = [
+    freight,
+    ...otherMembers(snapshot, set, freight.id),
+  ].map(member => ({
+    freight: withoutStatus(member),
+    replaces: replacedBy(snapshot, stage, member),
+  }));
+  return others.length > 0 ? { ...own, with: others } : own;
 }
 
 function replacedBy(

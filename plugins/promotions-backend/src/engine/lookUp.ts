@@ -165,3 +165,14 @@ export function withoutStatus(freight: FreightWithStatus): Freight {
 export function newestFirst(freight: FreightWithStatus[]): FreightWithStatus[] {
   return [...freight].sort(compareFreight);
 }
+
+/** The members of a set, by their ids, other than the freight. */
+export function otherMembers(
+  snapshot: { freight: readonly FreightWithStatus[] },
+  set: string[] | undefined,
+  freight: string,
+): FreightWithStatus[] {
+  return (set ?? [])
+    .filter(id => id !== freight)
+    .flatMap(id => snapshot.freight.find(known => known.id === id) ?? []);
+}

@@ -1,5 +1,6 @@
 import {
   CreatePromotionRequest,
+  InboxItem,
   normalizeStage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -19,6 +20,9 @@ import { readSnapshot } from './changePipeline';
 
 const steps = [{ uses: 'compose-output' }];
 const SAME = 'freight.origins.app.version == freight.origins.chart.version';
+
+const shipped = (item: InboxItem) =>
+  new Set([item, ...(item.with ?? [])].map(({ freight }) => freight.id));
 
 describeEachDatabase('freight that goes together', databases => {
   async function world(
@@ -142,6 +146,7 @@ describeEachDatabase('freight that goes together', databases => {
     const set = await w.pair('1.0.0');
     await w.promote(set, { request: true });
     const inbox = await w.engine.inboxOf(w.id, ['dev'], RITA);
+    expect(inbox.map(shipped)).toEqual([new Set(set), new Set(set)]);
     expect(inbox.map(({ decision }) => decision.verdict)).toEqual([
       'Waiting',
       'Waiting',
@@ -255,10 +260,14 @@ describeEachDatabase('freight that goes together', databases => {
       { policies: [aPolicy('all', { autoPromotion: true })] },
     );
     const set = await w.pair('1.0.0');
-    expect(await w.engine.inboxOf(w.id, ['dev'], RITA)).toHaveLength(2);
+    const inbox = await w.engine.inboxOf(w.id, ['dev'], RITA);
+    expect(inbox.map(shipped)).toEqual([new Set(set), new Set(set)]);
     for (const freight of set) {
       expect(await askedApproval(w.access, w.id, 'dev', freight)).toMatchObject(
-        { requirements: [{ id: 'ok' }] },
+        {
+          requirements: [{ id: 'ok' }],
+          with: [{ id: set.find(id => id !== freight) }],
+        },
       );
       expect(
         await w.engine.approve(

@@ -24,6 +24,7 @@ export type RouterStore = Pick<
   | 'openPipeline'
   | 'readDeclared'
   | 'readFollowed'
+  | 'readMade'
 >;
 
 /** @throws NotFoundError */

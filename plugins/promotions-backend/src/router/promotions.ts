@@ -38,12 +38,16 @@ export function addPromotionRoutes(
         limit: query.limit ?? DEFAULT_PAGE,
       });
       const items = await withOutcomes(store, pipeline.id, page.items);
+      const made = await store.readMade(items.map(({ id }) => id));
       const narrow = await pipeline.narrowing(items);
       return {
         status: 200,
         body: {
           ...page,
-          items: items.map(each => narrow.promotion(each)),
+          items: items.map(each => ({
+            ...narrow.promotion(each),
+            made: made.get(each.id),
+          })),
         },
       };
     },

@@ -4,6 +4,7 @@ import {
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
 import request from 'supertest';
+import { upsertSteps } from '../store/steps';
 import { describeEachDatabase } from '../store/testDatabases';
 import { expectAnswer } from './__testUtils__/expectAnswer';
 import { ADA, automatic, createTestApi } from './__testUtils__/testApi';
@@ -120,6 +121,56 @@ describeEachDatabase('the REST API', databases => {
     });
     expectAnswer(list, operations.listPromotions, 200);
     expect(list.body.items).toHaveLength(1);
+  });
+
+  it('lists with each promotion what its steps pushed and opened', async () => {
+    const { call, id, freight, knex } = await setUp();
+    const path = `/pipelines/${id}/promotions`;
+    const promote = async (version: string) => {
+      const made = await freight(version);
+      return (await call('post', path).send({ stage: 'dev', freight: made.id }))
+        .body.promotion.id;
+    };
+    const [local, old, commit] = [...'abc'].map(digit => digit.repeat(40));
+    const repository = 'https://git.example.com/config.git';
+    const url = 'https://git.example.com/config/pull/4';
+    const promoted = await promote('1.0.0');
+    await upsertSteps(
+      knex,
+      { kind: 'promotion', id: promoted },
+      [
+        { output: { commit: local } },
+        {
+          output: { commit: old },
+          left: [{ revision: old, repository, unchanged: true }],
+        },
+        { output: { commit }, left: [{ revision: commit, repository }] },
+        { output: { number: 4, url } },
+        { output: { number: 5, url: 'file:///5' } },
+      ].map((step, index) => ({
+        index,
+        id: `s${index}`,
+        uses: 'own',
+        state: 'Succeeded',
+        attempts: 1,
+        consecutiveErrors: 0,
+        ...step,
+      })),
+      knex('promotions').where({ id: promoted }),
+    );
+    const other = await promote('2.0.0');
+
+    const list = await call('get', path);
+
+    expectAnswer(list, operations.listPromotions, 200);
+    const [first, second] = [promoted, other].map(wanted =>
+      list.body.items.find((item: { id: string }) => item.id === wanted),
+    );
+    expect(second.made).toBeUndefined();
+    expect(first.made).toEqual({
+      commits: [{ commit, repository }],
+      changeRequests: [{ number: '4', url }],
+    });
   });
 
   it('gives the promotion of an idempotency key back, and refuses it for another', async () => {

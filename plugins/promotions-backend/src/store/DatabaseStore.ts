@@ -23,6 +23,7 @@ import { placeStoredFreight } from './freightOrder';
 import { readLag } from './lag';
 import * as jobs from './jobs';
 import * as leases from './leases';
+import { readMade } from './made';
 import * as outbox from './outbox';
 import * as overrides from './overrides';
 import * as pipelines from './pipelines';
@@ -267,6 +268,10 @@ export class DatabaseStore implements Store {
 
   readFollowed(pipelineId: string, of: Parameters<Store['readFollowed']>[1]) {
     return this.database.single(tx => readFollowed(tx, pipelineId, of));
+  }
+
+  readMade(promotionIds: string[]) {
+    return this.database.single(tx => readMade(tx, promotionIds));
   }
 
   countOpenPromotions() {

@@ -42,7 +42,8 @@ export interface StepColumns {
   left_outside: string | null;
 }
 
-const COLUMNS = [
+/** @internal */
+export const COLUMNS = [
   'position',
   'step_id',
   'uses',

@@ -21,16 +21,41 @@ export function decideForApprovers(options: {
   now: Date;
 }): Decision {
   const { snapshot, stage, freight, now } = options;
-  const pending = snapshotIndex(snapshot)
-    .inFlight(stage.name, freight.id)
-    .find(({ phase }) => phase === 'Pending');
-  const together =
-    stage.promotion.together && !pending
-      ? nextTogether(snapshot, stage).map(({ id }) => id)
-      : [];
+  const pending = pendingWith(snapshot, stage, freight.id);
+  // Gates find the set of a pending promotion by themselves.
+  const together = !pending && setForApprovers(snapshot, stage, freight.id);
   const decide = createDecider(
-    together.includes(freight.id) ? { ...snapshot, together } : snapshot,
+    together ? { ...snapshot, together } : snapshot,
     now,
   );
   return decide(stage, freight, pending?.requestedBy);
+}
+
+/**
+ * Ids of all that ships once the freight may: the set in which it waits, or else
+ * the next set of the stage, if it is a member.
+ *
+ * @public
+ */
+export function setForApprovers(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: string,
+): string[] | undefined {
+  const pending = pendingWith(snapshot, stage, freight);
+  if (pending || !stage.promotion.together) {
+    return pending?.freight;
+  }
+  const next = nextTogether(snapshot, stage).map(({ id }) => id);
+  return next.includes(freight) ? next : undefined;
+}
+
+function pendingWith(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: string,
+) {
+  return snapshotIndex(snapshot)
+    .inFlight(stage.name, freight)
+    .find(({ phase }) => phase === 'Pending');
 }

@@ -13,3 +13,4 @@ export * from './release';
 export * from './snapshot';
 export * from './stage';
 export * from './timeline';
+export * from './made';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { decisionSchema } from './decision';
 import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
+import { madeByStepsSchema } from './made';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { releaseOutcomeSchema } from './release';
 
@@ -172,6 +173,11 @@ export const promotionFields = {
     .optional()
     .describe(
       'How the whole release goes or ended, in answers of the API; `phase` is about its steps alone.',
+    ),
+  made: madeByStepsSchema
+    .optional()
+    .describe(
+      'The commits that its steps pushed, and their change requests. Only in the list of promotions.',
     ),
 };
 

@@ -1,6 +1,7 @@
 export * from './abort';
 export { decideStart, type StartDecision } from './condition';
 export * from './limits';
+export * from './made';
 export { stepOutputs } from './outputs';
 export {
   hasEnded,

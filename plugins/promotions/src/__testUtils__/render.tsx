@@ -1,5 +1,6 @@
 import { ReactElement } from 'react';
 import {
+  MockAlertApi,
   MockErrorApi,
   mockApis,
   renderInTestApp,
@@ -28,8 +29,9 @@ export function renderOnEntity(
   element: ReactElement,
   api: Partial<PromotionsApi>,
   options: { search?: string; me?: string; fleet?: Partial<FleetApi> } = {},
-): { errorApi: MockErrorApi } {
+): { errorApi: MockErrorApi; alertApi: MockAlertApi } {
   const errorApi = mockApis.error({ collect: true });
+  const alertApi = mockApis.alert();
   renderInTestApp(<EntityProvider entity={podinfo}>{element}</EntityProvider>, {
     apis: [
       [promotionsApiRef, api],
@@ -37,11 +39,12 @@ export function renderOnEntity(
       catalogApiMock({ entities: people }),
       mockApis.identity({ userEntityRef: options.me ?? JANE }),
       errorApi,
+      alertApi,
     ],
     mountedRoutes: { ...entityPage, '/promotions': rootRouteRef },
     initialRouteEntries: [`/${options.search ?? ''}`],
   });
-  return { errorApi };
+  return { errorApi, alertApi };
 }
 
 /** Renders one of the pages of the plugin, over the API given. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useBeforeUnload } from 'react-router-dom';
-import { useApi } from '@backstage/core-plugin-api';
+import { alertApiRef, useApi } from '@backstage/core-plugin-api';
 import {
   BulkRow,
   Promotion,
@@ -10,6 +10,7 @@ import { BulkAction, carryOut, PossibleRow } from '../lib/bulk';
 import { errorMessage } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { useAction } from './useAction';
+import { useTexts } from './useTexts';
 
 /** Leaves the browser connections for the rest of the page. */
 const AT_ONCE = 4;
@@ -23,6 +24,8 @@ export interface BulkResult {
 /** Carries out rows. All attempts share a key, so that none is promoted twice. */
 export function useBulkRun(action: BulkAction) {
   const api = useApi(promotionsApiRef);
+  const alerts = useApi(alertApiRef);
+  const t = useTexts();
   const { busy, run } = useAction();
   const [key] = useState(newIdempotencyKey);
   const [results, setResults] = useState(new Map<BulkRow, BulkResult>());
@@ -30,7 +33,26 @@ export function useBulkRun(action: BulkAction) {
   const stop = () => {
     waiting.current = [];
   };
-  useEffect(() => stop, []);
+  const isLeft = useRef(false);
+  const warn = (message: string) =>
+    alerts.post({ message, severity: 'warning', display: 'permanent' });
+  const onLeft = useRef(stop);
+  onLeft.current = () => {
+    const count = waiting.current.length;
+    stop();
+    if (count > 0) {
+      warn(t('bulk.unsent', { action: t(`bulk.action.${action}`), count }));
+    }
+  };
+  // The router of an app cannot hold up the browser's Back button, so what it
+  // cuts short is said on the next page.
+  useEffect(() => {
+    isLeft.current = false;
+    return () => {
+      isLeft.current = true;
+      onLeft.current();
+    };
+  }, []);
   // Rows that are not sent yet would be lost with the page.
   useBeforeUnload(event => busy && event.preventDefault());
 
@@ -44,6 +66,14 @@ export function useBulkRun(action: BulkAction) {
           message: errorMessage(error),
         }),
       );
+      if (isLeft.current && result.state === 'failed') {
+        warn(
+          t('bulk.failedLater', {
+            action: t(`bulk.action.${action}`),
+            name: row.pipeline.name,
+          }),
+        );
+      }
       setResults(known => new Map(known).set(row, result));
     }
   }

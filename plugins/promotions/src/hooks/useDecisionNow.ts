@@ -1,11 +1,11 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   Decision,
-  jointDecision,
   memberDecisions,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
+import { askTogether } from '../lib/together';
 import { Polled, usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
@@ -19,17 +19,9 @@ export function useDecisionNow(
   const { pipeline, stage } = promotion;
   const polled = usePolling({
     key: `${pipeline.id} ${stage} ${promotion.freight.join()}`,
-    load: async () => {
-      const answers = await Promise.all(
-        promotion.freight.map(freight =>
-          api.getDecisions(pipeline.id, { stage, freight }),
-        ),
-      );
-      const found = answers.flatMap(
-        ({ items }) => items.find(item => item.stage === stage) ?? [],
-      );
-      return { decision: found.length > 0 ? jointDecision(found) : undefined };
-    },
+    load: async () => ({
+      decision: await askTogether(api, pipeline.id, promotion),
+    }),
     interval: () => EVERY,
     same: (a, b) => withoutInstant(a) === withoutInstant(b),
   });

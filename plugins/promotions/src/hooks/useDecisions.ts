@@ -3,8 +3,10 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   Board,
   Decision,
+  Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
+import { askTogether } from '../lib/together';
 import { usePolling } from './usePolling';
 
 const EVERY = 3000;
@@ -18,17 +20,26 @@ export interface StageDecisions {
   refresh(): void;
 }
 
-/** Where one freight may go now; asked again whenever the board changes. */
+/**
+ * Where one freight may go now, or whether all of a waiting promotion may enter
+ * its stage; asked again whenever the board changes.
+ */
 export function useDecisions(
   board: Board | undefined,
-  freight: string | undefined,
+  about: string | Promotion | undefined,
 ): StageDecisions {
   const api = useApi(promotionsApiRef);
   const pipelineId = board?.pipeline.id;
   const { data, loading, error, refresh } = usePolling({
-    key: `${pipelineId} ${freight}`,
-    enabled: pipelineId !== undefined && freight !== undefined,
-    load: () => api.getDecisions(pipelineId!, { freight }),
+    key: `${pipelineId} ${typeof about === 'object' ? about.id : about}`,
+    enabled: pipelineId !== undefined && about !== undefined,
+    load: async (): Promise<{ items: Decision[] }> => {
+      if (typeof about !== 'object') {
+        return api.getDecisions(pipelineId!, { freight: about });
+      }
+      const decision = await askTogether(api, pipelineId!, about);
+      return { items: decision ? [decision] : [] };
+    },
     interval: () => EVERY,
     same: (a, b) => JSON.stringify(a.items) === JSON.stringify(b.items),
   });

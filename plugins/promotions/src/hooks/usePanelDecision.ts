@@ -2,13 +2,15 @@ import {
   Board,
   BoardStage,
   Decision,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { companionsIn } from '../lib/together';
 import { StageDecisions, useDecisions } from './useDecisions';
 
 /**
  * What the panel of a stage is about: the version that somebody has chosen;
  * else the one that waits to come, though a newer one may be there by now; else
- * what the board suggests.
+ * what the board suggests. A member of a set comes with the others.
  */
 export function usePanelDecision(options: {
   board: Board | undefined;
@@ -18,13 +20,21 @@ export function usePanelDecision(options: {
 }): Decision | undefined {
   const { board, stage, chosen } = options;
   const suggestion = stage?.suggestion;
-  const [waits] = stage?.queue[0]?.freight ?? [];
-  const isAsked = !chosen && waits !== suggestion?.freight;
-  const waiting = useDecisions(board, isAsked ? waits : undefined);
-  if (!stage) {
-    return undefined;
-  }
-  return chosen
-    ? chosen.byStage.get(stage.name)
-    : waiting.byStage.get(stage.name) ?? suggestion;
+  const own = stage && chosen?.byStage.get(stage.name);
+  const waits = chosen
+    ? stage?.queue.find(({ freight }) => own && freight.includes(own.freight))
+    : stage?.queue[0];
+  const inSet = own && !waits && companionsIn(suggestion, own.freight);
+  const known = chosen && !inSet ? own : suggestion;
+  const isKnown = known && waits && isAbout(known, waits.freight);
+  const waiting = useDecisions(board, isKnown ? undefined : waits);
+  return stage && (waiting.byStage.get(stage.name) ?? known);
+}
+
+function isAbout(decision: Decision, ids: string[]): boolean {
+  const members = memberDecisions(decision);
+  return (
+    members.length === ids.length &&
+    members.every(({ freight }) => ids.includes(freight))
+  );
 }

@@ -1,5 +1,5 @@
+import { stepCommits } from '@promotions/backstage-plugin-promotions-common/engine';
 import { makeStep } from '../__testUtils__/build';
-import { stepCommits } from './stepCommits';
 import { stepName, stepProgress } from './stepProgress';
 
 const commit = 'c'.repeat(40);

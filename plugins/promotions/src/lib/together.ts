@@ -1,6 +1,9 @@
 import {
   Decision,
+  jointDecision,
   memberDecisions,
+  Promotion,
+  PromotionsApi,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 
@@ -35,4 +38,19 @@ export function jointRequirements(decision: Decision): Requirement[] {
     }
   }
   return [...worst.values()];
+}
+
+/** How it stands now with the members of a promotion that has not started. */
+export async function askTogether(
+  api: PromotionsApi,
+  pipelineId: string,
+  { stage, freight: ids }: Pick<Promotion, 'stage' | 'freight'>,
+): Promise<Decision | undefined> {
+  const answers = await Promise.all(
+    ids.map(freight => api.getDecisions(pipelineId, { stage, freight })),
+  );
+  const found = answers.flatMap(
+    ({ items }) => items.find(item => item.stage === stage) ?? [],
+  );
+  return found.length > 0 ? jointDecision(found) : undefined;
 }

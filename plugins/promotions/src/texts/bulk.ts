@@ -24,6 +24,13 @@ export const bulkTexts = {
     },
     deciding: 'Checking components',
     progress: 'Progress',
+    stay: 'Stay on this page. If you leave, the remaining rows are not sent.',
+    unsent_one:
+      '{{action}} stopped when you left the page: {{count}} row was not sent. Start it again to send the rest.',
+    unsent_other:
+      '{{action}} stopped when you left the page: {{count}} rows were not sent. Start it again to send the rest.',
+    failedLater:
+      '{{action}} failed for {{name}} after you left the page. Start it again for that pipeline.',
     of: '{{done}} of {{total}}',
     none: 'There is nothing to do.',
     component: 'Component',

@@ -22,6 +22,7 @@ export const fleetTexts = {
     showOf:
       'Show on the page of its pipeline: {{freight}} for {{stage}} of {{pipeline}}',
     requestedBy: 'Requested by',
+    shipsWith: 'Ships together with {{freight}}',
     alsoMissing: 'You can already decide. It also waits for:',
     byPolicy: 'A policy promotes it once it is approved.',
     changes: 'What changes',

@@ -100,6 +100,7 @@ export const stageTexts = {
     conditions: 'Conditions',
     runs: 'Promotions',
     configuration: 'Configuration',
+    together: 'These versions go together, or not at all.',
     whyFor: '{{freight}} to {{stage}}, decided',
     others_one: '{{count}} other requirement',
     others_other: '{{count}} other requirements',

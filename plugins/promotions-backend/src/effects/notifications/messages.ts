@@ -6,7 +6,10 @@ import {
   StageRun,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  memberName,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { AskedApproval } from '../../engine/askedApproval';
 import { withoutTags } from './asText';
 import { NotificationKind } from './kinds';
@@ -20,6 +23,7 @@ import {
   rolledBackText,
   stageFailedText,
   stepApprovalText,
+  stepText,
   Text,
 } from './texts';
 
@@ -126,6 +130,8 @@ function approvalWanted(subject: Subject): Told | undefined {
     text: textOf(asked.step ? stepApprovalText : approvalText, subject),
     why: [
       asked.step?.message,
+      asked.with?.length &&
+        `It ships together with ${asked.with.map(memberName).join(', ')}.`,
       asked.promotion && requested(asked.promotion),
       ...asked.requirements.map(({ message }) => message),
     ]
@@ -140,11 +146,14 @@ function approvalWanted(subject: Subject): Told | undefined {
 /** What the author of the pipeline wants people to be told. */
 function byStep(subject: Subject): Told {
   const { entry, pipeline } = subject;
-  const { to, key, severity } = entry.data ?? {};
+  const { to, key, severity, set } = entry.data ?? {};
   return {
     ...toOwners(subject),
     to: typeof to === 'string' ? to.split(' ') : [pipeline.entityRef],
-    text: { title: `${versionOf(subject)} in ${entry.stage}.` },
+    text: stepText(
+      typeof set === 'string' ? set : versionOf(subject),
+      entry.stage,
+    ),
     severity: SEVERITIES.find(known => known === severity) ?? 'normal',
     scope: [pipeline.id, String(key ?? entry.id)],
   };

@@ -38,6 +38,14 @@ export const stepApprovalText: Of = (version, stage) => ({
   title: `A step of the promotion of ${version} to ${stage} needs approval.`,
 });
 
+/** The name of a large set is too long for a title. */
+const LONGEST_NAME = 130;
+
+export const stepText: Of = (version, stage) =>
+  version.length > LONGEST_NAME
+    ? { title: `A release in ${stage}.`, next: `It has ${version}.` }
+    : { title: `${version} in ${stage}.` };
+
 export const stageFailedText: Of = (version, stage) => ({
   title: `${version} failed in ${stage}.`,
   next: 'Promote a version that works, or roll back.',

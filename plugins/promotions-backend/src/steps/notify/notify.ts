@@ -3,6 +3,7 @@ import {
   Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { setName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { z } from 'zod';
@@ -81,10 +82,16 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
       }
       await context.beforeEffect();
       const [freight] = movedFreight(context);
+      // A task is about one member, but speaks for all that are still there.
+      const members = movedFreight({ freight: context.freight, promotion });
       await tellByStep(access, actingStep(context, freight?.id ?? ''), {
         kind: 'step.notified',
         message,
-        data: { to: recipients.join(' '), severity },
+        data: {
+          to: recipients.join(' '),
+          severity,
+          ...(members.length > 1 && { set: setName(members) }),
+        },
       });
       return {
         status: 'Succeeded',

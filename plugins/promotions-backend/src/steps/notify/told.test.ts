@@ -147,6 +147,54 @@ describeEachDatabase('what steps tell', databases => {
     ]);
   });
 
+  it('names every member of a set: to approvers, in a step and in a task', async () => {
+    const origins = ['app', 'chart'];
+    const notify = { uses: 'notify', with: { message: 'Look.' } };
+    const here = await EngineWorld.create(databases, {
+      origins,
+      stage: {
+        promotion: { steps: [{ uses: 'wait-for-approval' }, notify] },
+        verification: { tasks: [notify] },
+      },
+      workDirBase: directory.resolve('work'),
+    });
+    world = here;
+    const told = new Outside(here.access);
+    outside = told;
+    for (const origin of origins) {
+      await here.engine.createFreight(
+        here.id,
+        {
+          origin,
+          alias: origin,
+          artifacts: [{ kind: 'generic', name: origin, version: '1.0.0' }],
+        },
+        ADA,
+      );
+    }
+    const about = { stage: 'dev', freight: 'app' };
+    await here.engine.createPromotion(
+      here.id,
+      { ...about, with: ['chart'] },
+      ADA,
+    );
+    await until(async () => told.of('approval-wanted').length > 0);
+    expect(told.of('approval-wanted')[0].payload.description).toContain(
+      'It ships together with chart 1.0.0.',
+    );
+    const [item] = await here.engine.inboxOf(here.id, ['dev'], RITA);
+    expect(item.with).toMatchObject([{ freight: { origin: 'chart' } }]);
+    await here.engine.approve(
+      here.id,
+      { ...about, gate: item.gates[0], decision: 'approve' },
+      RITA,
+    );
+    await until(async () => told.of('pipeline-message').length > 1);
+    for (const { payload } of told.of('pipeline-message')) {
+      expect(payload.title).toContain('app 1.0.0 and chart 1.0.0 in dev.');
+    }
+  });
+
   it('is published to a topic that is granted, with what it is known by', async () => {
     const { here, events, published } = await setUp([
       {

@@ -1,4 +1,5 @@
 import {
+  MadeBySteps,
   Page,
   Promotion,
   PromotionPhase,
@@ -38,6 +39,10 @@ export interface PromotionStore {
     pipelineId: string,
     promotions: readonly Promotion[],
   ): Promise<Map<string, Followed>>;
+  /** What the steps of promotions made in repositories, by their ids. */
+  readMade(
+    promotionIds: string[],
+  ): Promise<Map<string, MadeBySteps | undefined>>;
   /** How many there are of those that have not ended, of all pipelines. */
   countOpenPromotions(): Promise<Record<'Pending' | 'Running', number>>;
   getRun(

@@ -2,7 +2,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { instant, json, number, text } from './column';
 import { Table } from './Table';
 
-export const promotions = new Table<Omit<Promotion, 'outcome'>>({
+export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',
   key: ['id'],
   columns: {

@@ -69,6 +69,14 @@ export const inboxItemFields = {
   replaces: freightSchema
     .optional()
     .describe('What the stage runs of the same origin.'),
+  with: z
+    .array(
+      z.object({ freight: freightSchema, replaces: freightSchema.optional() }),
+    )
+    .optional()
+    .describe(
+      'The other members of its set, which ship with it, and what each replaces.',
+    ),
   promotion: promotionSchema
     .optional()
     .describe('The pending promotion; absent where a policy would promote.'),

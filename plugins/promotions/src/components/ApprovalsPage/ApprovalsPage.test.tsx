@@ -9,6 +9,7 @@ import {
   makeArtifactChanges,
   makeChangedCommit,
   makeDecision,
+  makeFreight,
   makeInboxItem,
   makeRequirement,
 } from '../../__testUtils__/build';
@@ -78,6 +79,32 @@ describe('the inbox', () => {
     );
     await userEvent.click(card.getByText('Decision'));
     expect(card.getByText('staging has verified it.')).toBeVisible();
+  });
+
+  it('shows every member of a set, also of one that a policy promotes', async () => {
+    const chart = {
+      freight: makeFreight('new-chart', '2.0.0', { origin: 'chart' }),
+      replaces: makeFreight('old-chart', '1.0.0', { origin: 'chart' }),
+    };
+    const api = apiWith(makeInboxItem({ promotion: undefined, with: [chart] }));
+    const commits = jest.spyOn(api, 'getChanges');
+    const files = jest.spyOn(api, 'previewPromotion');
+    renderPage('/promotions/approvals', api);
+    const other = await screen.findByRole('group', {
+      name: 'Ships together with chart 2.0.0',
+    });
+    expect(other).toHaveTextContent(/1\.0\.0.*2\.0\.0/);
+    await userEvent.click(within(other).getByText('Commits'));
+    await userEvent.click(screen.getByText('Changes to files'));
+    await screen.findByText('No files change.');
+    expect(commits.mock.lastCall).toMatchObject([
+      'pipeline-guarded',
+      { freight: chart.freight.id },
+    ]);
+    expect(files.mock.lastCall).toMatchObject([
+      'pipeline-guarded',
+      { with: [chart.freight.id] },
+    ]);
   });
 
   it('shows the commits and the changes to files to those who open them', async () => {

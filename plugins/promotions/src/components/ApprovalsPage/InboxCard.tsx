@@ -7,6 +7,7 @@ import {
   freightVersion,
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -14,7 +15,6 @@ import { ownDecision } from '../../lib/approvals';
 import { requirementName } from '../../lib/requirementName';
 import { verdictTone } from '../../lib/tones';
 import { ApprovalForm } from '../Approvals';
-import { ChangesTable, CommitsFold, FilesFold } from '../Changes';
 import {
   Actor,
   Fold,
@@ -25,6 +25,7 @@ import {
 } from '../common';
 import { ApprovalDetails, DecisionTimes, RequirementList } from '../Decision';
 import { Decided } from './DecidedLine';
+import { InboxChanges } from './InboxChanges';
 import rules from '../common/rules.module.css';
 import styles from './ApprovalsPage.module.css';
 
@@ -47,15 +48,13 @@ export function InboxCard(props: InboxCardProps) {
   const title = pipeline.title ?? pipeline.name;
   // Most entities have one pipeline, which is called as they are.
   const isNamesake = parseEntityRef(pipeline.entityRef).name === pipeline.name;
-  const others = promotion?.freight.filter(one => one !== freight.id) ?? [];
-  const about = { pipelineId: pipeline.id, stage, freight: freight.id };
   return (
     <Card aria-labelledby={id}>
       <CardBody>
         <div className={rules.card}>
           <div className={styles.head}>
             <Text as="h3" id={id} variant="body-large" weight="bold">
-              {t('inbox.heading', { freight: freightVersion(freight), stage })}
+              {t('inbox.heading', { freight: nameOf(item), stage })}
             </Text>
             <StatusBadge tone={verdictTone(decision.verdict)}>
               {t(`verdict.${decision.verdict}`)}
@@ -68,7 +67,7 @@ export function InboxCard(props: InboxCardProps) {
               href={hrefOf(pipeline, { freight: freight.id, stage })}
               variant="body-small"
               aria-label={t('inbox.showOf', {
-                freight: freightVersion(freight),
+                freight: nameOf(item),
                 stage,
                 pipeline: title,
               })}
@@ -85,16 +84,7 @@ export function InboxCard(props: InboxCardProps) {
           ) : (
             <Hint>{t('inbox.byPolicy')}</Hint>
           )}
-          <div
-            role="group"
-            aria-label={t('inbox.changes')}
-            className={styles.scroll}
-          >
-            <ChangesTable from={item.replaces} to={freight} />
-          </div>
-          <CommitsFold {...about} />
-          {others.length > 0 && <Hint>{t('dialog.togetherHint')}</Hint>}
-          <FilesFold {...about} with={others.length > 0 ? others : undefined} />
+          <InboxChanges item={item} />
           {item.gates.map(gate => (
             <InboxGate key={gate} {...props} gate={gate} />
           ))}
@@ -107,6 +97,11 @@ export function InboxCard(props: InboxCardProps) {
       </CardBody>
     </Card>
   );
+}
+
+/** Members of a set often have the same version. */
+function nameOf(item: InboxItem): string {
+  return (item.with ? memberName : freightVersion)(item.freight);
 }
 
 /** What keeps the freight out beside the person's approval. */
@@ -149,7 +144,7 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
         <ApprovalDetails progress={requirement.approval} />
       )}
       <ApprovalForm
-        names={{ freight: freightVersion(freight), stage, gate: name }}
+        names={{ freight: nameOf(item), stage, gate: name }}
         approve={mine?.decision !== 'approve'}
         reject={mine?.decision !== 'reject'}
         mine={mine}

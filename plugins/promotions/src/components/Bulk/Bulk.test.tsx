@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react';
+import { cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   BulkRow,
@@ -30,7 +30,7 @@ function select(items: BulkRow[], api: Partial<PromotionsApi>) {
     pipelineId: id,
     entityRef,
   }));
-  renderOnEntity(
+  return renderOnEntity(
     <BulkBar selection={selection} environments={['prod']} onDone={() => {}} />,
     api,
     {
@@ -107,6 +107,38 @@ describe('actions in bulk', () => {
       gate: 'ok',
       decision: 'approve',
     });
+  });
+
+  it('warn before and after the page is left, of rows that are unsent or fail', async () => {
+    const calls: Array<{ resolve(): void; reject(error: Error): void }> = [];
+    const approve = jest
+      .fn()
+      .mockImplementation(
+        () =>
+          new Promise<void>((resolve, reject) =>
+            calls.push({ resolve, reject }),
+          ),
+      );
+    const { alertApi } = select(
+      [...'abcdef'].map(id => row(id, { gates: ['ok'] })),
+      { approve },
+    );
+    await press('Approve');
+    await press('Approve 6');
+    expect(screen.getByText(/^Stay on this page/)).toBeInTheDocument();
+    cleanup();
+    calls[0].resolve();
+    calls[1].reject(new Error('The database is away.'));
+    await waitFor(() =>
+      expect(alertApi.getAlerts()).toMatchObject([
+        {
+          message: expect.stringContaining('2 rows were not sent'),
+          display: 'permanent',
+        },
+        { message: expect.stringContaining('Approve failed for b') },
+      ]),
+    );
+    expect(approve).toHaveBeenCalledTimes(4);
   });
 
   it('reject at one gate, for a stage or everywhere, only with a reason', async () => {

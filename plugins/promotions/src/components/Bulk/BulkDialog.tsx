@@ -102,6 +102,7 @@ export function BulkDialog(props: {
               total={chosen.length}
             />
           )}
+          {busy && <Hint>{t('bulk.stay')}</Hint>}
           {rows && (
             <BulkRows
               rows={rows}

@@ -9,6 +9,7 @@ import { isUnderWay, Release, releaseTone } from '../../lib/release';
 import { exactTime } from '../../lib/time';
 import { Actor, Duration, Sentence, StatusBadge, useVersion } from '../common';
 import { CommitLinks } from './CommitLinks';
+import { MadeLinks } from './MadeLinks';
 import styles from './History.module.css';
 
 /** One release: what came where, how that ended, who did it, and when. */
@@ -82,6 +83,7 @@ export function ReleaseEntry(props: {
         {known.map(one => (
           <CommitLinks key={one.id} freight={one} />
         ))}
+        <MadeLinks promotion={promotion} />
       </p>
     </li>
   );

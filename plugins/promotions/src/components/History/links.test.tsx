@@ -68,6 +68,27 @@ describe('a row of the history', () => {
     ]);
   });
 
+  it('leads to what the promotion itself pushed and opened', async () => {
+    const api = new FakePromotionsApi(straightBoard());
+    const page = 'https://git.example.com/c/aaa';
+    const made = {
+      changeRequests: [{ number: '4', url: `${SHOP}/pull/4` }],
+      commits: [
+        { commit: HASH, repository: `${SHOP}.git` },
+        { commit: 'a'.repeat(40), url: page },
+      ],
+    };
+    api.released = [
+      makePromotion('dev', 'calm-fox', { phase: 'Succeeded', made }),
+    ];
+    renderOnEntity(<PromotionsTab />, api);
+    expect((await linksIn(/^Releases, /)).slice(-3)).toEqual([
+      ['Deployment change #4', `${SHOP}/pull/4`],
+      ['Deployment commit 38851a6', `${SHOP}/commit/${HASH}`],
+      ['Deployment commit aaaaaaa', page],
+    ]);
+  });
+
   it('tells several commits apart, and guesses no address', async () => {
     openWith(
       commit('unknown', 'https://git.example.com/shop.git'),

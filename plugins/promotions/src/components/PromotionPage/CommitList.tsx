@@ -3,8 +3,11 @@ import {
   repositoryName,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  stepChangeRequests,
+  stepCommits,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
-import { stepChangeRequests, stepCommits } from '../../lib/stepCommits';
 import { Section } from '../common';
 import styles from './PromotionPage.module.css';
 

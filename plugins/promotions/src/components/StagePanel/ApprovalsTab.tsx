@@ -3,7 +3,6 @@ import { useEntity } from '@backstage/plugin-catalog-react';
 import {
   BoardStage,
   Decision,
-  FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useLanguage } from '../../hooks/useLanguage';
@@ -23,15 +22,13 @@ import { requirementTone } from '../../lib/tones';
 import { ApprovalForm } from '../Approvals';
 import { Hint, Loading, Problem, Sentence, StatusBadge } from '../common';
 import { ApprovalDetails, EarlyVoices, WhoList } from '../Decision';
+import { EachMember, Member } from './EachMember';
 import styles from './StagePanel.module.css';
 
 export interface ApprovalsTabProps {
   pipelineId: string;
   stage: BoardStage;
-  decision: Decision | undefined;
-  freight: FreightWithStatus | undefined;
-  /** What to call the freight. */
-  name: string;
+  members: Member[];
   /** The backend has answered with a newer decision. */
   onDecision(decision: Decision): void;
   /** What is on the page may be out of date. */
@@ -42,30 +39,40 @@ export interface ApprovalsTabProps {
 export function ApprovalsTab(props: ApprovalsTabProps) {
   const t = useTexts();
   const me = useMe();
-  const { stage, decision, freight, name } = props;
-  const asked = askedApprovals(stage, decision, freight);
-  if (asked.length === 0) {
+  const { stage, members } = props;
+  const askedOf = (member: Member | undefined) =>
+    askedApprovals(stage, member?.decision, member?.freight);
+  if (askedOf(members[0]).length === 0) {
     return <Hint>{t('approvals.none')}</Hint>;
   }
-  if (!decision) {
+  if (members.length === 0) {
     return <Hint>{t('approvals.noFreight')}</Hint>;
   }
   return (
     <>
-      <Hint>
-        {t('approvals.forFreight', { freight: name, stage: stage.name })}
-      </Hint>
-      <ul className={styles.list}>
-        {asked.map(item => (
-          <AskedGate
-            key={item.id}
-            {...props}
-            decision={decision}
-            asked={item}
-            me={me.data}
-          />
-        ))}
-      </ul>
+      <EachMember members={members}>
+        {member => (
+          <>
+            <Hint>
+              {t('approvals.forFreight', {
+                freight: member.name,
+                stage: stage.name,
+              })}
+            </Hint>
+            <ul className={styles.list}>
+              {askedOf(member).map(item => (
+                <AskedGate
+                  key={item.id}
+                  {...props}
+                  {...member}
+                  asked={item}
+                  me={me.data}
+                />
+              ))}
+            </ul>
+          </>
+        )}
+      </EachMember>
       {me.loading && <Loading heights={[32]} />}
       {!me.data && me.error && (
         <Problem error={me.error} onRetry={me.refresh} />
@@ -75,11 +82,11 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
 }
 
 function AskedGate(
-  props: ApprovalsTabProps & {
-    asked: AskedApproval;
-    decision: Decision;
-    me: Me | undefined;
-  },
+  props: ApprovalsTabProps &
+    Member & {
+      asked: AskedApproval;
+      me: Me | undefined;
+    },
 ) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

@@ -8,13 +8,15 @@ import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
 import { canBreakGlass, isOpen, passingOf } from '../../lib/passing';
 import { Hint, ReasonForm, Section } from '../common';
+import { Member } from './EachMember';
 import styles from './StagePanel.module.css';
 
 export interface StageActionsProps {
   pipelineId: string;
   stage: BoardStage;
   decision: Decision | undefined;
-  /** What to call the freight. */
+  members: Member[];
+  /** What to call all of them. */
   name: string;
   onChanged(): void;
   onBreakGlass(): void;
@@ -23,7 +25,7 @@ export interface StageActionsProps {
 /** What the person may do about a stage, and about freight in it. */
 export function StageActions(props: StageActionsProps) {
   const t = useTexts();
-  const { stage, decision } = props;
+  const { stage, decision, members, name } = props;
   const { hold, clear, reject, override } = stage.permissions;
   const origins = stage.controlFlow
     ? []
@@ -33,10 +35,10 @@ export function StageActions(props: StageActionsProps) {
   const offers = decision && offersOf(decision);
   const any =
     (hold && origins.length > 0) ||
-    (offers &&
-      ((clear && offers.clear) ||
-        (reject && offers.reject) ||
-        (override && (offers.breakGlass || offers.notYet))));
+    members
+      .map(member => offersOf(member.decision))
+      .some(own => (clear && own.clear) || (reject && own.reject)) ||
+    (override && (offers?.breakGlass || offers?.notYet));
   if (!any) {
     return null;
   }
@@ -47,8 +49,30 @@ export function StageActions(props: StageActionsProps) {
           origins.map(origin => (
             <HoldForm key={origin} {...props} origin={origin} />
           ))}
-        {decision && offers && (
-          <FreightActions {...props} decision={decision} offers={offers} />
+        {members.map(member => (
+          <FreightActions
+            key={member.decision.freight}
+            {...props}
+            {...member}
+          />
+        ))}
+        {override && offers?.breakGlass && (
+          <Button
+            size="small"
+            variant="secondary"
+            aria-label={t('panel.breakGlassOf', {
+              stage: stage.name,
+              freight: name,
+            })}
+            onPress={props.onBreakGlass}
+          >
+            {t('panel.breakGlass')}
+          </Button>
+        )}
+        {override && offers?.notYet && (
+          <Hint>
+            {t('dialog.availabilityTitle')}. {t('dialog.availability')}
+          </Hint>
         )}
       </div>
     </Section>
@@ -74,13 +98,13 @@ function offersOf(decision: Decision): Offers {
   };
 }
 
-function FreightActions(
-  props: StageActionsProps & { decision: Decision; offers: Offers },
-) {
+function FreightActions(props: StageActionsProps & Member) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { pipelineId, stage, decision, offers, name } = props;
-  const { clear, reject, override } = stage.permissions;
+  const { pipelineId, stage, decision, name } = props;
+  const offers = offersOf(decision);
+  const inSet = props.members.length > 1;
+  const { clear, reject } = stage.permissions;
   const about = { stage: stage.name, freight: decision.freight };
   const names = { stage: stage.name, freight: name };
   // Another freight or stage is another form.
@@ -90,7 +114,7 @@ function FreightActions(
       {clear && offers.clear && (
         <ReasonForm
           key={`clear ${key}`}
-          label={t('panel.clear')}
+          label={inSet ? t('panel.clearOf', names) : t('panel.clear')}
           name={t('panel.clearOf', names)}
           help={t('panel.clearHelp')}
           confirm={t('panel.clearConfirm')}
@@ -104,7 +128,7 @@ function FreightActions(
       {reject && offers.reject && (
         <ReasonForm
           key={`reject ${key}`}
-          label={t('panel.reject')}
+          label={inSet ? t('panel.rejectOf', names) : t('panel.reject')}
           name={t('panel.rejectOf', names)}
           help={t('panel.rejectHelp')}
           confirm={t('panel.rejectConfirm')}
@@ -119,21 +143,6 @@ function FreightActions(
           }}
           onFailed={props.onChanged}
         />
-      )}
-      {override && offers.breakGlass && (
-        <Button
-          size="small"
-          variant="secondary"
-          aria-label={t('panel.breakGlassOf', names)}
-          onPress={props.onBreakGlass}
-        >
-          {t('panel.breakGlass')}
-        </Button>
-      )}
-      {override && offers.notYet && (
-        <Hint>
-          {t('dialog.availabilityTitle')}. {t('dialog.availability')}
-        </Hint>
       )}
     </>
   );

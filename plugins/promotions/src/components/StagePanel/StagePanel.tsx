@@ -14,7 +14,10 @@ import {
   Board,
   BoardStage,
   Decision,
+  jointDecision,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../../hooks/useBoard';
 import { useTexts } from '../../hooks/useTexts';
 import { stageStatus } from '../../lib/stageStatus';
@@ -91,16 +94,22 @@ function PanelBody(
   const version = useVersion();
   const { board, live, stage, onChanged } = props;
   const [answered, setAnswered] = useState<Decision>();
-  const decision = newer(props.decision, answered);
-  const freight = decision && live.freightById.get(decision.freight);
-  const about = {
-    pipelineId: board.pipeline.id,
-    stage,
-    decision,
-    freight,
-    name: decision ? version(freight, decision.freight) : '',
-    onChanged,
-  };
+  const decisions = props.decision
+    ? memberDecisions(props.decision).map(own => newer(own, answered))
+    : [];
+  const decision = props.decision && jointDecision(decisions);
+  const members = decisions
+    .map(own => {
+      const freight = live.freightById.get(own.freight);
+      const name =
+        freight && decisions.length > 1
+          ? memberName(freight)
+          : version(freight, own.freight);
+      return { decision: own, freight, name };
+    })
+    // They keep their places while people decide.
+    .sort((a, b) => a.name.localeCompare(b.name));
+  const about = { pipelineId: board.pipeline.id, stage, members, onChanged };
   const { status, tone } = stageStatus(stage);
   const view =
     VIEWS.find(name => name === (OLD_VIEWS[props.view ?? ''] ?? props.view)) ??
@@ -148,6 +157,8 @@ function PanelBody(
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
             {...about}
+            decision={decision}
+            name={members.map(({ name }) => name).join(', ')}
             rejectAll={board.permissions.reject}
             onBreakGlass={() =>
               decision && props.onBreakGlass(stage.name, decision.freight)
@@ -179,12 +190,8 @@ function PanelBody(
  * What an action has answered counts until the page hears something newer
  * about the same question.
  */
-function newer(
-  shown: Decision | undefined,
-  answered: Decision | undefined,
-): Decision | undefined {
+function newer(shown: Decision, answered: Decision | undefined): Decision {
   return answered &&
-    shown &&
     answered.stage === shown.stage &&
     answered.freight === shown.freight &&
     answered.at > shown.at

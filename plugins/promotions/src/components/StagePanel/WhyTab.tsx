@@ -3,7 +3,6 @@ import { Link } from '@backstage/ui';
 import {
   BoardStage,
   Decision,
-  FreightWithStatus,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
@@ -20,6 +19,7 @@ import {
   StatusBadge,
 } from '../common';
 import { DecisionTimes, RequirementList } from '../Decision';
+import { EachMember, Member } from './EachMember';
 import { HoldList } from './HoldList';
 import { RequirementActions, TakeBack } from './RequirementActions';
 import { StageActions } from './StageActions';
@@ -29,8 +29,8 @@ export interface WhyTabProps {
   pipelineId: string;
   stage: BoardStage;
   decision: Decision | undefined;
-  freight: FreightWithStatus | undefined;
-  /** What to call the freight. */
+  members: Member[];
+  /** What to call all of them. */
   name: string;
   /** The person may reject in the whole pipeline. */
   rejectAll: boolean;
@@ -57,9 +57,15 @@ export function WhyTab(props: WhyTabProps) {
             </Hint>
           </div>
           <DecisionTimes decision={decision} />
-          <ClearedBy {...props} />
-          <Failures {...props} />
-          <Requirements {...props} decision={decision} />
+          <EachMember members={props.members}>
+            {member => (
+              <>
+                <ClearedBy {...props} {...member} />
+                <Failures {...props} {...member} />
+                <Requirements {...props} {...member} />
+              </>
+            )}
+          </EachMember>
         </>
       ) : (
         <Hint>{t('panel.whyNothing')}</Hint>
@@ -70,7 +76,7 @@ export function WhyTab(props: WhyTabProps) {
 }
 
 /** Who has let the freight in past upstream and soak, and how to undo that. */
-function ClearedBy(props: WhyTabProps) {
+function ClearedBy(props: WhyTabProps & Member) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { pipelineId, stage, freight, name } = props;
@@ -107,7 +113,7 @@ function ClearedBy(props: WhyTabProps) {
 }
 
 /** What stands in the way comes first; what is met already is only counted. */
-function Requirements(props: WhyTabProps & { decision: Decision }) {
+function Requirements(props: WhyTabProps & Member) {
   const t = useTexts();
   const { decision } = props;
   const inTheWay = decision.requirements.filter(isOpen);
@@ -139,7 +145,7 @@ function Requirements(props: WhyTabProps & { decision: Decision }) {
 }
 
 /** That the freight has failed here before, and where to read more. */
-function Failures({ stage, freight }: WhyTabProps) {
+function Failures({ stage, freight }: WhyTabProps & Member) {
   const t = useTexts();
   const runHref = useRunHref();
   const failure = stage.failures?.find(it => it.freight === freight?.id);

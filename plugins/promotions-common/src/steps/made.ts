@@ -1,17 +1,9 @@
-import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-
-export interface StepCommit {
-  commit: string;
-  repository?: string;
-  branch?: string;
-  /** Its page. */
-  url?: string;
-}
-
-export interface StepChangeRequest {
-  number: string;
-  url: string;
-}
+import type {
+  MadeBySteps,
+  StepChangeRequest,
+  StepCommit,
+  StepRecord,
+} from '../model';
 
 const HASH = /^[0-9a-f]{40,64}$/;
 
@@ -19,6 +11,8 @@ const HASH = /^[0-9a-f]{40,64}$/;
  * The commits that steps have pushed: what their outputs call `commit`, each
  * once, with the repository and branch that the latest of them knows. Reading
  * a repository is not making a commit, so outputs of `git-clone` do not count.
+ *
+ * @public
  */
 export function stepCommits(steps: StepRecord[]): StepCommit[] {
   const commits = new Map<string, StepCommit>();
@@ -39,7 +33,7 @@ export function stepCommits(steps: StepRecord[]): StepCommit[] {
   return [...commits.values()];
 }
 
-/** The pull and merge requests that steps have opened or waited for, each once. */
+/** The pull and merge requests that steps have opened or waited for, each once. @public */
 export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
   const requests = new Map<string, StepChangeRequest>();
   for (const { output } of steps) {
@@ -50,6 +44,25 @@ export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
     }
   }
   return [...requests.values()];
+}
+
+/**
+ * What can be found on a forge: no commit that stayed in the work directory,
+ * and none that was there before. Undefined if that leaves nothing.
+ *
+ * @public
+ */
+export function madeBySteps(steps: StepRecord[]): MadeBySteps | undefined {
+  const left = steps.flatMap(step => step.left ?? []);
+  const commits = stepCommits(steps).filter(
+    ({ commit, repository, url }) =>
+      (repository ?? url) &&
+      !left.find(({ revision }) => revision === commit)?.unchanged,
+  );
+  const changeRequests = stepChangeRequests(steps);
+  return commits.length + changeRequests.length > 0
+    ? { commits, changeRequests }
+    : undefined;
 }
 
 function text(value: unknown): string | undefined {

@@ -1,0 +1,31 @@
+import { z } from 'zod';
+import { Fields, Schema, text } from './fields';
+
+/** @public */
+export const stepCommitFields = {
+  commit: text,
+  repository: text.optional(),
+  branch: text.optional(),
+  url: text.optional().describe('Its page.'),
+};
+
+/** A commit that a step says it made. @public */
+export type StepCommit = Fields<typeof stepCommitFields>;
+
+/** @public */
+export const stepChangeRequestFields = { number: text, url: text };
+
+/** A pull or merge request that a step opened or waited for. @public */
+export type StepChangeRequest = Fields<typeof stepChangeRequestFields>;
+
+/** What the steps of a promotion made in repositories. @public */
+export interface MadeBySteps {
+  commits: StepCommit[];
+  changeRequests: StepChangeRequest[];
+}
+
+/** @public */
+export const madeByStepsSchema: Schema<MadeBySteps> = z.object({
+  commits: z.array(z.object(stepCommitFields)),
+  changeRequests: z.array(z.object(stepChangeRequestFields)),
+});

@@ -1,0 +1,59 @@
+import { Text } from '@backstage/ui';
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
+import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../../hooks/useTexts';
+import { ChangesTable, CommitsFold, FilesFold } from '../Changes';
+import { Hint } from '../common';
+import rules from '../common/rules.module.css';
+import styles from './ApprovalsPage.module.css';
+
+/** All that will ship: the version that is asked about, and the rest of its set. */
+export function InboxChanges({ item }: { item: InboxItem }) {
+  const t = useTexts();
+  const { pipeline, stage, freight, promotion } = item;
+  const where = { pipelineId: pipeline.id, stage };
+  const others =
+    item.with?.map(member => member.freight.id) ??
+    // Backends of earlier versions name them only here.
+    promotion?.freight.filter(id => id !== freight.id) ??
+    [];
+  return (
+    <>
+      <div
+        role="group"
+        aria-label={t('inbox.changes')}
+        className={styles.scroll}
+      >
+        <ChangesTable from={item.replaces} to={freight} />
+      </div>
+      <CommitsFold {...where} freight={freight.id} />
+      {item.with?.map(({ freight: other, replaces }) => {
+        const title = t('inbox.shipsWith', { freight: memberName(other) });
+        return (
+          <div
+            key={other.id}
+            role="group"
+            aria-label={title}
+            className={rules.card}
+          >
+            <Text as="h4" variant="body-medium" weight="bold">
+              {title}
+            </Text>
+            <div className={styles.scroll}>
+              <ChangesTable from={replaces} to={other} />
+            </div>
+            <CommitsFold {...where} freight={other.id} />
+          </div>
+        );
+      })}
+      {others.length > 0 && <Hint>{t('dialog.togetherHint')}</Hint>}
+      <FilesFold
+        // The set of a policy changes when a newer member arrives.
+        key={others.join()}
+        {...where}
+        freight={freight.id}
+        with={others.length > 0 ? others : undefined}
+      />
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+import { within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard } from '../../__testUtils__/boards';
+import {
+  makeApprovalRequirement,
+  makeDecision,
+  makeFreight,
+  makePromotion,
+  makeRequirement,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { openPanel } from '../../__testUtils__/openPanel';
+
+const [image, chart] = ['calm-fox', 'new-chart'].map(alias =>
+  makeDecision('prod', alias, [
+    makeRequirement('soak', { status: 'Waiting', message: `${alias} soaks.` }),
+    makeApprovalRequirement(),
+  ]),
+);
+const next = { suggestion: { ...image, with: [chart] } };
+const waiting = {
+  suggestion: image,
+  queue: [
+    makePromotion('prod', 'calm-fox', {
+      phase: 'Pending',
+      freight: [image.freight, chart.freight],
+    }),
+  ],
+};
+
+function apiWith(stage: Partial<BoardStage>) {
+  const board = guardedBoard(stage);
+  board.freight = [
+    ...board.freight,
+    makeFreight('new-chart', '2.0.0', { origin: 'chart' }),
+  ];
+  const api = new FakePromotionsApi(board);
+  api.getDecisions = async (_, { freight }) => ({
+    at: image.at,
+    items: [image, chart].filter(own => own.freight === freight),
+  });
+  return api;
+}
+
+describe('the panel of a stage, about a set', () => {
+  it.each([
+    ['comes next', next, undefined],
+    ['comes next, with one chosen', next, chart.freight],
+    ['waits', waiting, undefined],
+    ['waits, with one chosen', waiting, chart.freight],
+  ])('says why for each member of one that %s', async (_, stage, freight) => {
+    const panel = await openPanel(apiWith(stage), 'prod', { freight });
+    expect(await panel.findByLabelText('chart 2.0.0')).toHaveTextContent(
+      'new-chart soaks.',
+    );
+    expect(panel.getByLabelText('app 6.6.0')).toHaveTextContent(
+      'calm-fox soaks.',
+    );
+  });
+
+  it('approves the member under whose name the button is', async () => {
+    const api = apiWith(next);
+    const approve = jest.spyOn(api, 'approve').mockResolvedValue(chart);
+    const panel = await openPanel(api, 'prod', { view: 'Approvals' });
+    const member = within(panel.getByLabelText('chart 2.0.0'));
+    await userEvent.click(await member.findByText('Approve'));
+    expect(approve.mock.lastCall?.[1].freight).toBe(chart.freight);
+  });
+});
