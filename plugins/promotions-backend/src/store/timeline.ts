@@ -20,7 +20,8 @@ import {
 import { NewTimelineEntry } from './Store';
 import { add } from './insertTogether';
 
-interface TimelineRow {
+/** @internal */
+export interface TimelineRow {
   id: string;
   pipeline_id: string;
   at: Millis;

@@ -10,7 +10,8 @@ import { compact, inBatches, Millis, optional, toIso, toMillis } from './rows';
 import { WHOLE_STAGE } from './tables/conditions';
 import { add } from './insertTogether';
 
-interface TransitionRow {
+/** @internal */
+export interface TransitionRow {
   id: string;
   pipeline_id: string;
   stage: string;

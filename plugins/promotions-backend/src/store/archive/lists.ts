@@ -8,19 +8,9 @@ import {
   toJson,
   toOptionalIso,
 } from '../rows';
+import type { TimelineRow } from '../timeline';
+import type { TransitionRow } from '../transitions';
 import { ArchiveRow, keepRecords, Moving } from './records';
-
-interface TimelineRow {
-  id: string;
-  stage: string | null;
-  at: Millis;
-  kind: string;
-  actor: string;
-  freight_id: string | null;
-  promotion_id: string | null;
-  message: string;
-  data: string | null;
-}
 
 /** Of each stage, and of what is about none, the newest stay. @internal */
 export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
@@ -73,20 +63,6 @@ export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
       data: fromOptionalJson(row.data),
     }),
   });
-}
-
-interface TransitionRow {
-  id: string;
-  stage: string;
-  target: string;
-  type: string;
-  old_status: string | null;
-  status: string;
-  reason: string | null;
-  message: string | null;
-  source: string;
-  freight_id: string | null;
-  at: Millis;
 }
 
 /** Of each condition the newest stay. @internal */
