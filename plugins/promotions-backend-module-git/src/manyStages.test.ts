@@ -110,16 +110,7 @@ const clientOf = ({ server }: TestBackend) =>
       getBaseUrl: async () =>
         `http://localhost:${server.port()}/api/promotions`,
     },
-    fetchApi: {
-      fetch: (input, init) =>
-        fetch(input, {
-          ...init,
-          headers: {
-            ...Object.fromEntries(new Headers(init?.headers)),
-            authorization: mockCredentials.user.header('user:default/ada'),
-          },
-        }),
-    },
+    token: async () => mockCredentials.user.token('user:default/ada'),
   });
 
 it('a dozen stages change neighbouring lines of one file at once, and all arrive', async () => {

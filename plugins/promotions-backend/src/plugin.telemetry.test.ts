@@ -1,21 +1,11 @@
-import {
-  coreServices,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
-import {
-  createMockDirectory,
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { createServiceFactory } from '@backstage/backend-plugin-api';
+import { createMockDirectory } from '@backstage/backend-test-utils';
 import { notificationService } from '@backstage/plugin-notifications-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { createHmac } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { promotionsPlugin } from './plugin';
+import { RunningBackend, startBackend } from './__testUtils__/startBackend';
+import { until } from './steps/__testUtils__/EngineWorld';
 import { TestServer } from './support/testServer';
 import { Collector, Measured } from './telemetry/__testUtils__/Collector';
 import { COUNTERS, GAUGES, HISTOGRAMS } from './telemetry/metrics';
@@ -26,7 +16,7 @@ const SECRET = 'a-secret-of-the-tests';
 const directory = createMockDirectory();
 const collector = new Collector();
 let server: TestServer;
-let backend: TestBackend;
+let backend: RunningBackend;
 let client: PromotionsClient;
 
 const document = () => `
@@ -65,75 +55,31 @@ beforeAll(async () => {
   server = await TestServer.start(({ path }) =>
     path === '/promotions.yaml' ? { body: document() } : {},
   );
-  const scheduler = mockServices.scheduler();
-  backend = await startTestBackend({
-    features: [
-      promotionsPlugin,
-      signals,
-      notifications,
-      createServiceFactory({
-        service: coreServices.scheduler,
-        deps: {},
-        factory: () => scheduler,
-      }),
-      catalogServiceMock.factory({
-        entities: [
+  backend = await startBackend({
+    component: {
+      name: 'podinfo',
+      documentUrl: `${server.url}/promotions.yaml`,
+      spec: { owner: 'group:default/team' },
+    },
+    features: [signals, notifications],
+    config: {
+      promotions: {
+        workingDirectory: directory.resolve('work'),
+        senders: [
+          { name: 'cluster', secrets: [SECRET] },
+          { name: 'argocd', format: 'argocd', ask: { url: server.url } },
+        ],
+        grants: [
           {
-            apiVersion: 'backstage.io/v1alpha1',
-            kind: 'Component',
-            metadata: {
-              name: 'podinfo',
-              namespace: 'default',
-              annotations: {
-                'promotions/pipeline-ref': `url:${server.url}/promotions.yaml`,
-              },
-            },
-            spec: { owner: 'group:default/team' },
+            name: 'local',
+            hosts: [{ host: server.host, allowLoopback: true }],
           },
         ],
-      }),
-      mockServices.rootConfig.factory({
-        data: {
-          app: { baseUrl: 'http://localhost:3000' },
-          backend: {
-            baseUrl: 'http://localhost:7007',
-            reading: { allow: [{ host: server.host }] },
-          },
-          promotions: {
-            workingDirectory: directory.resolve('work'),
-            senders: [
-              { name: 'cluster', secrets: [SECRET] },
-              { name: 'argocd', format: 'argocd', ask: { url: server.url } },
-            ],
-            grants: [
-              {
-                name: 'local',
-                hosts: [{ host: server.host, allowLoopback: true }],
-              },
-            ],
-          },
-        },
-      }),
-    ],
-  });
-  await scheduler.triggerTask('read-documents');
-  await scheduler.triggerTask('watch-pipelines');
-  client = new PromotionsClient({
-    discoveryApi: {
-      getBaseUrl: async () =>
-        `http://localhost:${backend.server.port()}/api/promotions`,
-    },
-    fetchApi: {
-      fetch: (input, init) =>
-        fetch(input, {
-          ...init,
-          headers: {
-            ...Object.fromEntries(new Headers(init?.headers)),
-            authorization: mockCredentials.user.header('user:default/ada'),
-          },
-        }),
+      },
     },
   });
+  await backend.scheduler.triggerTask('watch-pipelines');
+  client = backend.as('ada');
 });
 
 afterAll(async () => {
@@ -142,33 +88,19 @@ afterAll(async () => {
   await collector.uninstall();
 });
 
-async function until<T>(look: () => Promise<T | undefined | false>) {
-  for (let i = 0; i < 1_000; i++) {
-    const result = await look();
-    if (result) {
-      return result;
-    }
-    await sleep(50);
-  }
-  throw new Error('It did not happen.');
-}
-
 async function send(event: object, secret = SECRET): Promise<number> {
   const body = JSON.stringify(event);
-  const { status } = await fetch(
-    `http://localhost:${backend.server.port()}/api/promotions/events/deployments`,
-    {
-      method: 'POST',
-      headers: {
-        'content-type': 'application/json',
-        'x-promotions-sender': 'cluster',
-        'x-signature': `sha256=${createHmac('sha256', secret)
-          .update(body)
-          .digest('hex')}`,
-      },
-      body,
+  const { status } = await fetch(`${backend.url}/events/deployments`, {
+    method: 'POST',
+    headers: {
+      'content-type': 'application/json',
+      'x-promotions-sender': 'cluster',
+      'x-signature': `sha256=${createHmac('sha256', secret)
+        .update(body)
+        .digest('hex')}`,
     },
-  );
+    body,
+  });
   return status;
 }
 

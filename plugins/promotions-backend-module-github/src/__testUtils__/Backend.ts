@@ -36,16 +36,7 @@ export class RunningBackend {
         getBaseUrl: async () =>
           `http://localhost:${server.port()}/api/promotions`,
       },
-      fetchApi: {
-        fetch: (input, init) =>
-          fetch(input, {
-            ...init,
-            headers: {
-              ...Object.fromEntries(new Headers(init?.headers)),
-              authorization: mockCredentials.user.header('user:default/ada'),
-            },
-          }),
-      },
+      token: async () => mockCredentials.user.token('user:default/ada'),
     });
   }
 

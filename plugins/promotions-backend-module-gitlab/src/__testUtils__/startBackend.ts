@@ -81,13 +81,7 @@ export async function startBackend(
   const baseUrl = `http://localhost:${backend.server.port()}/api/promotions`;
   const client = new PromotionsClient({
     discoveryApi: { getBaseUrl: async () => baseUrl },
-    fetchApi: {
-      fetch: (input, init) => {
-        const headers = new Headers(init?.headers);
-        headers.set('authorization', mockCredentials.user.header());
-        return fetch(input, { ...init, headers });
-      },
-    },
+    token: async () => mockCredentials.user.token(),
   });
   const [pipeline] = (await client.listPipelines({})).items;
   return { client, events, pipeline, stop: () => backend.stop() };

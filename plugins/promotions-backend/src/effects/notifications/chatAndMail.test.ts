@@ -1,24 +1,12 @@
-import {
-  coreServices,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
-import {
-  createMockDirectory,
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { createMockDirectory } from '@backstage/backend-test-utils';
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
 // In this package's own list, its configuration would be required of every app.
 // eslint-disable-next-line @backstage/no-undeclared-imports
 import emailModule from '@backstage/plugin-notifications-backend-module-email';
-import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
-import { promotionsPlugin } from '../../plugin';
+import { RunningBackend, startBackend } from '../../__testUtils__/startBackend';
 import { until } from '../../steps/__testUtils__/EngineWorld';
 import { TestServer } from '../../support/testServer';
 
@@ -57,7 +45,7 @@ const smtp = new SMTPServer({
   },
 });
 let server: TestServer;
-let backend: TestBackend;
+let backend: RunningBackend;
 let decision: { pipeline: string; stage: string; freight: string };
 
 const posts = (channel: string): string[] =>
@@ -66,14 +54,6 @@ const posts = (channel: string): string[] =>
     .map(({ body }) => JSON.parse(body).text);
 const link = () =>
   `${APP}/promotions/approvals?${new URLSearchParams(decision)}`;
-const as = (user: string) =>
-  new PromotionsClient({
-    discoveryApi: {
-      getBaseUrl: async () =>
-        `http://localhost:${backend.server.port()}/api/promotions`,
-    },
-    token: async () => mockCredentials.user.token(`user:default/${user}`),
-  });
 
 beforeAll(async () => {
   await new Promise<void>(done => smtp.listen(0, '127.0.0.1', done));
@@ -83,71 +63,44 @@ beforeAll(async () => {
       ? { body: DOCUMENT }
       : { status: isDown ? 503 : 200 };
   });
-  const apiVersion = 'backstage.io/v1alpha1';
-  const annotations = {
-    'promotions/pipeline-ref': `url:${server.url}/shop.yaml`,
-  };
   const { port } = smtp.server.address() as AddressInfo;
-  const scheduler = mockServices.scheduler();
-  backend = await startTestBackend({
-    features: [
-      promotionsPlugin,
-      notificationsPlugin,
-      emailModule,
-      createServiceFactory({
-        service: coreServices.scheduler,
-        deps: {},
-        factory: () => scheduler,
-      }),
-      catalogServiceMock.factory({
-        entities: [
-          {
-            apiVersion,
-            kind: 'Component',
-            metadata: { name: 'shop', namespace: 'default', annotations },
-          },
-          {
-            apiVersion,
-            kind: 'User',
-            metadata: { name: 'rita', namespace: 'default' },
-            spec: { profile: { email: 'rita@example.com' } },
-          },
-        ],
-      }),
-      mockServices.rootConfig.factory({
-        data: {
-          app: { baseUrl: APP },
-          backend: {
-            baseUrl: 'http://localhost:7007',
-            reading: { allow: [{ host: server.host }] },
-          },
-          notifications: {
-            processors: {
-              email: {
-                sender: 'backstage@example.com',
-                transportConfig: {
-                  transport: 'smtp',
-                  hostname: '127.0.0.1',
-                  port,
-                },
-              },
+  backend = await startBackend({
+    component: { name: 'shop', documentUrl: `${server.url}/shop.yaml` },
+    people: [
+      {
+        apiVersion: 'backstage.io/v1alpha1',
+        kind: 'User',
+        metadata: { name: 'rita', namespace: 'default' },
+        spec: { profile: { email: 'rita@example.com' } },
+      },
+    ],
+    features: [notificationsPlugin, emailModule],
+    config: {
+      app: { baseUrl: APP },
+      notifications: {
+        processors: {
+          email: {
+            sender: 'backstage@example.com',
+            transportConfig: {
+              transport: 'smtp',
+              hostname: '127.0.0.1',
+              port,
             },
           },
-          promotions: {
-            workingDirectory: directory.resolve('work'),
-            environments: [{ name: 'staging' }, { name: 'production' }],
-            chat: Object.entries(CHANNELS).map(([name, filter]) => ({
-              name,
-              url: `${server.url}/${name}`,
-              ...filter,
-            })),
-          },
         },
-      }),
-    ],
+      },
+      promotions: {
+        workingDirectory: directory.resolve('work'),
+        environments: [{ name: 'staging' }, { name: 'production' }],
+        chat: Object.entries(CHANNELS).map(([name, filter]) => ({
+          name,
+          url: `${server.url}/${name}`,
+          ...filter,
+        })),
+      },
+    },
   });
-  await scheduler.triggerTask('read-documents');
-  const ada = as('ada');
+  const ada = backend.as('ada');
   const { id } = await until(
     async () =>
       (
@@ -198,7 +151,7 @@ describe('a request for approval', () => {
 
   it('is found in the inbox by the pipeline of its link', async () => {
     const inbox = async (pipeline: string) =>
-      (await as('rita').listInbox({ pipeline })).items;
+      (await backend.as('rita').listInbox({ pipeline })).items;
     expect(await inbox(decision.pipeline)).toMatchObject([
       { freight: { id: decision.freight } },
     ]);

@@ -34,7 +34,7 @@ export const UMA = person('uma');
 export async function until<T>(
   look: () => Promise<T | undefined | false>,
 ): Promise<T> {
-  for (let i = 0; i < 1_000; i++) {
+  for (let i = 0; i < 2_500; i++) {
     const result = await look();
     if (result) {
       return result;
