@@ -4,6 +4,7 @@ import {
   RELATION_PARENT_OF,
 } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
+import { ifInTime, inTime } from '../support/inTime';
 import type { CatalogPeopleOptions } from './people';
 
 /** A user or a group that there is. */
@@ -77,7 +78,7 @@ export class KnownPeople {
     if (this.#failedAt === undefined) {
       await loaded;
     } else {
-      await inTime(loaded, PATIENCE_MS).catch(() => {});
+      await ifInTime(PATIENCE_MS, loaded).catch(() => {});
     }
   }
 
@@ -102,12 +103,15 @@ export class KnownPeople {
     const { auth, catalog, logger, now, timeoutMs = TIMEOUT_MS } = this.options;
     const at = now().getTime();
     try {
+      const credentials = await auth.getOwnServiceCredentials();
       const { items } = await inTime(
-        catalog.getEntitiesByRefs(
-          { entityRefs: refs, fields: FIELDS },
-          { credentials: await auth.getOwnServiceCredentials() },
-        ),
         timeoutMs,
+        `No answer within ${timeoutMs} ms`,
+        () =>
+          catalog.getEntitiesByRefs(
+            { entityRefs: refs, fields: FIELDS },
+            { credentials },
+          ),
       );
       refs.forEach((ref, index) => {
         // Again at the end: what was asked for last goes last.
@@ -132,22 +136,6 @@ export class KnownPeople {
       }
       this.#entries.delete(ref);
     }
-  }
-}
-
-/** @throws Error when there is no answer within that time */
-async function inTime<T>(answer: Promise<T>, timeoutMs: number): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(
-      () => reject(new Error(`No answer within ${timeoutMs} ms`)),
-      timeoutMs,
-    );
-  });
-  try {
-    return await Promise.race([answer, late]);
-  } finally {
-    clearTimeout(timer);
   }
 }
 

@@ -1,6 +1,7 @@
 import { UrlReaderService } from '@backstage/backend-plugin-api';
 import { NotModifiedError } from '@backstage/errors';
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
+import { ifInTime } from '../support/inTime';
 import { messageOf } from '../support/messageOf';
 import { decodeText } from './decodeText';
 
@@ -30,23 +31,20 @@ export async function readDocument(
 ): Promise<DocumentReading> {
   const { name, etag, timeoutMs, maxBytes } = options;
   const timeout = new AbortController();
-  let timer: NodeJS.Timeout | undefined;
   try {
-    return await Promise.race([
+    const reading = await ifInTime(
+      timeoutMs,
       read(reader, url, { etag, maxBytes, signal: timeout.signal }),
-      new Promise<DocumentReading>(resolve => {
-        timer = setTimeout(() => {
-          timeout.abort();
-          resolve(
-            failed(
-              `${name} did not answer within ${
-                timeoutMs / 1000
-              } s. Check that it can be reached from here.`,
-            ),
-          );
-        }, timeoutMs);
-      }),
-    ]);
+    );
+    if (reading) {
+      return reading;
+    }
+    timeout.abort();
+    return failed(
+      `${name} did not answer within ${
+        timeoutMs / 1000
+      } s. Check that it can be reached from here.`,
+    );
   } catch (error) {
     if (
       error instanceof NotModifiedError ||
@@ -59,8 +57,6 @@ export async function readDocument(
         ? `There is no document at ${name}. Check the reference in the entity's annotation.`
         : `${name} cannot be read: ${messageOf(error)}`,
     );
-  } finally {
-    clearTimeout(timer);
   }
 }
 

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { Outbounds, stagesOf } from '../outbound';
+import { ifInTime, within } from '../support/inTime';
 import { messageOf } from '../support/messageOf';
 
 /** Repositories that are read at the same time. */
@@ -58,24 +59,13 @@ export class Comparer {
   /** Never throws. */
   async compare(compared: Compared): Promise<Comparison> {
     const { patienceMs = PATIENCE_MS } = this.options;
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<Comparison>(resolve => {
-      timer = setTimeout(
-        () =>
-          resolve({
-            message:
-              'The commits are still being read. Look again in a minute.',
-            unfinished: true,
-          }),
-        patienceMs,
-      );
-    });
     const found = this.#turn(() => this.#ask(compared));
-    try {
-      return await Promise.race([found, late]);
-    } finally {
-      clearTimeout(timer);
-    }
+    return (
+      (await ifInTime(patienceMs, found)) ?? {
+        message: 'The commits are still being read. Look again in a minute.',
+        unfinished: true,
+      }
+    );
   }
 
   async #ask({ snapshot, ...query }: Compared): Promise<Comparison> {
@@ -83,15 +73,14 @@ export class Comparer {
     const able = known().filter(history => history.compare);
     try {
       for (const history of able) {
-        const found = await history.compare!({
-          ...query,
-          outbound: outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
-          signal: AbortSignal.any([
-            this.#stopped.signal,
-            AbortSignal.timeout(timeoutMs),
-          ]),
-          logger,
+        const outbound = outboundFor(snapshot.entity, {
+          for: stagesOf(snapshot),
         });
+        const found = await within(
+          timeoutMs,
+          signal => history.compare!({ ...query, outbound, signal, logger }),
+          this.#stopped.signal,
+        );
         if (found) {
           return found;
         }

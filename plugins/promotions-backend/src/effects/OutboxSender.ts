@@ -4,7 +4,7 @@ import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../store/Store';
 import { Claim, Failure, idsOf, Settlements, toldOf } from './outboxParts';
-import { within } from './within';
+import { within } from '../support/inTime';
 
 /** What is done about what was written. Each may be done more than once. */
 export interface Effects {

@@ -9,7 +9,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { promotionLink } from '../effects/notifications/links';
-import { within } from '../effects/within';
+import { within } from '../support/inTime';
 import { Outbounds, stagesOf } from '../outbound';
 import {
   HeldStage,

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Outbounds, stagesOf } from '../outbound';
 import { Store } from '../store/Store';
+import { inTime } from '../support/inTime';
 
 /** Pipelines whose answers are remembered; who is forgotten is asked anew. */
 const MOST_PIPELINES = 10_000;
@@ -48,7 +49,7 @@ export class Histories {
       if (!this.#asking.has(key)) {
         const controller = new AbortController();
         this.#asking.set(key, controller);
-        void this.#ask(pipelineId, question, controller).finally(() =>
+        void this.#ask(pipelineId, question, controller.signal).finally(() =>
           this.#asking.delete(key),
         );
       }
@@ -62,15 +63,16 @@ export class Histories {
   async #ask(
     pipelineId: string,
     question: HistoryQuestion,
-    controller: AbortController,
+    stopped: AbortSignal,
   ): Promise<void> {
     const { logger, timeoutMs, answered } = this.options;
-    const timer = setTimeout(
-      () => controller.abort(new Error(`No answer within ${timeoutMs} ms.`)),
-      timeoutMs,
-    );
     try {
-      const held = await this.#find(pipelineId, question, controller.signal);
+      const held = await inTime(
+        timeoutMs,
+        `No answer within ${timeoutMs} ms.`,
+        signal => this.#find(pipelineId, question, signal),
+        stopped,
+      );
       this.#remember(pipelineId, question.commit, held);
       answered(pipelineId);
     } catch (error) {
@@ -79,8 +81,6 @@ export class Histories {
         `The history of the reported commit ${question.commit} could not be searched`,
         error as Error,
       );
-    } finally {
-      clearTimeout(timer);
     }
   }
 

@@ -1,5 +1,4 @@
-/** Milliseconds; of longer ones, Node's timers make one. */
-export const LONGEST_TIMER = 2 ** 31 - 1;
+import { LONGEST_TIMER } from '../support/inTime';
 
 /** What is to be done at about the same time is done together. */
 const LONGEST_MOMENT = 1_024;

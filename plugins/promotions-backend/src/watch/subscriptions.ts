@@ -15,7 +15,7 @@ import { createAllFreight } from '../engine/commands/createFreight';
 import { Mask } from '../engine/work/Mask';
 import { SubscriptionState } from '../store/Store';
 import { AskingPipeline } from './askSource';
-import { inTime } from './inTime';
+import { inTime } from '../support/inTime';
 import { masking } from './masking';
 import { withSourceCommits } from './sourceCommits';
 

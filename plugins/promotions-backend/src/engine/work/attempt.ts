@@ -1,3 +1,4 @@
+import { ifInTime, LONGEST_TIMER } from '../../support/inTime';
 import { Halt, haltOf } from './halt';
 import { resultOfError, StepAnswer } from './result';
 
@@ -15,9 +16,6 @@ export function hasFailed(outcome: AttemptOutcome): boolean {
     (outcome.result.status === 'Failed' || outcome.result.status === 'Errored')
   );
 }
-
-/** The longest that a timer can take, milliseconds. */
-const LONGEST_TIMER = 2 ** 31 - 1;
 
 /**
  * Runs a step once, until it answers, its time is over, or the pass has to
@@ -48,7 +46,7 @@ export async function runAttempt(
     }
     const reason = haltOf(halt);
     controller.abort(reason ?? new Error('The step timed out.'));
-    const last = await within(work, graceMs);
+    const last = await ifInTime(graceMs, work);
     if (first === 'timeout' || !reason) {
       return { kind: 'timedOut' };
     }
@@ -87,20 +85,4 @@ function interrupted(halt: AbortSignal, timeoutMs: number | undefined) {
     };
   });
   return { promise, cancel };
-}
-
-/** The result, if there is one in time. */
-async function within<T>(
-  work: Promise<T>,
-  milliseconds: number,
-): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>(resolve => {
-    timer = setTimeout(() => resolve(undefined), milliseconds);
-  });
-  try {
-    return await Promise.race([work, late]);
-  } finally {
-    clearTimeout(timer);
-  }
 }

@@ -1,6 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { abortable } from '../../support/abortable';
 
 /** A connection to PostgreSQL as its driver has it. */
 export interface ListenConnection {
@@ -157,15 +158,9 @@ export class Listener {
   async #inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
     const { timeoutMs = 5_000 } = this.options;
     const over = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
-    const late = new Promise<never>((_, reject) => {
-      over.addEventListener('abort', () => reject(over.reason), {
-        once: true,
-      });
-    });
     work.catch(() => undefined);
-    late.catch(() => undefined);
     over.throwIfAborted();
-    return Promise.race([work, late]);
+    return abortable(work, over);
   }
 
   /** Once for each time that it does not work. */
