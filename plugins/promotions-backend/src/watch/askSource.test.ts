@@ -86,3 +86,10 @@ it('a condition source keeps what it sends in other headers', async () => {
     report: { response: { body: `Bad: ${SECRET}` } },
   });
 });
+
+it('a gate decides on an answer that only begins like a secret', async () => {
+  const headers = { 'X-Api-Key': `${SECRET}-key` };
+  expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({
+    report: { response: { body: `Bad: ${SECRET}` } },
+  });
+});

@@ -13,7 +13,7 @@ import { Mask } from '../engine/work/Mask';
 import { parseLeft } from '../engine/work/reports';
 import { Outbounds, ReachedBy, stagesOf } from '../outbound';
 import { PipelineIdentity } from '../environments/Environments';
-import { inTime } from './inTime';
+import { inTime } from '../support/inTime';
 import { masking } from './masking';
 
 /** What asking a condition source needs of its surroundings. */
@@ -88,14 +88,14 @@ export async function askSource(
     const late = `There was no answer within ${timeout} ms.`;
     const said = await inTime(timeout, late, probe);
     // As JSON first, which refuses what contains itself.
-    const report = mask.json<ConditionReport | null>(
-      JSON.parse(JSON.stringify(said ?? null)),
-    );
+    const report = mask
+      .wholeOnly()
+      .json<ConditionReport | null>(JSON.parse(JSON.stringify(said ?? null)));
     return typeof report?.status === 'string'
       ? {
           report: {
             ...report,
-            ...words(report),
+            ...words(mask.json({ ...report, response: undefined })),
             left:
               report.left === undefined
                 ? undefined

@@ -22,7 +22,7 @@ export class Mask {
   readonly #values = new Set<string>();
   #forms: string[] = [];
 
-  constructor(values: Iterable<string>) {
+  constructor(values: Iterable<string>, private readonly isWholeOnly = false) {
     for (const value of values) {
       this.add(value);
     }
@@ -34,6 +34,11 @@ export class Mask {
       this.#values.add(value);
       this.#forms = [...new Set([...this.#forms, ...formsOf(value)])];
     }
+  }
+
+  /** For what rules decide on, where the beginning of a secret may be a word that counts. */
+  wholeOnly(): Mask {
+    return new Mask(this.#values, true);
   }
 
   text(text: string): string {
@@ -124,7 +129,11 @@ export class Mask {
 
   /** Where secrets stand, from the first to the last, without overlaps. */
   #ranges(text: string): Array<[number, number]> {
-    const found = this.#forms.flatMap(form => occurrences(text, form));
+    const found = this.#forms.flatMap(form =>
+      occurrences(text, form).filter(
+        ([start, end]) => !this.isWholeOnly || end - start === form.length,
+      ),
+    );
     const merged: Array<[number, number]> = [];
     for (const [start, end] of found.sort(([a], [b]) => a - b)) {
       const last = merged.at(-1);
