@@ -69,8 +69,8 @@ function answer(request: IncomingMessage, response: ServerResponse) {
     case '/elsewhere':
       redirect(`http://localhost:${port}/echo`);
       return;
-    case '/metadata':
-      redirect('http://169.254.169.254/latest/meta-data');
+    case '/link-local':
+      redirect('http://[fe80::1]/');
       return;
     case '/round':
       redirect('/round');
@@ -168,7 +168,7 @@ describe('a request', () => {
   it.each([
     ['127.0.0.1', /stands for the loopback address 127\.0\.0\.1/],
     ['::ffff:127.0.0.1', /stands for the loopback address/],
-    ['169.254.169.254', /stands for the link-local address/],
+    ['fe80::1', /stands for the link-local address/],
     ['0.0.0.0', /is never reached|which is never reached/],
   ])(
     'does not reach a granted name that stands for %s',
@@ -187,7 +187,7 @@ describe('a request', () => {
   );
 
   it('connects to the address that was checked, whatever the name stands for next', async () => {
-    const answers = [['127.0.0.1'], ['169.254.169.254']];
+    const answers = [['127.0.0.1'], ['fe80::1']];
     let looked = 0;
     const lookup: LookupAll = async name => {
       looked += 1;
@@ -321,7 +321,7 @@ describe('a request', () => {
 
   it.each([
     ['/elsewhere', /redirects to another address, which is not followed/],
-    ['/metadata', /redirects to another address, which is not followed/],
+    ['/link-local', /redirects to another address, which is not followed/],
     ['/round', /redirects more than 5 times/],
   ])('does not follow %s', async (path, message) => {
     expect(await refusal(local().fetch(`${base}${path}`, {}))).toMatch(message);
@@ -385,7 +385,7 @@ describe('a request', () => {
     ['file:///etc/passwd', /begins with https/],
     ['ftp://127.0.0.1/', /begins with https/],
     ['nothing', /is not one/],
-    ['http://127.0.0.1@169.254.169.254/', /name or password/],
+    ['http://127.0.0.1@[fe80::1]/', /name or password/],
     ['http://user:secret@127.0.0.1/', /name or password/],
     ['http://@127.0.0.1/', /name or password/],
     ['http://127.0.0.1\\@evil.example.com/', /backslashes/],
