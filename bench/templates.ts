@@ -66,6 +66,7 @@ async function measure(database: BenchDatabase): Promise<void> {
       .first('id'));
   try {
     await until(async () => (await isOn(1)) && isAtRest());
+    await until(async () => !(await knex('outbox').first('id')));
     const { id } = await knex('pipelines').first('id');
     for (const [what, version] of [
       ['out', 2],

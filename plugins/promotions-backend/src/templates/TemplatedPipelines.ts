@@ -6,6 +6,7 @@ import {
   PipelineSummary,
   TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { declaresPipelines } from '../catalog/entities';
 import {
   MadePipeline,
@@ -19,6 +20,11 @@ import { WakePace } from './WakePace';
 
 /** Pipelines of one transaction, which others may have to wait for. */
 const TOGETHER = 25;
+/**
+ * The pause between transactions. SQLite never has the process wait, so without
+ * it whatever needs many short turns, such as sending an event, would crawl.
+ */
+const REST_MS = 25;
 /** Entities that the catalog is asked for by name at once. */
 const ASKED = 500;
 
@@ -170,6 +176,7 @@ export class TemplatedPipelines {
           ),
         );
       }
+      await sleep(REST_MS);
     }
     await Promise.all(following);
   }
