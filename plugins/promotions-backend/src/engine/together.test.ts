@@ -114,7 +114,10 @@ describeEachDatabase('freight that goes together', databases => {
     await w.finish('dev');
     const next = await w.pair('2.0.0');
     const { seen } = toPromote(await w.situation());
-    await w.promote([app, await w.make('chart', '1.0.1')]);
+    await w.promote([await w.make('chart', '1.0.1')]);
+    await expect(w.promote(next, { replaces: app })).rejects.toThrow(
+      '1.0.1 is being promoted',
+    );
     await w.finish('dev');
     await expect(w.promote(next, { seen })).rejects.toThrow('1.0.1 now');
   });

@@ -95,7 +95,7 @@ function rowsOf(
  * once the entry was archived.
  */
 const SENT_ON: Readonly<Record<string, readonly string[]>> = {
-  'step.notified': ['to'],
+  'step.notified': ['to', 'set'],
   'step.published': ['payload'],
 };
 

@@ -54,7 +54,8 @@ export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
  */
 export function madeBySteps(steps: StepRecord[]): MadeBySteps | undefined {
   const left = steps.flatMap(step => step.left ?? []);
-  const commits = stepCommits(steps).filter(
+  const writing = steps.filter(({ uses }) => uses !== 'git-tag');
+  const commits = stepCommits(writing).filter(
     ({ commit, repository, url }) =>
       (repository ?? url) &&
       !left.find(({ revision }) => revision === commit)?.unchanged,

@@ -34,13 +34,16 @@ export function whyUnsettled(
  */
 export function assertReplaces(
   snapshot: PipelineSnapshot,
-  { origin, id: freight }: Freight,
+  { origin }: Freight,
+  members: Freight[],
   { stage, replaces }: CreatePromotionRequest,
 ): void {
   if (replaces === undefined) {
     return;
   }
-  const unsettled = whyUnsettled(snapshot, { stage, freight });
+  const unsettled = members
+    .map(({ id }) => whyUnsettled(snapshot, { stage, freight: id }))
+    .find(Boolean);
   if (unsettled) {
     throw new ConflictError(unsettled);
   }

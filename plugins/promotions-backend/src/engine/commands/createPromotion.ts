@@ -113,7 +113,12 @@ export async function createPromotion(
     assertActive(snapshot);
     assertNonePending(snapshot, stage.name, members);
     assertSeen(snapshot, members, request);
-    assertReplaces(snapshot, findFreight(snapshot, request.freight), request);
+    assertReplaces(
+      snapshot,
+      findFreight(snapshot, request.freight),
+      members,
+      request,
+    );
     assertAccepted(members, decision, request);
     return create({
       id: promotionId,

@@ -22,7 +22,7 @@ export const createPromotionFields = {
     .nullable()
     .optional()
     .describe(
-      'Refuse it unless this is what the stage runs of the same origin; null: unless it runs nothing. Also refuse it while other freight of the origin is being promoted there.',
+      'Refuse it unless this is what the stage runs of the same origin; null: unless it runs nothing. Also refuse it while other freight of the origin, or of one in `with`, is being promoted there.',
     ),
   seen: z
     .array(freightRef)

@@ -4,7 +4,6 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   Approval,
   Decision,
-  freightVersion,
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
@@ -12,6 +11,7 @@ import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { missingApprovals } from '../../lib/approvals';
 import { ActionError } from '../common';
+import { nameOf } from './nameOf';
 
 /** What the person has decided last, and how it stands since. */
 export interface Decided {
@@ -32,7 +32,7 @@ export function DecidedLine(props: {
   const { busy, error, run } = useAction();
   const [takenBack, setTakenBack] = useState(false);
   const { item, gate, choice, decision } = props.decided;
-  const names = { freight: freightVersion(item.freight), stage: item.stage };
+  const names = { freight: nameOf(item), stage: item.stage };
   const missing = missingApprovals(decision);
   const takeBack = async () => {
     const done = await run(() =>

@@ -3,11 +3,7 @@ import { parseEntityRef } from '@backstage/catalog-model';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { Card, CardBody, Link, Text } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
-import {
-  freightVersion,
-  InboxItem,
-} from '@promotions/backstage-plugin-promotions-common';
-import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -27,6 +23,7 @@ import { ApprovalDetails, DecisionTimes, RequirementList } from '../Decision';
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
 import rules from '../common/rules.module.css';
+import { nameOf } from './nameOf';
 import styles from './ApprovalsPage.module.css';
 
 export interface InboxCardProps {
@@ -97,11 +94,6 @@ export function InboxCard(props: InboxCardProps) {
       </CardBody>
     </Card>
   );
-}
-
-/** Members of a set often have the same version. */
-function nameOf(item: InboxItem): string {
-  return (item.with ? memberName : freightVersion)(item.freight);
 }
 
 /** What keeps the freight out beside the person's approval. */

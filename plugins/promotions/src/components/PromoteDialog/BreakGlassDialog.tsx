@@ -15,7 +15,6 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
-import { useSeen } from '../../hooks/useSeen';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';
 import { ActionError, Dialog, Loading, Problem } from '../common';
@@ -34,6 +33,8 @@ export interface BreakGlassDialogProps {
   current: Freight | undefined;
   /** Ids of freight of other origins that goes with it. */
   with?: string[];
+  /** Ids of what the person has seen the stage run. */
+  seen: string[];
   freightById: ReadonlyMap<string, Freight>;
   /** What the person has said already. */
   reason?: string;
@@ -65,7 +66,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     stage: stage.name,
     freight: freight.id,
     with: promote ? props.with : undefined,
-    seen: useSeen(stage, freight.id),
+    seen: props.seen,
     onDone: props.onDone,
   });
   const { decision, busy } = glass;

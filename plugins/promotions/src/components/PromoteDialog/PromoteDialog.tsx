@@ -13,7 +13,6 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { usePromote } from '../../hooks/usePromote';
-import { useSeen } from '../../hooks/useSeen';
 import { useTexts } from '../../hooks/useTexts';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/passing';
@@ -32,6 +31,8 @@ export interface PromoteDialogProps {
   current: Freight | undefined;
   /** Ids of freight of other origins that goes with it. */
   with?: string[];
+  /** Ids of what the person has seen the stage run. */
+  seen: string[];
   freightById: ReadonlyMap<string, Freight>;
   onWith(ids: string[] | undefined): void;
   onClose(): void;
@@ -51,7 +52,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     stage: stage.name,
     freight: freight.id,
     with: props.with,
-    seen: useSeen(stage, freight.id),
+    seen: props.seen,
     onDone: props.onDone,
   });
   const { offer, decision, steps, busy } = promote;

@@ -14,6 +14,7 @@ import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
 import { TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
+import { seenIn } from '../../lib/seen';
 import { companionsIn } from '../../lib/together';
 import { ActionError, Loading, Problem, useVersion } from '../common';
 import { EntityDelivery } from '../Delivery/Summary';
@@ -47,6 +48,8 @@ interface Offer {
   freight: string;
   /** Ids of freight of other origins that goes with it. */
   with?: string[];
+  /** What the stage ran when it was offered. */
+  ran: BoardStage['current'];
   breakGlass?: boolean;
   /** What the person has said already. */
   reason?: string;
@@ -67,7 +70,7 @@ export function PipelineView(props: PipelineViewProps) {
   const [offer, setOffer] = useState<Offer>();
   const [creating, setCreating] = useState(false);
   const [done, setDone] = useState<
-    Offer & { response: CreatePromotionResponse | undefined }
+    Omit<Offer, 'ran'> & { response: CreatePromotionResponse | undefined }
   >();
 
   const pipeline = board?.pipeline ?? props.pipeline;
@@ -110,6 +113,7 @@ export function PipelineView(props: PipelineViewProps) {
       stage: offered,
       freight: offeredFreight,
       with: offer.with,
+      seen: seenIn(offered, offer),
       freightById: live.freightById,
       current: currentOf(offered, offeredFreight.origin),
       onClose: () => setOffer(undefined),
@@ -164,6 +168,7 @@ export function PipelineView(props: PipelineViewProps) {
                 stage: stage.name,
                 freight,
                 with: companionsIn(stage.suggestion, freight),
+                ran: stage.current,
               })
             }
             onRollback={goBack}
@@ -207,7 +212,8 @@ export function PipelineView(props: PipelineViewProps) {
               setOffer({
                 stage,
                 freight,
-                with: companionsIn(open?.suggestion, freight),
+                with: companionsIn(panelDecision, freight),
+                ran: open?.current ?? [],
                 breakGlass: true,
               })
             }

@@ -155,7 +155,9 @@ function HoldForm(props: StageActionsProps & { origin: string }) {
   const about = { stage: stage.name, origin };
   return (
     <ReasonForm
-      label={t('panel.hold')}
+      label={
+        stage.requests.length > 1 ? t('panel.holdOf', about) : t('panel.hold')
+      }
       name={t('panel.holdOf', about)}
       help={t('panel.setHoldHelp')}
       confirm={t('panel.holdConfirm')}

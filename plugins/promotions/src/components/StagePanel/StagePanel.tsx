@@ -93,9 +93,11 @@ function PanelBody(
   const t = useTexts();
   const version = useVersion();
   const { board, live, stage, onChanged } = props;
-  const [answered, setAnswered] = useState<Decision>();
+  const [answered, setAnswered] = useState<Record<string, Decision>>({});
   const decisions = props.decision
-    ? memberDecisions(props.decision).map(own => newer(own, answered))
+    ? memberDecisions(props.decision).map(own =>
+        newer(own, answered[own.freight]),
+      )
     : [];
   const decision = props.decision && jointDecision(decisions);
   const members = decisions
@@ -166,7 +168,12 @@ function PanelBody(
           />
         </TabPanel>
         <TabPanel id="approvals" className={styles.panel}>
-          <ApprovalsTab {...about} onDecision={setAnswered} />
+          <ApprovalsTab
+            {...about}
+            onDecision={own =>
+              setAnswered(all => ({ ...all, [own.freight]: own }))
+            }
+          />
         </TabPanel>
         <TabPanel id="conditions" className={styles.panel}>
           <ConditionsTab pipelineId={board.pipeline.id} stage={stage} />
@@ -191,10 +198,7 @@ function PanelBody(
  * about the same question.
  */
 function newer(shown: Decision, answered: Decision | undefined): Decision {
-  return answered &&
-    answered.stage === shown.stage &&
-    answered.freight === shown.freight &&
-    answered.at > shown.at
+  return answered && answered.stage === shown.stage && answered.at > shown.at
     ? answered
     : shown;
 }

@@ -1,4 +1,4 @@
-import { within } from '@testing-library/react';
+import { waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
@@ -8,13 +8,14 @@ import {
   makeFreight,
   makePromotion,
   makeRequirement,
+  permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 
 const [image, chart] = ['calm-fox', 'new-chart'].map(alias =>
   makeDecision('prod', alias, [
-    makeRequirement('soak', { status: 'Waiting', message: `${alias} soaks.` }),
+    makeRequirement('wait', { status: 'Waiting', message: `${alias} waits.` }),
     makeApprovalRequirement(),
   ]),
 );
@@ -52,10 +53,25 @@ describe('the panel of a stage, about a set', () => {
   ])('says why for each member of one that %s', async (_, stage, freight) => {
     const panel = await openPanel(apiWith(stage), 'prod', { freight });
     expect(await panel.findByLabelText('chart 2.0.0')).toHaveTextContent(
-      'new-chart soaks.',
+      'new-chart waits.',
     );
     expect(panel.getByLabelText('app 6.6.0')).toHaveTextContent(
-      'calm-fox soaks.',
+      'calm-fox waits.',
+    );
+  });
+
+  it('overrides rules for the set that waits', async () => {
+    const api = apiWith({
+      ...waiting,
+      permissions: permissions('promote', 'override'),
+    });
+    const create = jest.spyOn(api, 'createPromotion');
+    const panel = await openPanel(api, 'prod');
+    await userEvent.click(
+      await panel.findByRole('button', { name: /^Override rules for .*chart/ }),
+    );
+    await waitFor(() =>
+      expect(create.mock.lastCall?.[1].with).toEqual([chart.freight]),
     );
   });
 
