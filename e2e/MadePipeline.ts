@@ -41,6 +41,7 @@ export class MadePipeline {
     demo: Demo,
     name: string,
     stages: object[],
+    origins = ['app'],
   ): Promise<MadePipeline> {
     const known = await demo.api(
       'rita',
@@ -66,7 +67,7 @@ export class MadePipeline {
       apiVersion: 'promotions/v1alpha1',
       kind: 'Pipeline',
       metadata: { name },
-      spec: { origins: [{ name: 'app' }], stages },
+      spec: { origins: origins.map(origin => ({ name: origin })), stages },
     };
     await withClone(demo, REPOSITORY, async clone => {
       await clone.write(`${name}.yaml`, JSON.stringify(entity));
@@ -87,24 +88,36 @@ export class MadePipeline {
   }
 
   /** Gives the id of the freight. */
-  async addVersion(version: string, ...more: object[]): Promise<string> {
-    const artifacts = [{ kind: 'generic', name: 'app', version }, ...more];
+  addVersion(version: string, ...more: object[]): Promise<string> {
+    return this.addVersionOf('app', version, ...more);
+  }
+
+  async addVersionOf(
+    origin: string,
+    version: string,
+    ...more: object[]
+  ): Promise<string> {
+    const artifacts = [{ kind: 'generic', name: origin, version }, ...more];
     const { id } = await accepted<{ id: string }>(
       this.demo,
       'rita',
       `/pipelines/${this.id}/freight`,
-      { body: { artifacts } },
+      { body: { origin, artifacts } },
     );
     return id;
   }
 
   /** Gives the id of the promotion, which waits if it has to. */
-  async promote(freight: string, stage: string): Promise<string> {
+  async promote(
+    freight: string,
+    stage: string,
+    others?: string[],
+  ): Promise<string> {
     const { promotion } = await accepted<{ promotion: { id: string } }>(
       this.demo,
       'rolf',
       `/pipelines/${this.id}/promotions`,
-      { body: { stage, freight, request: true } },
+      { body: { stage, freight, with: others, request: true } },
     );
     return promotion.id;
   }

@@ -17,6 +17,7 @@ import { refused } from './refused';
 import { registry } from './registry';
 import { tasks } from './tasks';
 import { templates } from './templates';
+import { together } from './together';
 
 /** In the order in which they run; each leaves the demo fit for the next. */
 export const scenarios: Scenario[] = [
@@ -38,6 +39,7 @@ export const scenarios: Scenario[] = [
   // The document of newsletter has no errors from then on.
   ...byEitherInput(lastMonth),
   ...templates,
+  together,
   ...crashes,
   // The backend serves another app from then on.
   ...legacy,

@@ -2,6 +2,7 @@ import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
 import { pageScreens } from './pages';
 import { Screen } from './Screen';
+import { setScreens } from './sets';
 import { stateScreens } from './states';
 
 /** All that people can see: for the pictures, and for the test of accessibility. */
@@ -10,4 +11,5 @@ export const screens: Screen[] = [
   ...entityScreens,
   ...pageScreens,
   ...extremeScreens,
+  ...setScreens,
 ];

@@ -1,0 +1,32 @@
+import { appAndChart } from '../appAndChart';
+import { scene } from './scenes';
+import { DIALOG, press, Screen, tabOf } from './Screen';
+
+const TAB = tabOf('warehouse');
+
+/** The set waits for europe, and could be requested for asia. */
+const waiting = scene(async demo => {
+  const { pipeline, app, chart } = await appAndChart(demo, 'warehouse');
+  await pipeline.promote(app, 'europe', [chart]);
+});
+
+/** Versions of several origins that go together. */
+export const setScreens: Screen[] = [
+  { name: 'set tab', path: waiting(TAB), ready: '[data-stage]' },
+  {
+    name: 'set dialog',
+    path: waiting(TAB),
+    act: press(/^Request .+ for asia/),
+    ready: `${DIALOG} >> text=Steps that will run`,
+  },
+  ...['why', 'approvals'].map(view => ({
+    name: `set panel ${view}`,
+    path: waiting(`${TAB}?stage=europe&view=${view}`),
+    ready: 'text=These versions go together',
+  })),
+  {
+    name: 'set inbox',
+    path: waiting('/promotions/approvals'),
+    ready: 'text=Ships together with',
+  },
+];
