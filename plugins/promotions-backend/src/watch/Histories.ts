@@ -109,6 +109,7 @@ export class Histories {
           signal,
           logger,
         };
+        signal.throwIfAborted();
         held.push(...(await history.held(query).catch(unlessTerminal)));
       }
     }

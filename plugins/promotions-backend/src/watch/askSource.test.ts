@@ -87,9 +87,12 @@ it('a condition source keeps what it sends in other headers', async () => {
   });
 });
 
-it('a gate decides on an answer that only begins like a secret', async () => {
-  const headers = { 'X-Api-Key': `${SECRET}-key` };
+it.each([
+  ['keeps a word that a secret begins with', SECRET.slice(0, 10), SECRET],
+  ['hides most of a secret', SECRET, '***'],
+])('the answer that gates decide on %s', async (_, beginning, shown) => {
+  const headers = { 'X-Api-Key': `${beginning}.key` };
   expect(await ask(httpConditionSource.probe, { url, headers })).toMatchObject({
-    report: { response: { body: `Bad: ${SECRET}` } },
+    report: { response: { body: `Bad: ${shown}` } },
   });
 });

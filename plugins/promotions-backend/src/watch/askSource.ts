@@ -89,7 +89,7 @@ export async function askSource(
     const said = await inTime(timeout, late, probe);
     // As JSON first, which refuses what contains itself.
     const report = mask
-      .wholeOnly()
+      .sparingWords()
       .json<ConditionReport | null>(JSON.parse(JSON.stringify(said ?? null)));
     return typeof report?.status === 'string'
       ? {

@@ -12,6 +12,7 @@ const MASK = '***';
 const MAX_DEPTH = 100;
 /** Shorter beginnings of a form could be anything. */
 const SHORTEST_HEAD = 8;
+const LONGER_THAN_A_WORD = 20;
 
 /**
  * Replaces secrets by `***` in what leaves a step or a source, in every form in
@@ -22,7 +23,10 @@ export class Mask {
   readonly #values = new Set<string>();
   #forms: string[] = [];
 
-  constructor(values: Iterable<string>, private readonly isWholeOnly = false) {
+  constructor(
+    values: Iterable<string>,
+    private readonly shortestHead = SHORTEST_HEAD,
+  ) {
     for (const value of values) {
       this.add(value);
     }
@@ -37,8 +41,8 @@ export class Mask {
   }
 
   /** For what rules decide on, where the beginning of a secret may be a word that counts. */
-  wholeOnly(): Mask {
-    return new Mask(this.#values, true);
+  sparingWords(): Mask {
+    return new Mask(this.#values, LONGER_THAN_A_WORD);
   }
 
   text(text: string): string {
@@ -130,9 +134,7 @@ export class Mask {
   /** Where secrets stand, from the first to the last, without overlaps. */
   #ranges(text: string): Array<[number, number]> {
     const found = this.#forms.flatMap(form =>
-      occurrences(text, form).filter(
-        ([start, end]) => !this.isWholeOnly || end - start === form.length,
-      ),
+      occurrences(text, form, this.shortestHead),
     );
     const merged: Array<[number, number]> = [];
     for (const [start, end] of found.sort(([a], [b]) => a - b)) {
@@ -147,8 +149,12 @@ export class Mask {
   }
 }
 
-function occurrences(text: string, form: string): Array<[number, number]> {
-  const head = Math.max(SHORTEST_HEAD, Math.ceil(form.length / 2));
+function occurrences(
+  text: string,
+  form: string,
+  shortestHead: number,
+): Array<[number, number]> {
+  const head = Math.max(shortestHead, Math.ceil(form.length / 2));
   const beginning = form.slice(0, head);
   const found: Array<[number, number]> = [];
   let start = text.indexOf(beginning);
