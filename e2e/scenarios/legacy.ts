@@ -29,6 +29,9 @@ export const legacy: Scenario[] = [
       await link('Handbook').waitFor();
       await rita.page.getByRole('checkbox', { name: 'Has a pipeline' }).check();
       await link('Handbook').waitFor({ state: 'detached' });
+      // Other scenarios add components, which may push it off the first page.
+      await rita.page.getByPlaceholder(/^(Filter|Search)$/).fill('podinfo');
+      await link('Billing').waitFor({ state: 'detached' });
       await link('Podinfo').click();
       await rita.page.getByRole('tab', { name: 'Promotions' }).click();
       await rita.promote('staging', 'It looks good.');
