@@ -8,9 +8,7 @@ import { Versions } from '../Versions';
 /** Opens the dialog; what it gives confirms it, and reads the notice. */
 async function readyToPromote(someone: Person) {
   await someone.openPromotions('podinfo');
-  const button = someone.promoteButton('staging');
-  await waitUntilEnabled(button);
-  await button.click();
+  await someone.press(someone.promoteButton('staging'));
   const { page } = someone;
   const confirm = page
     .getByRole('dialog')

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { toError } from '@backstage/errors';
 import { useApi } from '@backstage/core-plugin-api';
 import {
@@ -65,49 +65,36 @@ export function useBreakGlass(options: {
   });
   const { refresh } = asked;
 
-  const submit = useCallback<BreakGlass['submit']>(
-    async ({ gates, reason, expiresAt }) => {
-      const about = { stage, freight, reason };
-      setBusy(true);
-      setError(undefined);
-      setRefusal(undefined);
-      try {
-        if (expiresAt) {
-          await api.overrideGates(pipelineId, { ...about, gates, expiresAt });
-          onDone(undefined);
-        } else {
-          onDone(
-            await api.createPromotion(
-              pipelineId,
-              // It waits for what is left to people and time, as a check that
-              // was not asked before may need a moment.
-              { ...about, with: others, seen, override: gates, request: true },
-              { idempotencyKey },
-            ),
-          );
-        }
-      } catch (e) {
-        if (isRefusal(e)) {
-          setRefusal(e.decision);
-        } else {
-          setError(toError(e));
-        }
-        setBusy(false);
-        refresh();
+  const submit: BreakGlass['submit'] = async ({ gates, reason, expiresAt }) => {
+    const about = { stage, freight, reason };
+    setBusy(true);
+    setError(undefined);
+    setRefusal(undefined);
+    try {
+      if (expiresAt) {
+        await api.overrideGates(pipelineId, { ...about, gates, expiresAt });
+        onDone(undefined);
+      } else {
+        onDone(
+          await api.createPromotion(
+            pipelineId,
+            // It waits for what is left to people and time, as a check that
+            // was not asked before may need a moment.
+            { ...about, with: others, seen, override: gates, request: true },
+            { idempotencyKey },
+          ),
+        );
       }
-    },
-    [
-      api,
-      pipelineId,
-      stage,
-      freight,
-      others,
-      seen,
-      idempotencyKey,
-      onDone,
-      refresh,
-    ],
-  );
+    } catch (e) {
+      if (isRefusal(e)) {
+        setRefusal(e.decision);
+      } else {
+        setError(toError(e));
+      }
+      setBusy(false);
+      refresh();
+    }
+  };
 
   const { data } = asked;
   return {

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { toError } from '@backstage/errors';
 import { useApi } from '@backstage/core-plugin-api';
 import {
@@ -92,49 +92,36 @@ export function usePromote(options: {
     };
   }, [api, pipelineId, stage, freight, others]);
 
-  const submit = useCallback(
-    async (reason: string) => {
-      setBusy(true);
-      setError(undefined);
-      setChanged(false);
-      try {
-        onDone(
-          await api.createPromotion(
-            pipelineId,
-            {
-              stage,
-              freight,
-              with: others,
-              seen,
-              reason: reason.trim() || undefined,
-              // Who wants it to go at once hears when it cannot any more.
-              ...(offer === 'request' && { request: true }),
-            },
-            { idempotencyKey },
-          ),
-        );
-      } catch (e) {
-        if (isRefusal(e)) {
-          setDecision(e.decision);
-          setChanged(true);
-        } else {
-          setError(toError(e));
-        }
-        setBusy(false);
+  const submit = async (reason: string) => {
+    setBusy(true);
+    setError(undefined);
+    setChanged(false);
+    try {
+      onDone(
+        await api.createPromotion(
+          pipelineId,
+          {
+            stage,
+            freight,
+            with: others,
+            seen,
+            reason: reason.trim() || undefined,
+            // Who wants it to go at once hears when it cannot any more.
+            ...(offer === 'request' && { request: true }),
+          },
+          { idempotencyKey },
+        ),
+      );
+    } catch (e) {
+      if (isRefusal(e)) {
+        setDecision(e.decision);
+        setChanged(true);
+      } else {
+        setError(toError(e));
       }
-    },
-    [
-      api,
-      pipelineId,
-      stage,
-      freight,
-      others,
-      seen,
-      offer,
-      idempotencyKey,
-      onDone,
-    ],
-  );
+      setBusy(false);
+    }
+  };
 
   return { decision, steps, offer, changed, error, busy, submit };
 }

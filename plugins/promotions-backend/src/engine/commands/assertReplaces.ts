@@ -7,17 +7,20 @@ import {
 import { versionIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import { stageHasChanged } from './unseen';
 
-/** Why it is not known what a promotion of the freight would replace. */
+/** Why it is not known what a promotion of the members would replace. */
 export function whyUnsettled(
   snapshot: PipelineSnapshot,
-  { stage, freight }: { stage: string; freight: string },
+  stage: string,
+  members: string[],
 ): string | undefined {
   const originOf = (id: string) =>
     snapshot.freight.find(it => it.id === id)?.origin;
-  const coming = snapshot.promotions
+  const running = snapshot.promotions
     .filter(it => it.stage === stage && it.phase === 'Running')
-    .flatMap(it => it.freight)
-    .find(id => originOf(id) === originOf(freight));
+    .flatMap(it => it.freight);
+  const [coming] = members.flatMap(member =>
+    running.filter(id => originOf(id) === originOf(member)),
+  );
   return (
     coming &&
     `${versionIn(
@@ -41,9 +44,11 @@ export function assertReplaces(
   if (replaces === undefined) {
     return;
   }
-  const unsettled = members
-    .map(({ id }) => whyUnsettled(snapshot, { stage, freight: id }))
-    .find(Boolean);
+  const unsettled = whyUnsettled(
+    snapshot,
+    stage,
+    members.map(({ id }) => id),
+  );
   if (unsettled) {
     throw new ConflictError(unsettled);
   }

@@ -125,9 +125,11 @@ export function nothing({ stage }: Situation, message: string): Proposal {
 }
 
 export function promotion(here: Situation, decision: Decision): Proposal {
-  const message = memberDecisions(decision)
-    .map(own => whyUnsettled(here.snapshot, own))
-    .find(Boolean);
+  const message = whyUnsettled(
+    here.snapshot,
+    decision.stage,
+    memberDecisions(decision).map(own => own.freight),
+  );
   return {
     ...change(here, decision),
     ...(openPromotion(here.snapshot, decision)
