@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { importScript } from '../e2e/Demo';
 import { freePorts } from '../faults/lib/ports';
 import { AppKind } from './apps';
 import { PastRegistry } from './PastRegistry';
@@ -88,11 +89,22 @@ export class NewApp {
 
   /** Runs commands as people type them, in the root folder of the app. */
   async shell(commands: string): Promise<void> {
-    await execute('bash', ['-euo', 'pipefail', '-c', commands], {
-      cwd: this.folder,
-      env: { ...process.env, ...ENVIRONMENT },
-      maxBuffer: 2 ** 28,
-    });
+    const { runDownloading } = await importScript(
+      'scripts/lib/runDownloading.mjs',
+    );
+    const lines: string[] = [];
+    const succeeded = await runDownloading(
+      'bash',
+      ['-euo', 'pipefail', '-c', commands],
+      {
+        cwd: this.folder,
+        env: { ...process.env, ...ENVIRONMENT },
+        print: (line: string) => lines.push(line),
+      },
+    );
+    if (!succeeded) {
+      throw new Error(['Failed:', commands, ...lines.slice(-60)].join('\n'));
+    }
   }
 
   start(): void {

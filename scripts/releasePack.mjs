@@ -22,7 +22,7 @@ const { values, positionals } = parseArgs({
 const target = resolve(positionals[0] ?? fromRoot('release'));
 
 await withTools();
-ensureInstalled();
+await ensureInstalled();
 const repository = repositoryOf(values.repository);
 
 run(['tsc']);

@@ -15,7 +15,7 @@ import { rememberTools, withTools } from './lib/tools.mjs';
 
 await ensurePortsAreFree(processes);
 await withTools();
-ensureInstalled();
+await ensureInstalled();
 rememberTools();
 ensureAppBundle();
 

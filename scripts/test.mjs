@@ -18,7 +18,7 @@ if (unknown.length > 0) {
 }
 
 await withTools();
-ensureInstalled();
+await ensureInstalled();
 rememberTools();
 
 const chosen =

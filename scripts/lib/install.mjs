@@ -1,12 +1,12 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fromRoot, root } from './root.mjs';
+import { runDownloading } from './runDownloading.mjs';
 import { hashOf, isDone, markDone, markUndone } from './stamps.mjs';
 
 const STAMP = 'install';
 
 /** Installs the dependencies as locked, unless that has been done. */
-export function ensureInstalled() {
+export async function ensureInstalled() {
   const hash = hashOf(whatDecides());
   if (existsSync(fromRoot('node_modules/.yarn-state.yml'))) {
     if (isDone(STAMP, hash)) {
@@ -15,12 +15,12 @@ export function ensureInstalled() {
   }
   console.log('Installing dependencies ...');
   markUndone(STAMP);
-  const yarn = spawnSync('yarn', ['install', '--immutable'], {
+  const installed = await runDownloading('yarn', ['install', '--immutable'], {
     cwd: root,
     shell: process.platform === 'win32',
-    stdio: ['ignore', 'inherit', 'inherit'],
+    print: console.log,
   });
-  if (yarn.status !== 0) {
+  if (!installed) {
     console.error('The dependencies could not be installed.');
     process.exit(1);
   }

@@ -84,6 +84,10 @@ const all = [
     ],
   },
   {
+    name: 'scripts',
+    args: ['--test', 'scripts/lib/*.test.mjs'],
+  },
+  {
     name: 'unit',
     args: [
       backstageCli,
