@@ -2,6 +2,16 @@ export interface Config {
   promotions?: {
     kubernetes?: {
       /**
+       * Custom auth providers with which clusters may be called. Unless the
+       * provider gives a token, the cluster gets the Backstage token of
+       * Promotions, which opens the proxy to all clusters. Default: none.
+       */
+      customAuth?: Array<{
+        authProvider: string;
+        /** Their names, with the wildcards * and ?. */
+        clusters: string[];
+      }>;
+      /**
        * What the Jobs of `kubernetes-job` may use of their namespace, for all
        * pipelines with a grant of it. All names take the wildcards * and ?.
        */
@@ -11,8 +21,12 @@ export interface Config {
         namespaces: string[];
         /** For `serviceAccount`. Default: none. */
         serviceAccounts?: string[];
-        /** Names of Secrets for `envFromSecrets`. Default: none. */
+        /** Names of Secrets for `envFromSecrets` and `volumes`. Default: none. */
         secrets?: string[];
+        /** Names of ConfigMaps for `volumes`. Default: none. */
+        configMaps?: string[];
+        /** Keys of the taints that Jobs may tolerate. Default: none. */
+        tolerations?: string[];
       }>;
     };
   };

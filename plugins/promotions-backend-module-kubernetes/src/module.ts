@@ -5,7 +5,7 @@ import {
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
-import { Clusters } from './cluster';
+import { Clusters, readCustomAuth } from './cluster';
 import { readAllowances } from './jobs/allowances';
 import { kubernetesJob } from './jobs/kubernetesJob';
 import { fluxCondition } from './flux/condition';
@@ -32,7 +32,7 @@ export const promotionsModuleKubernetes = createBackendModule({
         promotions: promotionsExtensionPoint,
       },
       async init({ auth, config, discovery, lifecycle, logger, promotions }) {
-        const clusters = new Clusters({ auth, discovery });
+        const clusters = new Clusters({ auth, discovery }, readCustomAuth(config));
         promotions.addConditionSource(workloadSource(clusters));
 
         const watches = new Watches(clusters, logger);

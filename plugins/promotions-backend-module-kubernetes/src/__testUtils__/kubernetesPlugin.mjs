@@ -10,6 +10,39 @@ const {
   mockServices,
   startTestBackend,
 } = require('@backstage/backend-test-utils');
+const { createBackendModule } = require('@backstage/backend-plugin-api');
+const {
+  kubernetesAuthStrategyExtensionPoint,
+} = require('@backstage/plugin-kubernetes-node');
+const kubernetes = require('@backstage/plugin-kubernetes-backend');
+
+const CUSTOM = {
+  certificate: { type: 'x509 client certificate', cert: '', key: '' },
+  nothing: { type: 'anonymous' },
+  vault: { type: 'bearer token', token: 'of-the-vault' },
+};
+
+const customProviders = createBackendModule({
+  pluginId: 'kubernetes',
+  moduleId: 'custom-providers',
+  register: reg =>
+    reg.registerInit({
+      deps: { strategies: kubernetesAuthStrategyExtensionPoint },
+      async init({ strategies }) {
+        // With the first custom one, the plugin drops its own.
+        strategies.addAuthStrategy('serviceAccount', new kubernetes.ServiceAccountStrategy());
+        strategies.addAuthStrategy('aks', new kubernetes.AksStrategy());
+        strategies.addAuthStrategy('localKubectlProxy', new kubernetes.AnonymousStrategy());
+        for (const [name, credential] of Object.entries(CUSTOM)) {
+          strategies.addAuthStrategy(name, {
+            getCredential: async () => credential,
+            validateCluster: () => [],
+            presentAuthMetadata: () => ({}),
+          });
+        }
+      },
+    }),
+});
 
 const { values } = parseArgs({ strict: false });
 
@@ -18,7 +51,8 @@ process.on('uncaughtException', error => console.error(error));
 
 const { server } = await startTestBackend({
   features: [
-    require('@backstage/plugin-kubernetes-backend').default,
+    kubernetes.default,
+    customProviders,
     mockServices.rootConfig.factory({
       data: { kubernetes: JSON.parse(values.config) },
     }),

@@ -3,7 +3,7 @@ import {
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { AuthProviders } from './AuthProviders';
+import { AuthProviders, CustomAuth } from './AuthProviders';
 import { Cluster } from './Cluster';
 import { ProxyServices } from './proxy';
 
@@ -11,8 +11,8 @@ import { ProxyServices } from './proxy';
 export class Clusters {
   private readonly services: ProxyServices & { providers: AuthProviders };
 
-  constructor(services: ProxyServices) {
-    this.services = { ...services, providers: new AuthProviders() };
+  constructor(services: ProxyServices, customAuth: CustomAuth = []) {
+    this.services = { ...services, providers: new AuthProviders(customAuth) };
   }
 
   /** @throws TerminalError unless the stage may reach the place */

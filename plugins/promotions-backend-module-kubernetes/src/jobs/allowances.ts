@@ -1,40 +1,33 @@
 import { Config } from '@backstage/config';
-import { InputError } from '@backstage/errors';
 import {
   matchesGlob,
   StepProblem,
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
+import { readList } from '../readList';
 import { JobConfig } from './config';
 
 const KEY = 'promotions.kubernetes.jobs';
 const names = z.array(z.string().min(1));
-const schema = z.array(
-  z.strictObject({
+const schema = z.strictObject({
     cluster: z.string().min(1),
     namespaces: names.min(1),
     serviceAccounts: names.default([]),
     secrets: names.default([]),
-  }),
-);
+configMaps: names.default([]),
+tolerations: names.default([]),
+});
 
 /** What of their namespaces Jobs may use: Kubernetes would let them use all. */
-export type Allowances = z.output<typeof schema>;
+export type Allowances = z.output<typeof schema>[];
 
 export function readAllowances(config: Config): Allowances {
-  const { data, error } = schema.safeParse(config.getOptional(KEY) ?? []);
-  if (error) {
-    const problems = error.issues.map(
-      ({ path, message }) => `${KEY}${z.core.toDotPath(path)}: ${message}`,
-    );
-    throw new InputError(`The configuration is wrong: ${problems.join('; ')}`);
-  }
-  return data;
+  return readList(config, KEY, schema);
 }
 
 export function notAllowed(
   allowances: Allowances,
-  { cluster, namespace, serviceAccount, envFromSecrets }: JobConfig,
+  { cluster, namespace, serviceAccount, envFromSecrets, volumes, tolerations }: JobConfig,
 ): StepProblem[] {
   const among = (patterns: string[], name: string) =>
     patterns.some(pattern => matchesGlob(pattern, name));
@@ -43,7 +36,7 @@ export function notAllowed(
       matchesGlob(each.cluster, cluster) && among(each.namespaces, namespace),
   );
   const check = (
-    key: 'serviceAccounts' | 'secrets',
+    key: 'serviceAccounts' | 'secrets' | 'configMaps' | 'tolerations',
     name: string | undefined,
     ...path: StepProblem['path']
   ) =>
@@ -60,5 +53,10 @@ export function notAllowed(
     ...envFromSecrets.flatMap((name, index) =>
       check('secrets', name, 'envFromSecrets', index),
     ),
+    ...volumes.flatMap(({ secret, configMap }, index) => [
+      ...check('secrets', secret, 'volumes', index, 'secret'),
+      ...check('configMaps', configMap, 'volumes', index, 'configMap'),
+    ]),
+    ...tolerations.flatMap(({ key }, index) => check('tolerations', key, 'tolerations', index, 'key')),
   ];
 }

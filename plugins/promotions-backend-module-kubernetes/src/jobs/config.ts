@@ -14,6 +14,43 @@ const quantity = (example: string) =>
     )
     .optional();
 
+const labelKey = z.string().regex(
+  /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/,
+  'must be a key such as `pool` or `kubernetes.io/arch`',
+);
+const labelValue = text.refine(
+  value => /^([A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?)?$/.test(value),
+  'must be up to 63 letters and digits, with `-`, `_` or `.` between them',
+);
+
+const toleration = z
+  .strictObject({
+    // Without a key it would tolerate every taint.
+    key: labelKey.describe('Key of the taint.'),
+    operator: z.enum(['Equal', 'Exists']).optional().describe('`Exists` tolerates any value. Default: `Equal`.'),
+    value: labelValue.optional().describe('Value of the taint.'),
+    effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']).optional().describe('Effect of the taint. Default: any.'),
+  })
+  .refine(({ operator, value }) => operator !== 'Exists' || !value, 'must have no `value` with `Exists`');
+
+const volume = z
+  .strictObject({
+    mountPath: z.string().max(1000).regex(/^\/[^:]+$/, 'must be a folder such as `/data`').describe('Where the container finds it.'),
+    configMap: objectName.optional().describe('ConfigMap whose keys become files.'),
+    secret: objectName.optional().describe('Secret whose keys become files.'),
+    emptyDir: z
+      .strictObject({
+        medium: z.literal('Memory').optional().describe('Default: the disk.'),
+        sizeLimit: quantity('1Gi').describe('How much it may hold.'),
+      })
+      .optional()
+      .describe('An empty folder to write to.'),
+  })
+  .refine(
+    ({ configMap, secret, emptyDir }) => [configMap, secret, emptyDir].filter(Boolean).length === 1,
+    'must have exactly one of `configMap`, `secret` and `emptyDir`',
+  );
+
 /** No manifest: what cannot be written cannot reach the node or other workloads. */
 export const jobConfig = z.strictObject({
   ...placeFields,
@@ -52,6 +89,17 @@ export const jobConfig = z.strictObject({
     .describe('Id of the user that runs the container.'),
   cpu: quantity('500m').describe('Request and limit of CPU.'),
   memory: quantity('256Mi').describe('Request and limit of memory.'),
+  nodeSelector: z.record(labelKey, labelValue).default({}).describe('Labels that the node must have.'),
+  tolerations: z.array(toleration).max(20).default([]).describe('Taints that the node may have.'),
+  volumes: z
+    .array(volume)
+    .max(20)
+    .refine(
+      all => new Set(all.map(({ mountPath }) => mountPath)).size === all.length,
+      'must each have a `mountPath` of their own',
+    )
+    .default([])
+    .describe('ConfigMaps, Secrets and empty folders to mount.'),
   ttl: durationField(
     'How long a finished Job stays; at least as long as the timeout of the step.',
     { shortest: 1000, longest: 30 * 86_400_000 },

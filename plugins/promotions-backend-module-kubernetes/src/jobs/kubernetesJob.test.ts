@@ -41,7 +41,7 @@ async function stepWith(more: object = {}) {
   const runner = kubernetesJob(
     plane.clusters,
     allowing([
-      { cluster: 'test', namespaces: ['n-*'], serviceAccounts: ['tester'] },
+      { cluster: 'test', namespaces: ['n-*'], serviceAccounts: ['tester'], secrets: ['tls'], configMaps: ['cases'], tolerations: ['example.com/*'] },
       { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
     ]),
   );
@@ -115,6 +115,61 @@ describe('kubernetes-job', () => {
         ],
       },
     });
+  });
+
+  it('places the pod and mounts its volumes, within `restricted`', async () => {
+    const toleration = { key: 'example.com/pool', value: 'tests', effect: 'NoSchedule' };
+    const step = await stepWith({
+      nodeSelector: { 'example.com/spot': true },
+      tolerations: [toleration],
+      volumes: [
+        { mountPath: '/cases', configMap: 'cases' },
+        { mountPath: '/tls', secret: 'tls' },
+        { mountPath: '/scratch', emptyDir: { sizeLimit: '1Gi' } },
+      ],
+    });
+    await plane.admin().patch(
+      { apiVersion: 'v1', plural: 'namespaces' },
+      step.context.config.namespace,
+      { metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } } },
+    );
+    expect(await step.start()).toMatchObject({
+      spec: {
+        nodeSelector: { 'example.com/spot': 'true' },
+        tolerations: expect.arrayContaining([toleration]),
+        volumes: [
+          { name: 'volume-0', configMap: { name: 'cases' } },
+          { name: 'volume-1', secret: { secretName: 'tls' } },
+          { name: 'volume-2', emptyDir: { sizeLimit: '1Gi' } },
+        ],
+        containers: [
+          {
+            volumeMounts: [
+              { name: 'volume-0', mountPath: '/cases' },
+              { name: 'volume-1', mountPath: '/tls' },
+              { name: 'volume-2', mountPath: '/scratch' },
+            ],
+          },
+        ],
+      },
+    });
+  });
+
+  it('says that a volume cannot be mounted', async () => {
+    const step = await stepWith({ volumes: [{ mountPath: '/cases', configMap: 'cases' }] });
+    const pod = await step.start();
+    const { name, namespace, uid } = pod.metadata;
+    await kubelet.container(pod, 'Pending', { waiting: { reason: 'ContainerCreating' } });
+    await step.cluster.create(
+      { apiVersion: 'v1', plural: 'events' },
+      {
+        metadata: { name },
+        involvedObject: { kind: 'Pod', name, namespace, uid },
+        reason: 'FailedMount',
+        message: 'configmap "cases" not found',
+      },
+    );
+    expect((await step.run()).message).toContain('"cases" not found');
   });
 
   it('copies each line of the log once, and keeps a Job that failed', async () => {
@@ -212,6 +267,10 @@ describe('kubernetes-job', () => {
   it.each([
     [{ serviceAccount: 'default' }, 'may not use default'],
     [{ envFromSecrets: ['database'] }, 'may not use database'],
+    [{ volumes: [{ mountPath: '/a', secret: 'cases' }] }, 'to `secrets`'],
+    [{ volumes: [{ mountPath: '/a', configMap: 'tls' }] }, 'to `configMaps`'],
+    [{ tolerations: [{ key: 'gpu' }] }, 'to `tolerations`'],
+    [{ nodeSelector: { pool: 'hunter22' } }, 'Put it into `env`'],
     [{ args: ['--token=hunter22'] }, 'Put it into `env`'],
     [{ cluster: 'wrong-token' }, 'does not accept the credentials'],
   ])('starts nothing with %j', async (config, message) => {
@@ -225,6 +284,13 @@ describe('kubernetes-job', () => {
 
   it.each([
     { user: 0 },
+    { nodeSelector: { 'a b': 'c' } },
+    { tolerations: [{ operator: 'Exists' }] },
+    { tolerations: [{ key: 'a', operator: 'Exists', value: 'b' }] },
+    { volumes: [{ mountPath: '/a', hostPath: { path: '/a' } }] },
+    { volumes: [{ mountPath: 'a', emptyDir: {} }] },
+    { volumes: [{ mountPath: '/a', secret: 'tls', emptyDir: {} }] },
+    { volumes: Array(2).fill({ mountPath: '/a', emptyDir: {} }) },
     { privileged: true },
     { memory: '1 GB' },
     { cluster: 'test ' },

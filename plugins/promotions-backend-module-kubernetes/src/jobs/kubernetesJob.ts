@@ -14,12 +14,12 @@ import { jobManifest, jobName, secretManifest } from './manifests';
 import {
   because,
   describePod,
+  describeProgress,
   endOf,
   Job,
   JOBS,
   podsOf,
   stateOf,
-  whyNoPod,
 } from './status';
 
 type Context = StepContext<JobConfig>;
@@ -140,7 +140,7 @@ async function look(
   return {
     status: 'Running',
     message: `${title} has not ended. ${
-      pod ? describePod(pod) : await whyNoPod(cluster, job)
+      await describeProgress(cluster, job, pod)
     }`,
     output: { job: output.job, logged },
     retryAfterMs: Math.round(Math.min(10_000, Math.max(1000, age / 10))),

@@ -34,6 +34,7 @@ export function jobManifest(
   { errorThreshold, timeout }: Required<StepLimits>,
 ): object {
   const { config, pipeline, stage } = context;
+  assertShowsNoSecret(context);
   const owner = stepOwner(context);
   const left =
     Date.parse(context.startedAt) + timeout - context.now().getTime();
@@ -71,6 +72,14 @@ export function jobManifest(
             seccompProfile: { type: 'RuntimeDefault' },
           },
           containers: [containerOf(context)],
+          nodeSelector: config.nodeSelector,
+          tolerations: config.tolerations,
+          volumes: config.volumes.map(({ configMap, secret, emptyDir }, index) => ({
+            name: volumeName(index),
+            configMap: configMap && { name: configMap },
+            secret: secret && { secretName: secret },
+            emptyDir,
+          })),
         },
       },
     },
@@ -98,18 +107,32 @@ export function secretManifest(
       };
 }
 
-function containerOf(context: Context) {
-  const { image, command, args, env, envFromSecrets, cpu, memory } =
-    context.config;
-  if (
-    [image, command ?? [], args ?? []]
-      .flat()
-      .some(text => holdsSecret(context, text))
-  ) {
-    throw new TerminalError(
-      'Everybody who can read the Job would see a secret in `image`, `command` or `args`. Put it into `env`.',
-    );
+function assertShowsNoSecret(context: Context) {
+  const { image, command = [], args = [], nodeSelector, tolerations, volumes } = context.config;
+  const shown = {
+    image: [image],
+    command,
+    args,
+    nodeSelector: Object.values(nodeSelector),
+    tolerations: tolerations.flatMap(({ key, value = '' }) => [key, value]),
+    volumes: volumes.map(({ mountPath }) => mountPath),
+  };
+  for (const [key, texts] of Object.entries(shown)) {
+    if (texts.some(text => holdsSecret(context, text))) {
+      throw new TerminalError(
+        `Everybody who can read the Job would see a secret in \`${key}\`. Put it into \`env\`.`,
+      );
+    }
   }
+}
+
+function volumeName(index: number): string {
+  return `volume-${index}`;
+}
+
+function containerOf(context: Context) {
+  const { image, command, args, env, envFromSecrets, cpu, memory, volumes } =
+    context.config;
   const plain = (name: string, value: string) => ({
     name,
     value: literal(value),
@@ -135,6 +158,7 @@ function containerOf(context: Context) {
       ),
     ],
     envFrom: envFromSecrets.map(name => ({ secretRef: { name } })),
+    volumeMounts: volumes.map(({ mountPath }, index) => ({ name: volumeName(index), mountPath })),
     resources: { requests: { cpu, memory }, limits: { cpu, memory } },
     securityContext: {
       allowPrivilegeEscalation: false,

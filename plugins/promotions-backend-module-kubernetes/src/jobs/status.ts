@@ -81,19 +81,24 @@ export function describePod(pod: Pod): string {
   return running ? `${its} runs.` : `${its} waits to start${because(waiting)}.`;
 }
 
-/** Only events tell of a pod that a quota or a policy has refused. */
-export async function whyNoPod(cluster: Cluster, job: Job): Promise<string> {
+/** Only events tell of a pod that a quota or a policy has refused, or of a missing volume. */
+export async function describeProgress(cluster: Cluster, job: Job, pod: Pod | undefined): Promise<string> {
+  if (pod && stateOf(pod).waiting?.reason !== 'ContainerCreating') {
+    return describePod(pod);
+  }
+  const [state, reason] = pod
+    ? [`Its pod ${pod.metadata.name} waits to start`, 'FailedMount']
+    : ['It has no pod yet', 'FailedCreate'];
+  const { uid } = (pod ?? job).metadata;
   try {
     const { items } = await cluster.list<Cause>(
       { apiVersion: 'v1', plural: 'events' },
-      {
-        fieldSelector: `involvedObject.uid=${job.metadata.uid},reason=FailedCreate`,
-      },
+      { fieldSelector: `involvedObject.uid=${uid},reason=${reason}` },
     );
-    return `It has no pod yet${because(items.at(-1))}.`;
+    return `${state}${because(items.at(-1) ?? stateOf(pod).waiting)}.`;
   } catch (error) {
     if (error instanceof ClusterError) {
-      return `It has no pod yet, and its events cannot be read. ${error.message}`;
+      return `${state}, and its events cannot be read. ${error.message}`;
     }
     throw error;
   }

@@ -22,6 +22,8 @@ const ALLOWED_JOBS = {
   cluster: 'staging-eu',
   namespaces: ['shop'],
   serviceAccounts: ['deployer'],
+  configMaps: ['load-*'],
+  tolerations: ['tests-only'],
 };
 
 /** All kinds of steps and sources that the documentation describes. */
