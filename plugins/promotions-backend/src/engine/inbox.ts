@@ -2,6 +2,7 @@ import {
   decideStepApproval,
   FreightWithStatus,
   InboxItem,
+  Promotion,
   Requirement,
   Stage,
   StepApproval,
@@ -101,9 +102,7 @@ function atSteps(
     const stage = snapshot.pipeline.stages.find(s => s.name === asked.stage);
     const freight = snapshot.freight.find(f => f.id === asked.freight);
     const decision = decideStepApproval(snapshot, asked, now);
-    const promotion = snapshot.promotions.find(
-      ({ id }) => id === promotionOf(snapshot, asked),
-    );
+    const promotion = promotionOf(snapshot, asked);
     return stage &&
       freight &&
       stages.includes(stage.name) &&
@@ -123,13 +122,14 @@ function atSteps(
 }
 
 /** Of a task the one that brought the freight, if it is known still. */
-function promotionOf(
-  { tasks }: EngineSnapshot,
+export function promotionOf(
+  { tasks, promotions }: EngineSnapshot,
   { work }: StepApproval,
-): string | undefined {
-  return work.kind === 'promotion'
+): Promotion | undefined {
+  const wanted = work.kind === 'promotion'
     ? work.id
     : tasks.find(({ id }) => id === work.id)?.promotionId;
+  return promotions.find(({ id }) => id === wanted);
 }
 
 function isForAtStep(

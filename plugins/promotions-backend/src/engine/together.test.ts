@@ -4,6 +4,8 @@ import {
   normalizeStage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
+import { Outside } from '../effects/__testUtils__/Outside';
+import { until } from '../steps/__testUtils__/EngineWorld';
 import { toPromote, toRollBack } from '../fleet/bulk/proposals';
 import { toTakeOut } from '../fleet/bulk/toTakeOut';
 import { describeEachDatabase } from '../store/testDatabases';
@@ -179,6 +181,66 @@ describeEachDatabase('freight that goes together', databases => {
         reason: 'Fire.',
       }),
     ).toMatchObject({ phase: 'Running' });
+  });
+
+  it('is overridden as a whole or not at all, without promoting it', async () => {
+    const w = await world({ gates: [{ name: 'never', expression: 'false' }] });
+    const [app, chart] = await w.pair('1.0.0');
+    const expiresAt = new Date(w.clock.now.getTime() + 3_600_000).toISOString();
+    const request = { stage: 'dev', gates: ['never'], reason: 'Fire.', expiresAt };
+    const override = (other: string) =>
+      w.engine.overrideGates(w.id, { ...request, freight: app, with: [other] }, RITA);
+    await expect(override('nope')).rejects.toThrow('with[0]');
+    expect((await w.situation()).snapshot.overrides).toEqual([]);
+    const made = await override(chart);
+    expect(made).toMatchObject([{ freight: app }, { freight: chart }]);
+    expect(await override(chart)).toEqual(made);
+    expect(await w.promote([app, chart])).toMatchObject({ phase: 'Running' });
+  });
+
+  it('waits for the approval of a member that replaces an approved one', async () => {
+    const w = await world({ gates: [{ name: 'ok', approval: {} }] });
+    const approve = (freight: string) =>
+      w.engine.approve(w.id, { stage: 'dev', freight, gate: 'ok', decision: 'approve' }, RITA);
+    const [app, chart] = await w.pair('1.0.0');
+    await approve(app);
+    await approve(chart);
+    const newer = await w.make('chart', '2.0.0');
+    expect(await w.promote([app, newer], { request: true })).toMatchObject({ phase: 'Pending' });
+    const inbox = await w.engine.inboxOf(w.id, ['dev'], RITA);
+    expect(inbox.map(shipped)).toEqual([new Set([app, newer])]);
+    await approve(newer);
+    expect(await w.promotions()).toMatchObject([{ phase: 'Running' }]);
+  });
+
+  it('is named as a whole in notifications, and fails in one', async () => {
+    const w = await world(
+      { targets: [{ name: 'dev' }] },
+      { policies: [aPolicy('all', { autoRollback: true })] },
+    );
+    const outside = new Outside(w.access);
+    try {
+      for (const [version, phase] of [['1', 'Failed'], ['2', 'Succeeded'], ['3', 'Failed']] as const) {
+        await w.promote(await w.pair(version));
+        await w.finish('dev');
+        await w.event(version, 'dev', version, phase);
+      }
+      await w.finish('dev', 'Failed');
+      const titles = () =>
+        outside.notifications
+          .filter(({ payload }) => payload.severity === 'high')
+          .map(({ payload }) => payload.title.split(': ')[1]);
+      await until(async () => titles().length >= 5);
+      expect(titles().sort()).toEqual([
+        'The promotion of app 2 and chart 2 to dev failed.',
+        'app 1 and chart 1 failed in dev.',
+        'app 3 and chart 3 failed in dev.',
+        'dev could not be rolled back from app 1 and chart 1.',
+        'dev is rolled back to app 2 and chart 2.',
+      ]);
+    } finally {
+      await outside.stop();
+    }
   });
 
   it('is deployed once the target has all of it, and verified by one task', async () => {

@@ -97,6 +97,8 @@ function rowsOf(
 const SENT_ON: Readonly<Record<string, readonly string[]>> = {
   'step.notified': ['to', 'set'],
   'step.published': ['payload'],
+  'stage.failed': ['members'],
+  'rollback.refused': ['members'],
 };
 
 /** What is long, such as decisions, is read where it is needed. */

@@ -62,6 +62,11 @@ export function stepApprovalId(
   return task ? `task:${task.phase}/${task.name}/${step}` : `step:${step}`;
 }
 
+/** Whether a step asks under this id, and not a gate. @public */
+export function isStepApprovalId(id: string): boolean {
+  return /^(step|task):/.test(id);
+}
+
 /**
  * What steps under way ask people now.
  *

@@ -1,6 +1,6 @@
 import { withoutDrift } from '../deployments/reports';
 import { freightVersion, versionIn } from '../freight';
-import { currentSets } from '../freight/together';
+import { currentSets, toldMembers } from '../freight/together';
 import { isUnfinished, isVerifiedIn, TASK_PHASES, tasksOf } from '../lifecycle';
 import { hasFailure } from '../lifecycle/tasks';
 import {
@@ -112,7 +112,7 @@ function planSet(
       changes.runs.push(run);
     }
     verify(context, entry, { ...progress, run }, changes);
-    changes.timeline.push(...told(context, known[n], { ...progress, run }));
+    changes.timeline.push(...told(context, set, known[n], { ...progress, run }));
   });
   return progress;
 }
@@ -244,6 +244,7 @@ function verify(
 /** That the run failed, or that a phase of it ended with a warning. */
 function told(
   { snapshot, now }: PassContext,
+  set: CurrentFreight[],
   before: StageRun | undefined,
   { run, messages }: RunProgress,
 ): PassChanges['timeline'] {
@@ -253,7 +254,7 @@ function told(
     stage: run.stage,
     freight: run.freight,
     promotionId: run.promotionId,
-    data: { run: run.id, round: run.round },
+    data: { run: run.id, round: run.round, ...toldMembers(set) },
   };
   const version = versionIn(snapshot, run.freight);
   const entries: PassChanges['timeline'] = [];

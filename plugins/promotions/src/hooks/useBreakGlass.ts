@@ -9,6 +9,7 @@ import { promotionsApiRef } from '../api';
 import { isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { withRefusal } from '../lib/passing';
+import { askTogether, isAbout } from '../lib/together';
 import { usePolling } from './usePolling';
 
 const EVERY = 3000;
@@ -36,8 +37,11 @@ export function useBreakGlass(options: {
   pipelineId: string;
   stage: string;
   freight: string;
-  /** Ids of what goes with it; only for who may promote. */
+  /** Ids of what goes with it. */
   with?: string[];
+  mayPromote: boolean;
+  /** What the board suggests for the stage. */
+  suggestion?: Decision;
   /** Ids of what the person has seen the stage run. */
   seen: string[];
   /** Without a response where there was nothing to promote. */
@@ -52,12 +56,16 @@ export function useBreakGlass(options: {
   const asked = usePolling({
     key: `${pipelineId} ${stage} ${freight}`,
     load: async () => {
-      if (others) {
+      if (others && options.mayPromote) {
         const request = { stage, freight, with: others, dryRun: true };
         return (await api.createPromotion(pipelineId, request)).decision;
       }
-      const { items } = await api.getDecisions(pipelineId, { stage, freight });
-      return items.find(item => item.stage === stage);
+      const { suggestion } = options;
+      const ids = [freight, ...(others ?? [])];
+      // Asked one by one, members are seen as a set only once they wait as one.
+      return suggestion?.with && isAbout(suggestion, ids)
+        ? suggestion
+        : askTogether(api, pipelineId, { stage, freight: ids });
     },
     interval: () => EVERY,
     same: (a, b) =>
@@ -66,7 +74,7 @@ export function useBreakGlass(options: {
   const { refresh } = asked;
 
   const submit: BreakGlass['submit'] = async ({ gates, reason, expiresAt }) => {
-    const about = { stage, freight, reason };
+    const about = { stage, freight, with: others, reason };
     setBusy(true);
     setError(undefined);
     setRefusal(undefined);
@@ -80,7 +88,7 @@ export function useBreakGlass(options: {
             pipelineId,
             // It waits for what is left to people and time, as a check that
             // was not asked before may need a moment.
-            { ...about, with: others, seen, override: gates, request: true },
+            { ...about, seen, override: gates, request: true },
             { idempotencyKey },
           ),
         );

@@ -2,9 +2,8 @@ import {
   Board,
   BoardStage,
   Decision,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
-import { companionsIn } from '../lib/together';
+import { companionsIn, isAbout } from '../lib/together';
 import { StageDecisions, useDecisions } from './useDecisions';
 
 /**
@@ -29,12 +28,4 @@ export function usePanelDecision(options: {
   const isKnown = known && waits && isAbout(known, waits.freight);
   const waiting = useDecisions(board, isKnown ? undefined : waits);
   return stage && (waiting.byStage.get(stage.name) ?? known);
-}
-
-function isAbout(decision: Decision, ids: string[]): boolean {
-  const members = memberDecisions(decision);
-  return (
-    members.length === ids.length &&
-    members.every(({ freight }) => ids.includes(freight))
-  );
 }

@@ -66,6 +66,7 @@ export async function carryOut(
       await api.approve(pipeline.id, {
         stage,
         freight,
+        with: row.with,
         gate,
         decision,
         comment,

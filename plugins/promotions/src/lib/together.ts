@@ -54,3 +54,12 @@ export async function askTogether(
   );
   return found.length > 0 ? jointDecision(found) : undefined;
 }
+
+/** Whether the decision is about exactly this set. */
+export function isAbout(decision: Decision, ids: string[]): boolean {
+  const members = memberDecisions(decision);
+  return (
+    members.length === ids.length &&
+    members.every(({ freight }) => ids.includes(freight))
+  );
+}

@@ -59,7 +59,7 @@ export const promotionTexts = {
     togetherNone: 'No version',
     togetherChanges: 'Changes of {{origin}}',
     togetherHint:
-      'It is promoted together with versions of other origins, or not at all. The changes to files include them.',
+      'It is to be promoted together with versions of other origins. The changes to files include them.',
     promote: 'Promote',
     rollback: 'Roll back',
     cancel: 'Cancel',

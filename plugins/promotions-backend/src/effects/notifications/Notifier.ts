@@ -23,8 +23,8 @@ export interface NotifierOptions {
   ) => Promise<AskedApproval | undefined>;
 }
 
-/** Of which whoever asked for the promotion is told. */
-const WITH_PROMOTION: NotificationKind[] = ['promotion-ended', 'stage-failed'];
+/** Of which the promotion says whom to tell, or what it carries. */
+const WITH_PROMOTION: NotificationKind[] = ['promotion-ended', 'stage-failed', 'rolled-back'];
 
 /** Tells people what concerns them. */
 export class Notifier {
@@ -82,7 +82,7 @@ export class Notifier {
   async #about(
     { id }: PipelineName,
     kind: NotificationKind,
-    { stage, freight, promotionId }: TimelineEntry,
+    { stage, freight, promotionId, data }: TimelineEntry,
   ) {
     const { store, asked } = this.options;
     const found = freight && (await store.getFreight(id, freight));
@@ -95,14 +95,18 @@ export class Notifier {
       kind === 'promotion-ended' && promotion
         ? await store.readFollowed(id, [promotion])
         : undefined;
+    const wanted = kind === 'approval-wanted' && stage && freight ? await asked(id, stage, freight) : undefined;
+    // What fails in a stage may be only what is left of its promotion.
+    const ids = data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
+    const members = Array.isArray(ids) && ids.length > 1
+      ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
+      : [found, ...(wanted?.with ?? [])];
     return {
+      members: members.flatMap(member => member || []),
       version: found ? freightVersion(found) : undefined,
       promotion,
       run: promotion && followed?.get(promotion.id)?.run,
-      asked:
-        kind === 'approval-wanted' && stage && freight
-          ? await asked(id, stage, freight)
-          : undefined,
+      asked: wanted,
     };
   }
 }

@@ -34,9 +34,14 @@ export function notificationKind({
   kind,
   data,
   actor,
+  freight,
 }: TimelineEntry): NotificationKind | undefined {
   if (kind === 'promotion.succeeded' && actor.startsWith('policy:')) {
     // Nobody asked for it.
+    return undefined;
+  }
+  if (kind === 'stage.failed' && Array.isArray(data?.members) && data.members[0] !== freight) {
+    // A set fails as one, which is told with its first member.
     return undefined;
   }
   if (kind === 'promotion.created' && data?.rollbackOf !== undefined) {

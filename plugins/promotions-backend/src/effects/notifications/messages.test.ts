@@ -1,4 +1,5 @@
 import {
+  Freight,
   Promotion,
   StageRun,
   TimelineEntry,
@@ -48,6 +49,9 @@ const promotion = (options: Partial<Promotion> = {}): Promotion => ({
   },
   ...options,
 });
+
+const member = (origin: string, id = origin) =>
+  ({ id, origin, artifacts: [{ kind: 'generic', name: origin, version: '1' }] } as Freight);
 
 function tell(
   kind: NotificationKind,
@@ -264,6 +268,17 @@ describe('who may approve', () => {
     });
   });
 
+  it('is told of the set, and that a gate asks about one member', () => {
+    const told = tell('approval-wanted', entry('approval.asked'), {
+      members: [member('app', 'f1'), member('chart')],
+      asked: { requirements: [requirement()], except: [] },
+    });
+    expect(told?.payload).toMatchObject({
+      title: 'podinfo: app 1 (with chart 1) needs approval for prod.',
+      description: expect.stringContaining('also counts with other versions'),
+    });
+  });
+
   it('is whoever owns the entity where the gate names nobody', () => {
     expect(asked(['permission:promotions.gate.approve'])?.recipients).toEqual({
       type: 'entity',
@@ -274,6 +289,14 @@ describe('who may approve', () => {
   it('is nobody where nothing waits any more, or all have spoken', () => {
     expect(tell('approval-wanted', entry('approval.asked'))).toBeUndefined();
     expect(asked(['user:default/rita'], ['user:default/rita'])).toBeUndefined();
+  });
+});
+
+it('a set that is too large for a title is named in the text', () => {
+  const members = Array.from({ length: 20 }, (_, n) => member(`service-${n}`));
+  expect(tell('stage-failed', entry('stage.failed'), { members })?.payload).toMatchObject({
+    title: 'podinfo: service-0 1 and 19 more failed in prod.',
+    description: expect.stringContaining('service-19 1'),
   });
 });
 

@@ -1,5 +1,6 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
+  Freight,
   personName,
   PipelineName,
   Promotion,
@@ -8,6 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   memberName,
+  setName,
   withoutMarks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { AskedApproval } from '../../engine/askedApproval';
@@ -18,6 +20,7 @@ import {
   approvalText,
   bodyOf,
   driftText,
+  LONGEST_NAME,
   notRolledBackText,
   promotionEndedText,
   rolledBackText,
@@ -34,6 +37,8 @@ export interface Subject {
   pipeline: PipelineName;
   /** What people call the freight. */
   version?: string;
+  /** The freight, and then the rest of its set. */
+  members?: Freight[];
   promotion?: Promotion;
   /** What followed from the promotion. */
   run?: StageRun;
@@ -66,6 +71,8 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
     ...toOwners(subject),
     to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
     text: textOf(stageFailedText, subject),
+    // The entry begins with the title for one member.
+    why: bodyOf({ title: stageFailedText(versionOf(subject), subject.entry.stage).title }, subject.entry.message),
     severity: 'high',
   }),
   'rolled-back': subject => ({
@@ -116,7 +123,7 @@ export function messageFor(
 }
 
 function approvalWanted(subject: Subject): Told | undefined {
-  const { asked, entry, pipeline } = subject;
+  const { asked, entry, pipeline, members = [] } = subject;
   if (!asked || asked.requirements.length === 0) {
     return undefined;
   }
@@ -127,11 +134,11 @@ function approvalWanted(subject: Subject): Told | undefined {
     // Who has the permission is not known where a gate names nobody.
     to: people.length > 0 ? people : [pipeline.entityRef],
     except: asked.except,
-    text: textOf(asked.step ? stepApprovalText : approvalText, subject),
+    text: asked.step ? textOf(stepApprovalText, subject) : textOf(approvalText, subject, firstWithOthers),
     why: [
       asked.step?.message,
-      asked.with?.length &&
-        `It ships together with ${asked.with.map(memberName).join(', ')}.`,
+      !asked.step && members.length > 1 &&
+        `You decide about ${memberName(members[0])} only. Its approval also counts with other versions of the rest, or without them.`,
       asked.promotion && requested(asked.promotion),
       ...asked.requirements.map(({ message }) => message),
     ]
@@ -217,8 +224,21 @@ function toOwners({ entry, pipeline }: Subject) {
 function textOf(
   text: (version: string, stage: string | undefined) => Text,
   subject: Subject,
-): Text {
-  return text(versionOf(subject), subject.entry.stage);
+nameOf = setName): Text {
+  const { members = [], entry } = subject;
+  if (members.length < 2) {
+    return text(versionOf(subject), entry.stage);
+  }
+  const name = nameOf(members);
+  if (name.length <= LONGEST_NAME) {
+    return text(name, entry.stage);
+  }
+  const { title, next = '' } = text(`${memberName(members[0])} and ${members.length - 1} more`, entry.stage);
+  return { title, next: `The set has ${setName(members)}. ${next}`.trim() };
+}
+
+function firstWithOthers([first, ...others]: readonly Freight[]): string {
+  return `${memberName(first)} (with ${others.map(memberName).join(', ')})`;
 }
 
 /** What a target reports may be unknown. */

@@ -39,7 +39,7 @@ export const stepApprovalText: Of = (version, stage) => ({
 });
 
 /** The name of a large set is too long for a title. */
-const LONGEST_NAME = 130;
+export const LONGEST_NAME = 130;
 
 export const stepText: Of = (version, stage) =>
   version.length > LONGEST_NAME

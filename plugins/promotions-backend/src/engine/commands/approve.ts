@@ -1,4 +1,5 @@
 import {
+  ConflictError,
   InputError,
   NotAllowedError,
   ServiceUnavailableError,
@@ -13,22 +14,27 @@ import {
   hasApprovalExpired,
   Stage,
   StageGate,
+  StepApproval,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   approvalKey,
+  setNameIn,
   tell,
   withApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { notKnown, refusalOf, stepRefusalOf } from '../approvalRefusals';
-import { changePipeline, PipelineAccess } from '../changePipeline';
+import { changePipeline, EngineSnapshot, PipelineAccess } from '../changePipeline';
 import { decideAsked } from '../decideAsked';
 import { Actor } from '../callers';
+import { promotionOf } from '../inbox';
 import {
   assertActive,
   assertRequested,
   findFreight,
   findGate,
   findStage,
+  freightNamed,
+  otherMembers,
 } from '../lookUp';
 
 /**
@@ -39,7 +45,7 @@ import {
  * @returns the decision as it is then
  * @throws InputError for a stage, freight or gate that there is not, or a gate that asks nobody
  * @throws NotAllowedError for a service, and for somebody whom the gate does not name, or who asks for the promotion
- * @throws ConflictError where the freight can never enter the stage, or the pipeline is archived
+ * @throws ConflictError where the freight can never enter the stage, a step asks about another set, or the pipeline is archived
  * @throws ServiceUnavailableError while it is not known whom the gate asks
  */
 export async function approve(
@@ -87,6 +93,9 @@ export async function approve(
       if (refused) {
         throw new NotAllowedError(refused);
       }
+      if (asked && request.with) {
+ assertSameSet(snapshot, asked, request.with);
+}
       const said = snapshot.approvals.find(
         known => approvalKey(known) === approvalKey(key),
       );
@@ -122,6 +131,23 @@ export async function approve(
     },
     { freight: [request.freight] },
   );
+}
+
+/**
+ * A step asks under the name of the first member, which may have come back with
+ * others since the person looked.
+ *
+ * @throws ConflictError
+ */
+function assertSameSet(snapshot: EngineSnapshot, asked: StepApproval, seen: string[]): void {
+  const set = promotionOf(snapshot, asked)?.freight ?? [asked.freight];
+  const others = otherMembers(snapshot, set, asked.freight);
+  const named = seen.map(name => freightNamed(snapshot, name));
+  if (others.length !== named.length || !others.every(other => named.includes(other))) {
+    throw new ConflictError(
+      `The step now asks about ${setNameIn(snapshot, set)}. Look at it again before you decide.`,
+    );
+  }
 }
 
 /** @throws InputError */

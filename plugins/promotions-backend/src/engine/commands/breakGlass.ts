@@ -1,7 +1,6 @@
 import { CreatePromotionRequest } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../callers';
 import { EngineSnapshot, PipelineAccess } from '../changePipeline';
-import { namedIn } from '../lookUp';
 import { withGatesOverridden } from './overrideGates';
 
 /**
@@ -20,22 +19,20 @@ export function breakGlass(
   },
 ): EngineSnapshot {
   const { request, actor, now, promotionId } = options;
-  const { stage, override: gates, reason = '' } = request;
+  const { stage, freight, override: gates, reason = '' } = request;
   if (!gates) {
     return snapshot;
   }
   const { maxDurationMs } = configured.overrides;
   const expiresAt = new Date(now.getTime() + maxDurationMs).toISOString();
-  return namedIn(request).reduce(
-    (before, freight) =>
-      withGatesOverridden(before, {
-        request: { stage, freight, gates, reason, expiresAt },
+  return (
+      withGatesOverridden(snapshot, {
+        request: { stage, freight, with: request.with, gates, reason, expiresAt },
         actor,
         now,
         maxDurationMs,
         field: 'override',
         promotionId,
-      }).next ?? before,
-    snapshot,
+      }).next ?? snapshot
   );
 }

@@ -3,6 +3,7 @@ import {
   createDecider,
   formatDuration,
   freightVersion,
+  FreightWithStatus,
   instantName,
   Override,
   OverrideRequest,
@@ -24,9 +25,10 @@ import { Actor } from '../callers';
 import {
   assertActive,
   assertRequested,
-  findFreight,
   findGate,
+  findMembers,
   findStage,
+  namedIn,
 } from '../lookUp';
 
 /** What nobody passes over; what does it instead. */
@@ -38,7 +40,7 @@ const AVAILABILITY: Record<string, string> = {
 };
 
 /**
- * Passes over gates and freezes for one freight and one stage. Each override
+ * Passes over gates and freezes for freight, or a set, in one stage. Each override
  * is bound to the gate as it is now.
  *
  * @throws InputError for what there is not, for availability, and for a reason or an expiry that cannot be
@@ -59,32 +61,47 @@ export async function overrideGates(
         now,
         maxDurationMs: access.configured.overrides.maxDurationMs,
       }),
-    { freight: [request.freight] },
+    { freight: namedIn(request) },
   );
 }
 
+interface Overriding {
+  request: OverrideRequest;
+  actor: Actor;
+  now: Date;
+  maxDurationMs: number;
+  /** What the request calls the gates. */
+  field?: string;
+  /** The one promotion that it is for. */
+  promotionId?: string;
+}
+
 /** As {@link overrideGates}, to be written with whatever else is decided. */
-export function withGatesOverridden(
+export function withGatesOverridden(snapshot: EngineSnapshot, options: Overriding): Change<Override[]> {
+  const stage = findStage(snapshot, options.request.stage);
+  const members = findMembers(snapshot, stage, options.request);
+  const together = members.length > 1 ? members.map(({ id }) => id) : undefined;
+  return members.reduce<Change<Override[]>>(
+    ({ next, result }, freight) => {
+      const own = overrideMember(next ?? snapshot, { stage, freight, together }, options);
+      return { next: own.next ?? next, result: [...result, ...own.result] };
+    },
+    { result: [] },
+  );
+}
+
+function overrideMember(
   snapshot: EngineSnapshot,
-  options: {
-    request: OverrideRequest;
-    actor: Actor;
-    now: Date;
-    maxDurationMs: number;
-    /** What the request calls the gates. */
-    field?: string;
-    /** The one promotion that it is for. */
-    promotionId?: string;
-  },
+  member: { stage: Stage; freight: FreightWithStatus; together?: string[] },
+  options: Overriding,
 ): Change<Override[]> {
+  const { stage, freight, together } = member;
   const { request, actor, now, maxDurationMs, promotionId } = options;
   const { field = 'gates' } = options;
   const reason = request.reason.trim();
   if (reason === '') {
     throw new InputError('reason: say why the gates are overridden.');
   }
-  const stage = findStage(snapshot, request.stage);
-  const freight = findFreight(snapshot, request.freight);
   const expiresAt = expiryOf(request.expiresAt, maxDurationMs, now);
   const fingerprints = fingerprintsOf(snapshot, stage, request.gates, field);
   assertActive(snapshot);
@@ -131,7 +148,7 @@ export function withGatesOverridden(
         reason,
         expiresAt,
         // As it was: what the override passes over.
-        decision: createDecider(snapshot, now)(stage, freight),
+        decision: createDecider({ ...snapshot, together }, now)(stage, freight),
       },
     }),
     result,

@@ -3,6 +3,7 @@ import {
   Decision,
   FreightWithStatus,
   InboxItem,
+  isStepApprovalId,
   memberDecisions,
   PipelineSnapshot,
   Stage,
@@ -12,6 +13,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightVersions,
+  setName,
   setNameIn,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -73,11 +75,21 @@ export function toRollBack(here: Situation): Proposal {
 export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
   return inbox
     .filter(({ stage }) => stage === here.stage.name)
-    .map(({ gates, decision }) => ({
-      ...change(here, decision),
+    .map(item => ({
+      ...change(here, item.decision),
       offer: 'go',
-      gates,
+      gates: item.gates,
+      ...(item.gates.some(isStepApprovalId) && wholeSet(item)),
     }));
+}
+
+/** A step asks once, so its one row stands for all members. */
+function wholeSet(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
+  const others = (item.with ?? []).map(({ freight }) => freight);
+  return {
+    with: others.map(({ id }) => id),
+    ...(others.length > 0 && { message: `You decide about ${setName([item.freight, ...others])}.` }),
+  };
 }
 
 /** What is requested for the stage, or else what would be promoted next. */

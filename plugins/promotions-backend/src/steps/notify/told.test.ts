@@ -1,7 +1,9 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { Outside } from '../../effects/__testUtils__/Outside';
+import { readSnapshot } from '../../engine/changePipeline';
 import { tellByStep } from '../../engine/commands/stepEffects';
+import { toDecide } from '../../fleet/bulk/proposals';
 import { describeEachDatabase } from '../../store/testDatabases';
 import {
   ADA,
@@ -179,16 +181,27 @@ describeEachDatabase('what steps tell', databases => {
       ADA,
     );
     await until(async () => told.of('approval-wanted').length > 0);
-    expect(told.of('approval-wanted')[0].payload.description).toContain(
-      'It ships together with chart 1.0.0.',
+    expect(told.of('approval-wanted')[0].payload.title).toContain(
+      'promotion of app 1.0.0 and chart 1.0.0 to dev needs approval.',
     );
     const [item] = await here.engine.inboxOf(here.id, ['dev'], RITA);
     expect(item.with).toMatchObject([{ freight: { origin: 'chart' } }]);
-    await here.engine.approve(
-      here.id,
-      { ...about, gate: item.gates[0], decision: 'approve' },
-      RITA,
-    );
+    const snapshot = await readSnapshot(here.access, here.id);
+    const [stage] = snapshot.pipeline.stages;
+    expect(toDecide({ snapshot, stage, now: here.access.now(), actor: RITA.ref }, [item])).toMatchObject([
+      { with: [item.with?.[0].freight.id], message: 'You decide about app 1.0.0 and chart 1.0.0.' },
+    ]);
+    const approveWith = (seen: string[]) =>
+      here.engine.approve(
+        here.id,
+        { ...about, with: seen, gate: item.gates[0], decision: 'approve' },
+        RITA,
+      );
+    // As from the card of an earlier promotion of the same app.
+    for (const seen of [[], ['older-chart'], ['chart', 'more']]) {
+      await expect(approveWith(seen)).rejects.toThrow('now asks about app 1.0.0 and chart 1.0.0');
+    }
+    await approveWith(['chart']);
     await until(async () => told.of('pipeline-message').length > 1);
     for (const { payload } of told.of('pipeline-message')) {
       expect(payload.title).toContain('app 1.0.0 and chart 1.0.0 in dev.');

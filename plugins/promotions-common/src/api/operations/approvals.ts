@@ -54,7 +54,7 @@ export const approvalOperations = {
     success: { 200: 'The new decision about the freight.' },
     refusals: {
       403: 'You do not have the permission, you are not an approver for the gate, or it is your own request.',
-      409: 'The freight can never enter the stage, or the pipeline is archived.',
+      409: 'The freight can never enter the stage, the step asks about another set, or the pipeline is archived.',
       503: 'The approvers of the gate cannot be read from the catalog now. Try again later.',
     },
   }),
@@ -76,14 +76,14 @@ export const approvalOperations = {
     path: '/pipelines/{id}/overrides',
     tag,
     summary:
-      'Override gates and freezes for one piece of freight and one stage',
+      'Override gates and freezes for freight, or a set, in one stage',
     description:
       'An override needs a reason and an end. The requirements `origin`, `rejected`, `upstream` and `soak` cannot be overridden. If the gate changes, the override no longer applies.',
     permission: gateOverridePermission,
     params: pipelineParams,
     body: overrideRequestSchema,
     result: overridesSchema,
-    success: { 201: 'The overrides, one for each gate.' },
+    success: { 201: 'The overrides, one for each gate and member.' },
     refusals: {
       409: 'The freight can never enter the stage, or the pipeline is archived.',
     },

@@ -9,6 +9,7 @@ import { Fields, Schema, text } from '../../model/fields';
 import { pipelineNameSchema } from './pipeline';
 import {
   apiLimits,
+  companions,
   freightRef,
   gateId,
   instant,
@@ -21,6 +22,9 @@ import {
 export const approveFields = {
   stage: name,
   freight: freightRef,
+  with: companions.describe(
+    'For a step, which asks once about a whole set: refuse it unless these are the other members. At a gate it has no effect.',
+  ),
   gate: gateId.describe(
     'Id of the requirement: the gate that is decided about.',
   ),
@@ -39,6 +43,7 @@ export const approveSchema: Schema<ApproveRequest> =
 export const overrideRequestFields = {
   stage: name,
   freight: freightRef,
+  with: companions.describe('The other members of its set, for which the same is overridden.'),
   gates: z
     .array(gateId)
     .min(1)

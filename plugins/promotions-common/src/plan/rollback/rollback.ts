@@ -1,6 +1,6 @@
 import { originName, versionIn } from '../../freight';
 import { namesOfChange } from '../../freight/name';
-import { currentSets } from '../../freight/together';
+import { currentSets, toldMembers } from '../../freight/together';
 import { Condition, Hold, isControlFlow } from '../../model';
 import { own } from '../../support/own';
 import { noChanges, PassChanges } from '../changes';
@@ -53,7 +53,7 @@ function planStays(stays: Stay[]) {
   }
   const back = wayBack(...stays);
   if ('why' in back) {
-    tellOnce(stay, told, loss, back.why);
+    tellOnce(stays, told, loss, back.why);
   } else {
     rollBack(stays, { ...back, loss });
   }
@@ -129,7 +129,7 @@ function holdBack(stay: Stay, message: string) {
 
 /** Told once for each stay, and tried again by each pass. */
 function tellOnce(
-  stay: Stay,
+  stays: Stay[],
   told: Condition | undefined,
   loss: string,
   why: string,
@@ -137,6 +137,7 @@ function tellOnce(
   if (told) {
     return;
   }
+  const [stay] = stays;
   const { context, stage, entry, policy, by, changes } = stay;
   const version = versionIn(context.snapshot, entry.freight);
   const message = `${version} ${loss} It is not rolled back: ${why}`;
@@ -148,7 +149,7 @@ function tellOnce(
     stage: stage.name,
     freight: entry.freight,
     message,
-    data: { policy },
+    data: { policy, ...toldMembers(stays.map(each => each.entry)) },
   });
 }
 

@@ -94,6 +94,7 @@ describe('the inbox', () => {
       name: 'Ships together with chart 2.0.0',
     });
     expect(other).toHaveTextContent(/1\.0\.0.*2\.0\.0/);
+    expect(screen.getByText(/also counts with other versions/)).toBeVisible();
     await userEvent.click(within(other).getByText('Commits'));
     await userEvent.click(screen.getByText('Changes to files'));
     await screen.findByText('No files change.');
@@ -105,6 +106,16 @@ describe('the inbox', () => {
       'pipeline-guarded',
       { with: [chart.freight.id] },
     ]);
+  });
+
+  it('approves at a step the set that it shows', async () => {
+    const freight = makeFreight('new-chart', '2.0.0', { origin: 'chart' });
+    const api = apiWith(makeInboxItem({ gates: ['step:ask'], with: [{ freight }] }));
+    const approve = jest.spyOn(api, 'approve');
+    renderPage('/promotions/approvals', api);
+    expect(await screen.findByText(/about the whole set/)).toBeVisible();
+    await userEvent.click(screen.getByRole('button', { name: /^Approve/ }));
+    expect(approve.mock.lastCall?.[1].with).toEqual([freight.id]);
   });
 
   it('shows the commits and the changes to files to those who open them', async () => {

@@ -50,7 +50,7 @@ function standingInTheWay(choices: Requirement[]): string[] {
   return (others.length > 0 ? others : open).map(({ id }) => id);
 }
 
-/** Passes over gates and freezes for one freight and one stage. */
+/** Passes over gates and freezes for freight, or a set, in one stage. */
 export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const t = useTexts();
   const formId = useId();
@@ -65,7 +65,9 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     pipelineId,
     stage: stage.name,
     freight: freight.id,
-    with: promote ? props.with : undefined,
+    with: props.with,
+mayPromote: promote,
+suggestion: stage.suggestion,
     seen: props.seen,
     onDone: props.onDone,
   });
@@ -125,7 +127,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
             freight={freight}
             current={props.current}
           />
-          {promote && <Companions {...props} />}
+          <Companions {...props} />
           {!decision && !glass.loadError && <Loading heights={[24, 24]} />}
           {glass.loadError && <Problem error={glass.loadError} />}
           {glass.notEnough && (

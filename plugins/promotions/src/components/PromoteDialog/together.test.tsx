@@ -1,27 +1,33 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { Decision } from '@promotions/backstage-plugin-promotions-common';
+import { BoardStage, Decision } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   makeDecision,
   makeFreight,
   makeRequirement,
+  permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
 const image = makeDecision('prod', 'calm-fox');
 
-async function openDialog(suggestion: Decision, name: string) {
-  const board = guardedBoard({ suggestion });
+function apiWith(stage: Partial<BoardStage>) {
+  const board = guardedBoard(stage);
   const [, prod] = board.stages;
   prod.requests = [...prod.requests, { ...prod.requests[0], origin: 'chart' }];
   board.freight = [
     ...board.freight,
     makeFreight('new-chart', '2.0.0', { origin: 'chart' }),
   ];
-  const api = new FakePromotionsApi(board);
+  return new FakePromotionsApi(board);
+}
+
+async function openDialog(suggestion: Decision, name: string) {
+  const api = apiWith({ suggestion });
   const create = jest.spyOn(api, 'createPromotion');
   renderOnEntity(<PromotionsTab />, api);
   await userEvent.click(await screen.findByRole('button', { name }));
@@ -45,6 +51,28 @@ describe('promoting versions of several origins', () => {
       seen: ['id-of-quiet-heron'],
       freight: 'id-of-calm-fox',
       with: ['id-of-new-chart'],
+    });
+  });
+
+  it('lets who may not promote override what keeps any member out', async () => {
+    const refusedBy = (id: string) => [makeRequirement('expression', { id, status: 'Unmet' })];
+    const api = apiWith({
+      permissions: permissions('override'),
+      suggestion: {
+        ...makeDecision('prod', 'calm-fox', refusedBy('scanned')),
+        with: [makeDecision('prod', 'new-chart', refusedBy('signed'))],
+      },
+    });
+    const override = jest.spyOn(api, 'overrideGates');
+    const panel = await openPanel(api, 'prod', { view: 'Why' });
+    await userEvent.click(panel.getByRole('button', { name: /^Override/ }));
+    await userEvent.type(await screen.findByRole('textbox', { name: /^Reason/ }), 'Fire');
+    expect(screen.getByRole('region', { name: 'Changes of chart' })).toHaveTextContent('2.0.0');
+    await userEvent.click(screen.getByRole('button', { name: 'Override' }));
+    expect(override.mock.lastCall?.[1]).toMatchObject({
+      freight: 'id-of-calm-fox',
+      with: ['id-of-new-chart'],
+      gates: ['scanned', 'signed'],
     });
   });
 
