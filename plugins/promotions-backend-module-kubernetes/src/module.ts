@@ -32,7 +32,10 @@ export const promotionsModuleKubernetes = createBackendModule({
         promotions: promotionsExtensionPoint,
       },
       async init({ auth, config, discovery, lifecycle, logger, promotions }) {
-        const clusters = new Clusters({ auth, discovery }, readCustomAuth(config));
+        const clusters = new Clusters(
+          { auth, discovery },
+          readCustomAuth(config),
+        );
         promotions.addConditionSource(workloadSource(clusters));
 
         const watches = new Watches(clusters, logger);

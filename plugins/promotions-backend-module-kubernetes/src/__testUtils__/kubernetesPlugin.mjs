@@ -30,9 +30,15 @@ const customProviders = createBackendModule({
       deps: { strategies: kubernetesAuthStrategyExtensionPoint },
       async init({ strategies }) {
         // With the first custom one, the plugin drops its own.
-        strategies.addAuthStrategy('serviceAccount', new kubernetes.ServiceAccountStrategy());
+        strategies.addAuthStrategy(
+          'serviceAccount',
+          new kubernetes.ServiceAccountStrategy(),
+        );
         strategies.addAuthStrategy('aks', new kubernetes.AksStrategy());
-        strategies.addAuthStrategy('localKubectlProxy', new kubernetes.AnonymousStrategy());
+        strategies.addAuthStrategy(
+          'localKubectlProxy',
+          new kubernetes.AnonymousStrategy(),
+        );
         for (const [name, credential] of Object.entries(CUSTOM)) {
           strategies.addAuthStrategy(name, {
             getCredential: async () => credential,

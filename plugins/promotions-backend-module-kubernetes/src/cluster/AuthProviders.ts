@@ -7,7 +7,15 @@ import { ClusterError, notKubernetes } from './errors';
 /** Those of Backstage that give a service neither credentials nor an error. */
 const ANONYMOUS = ['localKubectlProxy', 'aks'];
 /** The others of Backstage give a token, which replaces ours, or an error. */
-const BUILT_IN = [...ANONYMOUS, 'aws', 'azure', 'google', 'googleServiceAccount', 'oidc', 'serviceAccount'];
+const BUILT_IN = [
+  ...ANONYMOUS,
+  'aws',
+  'azure',
+  'google',
+  'googleServiceAccount',
+  'oidc',
+  'serviceAccount',
+];
 const KEPT_MS = 60_000;
 
 const KEY = 'promotions.kubernetes.customAuth';
@@ -70,7 +78,8 @@ export class AuthProviders {
       BUILT_IN.includes(provider) ||
       this.custom.some(
         ({ authProvider, clusters }) =>
-          authProvider === provider && clusters.some(pattern => matchesGlob(pattern, cluster)),
+          authProvider === provider &&
+          clusters.some(pattern => matchesGlob(pattern, cluster)),
       )
     );
   }

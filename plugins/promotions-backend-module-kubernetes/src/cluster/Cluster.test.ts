@@ -25,7 +25,11 @@ beforeAll(async () => {
   await once(echo.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(echo.address() as AddressInfo).port}`;
   plane = await ControlPlane.start({
-    otherClusters: [...ANONYMOUS, ...CUSTOM].map(name => ({ name, url, authProvider: name })),
+    otherClusters: [...ANONYMOUS, ...CUSTOM].map(name => ({
+      name,
+      url,
+      authProvider: name,
+    })),
   });
 });
 afterAll(() => echo.close().closeAllConnections());
@@ -57,27 +61,41 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     ).toMatchObject({ data: { authorization: '' } });
   });
 
-  it.each(CUSTOM)('is not called with the custom provider %s', async cluster => {
-    const called = jest.fn();
-    echo.once('request', called);
-    await expect(
-      plane.clusters.configured({ cluster }).get(MAPS, 'a'),
-    ).rejects.toMatchObject({
-      terminal: true,
-      message: expect.stringContaining('promotions.kubernetes.customAuth'),
-    });
-    expect(called).not.toHaveBeenCalled();
-  });
+  it.each(CUSTOM)(
+    'is not called with the custom provider %s',
+    async cluster => {
+      const called = jest.fn();
+      echo.once('request', called);
+      await expect(
+        plane.clusters.configured({ cluster }).get(MAPS, 'a'),
+      ).rejects.toMatchObject({
+        terminal: true,
+        message: expect.stringContaining('promotions.kubernetes.customAuth'),
+      });
+      expect(called).not.toHaveBeenCalled();
+    },
+  );
 
   it('is called with a custom provider that is allowed for it', async () => {
     const clusters = new Clusters(
       { auth: mockServices.auth(), discovery: plane.discovery },
-      readCustomAuth(mockServices.rootConfig({ data: { promotions: { kubernetes: { customAuth: [
-        { authProvider: 'vault', clusters: ['*'] },
-        { authProvider: 'certificate', clusters: ['other'] },
-      ] } } } })),
+      readCustomAuth(
+        mockServices.rootConfig({
+          data: {
+            promotions: {
+              kubernetes: {
+                customAuth: [
+                  { authProvider: 'vault', clusters: ['*'] },
+                  { authProvider: 'certificate', clusters: ['other'] },
+                ],
+              },
+            },
+          },
+        }),
+      ),
     );
-    const get = (cluster: string) => clusters.configured({ cluster }).get(MAPS, 'a');
+    const get = (cluster: string) =>
+      clusters.configured({ cluster }).get(MAPS, 'a');
     expect(await get('vault')).toMatchObject({
       data: { authorization: 'Bearer of-the-vault' },
     });

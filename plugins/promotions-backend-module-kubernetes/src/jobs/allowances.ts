@@ -10,12 +10,12 @@ import { JobConfig } from './config';
 const KEY = 'promotions.kubernetes.jobs';
 const names = z.array(z.string().min(1));
 const schema = z.strictObject({
-    cluster: z.string().min(1),
-    namespaces: names.min(1),
-    serviceAccounts: names.default([]),
-    secrets: names.default([]),
-configMaps: names.default([]),
-tolerations: names.default([]),
+  cluster: z.string().min(1),
+  namespaces: names.min(1),
+  serviceAccounts: names.default([]),
+  secrets: names.default([]),
+  configMaps: names.default([]),
+  tolerations: names.default([]),
 });
 
 /** What of their namespaces Jobs may use: Kubernetes would let them use all. */
@@ -27,7 +27,14 @@ export function readAllowances(config: Config): Allowances {
 
 export function notAllowed(
   allowances: Allowances,
-  { cluster, namespace, serviceAccount, envFromSecrets, volumes, tolerations }: JobConfig,
+  {
+    cluster,
+    namespace,
+    serviceAccount,
+    envFromSecrets,
+    volumes,
+    tolerations,
+  }: JobConfig,
 ): StepProblem[] {
   const among = (patterns: string[], name: string) =>
     patterns.some(pattern => matchesGlob(pattern, name));
@@ -57,6 +64,8 @@ export function notAllowed(
       ...check('secrets', secret, 'volumes', index, 'secret'),
       ...check('configMaps', configMap, 'volumes', index, 'configMap'),
     ]),
-    ...tolerations.flatMap(({ key }, index) => check('tolerations', key, 'tolerations', index, 'key')),
+    ...tolerations.flatMap(({ key }, index) =>
+      check('tolerations', key, 'tolerations', index, 'key'),
+    ),
   ];
 }

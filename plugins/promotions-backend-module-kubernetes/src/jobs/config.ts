@@ -14,10 +14,12 @@ const quantity = (example: string) =>
     )
     .optional();
 
-const labelKey = z.string().regex(
-  /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/,
-  'must be a key such as `pool` or `kubernetes.io/arch`',
-);
+const labelKey = z
+  .string()
+  .regex(
+    /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/,
+    'must be a key such as `pool` or `kubernetes.io/arch`',
+  );
 const labelValue = text.refine(
   value => /^([A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?)?$/.test(value),
   'must be up to 63 letters and digits, with `-`, `_` or `.` between them',
@@ -27,16 +29,31 @@ const toleration = z
   .strictObject({
     // Without a key it would tolerate every taint.
     key: labelKey.describe('Key of the taint.'),
-    operator: z.enum(['Equal', 'Exists']).optional().describe('`Exists` tolerates any value. Default: `Equal`.'),
+    operator: z
+      .enum(['Equal', 'Exists'])
+      .optional()
+      .describe('`Exists` tolerates any value. Default: `Equal`.'),
     value: labelValue.optional().describe('Value of the taint.'),
-    effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']).optional().describe('Effect of the taint. Default: any.'),
+    effect: z
+      .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
+      .optional()
+      .describe('Effect of the taint. Default: any.'),
   })
-  .refine(({ operator, value }) => operator !== 'Exists' || !value, 'must have no `value` with `Exists`');
+  .refine(
+    ({ operator, value }) => operator !== 'Exists' || !value,
+    'must have no `value` with `Exists`',
+  );
 
 const volume = z
   .strictObject({
-    mountPath: z.string().max(1000).regex(/^\/[^:]+$/, 'must be a folder such as `/data`').describe('Where the container finds it.'),
-    configMap: objectName.optional().describe('ConfigMap whose keys become files.'),
+    mountPath: z
+      .string()
+      .max(1000)
+      .regex(/^\/[^:]+$/, 'must be a folder such as `/data`')
+      .describe('Where the container finds it.'),
+    configMap: objectName
+      .optional()
+      .describe('ConfigMap whose keys become files.'),
     secret: objectName.optional().describe('Secret whose keys become files.'),
     emptyDir: z
       .strictObject({
@@ -47,7 +64,8 @@ const volume = z
       .describe('An empty folder to write to.'),
   })
   .refine(
-    ({ configMap, secret, emptyDir }) => [configMap, secret, emptyDir].filter(Boolean).length === 1,
+    ({ configMap, secret, emptyDir }) =>
+      [configMap, secret, emptyDir].filter(Boolean).length === 1,
     'must have exactly one of `configMap`, `secret` and `emptyDir`',
   );
 
@@ -89,8 +107,15 @@ export const jobConfig = z.strictObject({
     .describe('Id of the user that runs the container.'),
   cpu: quantity('500m').describe('Request and limit of CPU.'),
   memory: quantity('256Mi').describe('Request and limit of memory.'),
-  nodeSelector: z.record(labelKey, labelValue).default({}).describe('Labels that the node must have.'),
-  tolerations: z.array(toleration).max(20).default([]).describe('Taints that the node may have.'),
+  nodeSelector: z
+    .record(labelKey, labelValue)
+    .default({})
+    .describe('Labels that the node must have.'),
+  tolerations: z
+    .array(toleration)
+    .max(20)
+    .default([])
+    .describe('Taints that the node may have.'),
   volumes: z
     .array(volume)
     .max(20)

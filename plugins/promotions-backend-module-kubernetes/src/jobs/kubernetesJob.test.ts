@@ -41,7 +41,14 @@ async function stepWith(more: object = {}) {
   const runner = kubernetesJob(
     plane.clusters,
     allowing([
-      { cluster: 'test', namespaces: ['n-*'], serviceAccounts: ['tester'], secrets: ['tls'], configMaps: ['cases'], tolerations: ['example.com/*'] },
+      {
+        cluster: 'test',
+        namespaces: ['n-*'],
+        serviceAccounts: ['tester'],
+        secrets: ['tls'],
+        configMaps: ['cases'],
+        tolerations: ['example.com/*'],
+      },
       { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
     ]),
   );
@@ -118,7 +125,11 @@ describe('kubernetes-job', () => {
   });
 
   it('places the pod and mounts its volumes, within `restricted`', async () => {
-    const toleration = { key: 'example.com/pool', value: 'tests', effect: 'NoSchedule' };
+    const toleration = {
+      key: 'example.com/pool',
+      value: 'tests',
+      effect: 'NoSchedule',
+    };
     const step = await stepWith({
       nodeSelector: { 'example.com/spot': true },
       tolerations: [toleration],
@@ -128,11 +139,17 @@ describe('kubernetes-job', () => {
         { mountPath: '/scratch', emptyDir: { sizeLimit: '1Gi' } },
       ],
     });
-    await plane.admin().patch(
-      { apiVersion: 'v1', plural: 'namespaces' },
-      step.context.config.namespace,
-      { metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } } },
-    );
+    await plane
+      .admin()
+      .patch(
+        { apiVersion: 'v1', plural: 'namespaces' },
+        step.context.config.namespace,
+        {
+          metadata: {
+            labels: { 'pod-security.kubernetes.io/enforce': 'restricted' },
+          },
+        },
+      );
     expect(await step.start()).toMatchObject({
       spec: {
         nodeSelector: { 'example.com/spot': 'true' },
@@ -156,10 +173,14 @@ describe('kubernetes-job', () => {
   });
 
   it('says that a volume cannot be mounted', async () => {
-    const step = await stepWith({ volumes: [{ mountPath: '/cases', configMap: 'cases' }] });
+    const step = await stepWith({
+      volumes: [{ mountPath: '/cases', configMap: 'cases' }],
+    });
     const pod = await step.start();
     const { name, namespace, uid } = pod.metadata;
-    await kubelet.container(pod, 'Pending', { waiting: { reason: 'ContainerCreating' } });
+    await kubelet.container(pod, 'Pending', {
+      waiting: { reason: 'ContainerCreating' },
+    });
     await step.cluster.create(
       { apiVersion: 'v1', plural: 'events' },
       {

@@ -139,9 +139,11 @@ async function look(
   const age = context.now().getTime() - Date.parse(context.startedAt);
   return {
     status: 'Running',
-    message: `${title} has not ended. ${
-      await describeProgress(cluster, job, pod)
-    }`,
+    message: `${title} has not ended. ${await describeProgress(
+      cluster,
+      job,
+      pod,
+    )}`,
     output: { job: output.job, logged },
     retryAfterMs: Math.round(Math.min(10_000, Math.max(1000, age / 10))),
   };

@@ -74,12 +74,14 @@ export function jobManifest(
           containers: [containerOf(context)],
           nodeSelector: config.nodeSelector,
           tolerations: config.tolerations,
-          volumes: config.volumes.map(({ configMap, secret, emptyDir }, index) => ({
-            name: volumeName(index),
-            configMap: configMap && { name: configMap },
-            secret: secret && { secretName: secret },
-            emptyDir,
-          })),
+          volumes: config.volumes.map(
+            ({ configMap, secret, emptyDir }, index) => ({
+              name: volumeName(index),
+              configMap: configMap && { name: configMap },
+              secret: secret && { secretName: secret },
+              emptyDir,
+            }),
+          ),
         },
       },
     },
@@ -108,7 +110,14 @@ export function secretManifest(
 }
 
 function assertShowsNoSecret(context: Context) {
-  const { image, command = [], args = [], nodeSelector, tolerations, volumes } = context.config;
+  const {
+    image,
+    command = [],
+    args = [],
+    nodeSelector,
+    tolerations,
+    volumes,
+  } = context.config;
   const shown = {
     image: [image],
     command,
@@ -158,7 +167,10 @@ function containerOf(context: Context) {
       ),
     ],
     envFrom: envFromSecrets.map(name => ({ secretRef: { name } })),
-    volumeMounts: volumes.map(({ mountPath }, index) => ({ name: volumeName(index), mountPath })),
+    volumeMounts: volumes.map(({ mountPath }, index) => ({
+      name: volumeName(index),
+      mountPath,
+    })),
     resources: { requests: { cpu, memory }, limits: { cpu, memory } },
     securityContext: {
       allowPrivilegeEscalation: false,

@@ -82,7 +82,11 @@ export function describePod(pod: Pod): string {
 }
 
 /** Only events tell of a pod that a quota or a policy has refused, or of a missing volume. */
-export async function describeProgress(cluster: Cluster, job: Job, pod: Pod | undefined): Promise<string> {
+export async function describeProgress(
+  cluster: Cluster,
+  job: Job,
+  pod: Pod | undefined,
+): Promise<string> {
   if (pod && stateOf(pod).waiting?.reason !== 'ContainerCreating') {
     return describePod(pod);
   }

@@ -126,9 +126,10 @@ export function promotionOf(
   { tasks, promotions }: EngineSnapshot,
   { work }: StepApproval,
 ): Promotion | undefined {
-  const wanted = work.kind === 'promotion'
-    ? work.id
-    : tasks.find(({ id }) => id === work.id)?.promotionId;
+  const wanted =
+    work.kind === 'promotion'
+      ? work.id
+      : tasks.find(({ id }) => id === work.id)?.promotionId;
   return promotions.find(({ id }) => id === wanted);
 }
 

@@ -187,9 +187,18 @@ describeEachDatabase('freight that goes together', databases => {
     const w = await world({ gates: [{ name: 'never', expression: 'false' }] });
     const [app, chart] = await w.pair('1.0.0');
     const expiresAt = new Date(w.clock.now.getTime() + 3_600_000).toISOString();
-    const request = { stage: 'dev', gates: ['never'], reason: 'Fire.', expiresAt };
+    const request = {
+      stage: 'dev',
+      gates: ['never'],
+      reason: 'Fire.',
+      expiresAt,
+    };
     const override = (other: string) =>
-      w.engine.overrideGates(w.id, { ...request, freight: app, with: [other] }, RITA);
+      w.engine.overrideGates(
+        w.id,
+        { ...request, freight: app, with: [other] },
+        RITA,
+      );
     await expect(override('nope')).rejects.toThrow('with[0]');
     expect((await w.situation()).snapshot.overrides).toEqual([]);
     const made = await override(chart);
@@ -201,12 +210,18 @@ describeEachDatabase('freight that goes together', databases => {
   it('waits for the approval of a member that replaces an approved one', async () => {
     const w = await world({ gates: [{ name: 'ok', approval: {} }] });
     const approve = (freight: string) =>
-      w.engine.approve(w.id, { stage: 'dev', freight, gate: 'ok', decision: 'approve' }, RITA);
+      w.engine.approve(
+        w.id,
+        { stage: 'dev', freight, gate: 'ok', decision: 'approve' },
+        RITA,
+      );
     const [app, chart] = await w.pair('1.0.0');
     await approve(app);
     await approve(chart);
     const newer = await w.make('chart', '2.0.0');
-    expect(await w.promote([app, newer], { request: true })).toMatchObject({ phase: 'Pending' });
+    expect(await w.promote([app, newer], { request: true })).toMatchObject({
+      phase: 'Pending',
+    });
     const inbox = await w.engine.inboxOf(w.id, ['dev'], RITA);
     expect(inbox.map(shipped)).toEqual([new Set([app, newer])]);
     await approve(newer);
@@ -220,7 +235,11 @@ describeEachDatabase('freight that goes together', databases => {
     );
     const outside = new Outside(w.access);
     try {
-      for (const [version, phase] of [['1', 'Failed'], ['2', 'Succeeded'], ['3', 'Failed']] as const) {
+      for (const [version, phase] of [
+        ['1', 'Failed'],
+        ['2', 'Succeeded'],
+        ['3', 'Failed'],
+      ] as const) {
         await w.promote(await w.pair(version));
         await w.finish('dev');
         await w.event(version, 'dev', version, phase);

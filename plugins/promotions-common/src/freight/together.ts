@@ -48,6 +48,8 @@ export function cameTogether(
 }
 
 /** For the data of an entry of the timeline that is about a member of a set. @internal */
-export function toldMembers(set: ReadonlyArray<{ freight: string }>): { members?: string[] } {
+export function toldMembers(set: ReadonlyArray<{ freight: string }>): {
+  members?: string[];
+} {
   return set.length > 1 ? { members: set.map(({ freight }) => freight) } : {};
 }

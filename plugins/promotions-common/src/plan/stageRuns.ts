@@ -112,7 +112,9 @@ function planSet(
       changes.runs.push(run);
     }
     verify(context, entry, { ...progress, run }, changes);
-    changes.timeline.push(...told(context, set, known[n], { ...progress, run }));
+    changes.timeline.push(
+      ...told(context, set, known[n], { ...progress, run }),
+    );
   });
   return progress;
 }

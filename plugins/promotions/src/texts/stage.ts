@@ -73,7 +73,8 @@ export const stageTexts = {
     expiresAfter: 'An approval is valid for {{duration}}.',
     selfPrevented: 'People cannot approve promotions that they requested.',
     forFreight: 'Approvals of {{freight}} for {{stage}}',
-    ofMember: 'Each version is approved by itself. Its approval also counts with other versions of the rest, or without them.',
+    ofMember:
+      'Each version is approved by itself. Its approval also counts with other versions of the rest, or without them.',
     ofSet: 'You decide about the whole set, and only for this promotion.',
     none: 'This stage needs no approvals.',
     noFreight: 'There is no version to approve for this stage.',

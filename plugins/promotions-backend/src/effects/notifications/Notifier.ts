@@ -24,7 +24,11 @@ export interface NotifierOptions {
 }
 
 /** Of which the promotion says whom to tell, or what it carries. */
-const WITH_PROMOTION: NotificationKind[] = ['promotion-ended', 'stage-failed', 'rolled-back'];
+const WITH_PROMOTION: NotificationKind[] = [
+  'promotion-ended',
+  'stage-failed',
+  'rolled-back',
+];
 
 /** Tells people what concerns them. */
 export class Notifier {
@@ -95,12 +99,17 @@ export class Notifier {
       kind === 'promotion-ended' && promotion
         ? await store.readFollowed(id, [promotion])
         : undefined;
-    const wanted = kind === 'approval-wanted' && stage && freight ? await asked(id, stage, freight) : undefined;
+    const wanted =
+      kind === 'approval-wanted' && stage && freight
+        ? await asked(id, stage, freight)
+        : undefined;
     // What fails in a stage may be only what is left of its promotion.
-    const ids = data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
-    const members = Array.isArray(ids) && ids.length > 1
-      ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
-      : [found, ...(wanted?.with ?? [])];
+    const ids =
+      data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
+    const members =
+      Array.isArray(ids) && ids.length > 1
+        ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
+        : [found, ...(wanted?.with ?? [])];
     return {
       members: members.flatMap(member => member || []),
       version: found ? freightVersion(found) : undefined,

@@ -40,7 +40,11 @@ export function notificationKind({
     // Nobody asked for it.
     return undefined;
   }
-  if (kind === 'stage.failed' && Array.isArray(data?.members) && data.members[0] !== freight) {
+  if (
+    kind === 'stage.failed' &&
+    Array.isArray(data?.members) &&
+    data.members[0] !== freight
+  ) {
     // A set fails as one, which is told with its first member.
     return undefined;
   }

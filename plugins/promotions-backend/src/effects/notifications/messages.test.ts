@@ -51,7 +51,11 @@ const promotion = (options: Partial<Promotion> = {}): Promotion => ({
 });
 
 const member = (origin: string, id = origin) =>
-  ({ id, origin, artifacts: [{ kind: 'generic', name: origin, version: '1' }] } as Freight);
+  ({
+    id,
+    origin,
+    artifacts: [{ kind: 'generic', name: origin, version: '1' }],
+  } as Freight);
 
 function tell(
   kind: NotificationKind,
@@ -294,7 +298,9 @@ describe('who may approve', () => {
 
 it('a set that is too large for a title is named in the text', () => {
   const members = Array.from({ length: 20 }, (_, n) => member(`service-${n}`));
-  expect(tell('stage-failed', entry('stage.failed'), { members })?.payload).toMatchObject({
+  expect(
+    tell('stage-failed', entry('stage.failed'), { members })?.payload,
+  ).toMatchObject({
     title: 'podinfo: service-0 1 and 19 more failed in prod.',
     description: expect.stringContaining('service-19 1'),
   });

@@ -72,7 +72,10 @@ const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
     to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
     text: textOf(stageFailedText, subject),
     // The entry begins with the title for one member.
-    why: bodyOf({ title: stageFailedText(versionOf(subject), subject.entry.stage).title }, subject.entry.message),
+    why: bodyOf(
+      { title: stageFailedText(versionOf(subject), subject.entry.stage).title },
+      subject.entry.message,
+    ),
     severity: 'high',
   }),
   'rolled-back': subject => ({
@@ -134,11 +137,16 @@ function approvalWanted(subject: Subject): Told | undefined {
     // Who has the permission is not known where a gate names nobody.
     to: people.length > 0 ? people : [pipeline.entityRef],
     except: asked.except,
-    text: asked.step ? textOf(stepApprovalText, subject) : textOf(approvalText, subject, firstWithOthers),
+    text: asked.step
+      ? textOf(stepApprovalText, subject)
+      : textOf(approvalText, subject, firstWithOthers),
     why: [
       asked.step?.message,
-      !asked.step && members.length > 1 &&
-        `You decide about ${memberName(members[0])} only. Its approval also counts with other versions of the rest, or without them.`,
+      !asked.step &&
+        members.length > 1 &&
+        `You decide about ${memberName(
+          members[0],
+        )} only. Its approval also counts with other versions of the rest, or without them.`,
       asked.promotion && requested(asked.promotion),
       ...asked.requirements.map(({ message }) => message),
     ]
@@ -224,7 +232,8 @@ function toOwners({ entry, pipeline }: Subject) {
 function textOf(
   text: (version: string, stage: string | undefined) => Text,
   subject: Subject,
-nameOf = setName): Text {
+  nameOf = setName,
+): Text {
   const { members = [], entry } = subject;
   if (members.length < 2) {
     return text(versionOf(subject), entry.stage);
@@ -233,7 +242,10 @@ nameOf = setName): Text {
   if (name.length <= LONGEST_NAME) {
     return text(name, entry.stage);
   }
-  const { title, next = '' } = text(`${memberName(members[0])} and ${members.length - 1} more`, entry.stage);
+  const { title, next = '' } = text(
+    `${memberName(members[0])} and ${members.length - 1} more`,
+    entry.stage,
+  );
   return { title, next: `The set has ${setName(members)}. ${next}`.trim() };
 }
 

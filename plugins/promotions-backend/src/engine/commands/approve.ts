@@ -23,7 +23,11 @@ import {
   withApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { notKnown, refusalOf, stepRefusalOf } from '../approvalRefusals';
-import { changePipeline, EngineSnapshot, PipelineAccess } from '../changePipeline';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../changePipeline';
 import { decideAsked } from '../decideAsked';
 import { Actor } from '../callers';
 import { promotionOf } from '../inbox';
@@ -94,8 +98,8 @@ export async function approve(
         throw new NotAllowedError(refused);
       }
       if (asked && request.with) {
- assertSameSet(snapshot, asked, request.with);
-}
+        assertSameSet(snapshot, asked, request.with);
+      }
       const said = snapshot.approvals.find(
         known => approvalKey(known) === approvalKey(key),
       );
@@ -139,13 +143,23 @@ export async function approve(
  *
  * @throws ConflictError
  */
-function assertSameSet(snapshot: EngineSnapshot, asked: StepApproval, seen: string[]): void {
+function assertSameSet(
+  snapshot: EngineSnapshot,
+  asked: StepApproval,
+  seen: string[],
+): void {
   const set = promotionOf(snapshot, asked)?.freight ?? [asked.freight];
   const others = otherMembers(snapshot, set, asked.freight);
   const named = seen.map(name => freightNamed(snapshot, name));
-  if (others.length !== named.length || !others.every(other => named.includes(other))) {
+  if (
+    others.length !== named.length ||
+    !others.every(other => named.includes(other))
+  ) {
     throw new ConflictError(
-      `The step now asks about ${setNameIn(snapshot, set)}. Look at it again before you decide.`,
+      `The step now asks about ${setNameIn(
+        snapshot,
+        set,
+      )}. Look at it again before you decide.`,
     );
   }
 }

@@ -26,13 +26,13 @@ export function breakGlass(
   const { maxDurationMs } = configured.overrides;
   const expiresAt = new Date(now.getTime() + maxDurationMs).toISOString();
   return (
-      withGatesOverridden(snapshot, {
-        request: { stage, freight, with: request.with, gates, reason, expiresAt },
-        actor,
-        now,
-        maxDurationMs,
-        field: 'override',
-        promotionId,
-      }).next ?? snapshot
+    withGatesOverridden(snapshot, {
+      request: { stage, freight, with: request.with, gates, reason, expiresAt },
+      actor,
+      now,
+      maxDurationMs,
+      field: 'override',
+      promotionId,
+    }).next ?? snapshot
   );
 }

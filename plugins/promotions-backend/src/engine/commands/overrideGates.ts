@@ -77,13 +77,20 @@ interface Overriding {
 }
 
 /** As {@link overrideGates}, to be written with whatever else is decided. */
-export function withGatesOverridden(snapshot: EngineSnapshot, options: Overriding): Change<Override[]> {
+export function withGatesOverridden(
+  snapshot: EngineSnapshot,
+  options: Overriding,
+): Change<Override[]> {
   const stage = findStage(snapshot, options.request.stage);
   const members = findMembers(snapshot, stage, options.request);
   const together = members.length > 1 ? members.map(({ id }) => id) : undefined;
   return members.reduce<Change<Override[]>>(
     ({ next, result }, freight) => {
-      const own = overrideMember(next ?? snapshot, { stage, freight, together }, options);
+      const own = overrideMember(
+        next ?? snapshot,
+        { stage, freight, together },
+        options,
+      );
       return { next: own.next ?? next, result: [...result, ...own.result] };
     },
     { result: [] },

@@ -88,7 +88,9 @@ function wholeSet(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
   const others = (item.with ?? []).map(({ freight }) => freight);
   return {
     with: others.map(({ id }) => id),
-    ...(others.length > 0 && { message: `You decide about ${setName([item.freight, ...others])}.` }),
+    ...(others.length > 0 && {
+      message: `You decide about ${setName([item.freight, ...others])}.`,
+    }),
   };
 }
 

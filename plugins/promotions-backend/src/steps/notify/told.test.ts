@@ -188,8 +188,15 @@ describeEachDatabase('what steps tell', databases => {
     expect(item.with).toMatchObject([{ freight: { origin: 'chart' } }]);
     const snapshot = await readSnapshot(here.access, here.id);
     const [stage] = snapshot.pipeline.stages;
-    expect(toDecide({ snapshot, stage, now: here.access.now(), actor: RITA.ref }, [item])).toMatchObject([
-      { with: [item.with?.[0].freight.id], message: 'You decide about app 1.0.0 and chart 1.0.0.' },
+    expect(
+      toDecide({ snapshot, stage, now: here.access.now(), actor: RITA.ref }, [
+        item,
+      ]),
+    ).toMatchObject([
+      {
+        with: [item.with?.[0].freight.id],
+        message: 'You decide about app 1.0.0 and chart 1.0.0.',
+      },
     ]);
     const approveWith = (seen: string[]) =>
       here.engine.approve(
@@ -199,7 +206,9 @@ describeEachDatabase('what steps tell', databases => {
       );
     // As from the card of an earlier promotion of the same app.
     for (const seen of [[], ['older-chart'], ['chart', 'more']]) {
-      await expect(approveWith(seen)).rejects.toThrow('now asks about app 1.0.0 and chart 1.0.0');
+      await expect(approveWith(seen)).rejects.toThrow(
+        'now asks about app 1.0.0 and chart 1.0.0',
+      );
     }
     await approveWith(['chart']);
     await until(async () => told.of('pipeline-message').length > 1);

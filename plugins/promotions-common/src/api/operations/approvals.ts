@@ -75,8 +75,7 @@ export const approvalOperations = {
     method: 'post',
     path: '/pipelines/{id}/overrides',
     tag,
-    summary:
-      'Override gates and freezes for freight, or a set, in one stage',
+    summary: 'Override gates and freezes for freight, or a set, in one stage',
     description:
       'An override needs a reason and an end. The requirements `origin`, `rejected`, `upstream` and `soak` cannot be overridden. If the gate changes, the override no longer applies.',
     permission: gateOverridePermission,

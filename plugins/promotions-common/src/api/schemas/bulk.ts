@@ -97,7 +97,12 @@ export const bulkRowFields = {
     .array(text)
     .optional()
     .describe('The approval gates at which to approve or reject.'),
-  with: z.array(text).optional().describe('Where a step asks: ids of the other members that it asks about.'),
+  with: z
+    .array(text)
+    .optional()
+    .describe(
+      'Where a step asks: ids of the other members that it asks about.',
+    ),
   decision: decisionSchema.optional(),
 };
 

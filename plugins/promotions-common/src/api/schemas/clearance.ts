@@ -43,7 +43,9 @@ export const approveSchema: Schema<ApproveRequest> =
 export const overrideRequestFields = {
   stage: name,
   freight: freightRef,
-  with: companions.describe('The other members of its set, for which the same is overridden.'),
+  with: companions.describe(
+    'The other members of its set, for which the same is overridden.',
+  ),
   gates: z
     .array(gateId)
     .min(1)

@@ -110,7 +110,9 @@ describe('the inbox', () => {
 
   it('approves at a step the set that it shows', async () => {
     const freight = makeFreight('new-chart', '2.0.0', { origin: 'chart' });
-    const api = apiWith(makeInboxItem({ gates: ['step:ask'], with: [{ freight }] }));
+    const api = apiWith(
+      makeInboxItem({ gates: ['step:ask'], with: [{ freight }] }),
+    );
     const approve = jest.spyOn(api, 'approve');
     renderPage('/promotions/approvals', api);
     expect(await screen.findByText(/about the whole set/)).toBeVisible();

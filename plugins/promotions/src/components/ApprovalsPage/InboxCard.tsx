@@ -3,7 +3,10 @@ import { parseEntityRef } from '@backstage/catalog-model';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { Card, CardBody, Link, Text } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
-import { InboxItem, isStepApprovalId } from '@promotions/backstage-plugin-promotions-common';
+import {
+  InboxItem,
+  isStepApprovalId,
+} from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -143,7 +146,9 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
         onDecide={async (choice, comment) => {
           const answer = await api.approve(pipeline.id, {
             ...about,
-...(isStepApprovalId(gate) && { with: (item.with ?? []).map(other => other.freight.id) }),
+            ...(isStepApprovalId(gate) && {
+              with: (item.with ?? []).map(other => other.freight.id),
+            }),
             decision: choice,
             comment,
           });

@@ -1,5 +1,8 @@
 import { Text } from '@backstage/ui';
-import { InboxItem, isStepApprovalId } from '@promotions/backstage-plugin-promotions-common';
+import {
+  InboxItem,
+  isStepApprovalId,
+} from '@promotions/backstage-plugin-promotions-common';
 import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { ChangesTable, CommitsFold, FilesFold } from '../Changes';
@@ -46,7 +49,16 @@ export function InboxChanges({ item }: { item: InboxItem }) {
           </div>
         );
       })}
-      {others.length > 0 && <Hint>{t('dialog.togetherHint')}{' '}{t(item.gates.some(isStepApprovalId) ? 'approvals.ofSet' : 'approvals.ofMember')}</Hint>}
+      {others.length > 0 && (
+        <Hint>
+          {t('dialog.togetherHint')}{' '}
+          {t(
+            item.gates.some(isStepApprovalId)
+              ? 'approvals.ofSet'
+              : 'approvals.ofMember',
+          )}
+        </Hint>
+      )}
       <FilesFold
         // The set of a policy changes when a newer member arrives.
         key={others.join()}

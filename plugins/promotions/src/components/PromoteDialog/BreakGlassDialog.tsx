@@ -66,8 +66,8 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     stage: stage.name,
     freight: freight.id,
     with: props.with,
-mayPromote: promote,
-suggestion: stage.suggestion,
+    mayPromote: promote,
+    suggestion: stage.suggestion,
     seen: props.seen,
     onDone: props.onDone,
   });

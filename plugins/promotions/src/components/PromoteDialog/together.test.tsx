@@ -1,6 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { BoardStage, Decision } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BoardStage,
+  Decision,
+} from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   makeDecision,
@@ -55,7 +58,9 @@ describe('promoting versions of several origins', () => {
   });
 
   it('lets who may not promote override what keeps any member out', async () => {
-    const refusedBy = (id: string) => [makeRequirement('expression', { id, status: 'Unmet' })];
+    const refusedBy = (id: string) => [
+      makeRequirement('expression', { id, status: 'Unmet' }),
+    ];
     const api = apiWith({
       permissions: permissions('override'),
       suggestion: {
@@ -66,8 +71,13 @@ describe('promoting versions of several origins', () => {
     const override = jest.spyOn(api, 'overrideGates');
     const panel = await openPanel(api, 'prod', { view: 'Why' });
     await userEvent.click(panel.getByRole('button', { name: /^Override/ }));
-    await userEvent.type(await screen.findByRole('textbox', { name: /^Reason/ }), 'Fire');
-    expect(screen.getByRole('region', { name: 'Changes of chart' })).toHaveTextContent('2.0.0');
+    await userEvent.type(
+      await screen.findByRole('textbox', { name: /^Reason/ }),
+      'Fire',
+    );
+    expect(
+      screen.getByRole('region', { name: 'Changes of chart' }),
+    ).toHaveTextContent('2.0.0');
     await userEvent.click(screen.getByRole('button', { name: 'Override' }));
     expect(override.mock.lastCall?.[1]).toMatchObject({
       freight: 'id-of-calm-fox',

@@ -73,7 +73,7 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
           </>
         )}
       </EachMember>
-{members.length > 1 && <Hint>{t('approvals.ofMember')}</Hint>}
+      {members.length > 1 && <Hint>{t('approvals.ofMember')}</Hint>}
       {me.loading && <Loading heights={[32]} />}
       {!me.data && me.error && (
         <Problem error={me.error} onRetry={me.refresh} />
