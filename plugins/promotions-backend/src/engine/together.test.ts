@@ -228,7 +228,7 @@ describeEachDatabase('freight that goes together', databases => {
     expect(await w.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('is named as a whole in notifications, and fails in one', async () => {
+  it('is named as a whole in notifications, each of which is sent once', async () => {
     const w = await world(
       { targets: [{ name: 'dev' }] },
       { policies: [aPolicy('all', { autoRollback: true })] },
@@ -242,18 +242,19 @@ describeEachDatabase('freight that goes together', databases => {
       ] as const) {
         await w.promote(await w.pair(version));
         await w.finish('dev');
+        w.pass(1);
         await w.event(version, 'dev', version, phase);
       }
       await w.finish('dev', 'Failed');
       const titles = () =>
         outside.notifications
-          .filter(({ payload }) => payload.severity === 'high')
           .map(({ payload }) => payload.title.split(': ')[1]);
-      await until(async () => titles().length >= 5);
+      await until(async () => titles().length >= 6);
       expect(titles().sort()).toEqual([
         'The promotion of app 2 and chart 2 to dev failed.',
+        'The promotion of app 2 and chart 2 to dev succeeded.',
         'app 1 and chart 1 failed in dev.',
-        'app 3 and chart 3 failed in dev.',
+                'app 3 and chart 3 failed in dev.',
         'dev could not be rolled back from app 1 and chart 1.',
         'dev is rolled back to app 2 and chart 2.',
       ]);

@@ -91,8 +91,8 @@ function rowsOf(
 }
 
 /**
- * What steps want to be sent on, and is bounded by them. Nothing else has it
- * once the entry was archived.
+ * What steps want to be sent on, and the members of sets; both are bounded.
+ * Nothing else has it once the entry was archived.
  */
 const SENT_ON: Readonly<Record<string, readonly string[]>> = {
   'step.notified': ['to', 'set'],
@@ -131,9 +131,9 @@ function asked(begun: Wait[], now: Date): TimelineEntry[] {
   }));
 }
 
-/** The end of each release that a promotion began. */
+/** The end of each release that a promotion began; of a set, once. */
 function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
-  return runs
+  return [...new Map(runs.map(run => [run.promotionId, run])).values()]
     .filter(({ promotionId }) => promotionId !== undefined)
     .map(({ stage, freight, promotionId, message }) => ({
       id: newId(now),

@@ -204,7 +204,7 @@ function promotionEnded(subject: Subject): Told | undefined {
     to: byPerson ? [promotion.requestedBy] : [subject.pipeline.entityRef],
     // Who ended it knows.
     except: entry.kind === 'promotion.aborted' ? users([entry.actor]) : [],
-    text: textOf(promotionEndedText(promotion.phase), subject),
+    text: textOf(promotionEndedText(promotion), subject),
     why: promotion.message || entry.message,
     link: promotionLink(promotion.id),
     severity: SEVERITY_OF_END[promotion.phase] ?? 'high',

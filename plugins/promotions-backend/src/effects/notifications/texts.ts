@@ -24,8 +24,12 @@ const ENDED: Partial<Record<Promotion['phase'], Of>> = {
   }),
 };
 
-export function promotionEndedText(phase: Promotion['phase']): Of {
-  return ENDED[phase] ?? failed;
+const setSucceeded: Of = (set, stage) => ({
+  title: `The promotion of ${set} to ${stage} succeeded.`,
+});
+
+export function promotionEndedText({ phase, freight }: Promotion): Of {
+  return phase === 'Succeeded' && freight.length > 1 ? setSucceeded : ENDED[phase] ?? failed;
 }
 
 export const approvalText: Of = (version, stage) => ({
