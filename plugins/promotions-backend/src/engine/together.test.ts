@@ -247,14 +247,15 @@ describeEachDatabase('freight that goes together', databases => {
       }
       await w.finish('dev', 'Failed');
       const titles = () =>
-        outside.notifications
-          .map(({ payload }) => payload.title.split(': ')[1]);
+        outside.notifications.map(
+          ({ payload }) => payload.title.split(': ')[1],
+        );
       await until(async () => titles().length >= 6);
       expect(titles().sort()).toEqual([
         'The promotion of app 2 and chart 2 to dev failed.',
         'The promotion of app 2 and chart 2 to dev succeeded.',
         'app 1 and chart 1 failed in dev.',
-                'app 3 and chart 3 failed in dev.',
+        'app 3 and chart 3 failed in dev.',
         'dev could not be rolled back from app 1 and chart 1.',
         'dev is rolled back to app 2 and chart 2.',
       ]);

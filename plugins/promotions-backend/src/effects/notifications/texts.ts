@@ -29,7 +29,9 @@ const setSucceeded: Of = (set, stage) => ({
 });
 
 export function promotionEndedText({ phase, freight }: Promotion): Of {
-  return phase === 'Succeeded' && freight.length > 1 ? setSucceeded : ENDED[phase] ?? failed;
+  return phase === 'Succeeded' && freight.length > 1
+    ? setSucceeded
+    : ENDED[phase] ?? failed;
 }
 
 export const approvalText: Of = (version, stage) => ({
