@@ -1,6 +1,6 @@
 /*
- * A new version of the demo's template goes out to all components, and is taken
- * back, while somebody creates freight. The limit is a minute for 10,000.
+ * The demo's template is assigned to all components, a new version goes out, and
+ * is taken back, while somebody creates freight. The limit is a minute for 10,000.
  *
  *   yarn bench:templates [components] [sqlite|postgres]
  */
@@ -17,6 +17,7 @@ const COMPONENTS = Number(process.argv[2] ?? 10_000);
 const LIMIT_MS = (60_000 * COMPONENTS) / 10_000;
 const GIVE_UP_MS = 600_000;
 const TOKEN = randomUUID();
+const assign = { kind: 'Component' };
 
 const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
@@ -53,30 +54,32 @@ async function measure(database: BenchDatabase): Promise<void> {
     token: async () => TOKEN,
   });
   const say = (text: string) => console.log(`${database.name}: ${text}`);
-  const isOn = async (version: number) => {
+  const isOn = async (version: number, components = COMPONENTS) => {
     const [{ n }] = await knex('template_uses')
       .where({ in_force: `service@${version}` })
       .count({ n: '*' });
-    return Number(n) === COMPONENTS;
+    return Number(n) === components;
   };
-  const isAtRest = async () =>
+  const isAtRest = async (except = '') =>
     !(await knex('pipelines')
       .whereNull('archived_at')
+      .whereNot({ id: except })
       .where('wake_at', '<=', Date.now() + GIVE_UP_MS)
       .first('id'));
   try {
-    await until(async () => (await isOn(1)) && isAtRest());
+    await until(async () => (await isOn(1, 1)) && isAtRest());
     await until(async () => !(await knex('outbox').first('id')));
     const { id } = await knex('pipelines').first('id');
     for (const [what, version] of [
+      ['assigned', 1],
       ['out', 2],
       ['back', 1],
     ] as const) {
       const answers: number[] = [];
       let lag = 0;
       const before = await backend.ask('memory');
-      await client.setTemplateRollout('service', { version });
-      const wave = await until(async () => {
+      await client.setTemplateRollout('service', { version, assign });
+      const createFreight = async () => {
         const asked = Date.now();
         await client.createFreight(id, {
           artifacts: [{ kind: 'generic', name: 'app', version: String(asked) }],
@@ -90,10 +93,10 @@ async function measure(database: BenchDatabase): Promise<void> {
           lag,
           oldest ? Date.now() - Number(oldest.created_at) : 0,
         );
-        return isOn(version);
-      });
+      };
+      const wave = await until(() => createFreight().then(() => isOn(version)));
       const { cpuMs } = await backend.ask('memory');
-      const behind = await until(isAtRest);
+      const behind = await until(() => createFreight().then(() => isAtRest(id)));
       answers.sort((a, b) => a - b);
       say(
         `${COMPONENTS} ${what} in ${seconds(wave)}, ${(wave / LIMIT_MS).toFixed(
@@ -112,6 +115,7 @@ async function measure(database: BenchDatabase): Promise<void> {
     const asked = Date.now();
     const { counts } = await client.previewTemplateRollout('service', {
       version: 2,
+      assign,
     });
     say(
       `preview of ${counts.changed} changes in ${seconds(Date.now() - asked)}`,

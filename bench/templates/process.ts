@@ -16,7 +16,8 @@ const entities = Array.from(
       entity.metadata.annotations ?? {};
     entity.metadata.annotations = {
       ...others,
-      'promotions/pipeline': 'service',
+      // The others are assigned the template.
+      ...(n === 0 && { 'promotions/pipeline': 'service' }),
     };
     return entity;
   },

@@ -275,7 +275,7 @@ export const promotionsPlugin = createBackendPlugin({
           database: store.database,
           reachFor: outbounds.reachFor,
           saved: (summary, pipeline) =>
-            watched.follow(summary, { isWoken: true, pipeline }),
+            watched.follow(summary, pipeline),
           dueAt: at => queue.schedule(at),
         });
         const pipelines = new PipelineCatalog({

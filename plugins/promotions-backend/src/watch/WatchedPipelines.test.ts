@@ -13,22 +13,24 @@ const NOW = new Date('2026-11-21T12:00:00.000Z');
 const LATER = new Date('2026-11-21T12:01:00.000Z');
 
 describeSqlite('the watched pipelines', databases => {
-  it('are looked at once when the process starts, and whenever another document is in force', async () => {
+  it('are looked at once when the process starts, and left to the writer of any later document', async () => {
     const { database } = await databases.create();
     const store = await DatabaseStore.create({ database });
     const { id } = await store.savePipelineDocument(
       goodDocument({ pipeline: pipeline({ stages: [stage('dev')] }) }),
       NOW,
     );
-    const changed: string[] = [];
+    const woken: string[] = [];
+    const watch = jest.fn();
     const watched = new WatchedPipelines(
       store,
-      { watch: () => {}, forget: () => {} },
-      pipelineId => changed.push(pipelineId),
+      { watch, forget: () => {} },
+      pipelineId => woken.push(pipelineId),
+      NOW,
     );
     await watched.sync();
     await watched.sync();
-    expect(changed).toEqual([id]);
+    expect(woken).toEqual([id]);
 
     // As another replica would.
     await store.savePipelineDocument(
@@ -38,7 +40,8 @@ describeSqlite('the watched pipelines', databases => {
       LATER,
     );
     await watched.sync();
-    expect(changed).toEqual([id, id]);
+    expect(woken).toEqual([id]);
+    expect(watch).toHaveBeenCalledTimes(2);
   });
 
   it('are watched anew when freight comes back that steps want watched as before', async () => {

@@ -17,14 +17,6 @@ interface Watched {
   checks: string;
 }
 
-/** What is known to whoever has just written a document. */
-interface Written {
-  /** They have seen to it that the engine looks. */
-  isWoken?: boolean;
-  /** What is in force, which need not be read again. */
-  pipeline?: Pipeline;
-}
-
 /**
  * Has the watcher watch what the documents in force ask for, and what steps
  * have asked to be watched for what is current, also where another process has
@@ -54,11 +46,12 @@ export class WatchedPipelines {
     >,
     private readonly watcher: Pick<Watcher, 'watch' | 'forget'>,
     /**
-     * Called with a pipeline when it is seen first, and when its document is
-     * another one. A start of the process is the only time at which the rules
-     * of its configuration change, so that every pipeline is looked at then.
+     * Called once with each pipeline whose document is older than the process,
+     * as the rules of the configuration change only at a start. Whoever writes
+     * a later document says when the engine looks, which in a wave is not now.
      */
-    private readonly changed: (pipelineId: string) => void,
+    private readonly wake: (pipelineId: string) => void,
+    private readonly startedAt = new Date(),
   ) {}
 
   async sync(): Promise<void> {
@@ -83,8 +76,8 @@ export class WatchedPipelines {
     }
   }
 
-  /** Watches what the pipeline's document asks for. */
-  async follow(summary: PipelineSummary, written?: Written): Promise<void> {
+  /** Watches what the pipeline's document asks for; `written` saves reading it. */
+  async follow(summary: PipelineSummary, written?: Pipeline): Promise<void> {
     const checks = await this.#checksOf(summary.id);
     await this.#follow(summary, checks, written);
   }
@@ -104,7 +97,7 @@ export class WatchedPipelines {
   async #follow(
     { id, document: { inForceSince: inForce } }: PipelineSummary,
     asked: StageHealthChecks[],
-    written: Written = {},
+    written?: Pipeline,
   ): Promise<void> {
     const known = this.#watched.get(id);
     const checks = JSON.stringify(asked);
@@ -115,14 +108,14 @@ export class WatchedPipelines {
       return;
     }
     const pipeline =
-      written.pipeline ?? (await this.store.getPipelineDocument(id))?.pipeline;
+      written ?? (await this.store.getPipelineDocument(id))?.pipeline;
     if (!pipeline) {
       return;
     }
     this.watcher.watch(id, pipeline, asked);
     this.#watched.set(id, { inForce, checks });
-    if (!known || (known.inForce !== inForce && !written.isWoken)) {
-      this.changed(id);
+    if (!known && new Date(inForce) <= this.startedAt) {
+      this.wake(id);
     }
   }
 
