@@ -161,6 +161,36 @@ describeEachDatabase('the matrix', databases => {
     });
   });
 
+  it('hides a stage that has moved to a hidden environment before its row is made anew', async () => {
+    const api = await setUp();
+    await api.declare('docs', components[2], {
+      stages: [declared('dev', []), declared('prod', [])],
+    });
+    api.state.policy = ({ name }) =>
+      name === stageReadPermission.name
+        ? createPromotionsStageConditionalDecision(stageReadPermission, {
+            not: promotionsStageConditions.isInEnvironment({ names: ['live'] }),
+          })
+        : ALLOW;
+    const seen = async () =>
+      (await api.matrix('name=docs')).items.flatMap(stagesOf).map(({ name }) => name);
+    expect(await seen()).toEqual(['dev', 'prod']);
+
+    // As in a fleet whose rows take longer than a page waits.
+    jest.spyOn(api.fleet.projector, 'catchUpWithin').mockResolvedValue(false);
+    await api
+      .call('post', '/environments')
+      .send({ name: 'live', owns: { targets: ['prod'] } })
+      .expect(201);
+    expect(await seen()).toEqual(['dev']);
+    expect(await api.names('environment=prod')).toEqual([]);
+
+    await api.declare('docs', components[2], {
+      stages: [declared('dev', [], [], { environment: 'live' })],
+    });
+    expect(await seen()).toEqual([]);
+  });
+
   it('has stages and origins share a cell, with the worst state and what waits', async () => {
     const api = await setUp();
     await api

@@ -12,7 +12,7 @@ import { ProjectionStore } from '../../store/fleet/ProjectionStore';
 import { VersionStore } from '../../store/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
-import { indexOldFreight, projectChanges } from './rounds';
+import { indexOldFreight, makeRows, projectChanges } from './rounds';
 import { wantedBy } from './wanted';
 
 const ROUND = { seconds: 10 };
@@ -78,9 +78,15 @@ export class Fleet {
     caller: Caller,
     filter: FleetFilter,
     more: Wanted[] = [],
+{ isCurrent = true } = {},
   ): Promise<FleetScope> {
     const wanted = [...(await wantedBy(caller, filter)), ...more];
     const restrict = await this.store.restriction(wanted);
-    return new FleetScope(this.store, caller, restrict, filter.environment);
+    return new FleetScope(this.store, caller, restrict, filter.environment, isCurrent ? undefined : ids => this.#remake(ids));
+  }
+
+  async #remake(ids: string[]) {
+    const rows = await makeRows(new ProjectionStore(this.database), ids, await this.environments.current());
+    return rows.flatMap(({ listed }) => listed?.pipeline ?? []);
   }
 }

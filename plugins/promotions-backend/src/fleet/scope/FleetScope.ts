@@ -26,6 +26,8 @@ export class FleetScope {
     /** By the filter only: what is found has to pass {@link visible}. */
     readonly restrict: Restriction,
     private readonly environments: string[] | undefined,
+/** Given where stored rows may be out of date. */
+private readonly remake?: (ids: string[]) => Promise<FleetPipeline[]>,
   ) {}
 
   /** Those that meet the filter and may be seen. Not within a transaction. */
@@ -81,10 +83,27 @@ export class FleetScope {
     }
   }
 
+  /** An old row has old environments and labels, which must not decide what is seen. */
+  async #readable(pipelines: FleetPipeline[]): Promise<FleetPipeline[]> {
+    const { caller, remake } = this;
+    const readable = await caller.readable(pipelines);
+    if (!remake) {
+      return readable;
+    }
+    const whole: FleetPipeline[] = [];
+    const partly: FleetPipeline[] = [];
+    for (const pipeline of readable) {
+      ((await caller.seesEverything(pipeline)) ? whole : partly).push(pipeline);
+    }
+    return partly.length > 0
+      ? [...whole, ...(await remake(partly.map(({ id }) => id)))]
+      : whole;
+  }
+
   async #narrow(pipelines: FleetPipeline[]) {
     const { caller, environments } = this;
     const found = new Map<string, ScopedPipeline>();
-    for (const pipeline of await caller.readable(pipelines)) {
+    for (const pipeline of await this.#readable(pipelines)) {
       const view = await caller.stageView(pipeline, pipeline.stages);
       const environmentOf = (name: string) => {
         const environment = fleetEnvironment(

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Environments } from '../../environments/Environments';
 import { ProjectionStore } from '../../store/fleet/ProjectionStore';
+import { Projected } from '../../store/fleet/types';
 import { VersionStore } from '../../store/versions/VersionStore';
 import { eachInTurn, inTurns } from '../../support/inTurns';
 import { project, PROJECTION_VERSION } from './project';
@@ -17,12 +18,14 @@ export async function* projectChanges(
     .slice(0, 16);
   for await (const ids of store.stale(basis)) {
     yield;
-    const sources = await store.read(ids);
-    const rows = await inTurns(
-      eachInTurn(sources, source => project(source, environments)),
-    );
-    await store.save(rows, basis);
+await store.save(await makeRows(store, ids, environments), basis);
   }
+}
+
+/** Of the pipelines as they are now. Stores nothing. */
+export async function makeRows(store: ProjectionStore, ids: string[], environments: Environments): Promise<Projected[]> {
+  const sources = await store.read(ids);
+  return inTurns(eachInTurn(sources, source => project(source, environments)));
 }
 
 /** During an upgrade, replicas of the earlier release go on adding freight. */
