@@ -67,13 +67,13 @@ function motion(page: Page): Promise<string[]> {
   );
 }
 
-/** Only the row of versions and the matrix are meant to be scrolled sideways. */
+/** On a phone only the row of versions is meant to be scrolled sideways. */
 function overflow(page: Page): Promise<string[]> {
   return ours(page).evaluate(root => {
     const scrolling = [...root.querySelectorAll('*')].filter(
       element =>
         /auto|scroll/.test(getComputedStyle(element).overflowX) &&
-        !element.matches('[role=grid], [role=listbox], :has(> [role=listbox])'),
+        !element.matches('[role=listbox], :has(> [role=listbox])'),
     );
     return [document.documentElement, root, ...scrolling]
       .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1)

@@ -30,15 +30,15 @@ const within = (index: number, count: number) =>
 export function useGridFocus(options: {
   grid: RefObject<HTMLElement>;
   rows: MatrixRow[];
-  width: number;
+  widthOf(row: MatrixRow): number;
   onToggle(row: MatrixRow): void;
   onSweep(rows: MatrixRow[]): void;
 }) {
-  const { grid, rows, width } = options;
+  const { grid, rows, widthOf } = options;
   const [place, setPlace] = useState({ id: '', row: 0, column: 1 });
   const found = rows.findIndex(({ pipelineId }) => pipelineId === place.id);
   const row = found < 0 ? within(place.row, rows.length) : found;
-  const column = within(place.column, width);
+  const column = within(place.column, widthOf(rows[row]));
   const moveTo = (to: number, toColumn: number) =>
     setPlace({ id: rows[to].pipelineId, row: to, column: toColumn });
 
@@ -78,7 +78,7 @@ export function useGridFocus(options: {
         options.onSweep(rows.slice(Math.min(row, to), Math.max(row, to) + 1));
       }
       byKey.current = true;
-      moveTo(to, within(column + move[1], width));
+      moveTo(to, within(column + move[1], widthOf(rows[to])));
     } else if (
       event.key === ' ' &&
       !(event.target instanceof HTMLInputElement)

@@ -1,6 +1,7 @@
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { CSSProperties, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import { Checkbox } from '@backstage/ui';
+import useMediaQuery from '@material-ui/core/useMediaQuery';
 import {
   MatrixColumn,
   MatrixQuery,
@@ -9,16 +10,15 @@ import {
 import { useGridFocus } from '../../hooks/useGridFocus';
 import { useTexts } from '../../hooks/useTexts';
 import { useViewport } from '../../hooks/useViewport';
+import { columnsIn, edgesOf, linesInSight, PHONE } from '../../lib/matrix/layout';
 import { RowRange } from '../../lib/matrix/pages';
 import { linesOf } from '../../lib/matrix/rows';
-import { visibleRange } from '../../lib/visibleRange';
 import { EnvironmentMark } from '../common';
 import { PipelineCells } from './PipelineCells';
 import styles from './MatrixPage.module.css';
 
-/** In pixels; it grows with the person's font. */
-const rowHeight = () =>
-  4.25 *
+/** In pixels; rows grow with the person's font. */
+const fontSize = () =>
   (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16);
 
 /** Draws only the rows in sight, and the one with the focus. */
@@ -42,15 +42,12 @@ export function MatrixGrid(props: {
   const t = useTexts();
   const keysId = useId();
   const grid = useRef<HTMLDivElement>(null);
-  const [pitch] = useState(rowHeight);
+  const [rem] = useState(fontSize);
+const isPhone = useMediaQuery(PHONE, { noSsr: true });
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
   const viewport = useViewport(grid, 'down');
-  const { start, end } = visibleRange({
-    viewport,
-    pitch,
-    count: lines.length,
-    overscan: 5,
-  });
+const edges = useMemo(() => edgesOf(lines, rem, isPhone), [lines, rem, isPhone]);
+const { start, end } = linesInSight(edges, viewport);
   const first = lines.at(start)?.index ?? 0;
   const last = lines[end - 1].index;
   useEffect(
@@ -61,7 +58,7 @@ export function MatrixGrid(props: {
   const focus = useGridFocus({
     grid,
     rows,
-    width,
+    widthOf: row => columnsIn(row, columns, isPhone).length + 2,
     onToggle: row => onSelect([row], !selected.has(row.pipelineId)),
     onSweep: swept => onSelect(swept, true),
   });
@@ -73,7 +70,7 @@ export function MatrixGrid(props: {
     const { row, index, heading } = lines[place];
     const placed = {
       'aria-rowindex': place + 2,
-      style: { top: place * pitch, height: pitch },
+      style: { top: edges[place], height: edges[place + 1] - edges[place] },
     };
     if (heading) {
       const group = row[heading];
@@ -110,7 +107,7 @@ export function MatrixGrid(props: {
       >
         <PipelineCells
           row={row}
-          columns={columns}
+          columns={columns} isPhone={isPhone}
           tabStop={index === focus.row ? focus.column : undefined}
           isSelected={isSelected}
           onSelect={onSelect}
@@ -119,13 +116,12 @@ export function MatrixGrid(props: {
     );
   }
 
-  const minWidth = `calc(var(--fixed) + ${columns.length} * var(--column))`;
   return (
     <>
       <div
         ref={grid}
         role="grid"
-        className={styles.grid}
+        className={styles.grid} style={{ '--columns': columns.length } as CSSProperties}
         aria-label={t('matrix.title')}
         aria-describedby={keysId}
         aria-rowcount={more ? -1 : lines.length + 1}
@@ -136,7 +132,6 @@ export function MatrixGrid(props: {
           role="row"
           aria-rowindex={1}
           className={styles.head}
-          style={{ minWidth }}
         >
           <div role="gridcell" className={styles.check}>
             <Checkbox
@@ -149,7 +144,7 @@ export function MatrixGrid(props: {
           <div role="columnheader" className={styles.name}>
             {t('matrix.component')}
           </div>
-          {columns.map(column => (
+          {!isPhone && columns.map(column => (
             <div
               role="columnheader"
               key={column.name}
@@ -163,7 +158,7 @@ export function MatrixGrid(props: {
         <div
           role="rowgroup"
           className={styles.rows}
-          style={{ minWidth, height: lines.length * pitch }}
+          style={{ height: edges[lines.length] }}
           {...focus.handlers}
         >
           {lines.flatMap(({ index }, place) =>

@@ -126,3 +126,42 @@ describe('the matrix', () => {
     );
   });
 });
+
+describe('the matrix on a phone', () => {
+  const { matchMedia } = window;
+  beforeAll(() => {
+    window.matchMedia = jest.fn().mockImplementation((query: string) => ({
+      matches: query === '(max-width: 600px)',
+      addListener() {},
+      removeListener() {},
+      addEventListener() {},
+      removeEventListener() {},
+    }));
+  });
+  afterAll(() => {
+    window.matchMedia = matchMedia;
+  });
+
+  it('names the environments in each row, and keys reach only those that it has', async () => {
+    await open([makeRow('a'), makeRow('b', { cells: [makeCell('prod')] })]);
+    expect(screen.getAllByRole('columnheader')).toHaveLength(1);
+    await userEvent.click(screen.getByLabelText('Select a'));
+    await userEvent.keyboard('{ArrowRight}{ArrowRight}');
+    expect(document.activeElement).toHaveAccessibleName(/^dev 1.0.0/);
+    await userEvent.keyboard('{End}{ArrowDown}');
+    expect(document.activeElement).toHaveAccessibleName(/^prod 1.0.0/);
+    await userEvent.keyboard('{ArrowLeft}');
+    expect(screen.getByText('b')).toHaveFocus();
+  });
+
+  it('draws the rows in sight, though they differ in height', async () => {
+    await open(
+      manyRows(5000).map((row, n) => (n < 50 ? { ...row, cells: [] } : row)),
+    );
+    const grid = screen.getByRole('grid');
+    fireEvent.scroll(grid, { target: { scrollTop: 50 * 52 + 45 * 136 } });
+    await screen.findByText('c0105');
+    expect(screen.getByText('c0095')).toBeVisible();
+    expect(grid.querySelectorAll('[role=row]').length).toBeLessThan(25);
+  });
+});

@@ -8,6 +8,7 @@ import {
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
+import { columnsIn } from '../../lib/matrix/layout';
 import { namesOf } from '../../lib/matrix/rows';
 import { StatusBadge } from '../common';
 import { StageTile } from './StageTile';
@@ -17,12 +18,13 @@ import styles from './MatrixPage.module.css';
 export const PipelineCells = memo(function Cells(props: {
   row: MatrixRow;
   columns: MatrixColumn[];
+isPhone: boolean;
   /** The cell that Tab leads to, if it is in this row. */
   tabStop?: number;
   isSelected: boolean;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;
 }) {
-  const { row, tabStop } = props;
+  const { row, tabStop, isPhone } = props;
   const t = useTexts();
   const hrefOf = usePipelineHref();
   const target = { id: row.pipelineId, entityRef: row.entityRef };
@@ -58,7 +60,8 @@ export const PipelineCells = memo(function Cells(props: {
           </StatusBadge>
         )}
       </div>
-      {props.columns.map(({ name }, index) => {
+      {columnsIn(row, props.columns, isPhone).map((column, index) => {
+const { name } = column;
         const cell = row.cells.find(({ environment }) => environment === name);
         return (
           <div
@@ -69,7 +72,7 @@ export const PipelineCells = memo(function Cells(props: {
           >
             {cell ? (
               <StageTile
-                cell={cell}
+                cell={cell} environment={isPhone ? column : undefined}
                 tabIndex={tabIndex(index + 2)}
                 hrefOf={state => hrefOf(target, state)}
               />

@@ -1,6 +1,6 @@
 import { Link } from 'react-router-dom';
 import {
-  MatrixCell,
+  MatrixCell,MatrixColumn,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { TabState } from '../../hooks/useTabState';
@@ -12,12 +12,14 @@ import {
   versionsOf,
 } from '../../lib/matrix/rows';
 import { STATUS_TONES } from '../../lib/stageStatus';
-import { RelativeTime, StatusBadge } from '../common';
+import { EnvironmentMark, RelativeTime, StatusBadge } from '../common';
 import styles from './StageTile.module.css';
 
 /** What a pipeline runs in an environment. Only what needs a person has a colour. */
 export function StageTile(props: {
   cell: MatrixCell;
+/** Given where no column names it. */
+environment?: MatrixColumn;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
 }) {
@@ -44,7 +46,8 @@ export function StageTile(props: {
       tabIndex={props.tabIndex}
       title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
     >
-      {since && (
+{props.environment && <div className={styles.line}><EnvironmentMark environment={props.environment} /></div>}
+{since && (
         <div className={styles.line}>
           <span className={styles.version}>{versionsOf(stage.current)}</span>{' '}
           <small>
