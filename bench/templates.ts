@@ -96,7 +96,9 @@ async function measure(database: BenchDatabase): Promise<void> {
       };
       const wave = await until(() => createFreight().then(() => isOn(version)));
       const { cpuMs } = await backend.ask('memory');
-      const behind = await until(() => createFreight().then(() => isAtRest(id)));
+      const behind = await until(() =>
+        createFreight().then(() => isAtRest(id)),
+      );
       answers.sort((a, b) => a - b);
       say(
         `${COMPONENTS} ${what} in ${seconds(wave)}, ${(wave / LIMIT_MS).toFixed(

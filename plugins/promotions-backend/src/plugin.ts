@@ -274,8 +274,7 @@ export const promotionsPlugin = createBackendPlugin({
           config: services.config,
           database: store.database,
           reachFor: outbounds.reachFor,
-          saved: (summary, pipeline) =>
-            watched.follow(summary, pipeline),
+          saved: (summary, pipeline) => watched.follow(summary, pipeline),
           dueAt: at => queue.schedule(at),
         });
         const pipelines = new PipelineCatalog({

@@ -34,7 +34,9 @@ describeSqlite('the first pipelines of many components', databases => {
     await pipelines.syncAll();
     expect(await due()).toHaveLength(101);
 
-    const { id } = await knex('pipelines').whereNotIn('id', await due()).first('id');
+    const { id } = await knex('pipelines')
+      .whereNotIn('id', await due())
+      .first('id');
     await store.takeEvents([pendingEvent(id, 1)], NOW);
     expect(await due()).toContain(id);
   });

@@ -173,7 +173,9 @@ describeEachDatabase('the matrix', databases => {
           })
         : ALLOW;
     const seen = async () =>
-      (await api.matrix('name=docs')).items.flatMap(stagesOf).map(({ name }) => name);
+      (await api.matrix('name=docs')).items
+        .flatMap(stagesOf)
+        .map(({ name }) => name);
     expect(await seen()).toEqual(['dev', 'prod']);
 
     // As in a fleet whose rows take longer than a page waits.

@@ -26,7 +26,9 @@ export async function readMatrix(
   const { limit = DEFAULT_ROWS, order = 'name', cursor, state } = query;
   const after = cursor === undefined ? undefined : keyOf(cursor, order);
   const isCurrent = await fleet.projector.catchUpWithin(PATIENCE_MS);
-  const scope = await fleet.storedScope(caller, query, wantedStates(query), { isCurrent });
+  const scope = await fleet.storedScope(caller, query, wantedStates(query), {
+    isCurrent,
+  });
   const name = query.name && comparable(query.name);
   const found: Array<{
     pipeline: ScopedPipeline;

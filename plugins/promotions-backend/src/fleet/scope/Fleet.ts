@@ -78,15 +78,25 @@ export class Fleet {
     caller: Caller,
     filter: FleetFilter,
     more: Wanted[] = [],
-{ isCurrent = true } = {},
+    { isCurrent = true } = {},
   ): Promise<FleetScope> {
     const wanted = [...(await wantedBy(caller, filter)), ...more];
     const restrict = await this.store.restriction(wanted);
-    return new FleetScope(this.store, caller, restrict, filter.environment, isCurrent ? undefined : ids => this.#remake(ids));
+    return new FleetScope(
+      this.store,
+      caller,
+      restrict,
+      filter.environment,
+      isCurrent ? undefined : ids => this.#remake(ids),
+    );
   }
 
   async #remake(ids: string[]) {
-    const rows = await makeRows(new ProjectionStore(this.database), ids, await this.environments.current());
+    const rows = await makeRows(
+      new ProjectionStore(this.database),
+      ids,
+      await this.environments.current(),
+    );
     return rows.flatMap(({ listed }) => listed?.pipeline ?? []);
   }
 }

@@ -26,8 +26,8 @@ export class FleetScope {
     /** By the filter only: what is found has to pass {@link visible}. */
     readonly restrict: Restriction,
     private readonly environments: string[] | undefined,
-/** Given where stored rows may be out of date. */
-private readonly remake?: (ids: string[]) => Promise<FleetPipeline[]>,
+    /** Given where stored rows may be out of date. */
+    private readonly remake?: (ids: string[]) => Promise<FleetPipeline[]>,
   ) {}
 
   /** Those that meet the filter and may be seen. Not within a transaction. */

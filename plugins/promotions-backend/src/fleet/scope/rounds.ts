@@ -18,12 +18,16 @@ export async function* projectChanges(
     .slice(0, 16);
   for await (const ids of store.stale(basis)) {
     yield;
-await store.save(await makeRows(store, ids, environments), basis);
+    await store.save(await makeRows(store, ids, environments), basis);
   }
 }
 
 /** Of the pipelines as they are now. Stores nothing. */
-export async function makeRows(store: ProjectionStore, ids: string[], environments: Environments): Promise<Projected[]> {
+export async function makeRows(
+  store: ProjectionStore,
+  ids: string[],
+  environments: Environments,
+): Promise<Projected[]> {
   const sources = await store.read(ids);
   return inTurns(eachInTurn(sources, source => project(source, environments)));
 }

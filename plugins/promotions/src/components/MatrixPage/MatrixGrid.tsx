@@ -1,4 +1,11 @@
-import { CSSProperties, useEffect, useId, useMemo, useRef, useState } from 'react';
+import {
+  CSSProperties,
+  useEffect,
+  useId,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import { Checkbox } from '@backstage/ui';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
@@ -10,7 +17,12 @@ import {
 import { useGridFocus } from '../../hooks/useGridFocus';
 import { useTexts } from '../../hooks/useTexts';
 import { useViewport } from '../../hooks/useViewport';
-import { columnsIn, edgesOf, linesInSight, PHONE } from '../../lib/matrix/layout';
+import {
+  columnsIn,
+  edgesOf,
+  linesInSight,
+  PHONE,
+} from '../../lib/matrix/layout';
 import { RowRange } from '../../lib/matrix/pages';
 import { linesOf } from '../../lib/matrix/rows';
 import { EnvironmentMark } from '../common';
@@ -19,7 +31,7 @@ import styles from './MatrixPage.module.css';
 
 /** In pixels; rows grow with the person's font. */
 const fontSize = () =>
-  (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16);
+  parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
 
 /** Draws only the rows in sight, and the one with the focus. */
 export function MatrixGrid(props: {
@@ -43,11 +55,14 @@ export function MatrixGrid(props: {
   const keysId = useId();
   const grid = useRef<HTMLDivElement>(null);
   const [rem] = useState(fontSize);
-const isPhone = useMediaQuery(PHONE, { noSsr: true });
+  const isPhone = useMediaQuery(PHONE, { noSsr: true });
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
   const viewport = useViewport(grid, 'down');
-const edges = useMemo(() => edgesOf(lines, rem, isPhone), [lines, rem, isPhone]);
-const { start, end } = linesInSight(edges, viewport);
+  const edges = useMemo(
+    () => edgesOf(lines, rem, isPhone),
+    [lines, rem, isPhone],
+  );
+  const { start, end } = linesInSight(edges, viewport);
   const first = lines.at(start)?.index ?? 0;
   const last = lines[end - 1].index;
   useEffect(
@@ -107,7 +122,8 @@ const { start, end } = linesInSight(edges, viewport);
       >
         <PipelineCells
           row={row}
-          columns={columns} isPhone={isPhone}
+          columns={columns}
+          isPhone={isPhone}
           tabStop={index === focus.row ? focus.column : undefined}
           isSelected={isSelected}
           onSelect={onSelect}
@@ -121,18 +137,15 @@ const { start, end } = linesInSight(edges, viewport);
       <div
         ref={grid}
         role="grid"
-        className={styles.grid} style={{ '--columns': columns.length } as CSSProperties}
+        className={styles.grid}
+        style={{ '--columns': columns.length } as CSSProperties}
         aria-label={t('matrix.title')}
         aria-describedby={keysId}
         aria-rowcount={more ? -1 : lines.length + 1}
         aria-multiselectable
         aria-busy={isBusy}
       >
-        <div
-          role="row"
-          aria-rowindex={1}
-          className={styles.head}
-        >
+        <div role="row" aria-rowindex={1} className={styles.head}>
           <div role="gridcell" className={styles.check}>
             <Checkbox
               aria-label={t('matrix.selectAll')}
@@ -144,16 +157,17 @@ const { start, end } = linesInSight(edges, viewport);
           <div role="columnheader" className={styles.name}>
             {t('matrix.component')}
           </div>
-          {!isPhone && columns.map(column => (
-            <div
-              role="columnheader"
-              key={column.name}
-              className={styles.cell}
-              title={column.title ?? column.name}
-            >
-              <EnvironmentMark environment={column} />
-            </div>
-          ))}
+          {!isPhone &&
+            columns.map(column => (
+              <div
+                role="columnheader"
+                key={column.name}
+                className={styles.cell}
+                title={column.title ?? column.name}
+              >
+                <EnvironmentMark environment={column} />
+              </div>
+            ))}
         </div>
         <div
           role="rowgroup"

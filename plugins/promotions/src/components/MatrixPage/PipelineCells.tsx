@@ -18,7 +18,7 @@ import styles from './MatrixPage.module.css';
 export const PipelineCells = memo(function Cells(props: {
   row: MatrixRow;
   columns: MatrixColumn[];
-isPhone: boolean;
+  isPhone: boolean;
   /** The cell that Tab leads to, if it is in this row. */
   tabStop?: number;
   isSelected: boolean;
@@ -61,7 +61,7 @@ isPhone: boolean;
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
-const { name } = column;
+        const { name } = column;
         const cell = row.cells.find(({ environment }) => environment === name);
         return (
           <div
@@ -72,7 +72,8 @@ const { name } = column;
           >
             {cell ? (
               <StageTile
-                cell={cell} environment={isPhone ? column : undefined}
+                cell={cell}
+                environment={isPhone ? column : undefined}
                 tabIndex={tabIndex(index + 2)}
                 hrefOf={state => hrefOf(target, state)}
               />

@@ -1,6 +1,7 @@
 import { Link } from 'react-router-dom';
 import {
-  MatrixCell,MatrixColumn,
+  MatrixCell,
+  MatrixColumn,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { TabState } from '../../hooks/useTabState';
@@ -18,8 +19,8 @@ import styles from './StageTile.module.css';
 /** What a pipeline runs in an environment. Only what needs a person has a colour. */
 export function StageTile(props: {
   cell: MatrixCell;
-/** Given where no column names it. */
-environment?: MatrixColumn;
+  /** Given where no column names it. */
+  environment?: MatrixColumn;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
 }) {
@@ -46,8 +47,12 @@ environment?: MatrixColumn;
       tabIndex={props.tabIndex}
       title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
     >
-{props.environment && <div className={styles.line}><EnvironmentMark environment={props.environment} /></div>}
-{since && (
+      {props.environment && (
+        <div className={styles.line}>
+          <EnvironmentMark environment={props.environment} />
+        </div>
+      )}
+      {since && (
         <div className={styles.line}>
           <span className={styles.version}>{versionsOf(stage.current)}</span>{' '}
           <small>

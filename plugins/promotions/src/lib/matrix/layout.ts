@@ -30,7 +30,11 @@ export function columnsIn(
 }
 
 /** In pixels: where each line begins, and where the last one ends. */
-export function edgesOf(lines: Line[], rem: number, isPhone: boolean): number[] {
+export function edgesOf(
+  lines: Line[],
+  rem: number,
+  isPhone: boolean,
+): number[] {
   const edges = [0];
   for (const { row, heading } of lines) {
     const tiles = heading ? 0 : Math.ceil(row.cells.length / ABREAST);
