@@ -1,0 +1,146 @@
+import { ScmIntegrations } from '@backstage/integration';
+import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-node';
+import { CatalogPeople } from '../catalog/people';
+import { Comparer } from '../changes/Comparer';
+import {
+  namingUnsetVariables,
+  readConfig,
+  warnOfPolicies,
+  warnOfUnknownEnvironments,
+} from '../config';
+import { PipelineAccess } from '../engine/changePipeline';
+import { KnownEnvironments } from '../environments/KnownEnvironments';
+import { EngineEvents } from '../engine/EngineEvents';
+import { readHealth, unaskedFor } from '../engine/health';
+import { createEngine } from '../engine/createEngine';
+import { createRegistry } from '../engine/registry';
+import { Fleet } from '../fleet/scope';
+import { createOutbounds } from '../outbound';
+import { loggedLookup } from '../outbound/lookup';
+import { createQueue } from '../queue/createQueue';
+import { serviceConditionSources } from '../sources';
+import { engineSteps } from '../steps/engineSteps';
+import { DatabaseStore } from '../store/DatabaseStore';
+import { withCauses } from '../support/withCauses';
+import { Telemetry } from '../telemetry';
+import { Histories } from '../watch/Histories';
+import { Services } from './services';
+
+/** The engine, with the configuration, store and queue that all parts share. */
+export async function createCore(
+  services: Services,
+  registry: ReturnType<typeof createRegistry>,
+) {
+  const { auth, catalog } = services;
+  const logger = withCauses(services.logger);
+  registry.addConditionSource(...serviceConditionSources(services));
+  const config = await namingUnsetVariables(services.config, () =>
+    readConfig(services.config, registry),
+  );
+  warnOfPolicies(config.policies).forEach(text => logger.warn(text));
+  await ensurePrivateDirectory(config.workingDirectory);
+  const now = () => new Date();
+  const telemetry = new Telemetry(services);
+  const queue = await createQueue({
+    database: services.database,
+    logger,
+    now,
+    schema: config.queue.schema,
+    listen: config.queue.listen,
+    pollIntervalMs: config.queue.pollMs,
+    scanIntervalMs: config.limits.poll,
+  });
+  const known = new KnownEnvironments(() => config.environments);
+  const environments = known.current;
+  const store = await DatabaseStore.create({
+    database: services.database,
+    environments,
+    enqueue: queue.enqueue,
+    limits: config.limits,
+  });
+  known.connect(() => store.listEnvironments());
+  const fleet = new Fleet(store.database, known).keepUp(services);
+  const { all } = await environments();
+  warnOfUnknownEnvironments(
+    config,
+    new Set(all.map(({ name }) => name)),
+  ).forEach(text => logger.warn(text));
+  const asked = config.senders.flatMap(({ ask, name }) => (ask ? [name] : []));
+  const health = () =>
+    readHealth(store, now(), config.health.behindAfterMs, asked);
+  telemetry.watchQueues(health);
+  telemetry.watchSenders(asked, () => unaskedFor(store, asked, now()));
+  telemetry.watchPromotions(() => store.countOpenPromotions());
+  const integrations = ScmIntegrations.fromConfig(services.config);
+  const outbounds = createOutbounds({
+    config,
+    integrations,
+    environments: known.whenRead,
+    lookup: loggedLookup(logger),
+  });
+
+  const events = new EngineEvents();
+  const histories = new Histories({
+    store,
+    known: () => registry.commitHistories,
+    outboundFor: outbounds.outboundFor,
+    answered: id => queue.wake({ kind: 'pipeline', id }),
+    timeoutMs: config.discovery.timeoutMs,
+    logger,
+  });
+  const comparer = new Comparer({
+    known: () => registry.commitHistories,
+    outboundFor: outbounds.outboundFor,
+    timeoutMs: config.discovery.timeoutMs,
+    logger,
+  });
+  const access: PipelineAccess = {
+    store,
+    now,
+    telemetry,
+    conditionsPerStage: config.limits.conditionsPerStage,
+    configured: config,
+    registry,
+    environments: known,
+    people: new CatalogPeople({
+      catalog,
+      auth,
+      logger,
+      now,
+      maxAgeMs: config.people.refreshIntervalMs,
+    }),
+    written: (...args) => events.written(...args),
+    histories: pipelineId => histories.answersFor(pipelineId),
+  };
+  const engine = createEngine(access, events, {
+    intake: config.events.intake,
+    logger,
+  });
+  registry.addStepRunner(
+    ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),
+  );
+  const uiBaseUrl = services.config.getString('app.baseUrl');
+  return {
+    services,
+    registry,
+    config,
+    logger,
+    now,
+    telemetry,
+    queue,
+    environments,
+    store,
+    fleet,
+    health,
+    integrations,
+    outbounds,
+    events,
+    histories,
+    comparer,
+    access,
+    engine,
+    uiBaseUrl,
+  };
+}
+
+export type Core = Awaited<ReturnType<typeof createCore>>;

@@ -1,0 +1,55 @@
+import { readSnapshotIfDeclared } from '../engine/changePipeline';
+import { createForges } from '../forges/createForges';
+import { EventReceiver } from '../senders/EventReceiver';
+import { SeenDeployments } from '../watch/SeenDeployments';
+import { Watcher } from '../watch/Watcher';
+import { WatchedPipelines } from '../watch/WatchedPipelines';
+import { Core } from './core';
+
+/** What learns of the world outside: events, probes, subscriptions and forges. */
+export function createWatching(parts: Core) {
+  const { services, registry, config, logger, now, telemetry, queue } = parts;
+  const { store, outbounds, access, engine, uiBaseUrl } = parts;
+  const receiver = new EventReceiver({
+    engine,
+    auditor: services.auditor,
+    now,
+    limits: config.events.limits,
+    refused: () => telemetry.count('events', { outcome: 'refused' }),
+  });
+  const outside = { access, outboundFor: outbounds.outboundFor, logger };
+  const watcher = new Watcher({
+    probes: {
+      ...outside,
+      deployments: new SeenDeployments(store, receiver, id =>
+        readSnapshotIfDeclared(outside.access, id),
+      ),
+      source: uses => {
+        const source = registry.conditionSources.get(uses);
+        return source && telemetry.measured(source);
+      },
+    },
+    discovery: {
+      ...outside,
+      source: uses => registry.freightSources.get(uses),
+      histories: registry.commitHistories,
+      timeoutMs: config.discovery.timeoutMs,
+    },
+    discoveryIntervalMs: config.discovery.intervalMs,
+    concurrency: config.limits.probes,
+  });
+  registry.discoverBy(matches => watcher.discoverWhere(matches));
+  const forges = createForges({
+    ...{ access, registry, outbounds, watcher, logger },
+    database: store.database,
+    grants: config.grants,
+    uiBaseUrl,
+  });
+  access.forges = forges.reporter;
+  const watched = new WatchedPipelines(store, forges.watcher, id =>
+    queue.wake({ kind: 'pipeline', id }),
+  );
+  return { receiver, watcher, forges, watched };
+}
+
+export type Watching = ReturnType<typeof createWatching>;
