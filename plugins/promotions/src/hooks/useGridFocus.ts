@@ -31,6 +31,8 @@ export function useGridFocus(options: {
   grid: RefObject<HTMLElement>;
   rows: MatrixRow[];
   widthOf(row: MatrixRow): number;
+  /** Where a key's cell is scrolled to. */
+  block: ScrollLogicalPosition;
   onToggle(row: MatrixRow): void;
   onSweep(rows: MatrixRow[]): void;
 }) {
@@ -52,7 +54,7 @@ export function useGridFocus(options: {
       (cell?.querySelector<HTMLElement>('a, input') ?? cell)?.focus({
         preventScroll: true,
       });
-      cell?.scrollIntoView?.({ block: 'nearest', inline: 'nearest' });
+      cell?.scrollIntoView?.({ block: options.block, inline: 'nearest' });
     }
   });
 

@@ -74,6 +74,8 @@ export function MatrixGrid(props: {
     grid,
     rows,
     widthOf: row => columnsIn(row, columns, isPhone).length + 2,
+    // Bars cover the lower edge of a phone.
+    block: isPhone ? 'center' : 'nearest',
     onToggle: row => onSelect([row], !selected.has(row.pipelineId)),
     onSweep: swept => onSelect(swept, true),
   });
