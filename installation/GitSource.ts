@@ -6,11 +6,14 @@ import { AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { HttpBackend } from '../demo/src/git-server/httpBackend';
+import { blocksOf } from './manual';
+import { NewApp } from './NewApp';
+import { PackageSource } from './PackageSource';
 
 const NAME = 'promotions.git';
 
 /** What is committed of this repository, at an address from which it can be cloned. */
-export class GitSource {
+export class GitSource implements PackageSource {
   private constructor(
     private readonly folder: string,
     private readonly server: Server,
@@ -39,9 +42,15 @@ export class GitSource {
     return new GitSource(root, server, backend);
   }
 
-  get url(): string {
+  async offerTo(app: NewApp): Promise<void> {
     const { port } = this.server.address() as AddressInfo;
-    return `http://127.0.0.1:${port}/${NAME}`;
+    const [added] = blocksOf('docs/install.md', 'From git', 'json');
+    const { resolutions } = JSON.parse(
+      added.replace(/https:[^#"]*\.git/g, `http://127.0.0.1:${port}/${NAME}`),
+    );
+    const manifest = JSON.parse(app.read('package.json'));
+    Object.assign(manifest.resolutions, resolutions);
+    app.write('package.json', JSON.stringify(manifest, null, 2));
   }
 
   async stop(): Promise<void> {

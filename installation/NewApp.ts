@@ -1,5 +1,4 @@
 import { execFile, spawn, ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,6 +7,7 @@ import { importScript } from '../e2e/Demo';
 import { freePorts } from '../faults/lib/ports';
 import { AppKind } from './apps';
 import { PastRegistry } from './PastRegistry';
+import { killGroup } from './processes';
 
 const root = path.resolve(__dirname, '..');
 const execute = promisify(execFile);
@@ -28,6 +28,8 @@ const ENVIRONMENT = {
 
 /** A Backstage as `@backstage/create-app` makes it, in a folder of its own. */
 export class NewApp {
+  /** Of all its commands. */
+  readonly environment: NodeJS.ProcessEnv = { ...process.env, ...ENVIRONMENT };
   #backend?: ChildProcess;
 
   private constructor(
@@ -98,7 +100,7 @@ export class NewApp {
       ['-euo', 'pipefail', '-c', commands],
       {
         cwd: this.folder,
-        env: { ...process.env, ...ENVIRONMENT },
+        env: this.environment,
         print: (line: string) => lines.push(line),
       },
     );
@@ -111,7 +113,7 @@ export class NewApp {
     const log = fs.openSync(path.join(this.folder, 'backend.log'), 'a');
     this.#backend = spawn('yarn', ['workspace', 'backend', 'start'], {
       cwd: this.folder,
-      env: { ...process.env, ...ENVIRONMENT, NODE_ENV: 'development' },
+      env: { ...this.environment, NODE_ENV: 'development' },
       stdio: ['ignore', log, log],
       detached: true,
     });
@@ -123,12 +125,7 @@ export class NewApp {
   }
 
   async remove(): Promise<void> {
-    const backend = this.#backend;
-    if (backend?.pid && backend.exitCode === null) {
-      const exited = once(backend, 'exit');
-      process.kill(-backend.pid, 'SIGKILL');
-      await exited;
-    }
+    await killGroup(this.#backend);
     fs.rmSync(path.dirname(this.folder), { recursive: true, force: true });
   }
 

@@ -3,11 +3,12 @@
  * are typed as they stand there. Then a version goes to production, by the API
  * and by the page.
  *
- *   yarn test:installation [--packed | --git] [<app> … | all]
+ *   yarn test:installation [--packed] [--registry | --git] [<app> … | all]
  *
- * `--packed` takes what lies in `release` already, `--git` what is committed, from
- * a git server; that takes ten minutes more. The apps are those of `apps.ts`;
- * without one it is `current`.
+ * `--packed` takes what lies in `release` already. `--registry` publishes the files
+ * to a private registry. `--git` takes what is committed, from a git server; that
+ * takes ten minutes more. The apps are those of `apps.ts`; without one it is
+ * `current`.
  */
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
@@ -20,12 +21,12 @@ import { AppKind, APPS } from './apps';
 import { addToOldFrontend } from './oldFrontend';
 import { blocksOf } from './manual';
 import { NewApp } from './NewApp';
+import { fileSource, PackageSource } from './PackageSource';
+import { RegistrySource } from './RegistrySource';
 
 const root = path.resolve(__dirname, '..');
 const INSTALL = 'Install it in your Backstage';
 const OLDER = 'Releases of Backstage before 1.55';
-
-const fromGit = process.argv.includes('--git');
 
 function packAll() {
   execFileSync(
@@ -96,26 +97,22 @@ async function shipByPage(url: string, version: FirstVersion) {
   }
 }
 
-/** Tells Yarn where the packages are. */
-async function offer(app: NewApp, source: GitSource | undefined) {
-  if (!source) {
-    const [copy] = blocksOf('docs/install.md', 'Without a registry', 'sh');
-    await app.shell(copy);
-    return;
+async function chosenSource(): Promise<PackageSource> {
+  if (process.argv.includes('--git')) {
+    return GitSource.serve(root);
   }
-  const [added] = blocksOf('docs/install.md', 'From git', 'json');
-  const { resolutions } = JSON.parse(
-    added.replace(/https:[^#"]*\.git/g, source.url),
-  );
-  const manifest = JSON.parse(app.read('package.json'));
-  Object.assign(manifest.resolutions, resolutions);
-  app.write('package.json', JSON.stringify(manifest, null, 2));
+  if (!process.argv.includes('--packed')) {
+    packAll();
+  }
+  return process.argv.includes('--registry')
+    ? RegistrySource.serve(root)
+    : fileSource;
 }
 
-async function tryIn(kind: AppKind, source: GitSource | undefined) {
+async function tryIn(kind: AppKind, source: PackageSource) {
   const app = await NewApp.create(kind);
   try {
-    await offer(app, source);
+    await source.offerTo(app);
     for (const commands of [
       ...(kind.isOlder ? blocksOf('docs/install.md', OLDER, 'sh') : []),
       ...blocksOf('README.md', INSTALL, 'sh'),
@@ -160,10 +157,7 @@ async function main() {
       `There is no app ${unknown.join()}, only ${Object.keys(kinds).join()}.`,
     );
   }
-  if (!fromGit && !process.argv.includes('--packed')) {
-    packAll();
-  }
-  const source = fromGit ? await GitSource.serve(root) : undefined;
+  const source = await chosenSource();
   const passed: boolean[] = [];
   for (const name of names.length > 0 ? names : ['current']) {
     console.log(`In the app ${name}:`);
@@ -177,7 +171,7 @@ async function main() {
       ),
     );
   }
-  await source?.stop();
+  await source.stop?.();
   const failed = passed.filter(it => !it).length;
   console.log(`${passed.length - failed} passed, ${failed} failed`);
   process.exit(failed > 0 ? 1 : 0);
