@@ -2,21 +2,33 @@ import { blocksOf } from './manual';
 import { NewApp } from './NewApp';
 
 const SECTION = 'Apps on the old frontend system';
+const FIRST_IMPORT = /^import /m;
+const OUR_IMPORT = /import \{[^}]*\} from '@promotions[^']*';/;
 
-/** Puts the page and the tab where the manual puts them. */
+/** A part of an example, and where it goes in the file of the app. */
+type Edit = { take: RegExp } & ({ before: RegExp } | { insteadOf: RegExp });
+
+/** Puts the page, the filter, the tab and the card where the manual puts them. */
 export function addToOldFrontend(app: NewApp) {
   const [routes, entityPage] = blocksOf('docs/install.md', SECTION, 'tsx');
-  add(app, 'packages/app/src/App.tsx', {
-    example: routes,
-    element: /<Route path="\/promotions".*\/>/,
-    before: '</FlatRoutes>',
-  });
-  add(app, 'packages/app/src/components/catalog/EntityPage.tsx', {
-    example: entityPage,
-    element:
-      /<EntityLayout\.Route\s+path="\/promotions"[^]*?<\/EntityLayout\.Route>/,
-    before: '</EntityLayout>',
-  });
+  copy(routes, app, 'packages/app/src/App.tsx', [
+    { take: OUR_IMPORT, before: FIRST_IMPORT },
+    { take: /import \{ DefaultFilters.*/, before: FIRST_IMPORT },
+    { take: /const catalogFilters[^;]*;/, before: /const routes/ },
+    { take: /<CatalogIndexPage .*?\/>/, insteadOf: /<CatalogIndexPage \/>/ },
+    { take: /<Route path="\/promotions".*\/>/, before: /<\/FlatRoutes>/ },
+  ]);
+  copy(entityPage, app, 'packages/app/src/components/catalog/EntityPage.tsx', [
+    { take: OUR_IMPORT, before: FIRST_IMPORT },
+    {
+      take: /<EntitySwitch>[^]*<\/EntitySwitch>/,
+      before: /\{entityWarningContent\}/,
+    },
+    {
+      take: /<EntityLayout\.Route\s+path="\/promotions"[^]*?<\/EntityLayout\.Route>/,
+      before: /<\/EntityLayout>/g,
+    },
+  ]);
   const index = 'packages/app/src/index.tsx';
   const styles = "import '@backstage/ui/css/styles.css';";
   if (!app.read(index).includes(styles)) {
@@ -24,25 +36,17 @@ export function addToOldFrontend(app: NewApp) {
   }
 }
 
-function add(
-  app: NewApp,
-  file: string,
-  {
-    example,
-    element,
-    before,
-  }: Record<'example' | 'before', string> & {
-    element: RegExp;
-  },
-) {
-  const [imports] =
-    /import \{[^}]*\} from '@promotions[^']*';/.exec(example) ?? [];
-  const [added] = element.exec(example) ?? [];
-  if (!imports || !added || !app.read(file).includes(before)) {
-    throw new Error(`The example for ${file} fits no longer.`);
+function copy(example: string, app: NewApp, file: string, edits: Edit[]) {
+  for (const edit of edits) {
+    const [part] = edit.take.exec(example) ?? [];
+    const text = app.read(file);
+    const changed =
+      'before' in edit
+        ? text.replace(edit.before, found => `${part}\n${found}`)
+        : text.replace(edit.insteadOf, () => `${part}`);
+    if (!part || changed === text) {
+      throw new Error(`${edit.take} of the example does not fit ${file}.`);
+    }
+    app.write(file, changed);
   }
-  app.write(
-    file,
-    `${imports}\n${app.read(file).replaceAll(before, `${added}\n${before}`)}`,
-  );
 }
