@@ -119,9 +119,10 @@ export class NewApp {
     });
   }
 
-  /** The end of what the backend has said. */
+  /** The end of what the backend has said, without the requests that it got. */
   log(): string {
-    return this.#backend ? this.read('backend.log').slice(-5_000) : '';
+    const all = this.#backend ? this.read('backend.log') : '';
+    return all.replace(/^.*incomingRequest.*\n/gm, '').slice(-5_000);
   }
 
   async remove(): Promise<void> {

@@ -13,6 +13,7 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { chromium } from 'playwright-core';
+import { parse, parseAllDocuments } from 'yaml';
 import { Browser, Person } from '../e2e/Browser';
 import { FirstVersion } from './FirstVersion';
 import { expectSharedCopies } from './copies';
@@ -56,15 +57,17 @@ function addPipeline(app: NewApp) {
     '1. Add a pipeline',
     'yaml',
   );
-  const [metadata] = /^metadata:\n( .*\n)+/m.exec(component) ?? [];
-  const [, name] = /name: (.*)\n/.exec(metadata ?? '') ?? [];
+  const { name, annotations } = parse(component).metadata;
   const file = 'examples/entities.yaml';
-  const examples = app.read(file);
-  const before = `metadata:\n  name: ${name}\n`;
-  if (!metadata || !examples.includes(before)) {
+  const entities = parseAllDocuments(app.read(file));
+  const entity = entities.find(it => it.getIn(['metadata', 'name']) === name);
+  if (!entity) {
     throw new Error(`A new app has no component ${name} any more.`);
   }
-  app.write(file, examples.replace(before, metadata));
+  for (const [key, value] of Object.entries(annotations)) {
+    entity.setIn(['metadata', 'annotations', key], value);
+  }
+  app.write(file, entities.join(''));
   app.write('examples/promotions.yaml', pipeline);
 }
 
