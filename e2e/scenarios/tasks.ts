@@ -55,7 +55,7 @@ export const tasks: Scenario[] = [
       const smoke = run.getByTestId('task-smoke-us');
       expectMatch(
         await smoke.textContent(),
-        /Smoke test in us.*failed.*answered 200/,
+        /Smoke test in us.*failed.*answered that "failed" is true/,
       );
       expectMatch(
         await run.getByTestId('task-smoke-eu').textContent(),

@@ -13,6 +13,8 @@ export * from './decision/hideStages';
 export * from './delivery';
 export * from './deployments';
 export * from './environments/named';
+export * from './expression/comparisons';
+export { pathsOf } from './expression/uses';
 export * from './forges';
 export * from './freight';
 export { memberName, setName, setNameIn } from './freight/name';

@@ -43,8 +43,8 @@ export function answerContext(
   return { response: { ...response, body: bodyOf(response) } };
 }
 
-/** Headers by such names hold, or may hold, what lets somebody in. */
-const SECRET_HEADER =
+/** Headers and fields by such names hold, or may hold, what lets somebody in. */
+export const SECRET_NAME =
   /auth|cookie|credential|csrf|xsrf|key|nonce|password|secret|session|signature|token/i;
 
 /** An answer that is kept and shown: without headers that may hold secrets. */
@@ -55,7 +55,7 @@ export function answerToKeep(
     status: response.status,
     headers: Object.fromEntries(
       Object.entries(response.headers).filter(
-        ([name]) => !SECRET_HEADER.test(name),
+        ([name]) => !SECRET_NAME.test(name),
       ),
     ),
     body: bodyOf(response),
@@ -85,11 +85,6 @@ export function isExpected(
   return expected === undefined
     ? actual >= 200 && actual < 300
     : [expected].flat().includes(actual);
-}
-
-/** As it follows `answered 503 instead of `. */
-export function expectedText(expected: number | number[] | undefined): string {
-  return expected === undefined ? '200 to 299' : [expected].flat().join(' or ');
 }
 
 /** Many servers answer JSON and do not say so; text that is none stays text. */

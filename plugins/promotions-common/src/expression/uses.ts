@@ -119,8 +119,8 @@ function asUses(paths: string[][]): ConditionUses {
   };
 }
 
-/** The names that follow the variable, wherever it is named. */
-function pathsOf(expression: string, variable: string): string[][] {
+/** The names that follow the variable, wherever it is named. @public */
+export function pathsOf(expression: string, variable: string): string[][] {
   const paths: string[][] = [];
   const visit = (node: Expr) => {
     const path = pathOf(node, variable);
@@ -140,7 +140,7 @@ function pathsOf(expression: string, variable: string): string[][] {
 }
 
 /** Undefined where the node is not a member of the variable. */
-function pathOf(node: Expr, variable: string): string[] | undefined {
+export function pathOf(node: Expr, variable: string): string[] | undefined {
   const kind = node.exprKind;
   if (kind.case === 'identExpr') {
     return kind.value.name.replace(/^\./, '') === variable ? [] : undefined;

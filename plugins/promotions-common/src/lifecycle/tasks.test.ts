@@ -70,7 +70,7 @@ describe('what is said of the tasks of a phase', () => {
         aTask('d', 'Failed', optional),
       ],
       'Failed',
-      'The verification task a (HTTP 500) failed.',
+      'The verification task a failed. HTTP 500.',
     ],
     [
       'verification',

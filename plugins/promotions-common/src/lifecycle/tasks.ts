@@ -1,5 +1,5 @@
 import { Stage, StageTask, TaskPhase, TaskState } from '../model';
-import { aside, listed } from '../support/sentences';
+import { aside, listed, sentence } from '../support/sentences';
 import { formatDuration } from '../time';
 import { toInstant, toMillis } from '../time/instant';
 import { aggregatePhase } from './phase';
@@ -107,6 +107,10 @@ function describe(
     failed.length > 0 && `The ${counted(failed, one, many)} failed`;
   switch (state) {
     case 'Failed': {
+      const [first] = failed;
+      if (failed.length === 1 && first.message) {
+        return `The ${one} ${nameOf(first)} failed. ${sentence(first.message)}`;
+      }
       const left = tasks.filter(task => task.state === 'Deprecated');
       return reasons
         ? `${reasons}.`

@@ -41,7 +41,7 @@ describe('what hangs on a run that failed', () => {
       freight: ['f0'],
       rollbackOf: 'f1',
       reason:
-        'alias-f1 failed in prod. The verification task smoke (HTTP 500) failed.',
+        'alias-f1 failed in prod. The verification task smoke failed. HTTP 500.',
     });
   });
 

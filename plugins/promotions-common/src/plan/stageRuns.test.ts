@@ -224,7 +224,7 @@ describe('what is told of a run', () => {
         ...about(snapshot),
         kind: 'stage.failed',
         message:
-          'alias-f1 failed in prod. The verification task smoke (HTTP 500) failed.',
+          'alias-f1 failed in prod. The verification task smoke failed. HTTP 500.',
       },
     ]);
   });

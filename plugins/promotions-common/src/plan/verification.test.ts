@@ -198,7 +198,7 @@ describe('the verification of freight that is deployed', () => {
     const one = after(half.snapshot, 'load', 'Succeeded');
     expect(runIn(one)).toMatchObject({
       state: 'Failed',
-      message: 'The verification task smoke (HTTP 500) failed.',
+      message: 'The verification task smoke failed. HTTP 500.',
     });
     expect(one.freight[0].status.verifiedIn).toEqual({});
   });
@@ -237,7 +237,7 @@ describe('the verification of freight that is deployed', () => {
         id: expect.any(String),
         state: 'Deprecated',
         message:
-          'No longer needed: The verification task smoke (HTTP 500) failed.',
+          'No longer needed: The verification task smoke failed. HTTP 500.',
         finishedAt: NOW.toISOString(),
         abortRequestedBy: 'promotions',
       },
@@ -246,7 +246,7 @@ describe('the verification of freight that is deployed', () => {
       state: 'Failed',
       verification: 'Failed',
       promotionTasks: 'Deprecated',
-      message: 'The verification task smoke (HTTP 500) failed.',
+      message: 'The verification task smoke failed. HTTP 500.',
       finishedAt: NOW.toISOString(),
     });
     expect(bad.changes.verified).toEqual([]);
@@ -254,13 +254,13 @@ describe('the verification of freight that is deployed', () => {
       expect.objectContaining({
         kind: 'stage.failed',
         message:
-          'alias-f1 failed in prod. The verification task smoke (HTTP 500) failed.',
+          'alias-f1 failed in prod. The verification task smoke failed. HTTP 500.',
       }),
     ]);
     expect(statusOf(bad.snapshot, 'Deployed')?.[0]).toBe('True');
     expect(statusOf(bad.snapshot, 'Verified')).toEqual([
       'False',
-      'The verification task smoke (HTTP 500) failed.',
+      'The verification task smoke failed. HTTP 500.',
     ]);
     expect(changed(pass(bad.snapshot))).toEqual([]);
   });

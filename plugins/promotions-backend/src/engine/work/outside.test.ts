@@ -225,7 +225,9 @@ describeEachDatabase('tasks that call another system', databases => {
     expect(freight[0].status.verifiedIn).toEqual({});
     expect(tasks[0]).toMatchObject({
       state: 'Failed',
-      message: expect.stringContaining('answered 500 instead of 200'),
+      message: expect.stringContaining(
+        'answered 500 (Internal Server Error) instead of',
+      ),
     });
     expect(server.asked.map(({ path }) => path)).not.toContain('/tell');
   });

@@ -49,7 +49,8 @@ describe('a condition that is watched over http', () => {
     expect(await probe({}, { status: 503 })).toEqual({
       status: 'False',
       reason: 'UnexpectedStatus',
-      message: 'The check answered 503 instead of 200 to 299.',
+      message:
+        'The check answered 503 (Service Unavailable) instead of a success.',
       url: `${server.url}/healthz`,
       response: expect.objectContaining({ status: 503 }),
     });
@@ -65,7 +66,7 @@ describe('a condition that is watched over http', () => {
       status: 'False',
       reason: 'ExpressionFalse',
       message:
-        'The check answered 200, but this is not true: response.body.ready == true',
+        'The check answered that "ready" is false. Expected: "ready" is true.',
     });
   });
 

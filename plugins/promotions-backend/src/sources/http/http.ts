@@ -8,13 +8,13 @@ import {
   answerContext,
   answerToKeep,
   decide,
-  expectedText,
   expectField,
   headersField,
   isExpected,
   responseExpression,
   urlField,
 } from '../../support/httpAnswer';
+import { answeredInstead, answeredTo, wantedBy } from '../../support/httpWords';
 
 /** The watch has a timeout of its own, which is in the signal. */
 const LONGEST_MS = 5 * 60 * 1000;
@@ -46,7 +46,6 @@ export const httpConditionSource = createConditionSource({
         throw error;
       });
     // Where it is, its reader may not know, and has in `url`.
-    const answered = `The check answered ${response.status}`;
     const found = { url, response: answerToKeep(response) };
     // Without `expect`, an expression may make sense of any status.
     const byStatus = expect !== undefined || expression === undefined;
@@ -54,7 +53,7 @@ export const httpConditionSource = createConditionSource({
       return {
         status: 'False',
         reason: 'UnexpectedStatus',
-        message: `${answered} instead of ${expectedText(expect)}.`,
+        message: `The check ${answeredInstead(response.status, expect)}.`,
         ...found,
       };
     }
@@ -62,17 +61,18 @@ export const httpConditionSource = createConditionSource({
       expression !== undefined &&
       !decide(expression, answerContext(response))
     ) {
+      const answered = answeredTo(expression, response);
       return {
         status: 'False',
         reason: 'ExpressionFalse',
-        message: `${answered}, but this is not true: ${expression}`,
+        message: `The check ${answered}. ${wantedBy(expression)}.`,
         ...found,
       };
     }
     return {
       status: 'True',
       reason: 'AsExpected',
-      message: `${answered}.`,
+      message: `The check answered ${response.status}.`,
       ...found,
     };
   },

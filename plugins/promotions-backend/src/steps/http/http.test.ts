@@ -101,7 +101,7 @@ describe('http', () => {
   it('says what was answered, without what may be secret', async () => {
     const result = await run({ expect: [200, 202] }, { status: 503 });
     expect(result.message).toBe(
-      'The other system answered 503 instead of 200 or 202.',
+      'The other system answered 503 (Service Unavailable) instead of 200 (OK) or 202 (Accepted).',
     );
   });
 
@@ -132,16 +132,70 @@ describe('http', () => {
     expect(await run(config, json({ state: 'broken' }))).toMatchObject({
       status: 'Failed',
       terminal: true,
-      message: expect.stringMatching(
-        / and this is true: response\.body\.state == 'broken'$/,
-      ),
+      message:
+        'The other system reports a failure: it answered that "state" is "broken".',
     });
     expect(await run(config, json({ state: 'going on' }))).toMatchObject({
       status: 'Running',
       retryAfterMs: 3000,
-      message: expect.stringMatching(/ this is not true yet: /),
+      message:
+        'The other system answered that "state" is "going on". Waiting until "state" is "done".',
     });
   });
+
+  it.each([
+    [
+      'response.body.passed',
+      { passed: false },
+      'that "passed" is false. Expected: "passed" is true.',
+    ],
+    [
+      '!response.body.open',
+      { open: true },
+      'that "open" is true. Expected: "open" is false.',
+    ],
+    [
+      'response.body.errors.rate < 0.1',
+      { errors: { rate: 0.25 } },
+      'that "errors.rate" is 0.25. Expected: "errors.rate" is below 0.1.',
+    ],
+    [
+      "response.status == 201 && response.body.v == '1.2.0'",
+      { v: '1.1.0' },
+      'that the status is 200 and "v" is "1.1.0". Expected: the status is 201 and "v" is "1.2.0".',
+    ],
+    [
+      'has(response.body.id)',
+      {},
+      'that "id" is missing. Expected: another value of "id".',
+    ],
+    [
+      'response.body.a && response.body.b || false',
+      { a: true, b: false },
+      'that "a" is true and "b" is false. Expected: another value of "a" or "b".',
+    ],
+    [
+      "response.body.at == 'db.internal'",
+      { at: '10.0.0.7' },
+      '200 (OK). Expected: another value of "at".',
+    ],
+    [
+      "response.body.token == 'abc'",
+      { token: 'xyz' },
+      '200 (OK). Expected: another value of "token".',
+    ],
+    [
+      "response.body.say == 'ok'",
+      { say: '`no`' },
+      '200 (OK). Expected: "say" is "ok".',
+    ],
+  ])(
+    'says in words why %s does not hold',
+    async (successExpression, body, told) => {
+      const { message } = await run({ successExpression }, json(body));
+      expect(message).toBe(`The other system answered ${told}`);
+    },
+  );
 
   it('has failed when the only expression does not say success, or says failure', async () => {
     const success = { successExpression: 'response.status == 200' };

@@ -11,13 +11,13 @@ import { durationField } from '../../support/durationField';
 import {
   answerContext,
   decide,
-  expectedText,
   expectField,
   headersField,
   isExpected,
   responseExpression,
   urlField,
 } from '../../support/httpAnswer';
+import { answeredInstead, answeredTo, wantedBy } from '../../support/httpWords';
 
 /**
  * Shorter than a second hammers on who is asked, longer than a day is more
@@ -144,35 +144,33 @@ function resultOf(
 ): StepResult<Record<string, z.core.util.JSONType>> {
   const { successExpression, failureExpression, expect } = asked;
   const context = answerContext(response);
-  const answered = `The other system answered ${response.status}`;
   if (failureExpression && decide(failureExpression, context)) {
-    const message = `${answered}, and this is true: ${failureExpression}`;
+    const answered = answeredTo(failureExpression, response);
+    const message = `The other system reports a failure: it ${answered}.`;
     return { status: 'Failed', terminal: true, message };
   }
   // Expressions say what is good; without any, and beside them, the status.
   const byStatus =
     expect !== undefined || (!successExpression && !failureExpression);
   if (byStatus && !isExpected(response.status, expect)) {
-    const message = `${answered} instead of ${expectedText(expect)}.`;
+    const answered = answeredInstead(response.status, expect);
+    const message = `The other system ${answered}.`;
     return { status: 'Failed', message };
   }
   if (!successExpression || decide(successExpression, context)) {
     return {
       status: 'Succeeded',
-      message: `${answered}.`,
+      message: `The other system answered ${response.status}.`,
       output: outputOf(asked, response.status, context),
     };
   }
-  return failureExpression
-    ? {
-        status: 'Running',
-        message: `${answered}, and this is not true yet: ${successExpression}`,
-        retryAfterMs: asked.every,
-      }
-    : {
-        status: 'Failed',
-        message: `${answered}, and this is not true: ${successExpression}`,
-      };
+  const waits = failureExpression !== undefined;
+  const answered = answeredTo(successExpression, response);
+  const wanted = wantedBy(successExpression, { waits });
+  const message = `The other system ${answered}. ${wanted}.`;
+  return waits
+    ? { status: 'Running', message, retryAfterMs: asked.every }
+    : { status: 'Failed', message };
 }
 
 function outputOf(

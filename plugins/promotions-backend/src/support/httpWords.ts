@@ -1,0 +1,113 @@
+import { STATUS_CODES } from 'node:http';
+import {
+  Comparison,
+  comparisonsOf,
+  listed,
+  pathsOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import { answerContext, SECRET_NAME } from './httpAnswer';
+
+/* What was asked over HTTP and what came back, for everybody who sees the stage. */
+
+const MOST_FIELDS = 3;
+
+/** A few short words, or a version. Other text may be an address or a secret. */
+const HARMLESS =
+  /^([a-z]{1,15}([ _-][a-z]{1,15}){0,2}|v?\d{1,4}(\.\d{1,4}){0,2})$/i;
+
+const VERBS: Record<Comparison['operator'], string> = {
+  '==': 'is',
+  '!=': 'is not',
+  '<': 'is below',
+  '<=': 'is at most',
+  '>': 'is above',
+  '>=': 'is at least',
+};
+
+/** `answered 503 (Service Unavailable) instead of a success`. */
+export function answeredInstead(
+  status: number,
+  expected: number | number[] | undefined,
+): string {
+  const wanted =
+    expected === undefined
+      ? 'a success'
+      : listed([expected].flat().map(statusText), 'or');
+  return `answered ${statusText(status)} instead of ${wanted}`;
+}
+
+/** `answered that "state" is "broken"`: what the expression reads of the answer. */
+export function answeredTo(
+  expression: string,
+  response: OutboundResponse,
+): string {
+  const answer = answerContext(response).response;
+  const facts = fewOf(
+    pathsOf(expression, 'response').flatMap(
+      path => fact(path, 'is', path.reduce(memberOf, answer)) ?? [],
+    ),
+  );
+  return `answered ${
+    facts.length > 0 ? `that ${listed(facts)}` : statusText(response.status)
+  }`;
+}
+
+/** `Expected: "state" is "done"`; of an intricate expression, only what it reads. */
+export function wantedBy(expression: string, { waits = false } = {}): string {
+  const facts = comparisonsOf(expression, 'response')?.map(
+    ({ path, operator, value }) => fact(path, VERBS[operator], value),
+  );
+  if (facts?.every(told => told !== undefined)) {
+    return `${waits ? 'Waiting until' : 'Expected:'} ${facts.join(' and ')}`;
+  }
+  const names = fewOf(
+    pathsOf(expression, 'response').flatMap(path => nameOf(path) ?? []),
+  );
+  return `${waits ? 'Waiting for' : 'Expected:'} another ${
+    names.length > 0 ? `value of ${listed(names, 'or')}` : 'answer'
+  }`;
+}
+
+function statusText(status: number): string {
+  const words = STATUS_CODES[status];
+  return words ? `${status} (${words})` : String(status);
+}
+
+function fact(
+  path: string[],
+  verb: string,
+  value: unknown,
+): string | undefined {
+  const name = nameOf(path);
+  if (name && value === undefined) {
+    return `${name} is missing`;
+  }
+  const isPlain =
+    typeof value === 'number' ||
+    (typeof value === 'string' && HARMLESS.test(value));
+  const isShown =
+    value === null ||
+    typeof value === 'boolean' ||
+    (isPlain && !SECRET_NAME.test(path.join()));
+  return name && isShown
+    ? `${name} ${verb} ${JSON.stringify(value)}`
+    : undefined;
+}
+
+function nameOf([part = 'answer', ...within]: string[]): string | undefined {
+  if (![part, ...within].every(name => /^[\w-]{1,40}$/.test(name))) {
+    return undefined;
+  }
+  return within.length > 0 ? `"${within.join('.')}"` : `the ${part}`;
+}
+
+function memberOf(value: unknown, name: string): unknown {
+  return value && typeof value === 'object' && Object.hasOwn(value, name)
+    ? Reflect.get(value, name)
+    : undefined;
+}
+
+function fewOf(texts: string[]): string[] {
+  return [...new Set(texts)].slice(0, MOST_FIELDS);
+}

@@ -1,0 +1,78 @@
+import { Expr, parseExpression } from './syntax';
+import { pathOf } from './uses';
+
+/** A member of a variable beside a constant, as in `a.b < 3`. @public */
+export interface Comparison {
+  path: string[];
+  operator: '==' | '!=' | '<' | '<=' | '>' | '>=';
+  value: string | number | boolean;
+}
+
+const OPERATORS = ['==', '!=', '<', '<=', '>', '>='] as const;
+
+/**
+ * What must all hold for an expression to be true, so that it can be told in
+ * words. Undefined where it is more than comparisons joined by `&&`.
+ *
+ * @throws ExpressionError where it cannot be read
+ * @public
+ */
+export function comparisonsOf(
+  expression: string,
+  variable: string,
+): Comparison[] | undefined {
+  const parts = partsOf(parseExpression(expression).root);
+  const found = parts.flatMap(part => comparisonOf(part, variable) ?? []);
+  return found.length === parts.length ? found : undefined;
+}
+
+function partsOf(node: Expr): Expr[] {
+  return operandsOf(node, '_&&_')?.flatMap(partsOf) ?? [node];
+}
+
+function comparisonOf(node: Expr, variable: string): Comparison | undefined {
+  const compare = (
+    member: Expr,
+    operator: Comparison['operator'],
+    value: Comparison['value'] | undefined,
+  ) => {
+    const kind = member.exprKind;
+    const isHas = kind.case === 'selectExpr' && kind.value.testOnly;
+    const path = pathOf(member, variable);
+    return path && !isHas && value !== undefined
+      ? { path, operator, value }
+      : undefined;
+  };
+  for (const operator of OPERATORS) {
+    const sides = operandsOf(node, `_${operator}_`);
+    if (sides) {
+      return compare(sides[0], operator, constantOf(sides[1]));
+    }
+  }
+  const denied = operandsOf(node, '!_')?.[0];
+  return compare(denied ?? node, '==', !denied);
+}
+
+function operandsOf(
+  { exprKind: kind }: Expr,
+  name: string,
+): Expr[] | undefined {
+  return kind.case === 'callExpr' && kind.value.function === name
+    ? kind.value.args
+    : undefined;
+}
+
+function constantOf({ exprKind: kind }: Expr): Comparison['value'] | undefined {
+  const constant =
+    kind.case === 'constExpr' ? kind.value.constantKind : undefined;
+  switch (constant?.case) {
+    case 'boolValue':
+    case 'doubleValue':
+    case 'stringValue':
+      return constant.value;
+    case 'int64Value':
+      return Number(constant.value);
+    default:
+      return undefined;
+  }
+}
