@@ -1,4 +1,3 @@
-import { ReactElement } from 'react';
 import { parseEntityRef } from '@backstage/catalog-model';
 import { humanizeEntityRef } from '@backstage/plugin-catalog-react';
 import { VisuallyHidden } from '@backstage/ui';
@@ -11,89 +10,90 @@ import { useTexts } from '../../hooks/useTexts';
 import { FreightMarks } from '../../lib/freightMarks';
 import styles from './FreightStrip.module.css';
 
-/** The stages that run, verified, approved, cleared or rejected freight. */
-export function FreightMarksLine(props: { marks: FreightMarks }) {
+/**
+ * The stages that rejected, run, verified, approved or cleared freight. A stage
+ * shows in the first chip that is true of it; the title and the spoken text say all.
+ */
+export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
   const t = useTexts();
-
-  const { marks } = props;
+  const about = (label: string, stages: string[], details = stages) => ({
+    stages,
+    text: `${label} ${details.join(', ')}`,
+  });
+  const kinds = [
+    {
+      tone: 'danger',
+      Icon: BlockIcon,
+      stages: marks.rejectedFor,
+      text: t('freight.rejectedFor', { stages: marks.rejectedFor.join(', ') }),
+    },
+    {
+      tone: 'info',
+      Icon: PlayArrowIcon,
+      ...about(t('freight.runsIn'), marks.runsIn),
+    },
+    {
+      tone: 'success',
+      Icon: CheckCircleOutlineIcon,
+      ...about(t('freight.verifiedIn'), marks.verifiedIn),
+    },
+    {
+      tone: 'success',
+      Icon: HowToRegIcon,
+      ...about(
+        t('freight.approvedFor'),
+        marks.approvedFor.map(({ stage }) => stage),
+        marks.approvedFor.map(({ stage, by }) =>
+          t('freight.approvedBy', {
+            stage,
+            people: by.map(personName).join(', '),
+          }),
+        ),
+      ),
+    },
+    {
+      tone: 'warning',
+      Icon: LockOpenIcon,
+      ...about(t('freight.clearedFor'), marks.clearedFor),
+    },
+  ].filter(({ stages }) => stages.length > 0);
+  const all = [
+    ...(marks.rejected ? [t('freight.rejected')] : []),
+    ...kinds.map(({ text }) => text),
+  ].join('. ');
   return (
-    <span className={styles.marks}>
+    <span className={styles.marks} title={all}>
+      <VisuallyHidden>{all}</VisuallyHidden>
       {marks.rejected && (
-        <Mark tone="danger" icon={<BlockIcon fontSize="inherit" />}>
-          {t('freight.rejected')}
-        </Mark>
+        <Chip tone="danger" Icon={BlockIcon} text={t('freight.rejected')} />
       )}
-      {marks.rejectedFor.length > 0 && (
-        <Mark tone="danger" icon={<BlockIcon fontSize="inherit" />}>
-          {t('freight.rejectedFor', {
-            stages: marks.rejectedFor.join(', '),
-          })}
-        </Mark>
-      )}
-      {marks.runsIn.length > 0 && (
-        <Mark
-          tone="info"
-          label={t('freight.runsIn')}
-          icon={<PlayArrowIcon fontSize="inherit" />}
-          stages={marks.runsIn}
-        />
-      )}
-      {marks.verifiedIn.length > 0 && (
-        <Mark
-          tone="success"
-          label={t('freight.verifiedIn')}
-          icon={<CheckCircleOutlineIcon fontSize="inherit" />}
-          stages={marks.verifiedIn}
-        />
-      )}
-      {marks.approvedFor.length > 0 && (
-        <Mark
-          tone="success"
-          label={t('freight.approvedFor')}
-          icon={<HowToRegIcon fontSize="inherit" />}
-          stages={marks.approvedFor.map(({ stage }) => stage)}
-          details={marks.approvedFor.map(({ stage, by }) =>
-            t('freight.approvedBy', {
-              stage,
-              people: by.map(personName).join(', '),
-            }),
-          )}
-        />
-      )}
-      {marks.clearedFor.length > 0 && (
-        <Mark
-          tone="warning"
-          label={t('freight.clearedFor')}
-          icon={<LockOpenIcon fontSize="inherit" />}
-          stages={marks.clearedFor}
-        />
-      )}
+      {kinds.map(({ tone, Icon, stages, text }, index) => {
+        const own = stages.filter(
+          stage =>
+            kinds.findIndex(kind => kind.stages.includes(stage)) === index,
+        );
+        return (
+          own.length > 0 && (
+            <Chip
+              key={text}
+              tone={tone}
+              Icon={Icon}
+              text={tone === 'danger' ? text : few(own)}
+            />
+          )
+        );
+      })}
     </span>
   );
 }
 
-function Mark(props: {
-  tone: string;
-  icon: ReactElement;
-  /** All that there is to say, where it is not about stages. */
-  children?: string;
-  /** What the mark says about the stages. */
-  label?: string;
-  stages?: string[];
-  /** What to say of each stage where its name is not all. */
-  details?: string[];
-}) {
-  const { label, stages = [], details = stages } = props;
-  const text = props.children ?? `${label} ${details.join(', ')}`;
+function Chip(props: { tone: string; Icon: typeof BlockIcon; text: string }) {
   return (
-    <span className={styles.mark} data-tone={props.tone} title={text}>
-      <span aria-hidden className={styles.markIcon}>
-        {props.icon}
+    <span aria-hidden className={styles.mark} data-tone={props.tone}>
+      <span className={styles.markIcon}>
+        <props.Icon fontSize="inherit" />
       </span>
-      <VisuallyHidden>{text}</VisuallyHidden>
-      <span aria-hidden className={styles.markText}>
-        {props.children ?? few(stages)}
-      </span>
+      <span className={styles.markText}>{props.text}</span>
     </span>
   );
 }

@@ -137,6 +137,16 @@ describe('the strip of freight', () => {
     );
   });
 
+  it('shows a stage in one chip only', async () => {
+    renderOnEntity(<PromotionsTab />, apiWithDecisions());
+    const option = within(await list()).getByRole('option', { name: /6.5.0/ });
+    expect(
+      within(option)
+        .getAllByText(/^(dev|staging|prod)/)
+        .map(chip => chip.textContent),
+    ).toEqual(['prod', 'dev +1']);
+  });
+
   it('is searched by what people know freight by', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     await userEvent.type(
