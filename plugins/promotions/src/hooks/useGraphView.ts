@@ -21,6 +21,8 @@ export interface GraphView {
   unfolded: string | undefined;
   expand(first: string): void;
   collapse(): void;
+  /** Gives the stage a card of its own, if it is folded or filtered out. */
+  reveal(stage: string): void;
 }
 
 /** What of the stages is drawn: of one environment, and which as one card. */
@@ -77,6 +79,15 @@ export function useGraphView(stages: BoardStage[]): GraphView {
       unfolded: all.find(([first]) => expanded.has(first.name))?.[0].name,
       expand: first => setExpanded(known => new Set(known).add(first)),
       collapse: () => setExpanded(new Set()),
+      reveal: stage => {
+        const isIn = (some: BoardStage[]) =>
+          some.some(({ name }) => name === stage);
+        if (!isIn(wanted)) {
+          setEnvironment(undefined);
+        }
+        const group = (isIn(wanted) ? all : parallelStages(stages)).find(isIn);
+        setExpanded(known => new Set(known).add(group?.[0].name ?? stage));
+      },
     };
   }, [stages, environment, expanded]);
 }

@@ -4,6 +4,8 @@ import { RefObject, useLayoutEffect, useState } from 'react';
 const COLUMN = 220;
 const GAP = 36;
 const STEPS = [0.5, 0.65, 0.8, 1, 1.25];
+/** Smaller text is hard to read: the columns go on in a further row instead. */
+const READABLE = 0.8;
 /** Below this the stages stand one below the other, and nothing is scaled. */
 const NARROW = 620;
 
@@ -13,6 +15,9 @@ export interface Zoom {
   width: number | undefined;
   /** The room that the scaled drawing takes. */
   height: number | undefined;
+  /** Columns in a row; undefined where one row has all. */
+  perRow: number | undefined;
+  isNarrow: boolean;
   /** There is something to scale. */
   isOffered: boolean;
   isFitted: boolean;
@@ -20,7 +25,7 @@ export interface Zoom {
   change(by: 1 | -1): void;
 }
 
-/** Scales a drawing of columns so that it fits, or as the person wants it. */
+/** Scales or wraps a drawing of columns so that it fits, or as the person wants it. */
 export function useZoom(
   frame: RefObject<HTMLElement>,
   track: RefObject<HTMLElement>,
@@ -47,12 +52,17 @@ export function useZoom(
 
   const needed = columns * COLUMN + (columns - 1) * GAP;
   const isNarrow = room < NARROW;
-  const fitted = Math.max(STEPS[0], Math.min(1, room / needed));
+  const isLong = !isNarrow && room / needed < READABLE;
+  const fitted = isLong ? 1 : Math.min(1, room / needed);
   const scale = isNarrow ? 1 : chosen ?? fitted;
   const isScaled = scale !== 1;
+  const fitting = Math.floor((room / scale + GAP) / (COLUMN + GAP));
+  const perRow = isLong && fitting < columns ? fitting : undefined;
   return {
     scale,
-    width: isScaled ? Math.max(needed, room / scale) : undefined,
+    perRow,
+    isNarrow,
+    width: isScaled ? Math.max(perRow ? 0 : needed, room / scale) : undefined,
     height: isScaled ? drawn * scale : undefined,
     isOffered: !isNarrow && (needed > room || chosen !== undefined),
     isFitted: chosen === undefined,

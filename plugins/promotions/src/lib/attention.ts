@@ -51,12 +51,18 @@ export function findAttention(
       item && { kind: 'approve', stage: item.stage, freight: item.freight.id }
     );
   };
-  const troubles = board.stages.flatMap(stage => troubleOf(stage) ?? []);
   const found =
-    TROUBLES.flatMap(kind => troubles.filter(it => it.kind === kind))[0] ??
+    troubledStages(board.stages).map(troubleOf)[0] ??
     board.stages.map(approval).find(Boolean) ??
     board.stages.map(waitingForPerson).find(Boolean);
   return found ?? { kind: 'none' };
+}
+
+/** The stages about which something is bad, the most urgent first. */
+export function troubledStages(stages: BoardStage[]): BoardStage[] {
+  return TROUBLES.flatMap(kind =>
+    stages.filter(stage => troubleOf(stage)?.kind === kind),
+  );
 }
 
 /** What is bad about a stage, by the state that its card shows. */

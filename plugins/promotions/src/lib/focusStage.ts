@@ -19,3 +19,10 @@ export function focusStage(name: string): void {
     buttonOfStage(name)?.focus();
   }
 }
+
+/** Brings the card of a stage into view, with the focus on it. */
+export function goToStage(name: string): void {
+  const button = buttonOfStage(name);
+  button?.focus({ preventScroll: true });
+  button?.closest('[data-stage]')?.scrollIntoView?.({ block: 'center' });
+}

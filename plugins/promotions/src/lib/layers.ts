@@ -78,6 +78,19 @@ function orderColumns(
   }
 }
 
+/** The edges that stay within a row, where a row has only so many columns. */
+export function edgesWithinRows(
+  { columns, edges }: GraphLayout,
+  perRow = Infinity,
+): GraphEdge[] {
+  const rows = new Map(
+    columns.flatMap((names, column) =>
+      names.map(name => [name, Math.floor(column / perRow)]),
+    ),
+  );
+  return edges.filter(({ from, to }) => rows.get(from) === rows.get(to));
+}
+
 export interface Point {
   x: number;
   y: number;

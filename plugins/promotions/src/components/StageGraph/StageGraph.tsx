@@ -6,12 +6,15 @@ import { useGraphView } from '../../hooks/useGraphView';
 import { useTexts } from '../../hooks/useTexts';
 import { useZoom } from '../../hooks/useZoom';
 import { stageBeside } from '../../lib/arrowKeys';
-import { buttonOfStage, focusStage } from '../../lib/focusStage';
+import { buttonOfStage, focusStage, goToStage } from '../../lib/focusStage';
+import { MANY } from '../../lib/groups';
+import { edgesWithinRows } from '../../lib/layers';
 import { Section } from '../common';
 import { GraphTools } from './GraphTools';
 import { GroupCard } from './GroupCard';
 import { StageGraphProps } from './props';
 import { StageCard } from './StageCard';
+import { Troubles } from './Troubles';
 import styles from './StageGraph.module.css';
 
 /** The stages from left to right; one below the other where space is short. */
@@ -26,7 +29,9 @@ export function StageGraph(props: StageGraphProps) {
   const focusAfter = useFocusAfter();
   const { layout, groups } = view;
   const zoom = useZoom(frame, track, layout.columns.length);
-  const paths = useEdgePaths(track, layout.edges, zoom.scale);
+  const isWrapped = zoom.perRow !== undefined;
+  const edges = edgesWithinRows(layout, zoom.perRow);
+  const paths = useEdgePaths(track, edges, zoom.scale);
   const byName = new Map(board.stages.map(stage => [stage.name, stage]));
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
@@ -46,10 +51,20 @@ export function StageGraph(props: StageGraphProps) {
       title={t('graph.heading')}
       actions={<GraphTools view={view} zoom={zoom} />}
     >
+      {(zoom.isNarrow || isWrapped || board.stages.length > MANY) && (
+        <Troubles
+          stages={board.stages}
+          onGo={name => {
+            view.reveal(name);
+            focusAfter(() => goToStage(name));
+          }}
+        />
+      )}
       <VisuallyHidden id={helpId}>{t('graph.help')}</VisuallyHidden>
       <div
         ref={frame}
         className={styles.graph}
+        data-wrapped={isWrapped}
         role="group"
         aria-label={t('graph.heading')}
         aria-describedby={helpId}
@@ -62,6 +77,9 @@ export function StageGraph(props: StageGraphProps) {
             data-dense={view.isDense}
             style={{
               width: zoom.width,
+              gridTemplateColumns: isWrapped
+                ? `repeat(${zoom.perRow}, minmax(0, 1fr))`
+                : undefined,
               transform: zoom.width ? `scale(${zoom.scale})` : undefined,
             }}
             // The keys of the buttons in it.

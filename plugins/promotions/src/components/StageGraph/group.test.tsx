@@ -6,6 +6,7 @@ import {
   makeDecision,
   makePromotion,
   makeRequirement,
+  makeRun,
   makeStage,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -92,6 +93,41 @@ describe('the frame of the stages', () => {
 
 describe('the size of the stages', () => {
   afterEach(() => jest.restoreAllMocks());
+
+  it('stays readable in a long pipeline, which goes on in further rows', async () => {
+    jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(1150);
+    const rings = Array.from({ length: 9 }, (_, n) =>
+      makeStage(`ring-${n}`, undefined, {
+        upstreams: n > 0 ? [`ring-${n - 1}`] : [],
+      }),
+    );
+    renderOnEntity(
+      <PromotionsTab />,
+      new FakePromotionsApi(makeBoard(rings, [])),
+    );
+    const last = await screen.findByRole('article', { name: 'ring-8' });
+    const track = last.closest<HTMLElement>('[data-columns]')!;
+    expect(track.style.transform).toBe('');
+    expect(track.style.gridTemplateColumns).toMatch('repeat(4,');
+    // No arrow runs back across the cards to the next row.
+    expect(track.querySelectorAll('[marker-end]')).toHaveLength(6);
+  });
+
+  it('leaves a failed stage one tap away on a phone, also a folded one', async () => {
+    jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(330);
+    const board = manyStages();
+    board.stages[12].run = makeRun('region-11', 'quiet-heron', {
+      state: 'Failed',
+      verification: 'Failed',
+    });
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    const button = within(
+      await screen.findByRole('list', { name: 'Needs attention' }),
+    ).getByRole('button');
+    expect(button).toHaveTextContent('region-11: Verification failed');
+    await userEvent.click(button);
+    expect(screen.getByLabelText('Details of region-11')).toHaveFocus();
+  });
 
   it('can be fitted by keyboard, which stays among the tools', async () => {
     // Three columns need more.
