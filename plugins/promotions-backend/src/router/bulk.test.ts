@@ -243,13 +243,20 @@ describeEachDatabase('many pipelines at once', databases => {
     const { add, ship, post, plan } = await setUp();
     const freight = await ship(await add('1', 'good', 'b'));
     const replaces = await ship(await add('2', 'bad'));
-    await post('promotions', {
-      stage: 'dev',
-      freight: await add('3', 'fix', 'c'),
-    });
+    const fix = await add('3', 'fix', 'c');
+    await post('promotions', { stage: 'dev', freight: fix });
 
     expect(await plan('rollBack', bad)).toEqual(one(/^refused.*3 is being/));
     await post('promotions', { stage: 'dev', freight, replaces }).expect(409);
+    const back = (...seen: string[]) =>
+      post('promotions', { stage: 'dev', freight, seen });
+    const { body } = await back(replaces).expect(409);
+    expect(body.error.message).toMatch('3 is being promoted to dev');
+
+    const queued = await add('4', 'better', 'c');
+    await post('promotions', { stage: 'dev', freight: queued });
+    await back(replaces, fix).expect(409);
+    await back(replaces, fix, queued).expect(201);
   });
 
   it('rejects once when asked twice', async () => {

@@ -15,7 +15,17 @@ describe('a dialog that offers an app and its chart', () => {
     ['not its app arrive', ['old'], ['app'], []],
     ['not its chart arrive', ['app'], ['app', 'chart'], ['app']],
   ])('has seen %s', (_, before, now, seen) => {
-    const offer = { freight: 'app', with: ['chart'], ran: running(before) };
+    const offer = {
+      freight: 'app',
+      with: ['chart'],
+      ran: running(before),
+      underWay: [],
+    };
     expect(seenIn({ current: running(now) }, offer)).toEqual(seen);
+  });
+
+  it('has seen what else was on its way when it opened', () => {
+    const offer = { freight: 'app', ran: [], underWay: ['fix', 'app'] };
+    expect(seenIn({ current: [] }, offer)).toEqual(['fix']);
   });
 });

@@ -35,7 +35,6 @@ import {
   namedIn,
 } from '../lookUp';
 import { withOutcomes } from '../outcomes';
-import { assertReplaces } from './assertReplaces';
 import { breakGlass } from './breakGlass';
 import {
   assertNonePending,
@@ -112,8 +111,7 @@ export async function createPromotion(
     }
     assertActive(snapshot);
     assertNonePending(snapshot, stage.name, members);
-    assertSeen(snapshot, members, request);
-    assertReplaces(
+    assertSeen(
       snapshot,
       findFreight(snapshot, request.freight),
       members,

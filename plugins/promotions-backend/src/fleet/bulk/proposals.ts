@@ -17,7 +17,7 @@ import {
   setNameIn,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { whyUnsettled } from '../../engine/commands/assertReplaces';
+import { whyUnsettled } from '../../engine/commands/unseen';
 import { openPromotion } from '../../engine/commands/existingPromotion';
 
 /** A row before permissions are asked about it. */

@@ -28,7 +28,7 @@ export const createPromotionFields = {
     .array(freightRef)
     .optional()
     .describe(
-      'All that the stage ran when you looked. Refuse to replace anything else; where the freight has arrived since, answer `existing`.',
+      'All that the stage ran, or that was on its way there, when you looked. Refuse to replace, or to queue behind, other freight of the same origin; where the freight has arrived since, answer `existing`.',
     ),
   dryRun: flag.optional().describe('Decide and answer, but create nothing.'),
   request: flag

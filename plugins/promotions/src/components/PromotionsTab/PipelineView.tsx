@@ -14,7 +14,7 @@ import { usePanelDecision } from '../../hooks/usePanelDecision';
 import { useRollback } from '../../hooks/useRollback';
 import { TabState } from '../../hooks/useTabState';
 import { useTexts } from '../../hooks/useTexts';
-import { seenIn } from '../../lib/seen';
+import { seenIn, Sight, sightOf } from '../../lib/seen';
 import { companionsIn } from '../../lib/together';
 import { ActionError, Loading, Problem, useVersion } from '../common';
 import { EntityDelivery } from '../Delivery/Summary';
@@ -43,13 +43,11 @@ const NOTHING_CHOSEN = {
   view: undefined,
 };
 
-interface Offer {
+interface Offer extends Sight {
   stage: string;
   freight: string;
   /** Ids of freight of other origins that goes with it. */
   with?: string[];
-  /** What the stage ran when it was offered. */
-  ran: BoardStage['current'];
   breakGlass?: boolean;
   /** What the person has said already. */
   reason?: string;
@@ -70,7 +68,7 @@ export function PipelineView(props: PipelineViewProps) {
   const [offer, setOffer] = useState<Offer>();
   const [creating, setCreating] = useState(false);
   const [done, setDone] = useState<
-    Omit<Offer, 'ran'> & { response: CreatePromotionResponse | undefined }
+    Omit<Offer, keyof Sight> & { response: CreatePromotionResponse | undefined }
   >();
 
   const pipeline = board?.pipeline ?? props.pipeline;
@@ -168,7 +166,7 @@ export function PipelineView(props: PipelineViewProps) {
                 stage: stage.name,
                 freight,
                 with: companionsIn(stage.suggestion, freight),
-                ran: stage.current,
+                ...sightOf(stage),
               })
             }
             onRollback={goBack}
@@ -213,7 +211,7 @@ export function PipelineView(props: PipelineViewProps) {
                 stage,
                 freight,
                 with: companionsIn(panelDecision, freight),
-                ran: open?.current ?? [],
+                ...sightOf(open),
                 breakGlass: true,
               })
             }
