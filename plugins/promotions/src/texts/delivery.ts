@@ -3,7 +3,13 @@ export const deliveryTexts = {
   delivery: {
     nav: 'Metrics',
     title: 'Delivery metrics',
-    summary: 'Final stages, last 30 days',
+    summary: 'Only the final stages of pipelines, last 30 days',
+    counted:
+      'Counts the deployments of the last 30 days. A promotion whose steps failed is no deployment.',
+    countedLabel: 'What is counted',
+    failedWhere: 'Failed or rolled back: {{places}}.',
+    failedIn: '{{failures}} of {{all}} in {{place}}',
+    noneAnywhere: 'Nothing has been deployed in the last 30 days.',
     open: 'Charts and deployments',
     empty: 'No deployments in this range',
     emptyHint: 'Choose a longer range, other stages or fewer filters.',
@@ -42,7 +48,7 @@ export const deliveryTexts = {
     failedOf: '{{failures}} of {{all}} failed or were rolled back.',
     unrestored_one: '{{count}} failure is not restored yet.',
     unrestored_other: '{{count}} failures are not restored yet.',
-    nothingFailed: 'Nothing failed.',
+    nothingFailed: 'No deployment failed.',
     chart: '{{metric}} over time. A bar shows its deployments.',
     behind: {
       frequency: 'Show the deployments',

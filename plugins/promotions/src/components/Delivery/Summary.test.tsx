@@ -1,5 +1,7 @@
 import { DeliveryQuery } from '@promotions/backstage-plugin-promotions-common';
 import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { makeRun } from '../../__testUtils__/build';
 import { straightBoard } from '../../__testUtils__/boards';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -36,6 +38,41 @@ it('the tab asks for metrics once its stages are shown, and says what is unknown
     /Unknown3 deployments have no commit time.*33.3%.*Unknown1 failure is not restored yet/,
   );
   expect(asked).toEqual([
-    { entityRef: ['component:default/podinfo'], final: true, stages: 3 },
+    { entityRef: ['component:default/podinfo'], stages: 3 },
   ]);
+});
+
+it('the tab counts a failure before the final stage as soon as its card shows it', async () => {
+  const good = {
+    ...total,
+    failures: 0,
+    failureRate: 0,
+    restoreTime: { measured: 0, unknown: 0 },
+  };
+  let staging = good;
+  const getDeliveryMetrics = async (query?: DeliveryQuery) => ({
+    from: '',
+    to: '',
+    periods: [],
+    total: query?.final ? good : { ...staging, deployments: 6 },
+    groups: [
+      { key: 'prod', ...good },
+      ...(query?.final ? [] : [{ key: 'staging', ...staging }]),
+    ],
+  });
+  const api = new FakePromotionsApi(straightBoard());
+  renderOnEntity(<PromotionsTab />, api, { fleet: { getDeliveryMetrics } });
+  await screen.findByText('0 of 6 failed or were rolled back.');
+
+  staging = total;
+  const board = straightBoard();
+  board.stages[1].run = makeRun('staging', 'calm-fox', { state: 'Failed' });
+  jest.spyOn(api, 'getBoard').mockResolvedValue(board);
+  await userEvent.click(screen.getByRole('button', { name: 'Refresh' }));
+  await screen.findByText('Failed or rolled back: 1 of 3 in staging.');
+  expect(screen.queryByText('No deployment failed.')).toBeNull();
+
+  await userEvent.click(screen.getByRole('button', { name: /What is counted/ }));
+  await userEvent.click(screen.getByRole('option', { name: 'prod' }));
+  expect(screen.getByText('0 of 3 failed or were rolled back.')).toBeVisible();
 });

@@ -1,3 +1,4 @@
+import { useEffect, useRef, useState } from 'react';
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { useEntity } from '@backstage/plugin-catalog-react';
@@ -9,28 +10,88 @@ import {
   CardHeader,
   Text,
 } from '@backstage/ui';
-import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Board,
+  DeliveryFigures,
+  DeliveryMetrics,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Polled } from '../../hooks/usePolling';
 import { useTexts } from '../../hooks/useTexts';
 import { errorMessage } from '../../lib/errorKind';
 import { metricsRouteRef } from '../../routes';
 import { Hint, Loading, Section } from '../common';
+import { Choice } from './Choice';
 import { Figure } from './Figure';
 import { useMetrics } from './useMetrics';
 import { METRICS } from './useReadings';
 import styles from './Delivery.module.css';
 
-/** The metrics of all pipelines of an entity, for its tab. */
-export function EntityDelivery({ entityRef }: { entityRef: string }) {
+const ALL = '*';
+
+/**
+ * The metrics of all pipelines of an entity, for its tab. They stand below the
+ * cards of all stages, so they count all, and anew when a card changes.
+ */
+export function EntityDelivery({ board }: { board: Board }) {
   const t = useTexts();
+  const { entityRef } = board.pipeline;
+  const metrics = useMetrics({ entityRef: [entityRef] });
+  const { refresh } = metrics;
+  const runs = board.stages.map(({ run }) => [run?.id, run?.state]).join();
+  const counted = useRef(runs);
+  useEffect(() => {
+    if (counted.current !== runs) {
+      counted.current = runs;
+      refresh();
+    }
+  }, [runs, refresh]);
+
+  const [chosen, setChosen] = useState(ALL);
+  const groups = metrics.data?.groups ?? [];
+  const part = groups.find(({ key }) => key === chosen);
+  const places = groups
+    .filter(({ failures }) => failures > 0)
+    .map(({ key = '', failures, deployments }) =>
+      t('delivery.failedIn', {
+        failures: String(failures),
+        all: String(deployments),
+        place: key,
+      }),
+    )
+    .join(', ');
   return (
     <Section
       title={t('delivery.title')}
-      note={t('delivery.summary')}
-      actions={<ToCharts query={{ entityRef }} />}
+      actions={
+        <>
+          <Choice
+            label={t('delivery.countedLabel')}
+            values={[ALL, ...groups.flatMap(({ key }) => key ?? [])]}
+            value={part ? chosen : ALL}
+            textOf={key => (key === ALL ? t('delivery.stages.all') : key)}
+            onChange={setChosen}
+          />
+          <ToCharts
+            query={{
+              entityRef,
+              stages: 'all',
+              ...(part && { environment: chosen }),
+            }}
+          />
+        </>
+      }
     >
       <Card>
         <CardBody>
-          <Figures filter={{ entityRef: [entityRef] }} />
+          <Figures
+            metrics={metrics}
+            part={part}
+            empty={t('delivery.noneAnywhere')}
+          />
+          <div className={styles.counted}>
+            {places && <Hint>{t('delivery.failedWhere', { places })}</Hint>}
+            <Hint>{t('delivery.counted')}</Hint>
+          </div>
         </CardBody>
       </Card>
     </Section>
@@ -41,6 +102,7 @@ export function EntityDelivery({ entityRef }: { entityRef: string }) {
 export function GroupDeliveryCard() {
   const t = useTexts();
   const owner = stringifyEntityRef(useEntity().entity);
+  const metrics = useMetrics({ owner: [owner], final: true });
   return (
     <Card>
       <CardHeader>
@@ -50,7 +112,7 @@ export function GroupDeliveryCard() {
         <Hint>{t('delivery.summary')}</Hint>
       </CardHeader>
       <CardBody>
-        <Figures filter={{ owner: [owner] }} />
+        <Figures metrics={metrics} empty={t('delivery.noneLately')} />
       </CardBody>
       <CardFooter>
         <ToCharts query={{ owner }} />
@@ -59,9 +121,14 @@ export function GroupDeliveryCard() {
   );
 }
 
-function Figures({ filter }: { filter: FleetFilter }) {
+function Figures(props: {
+  metrics: Polled<DeliveryMetrics>;
+  /** In place of the total. */
+  part?: DeliveryFigures;
+  empty: string;
+}) {
   const t = useTexts();
-  const { data, error } = useMetrics({ ...filter, final: true });
+  const { data, error } = props.metrics;
   if (!data) {
     return error ? (
       <Hint>
@@ -72,13 +139,17 @@ function Figures({ filter }: { filter: FleetFilter }) {
     );
   }
   if (data.groups.length === 0) {
-    return <Hint>{t('delivery.noneLately')}</Hint>;
+    return <Hint>{props.empty}</Hint>;
   }
   return (
     <div className={styles.measured}>
       <div className={styles.four}>
         {METRICS.map(metric => (
-          <Figure key={metric} metric={metric} figures={data.total} />
+          <Figure
+            key={metric}
+            metric={metric}
+            figures={props.part ?? data.total}
+          />
         ))}
       </div>
     </div>

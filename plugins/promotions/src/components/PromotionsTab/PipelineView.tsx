@@ -197,7 +197,7 @@ export function PipelineView(props: PipelineViewProps) {
             open={state.history !== 'hidden'}
             onToggle={show => change({ history: show ? undefined : 'hidden' })}
           />
-          <EntityDelivery entityRef={pipeline.entityRef} />
+          <EntityDelivery board={board} />
           <StagePanel
             board={board}
             live={live}
