@@ -82,6 +82,13 @@ describe('a promotion', () => {
     });
   });
 
+  it('does not name the only step of a task, which is named itself', async () => {
+    const host = bench.host([{ uses: 'fail' }]);
+    host.work.ref = { kind: 'task', id: 'smoke' };
+    await host.advance();
+    expect(host.finished?.message).toBe('It did not work.');
+  });
+
   it('stores the start of an attempt before its runner is asked', async () => {
     let stored = '';
     const host = bench.host([{ uses: 'look' }], {

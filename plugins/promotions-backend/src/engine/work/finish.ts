@@ -136,5 +136,7 @@ function culprit(
       definitionOf(pass, index).target === target &&
       !isPassedOver(definitionOf(pass, index)),
   );
-  return step && saidBy(step);
+  // Whoever tells of a task names it, and with that its only step.
+  const isAll = pass.ref.kind === 'task' && pass.steps.length === 1;
+  return step && ((isAll && step.message) || saidBy(step));
 }
