@@ -110,6 +110,11 @@ async function makeEventful(demo: Demo, tail: string) {
   ]);
   const good = await pipeline.addVersion(`1.0.0${tail}`);
   await pipeline.ship(good, dev);
+  // Smoke tests fail while nothing runs, as in a demo that has just started.
+  await until('ledger runs in dev', async () => {
+    const { freight }: Board = await demo.board('ledger');
+    return freight.some(({ status }) => status.verifiedIn.dev);
+  });
   await demo.setSmokeTests('ledger', 'dev', true);
   await pipeline.ship(good, prod);
   await demo.setSmokeTests('ledger', 'dev', false);
