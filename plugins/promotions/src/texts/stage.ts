@@ -107,6 +107,7 @@ export const stageTexts = {
     whyFor: '{{freight}} to {{stage}}, decided',
     others_one: '{{count}} other requirement',
     others_other: '{{count}} other requirements',
+    failedIn: 'It failed in {{stage}}',
     failure: {
       promotion: 'Its last promotion to this stage failed,',
       deployment: 'Its last deployment here failed,',

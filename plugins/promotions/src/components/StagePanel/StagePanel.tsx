@@ -158,7 +158,7 @@ function PanelBody(
         </TabPanel>
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
-            {...about}
+            {...about} stages={board.stages}
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
             rejectAll={board.permissions.reject}

@@ -28,6 +28,8 @@ import styles from './StagePanel.module.css';
 export interface WhyTabProps {
   pipelineId: string;
   stage: BoardStage;
+  /** All of the pipeline. */
+  stages: BoardStage[];
   decision: Decision | undefined;
   members: Member[];
   /** What to call all of them. */
@@ -144,8 +146,19 @@ function Requirements(props: WhyTabProps & Member) {
   );
 }
 
-/** That the freight has failed here before, and where to read more. */
-function Failures({ stage, freight }: WhyTabProps & Member) {
+/** Its failures here, and in the stages that an open requirement names. */
+function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
+  const awaited = decision.requirements.filter(isOpen).flatMap(({ who = [] }) => who);
+  return (<>
+    {stages.filter(({ name }) => name === stage.name || awaited.includes(name)).map(it => (
+      <Failure key={it.name} stage={it} freight={freight} isHere={it.name === stage.name} />
+    ))}
+  </>);
+}
+
+/** That the freight has failed in a stage, and where to read more. */
+function Failure(props: { stage: BoardStage; freight: Member['freight']; isHere: boolean }) {
+  const { stage, freight, isHere } = props;
   const t = useTexts();
   const runHref = useRunHref();
   const failure = stage.failures?.find(it => it.freight === freight?.id);
@@ -156,7 +169,7 @@ function Failures({ stage, freight }: WhyTabProps & Member) {
   return (
     <div>
       <StatusBadge tone="danger" plain>
-        {t(`panel.failure.${failure.what}`)} <RelativeTime at={failure.at} />
+        {isHere ? t(`panel.failure.${failure.what}`) : t('panel.failedIn', { stage: stage.name })} <RelativeTime at={failure.at} />
       </StatusBadge>
       <Hint>
         <Sentence text={failure.message} />{' '}

@@ -26,6 +26,17 @@ const row = (panel: ReturnType<typeof within>, title: string) =>
   panel.getByText(title).closest('li')!;
 
 describe('why freight may not go', () => {
+  it('says what failed in the stage that has to verify it first', async () => {
+    const board = straightBoard();
+    const [, staging, prod] = board.stages;
+    const message = 'The smoke test failed.';
+    staging.failures = [{ freight: 'id-of-calm-fox', at: ago(3), what: 'verification', message }];
+    prod.suggestion = makeDecision('prod', 'calm-fox', [makeRequirement('upstream', { status: 'Unmet', who: ['staging'] })]);
+    const panel = await openPanel(new FakePromotionsApi(board), 'prod');
+    expect(panel.getByText(/^It failed in staging/)).toBeVisible();
+    expect(panel.getByText(message)).toBeVisible();
+  });
+
   it('says for how much longer a gate is passed over', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard({}, [overridden])),
