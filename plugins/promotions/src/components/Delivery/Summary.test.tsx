@@ -72,7 +72,9 @@ it('the tab counts a failure before the final stage as soon as its card shows it
   await screen.findByText('Failed or rolled back: 1 of 3 in staging.');
   expect(screen.queryByText('No deployment failed.')).toBeNull();
 
-  await userEvent.click(screen.getByRole('button', { name: /What is counted/ }));
+  await userEvent.click(
+    screen.getByRole('button', { name: /What is counted/ }),
+  );
   await userEvent.click(screen.getByRole('option', { name: 'prod' }));
   expect(screen.getByText('0 of 3 failed or were rolled back.')).toBeVisible();
 });

@@ -30,7 +30,11 @@ export function StageGraph(props: StageGraphProps) {
   const { layout, groups } = view;
   const zoom = useZoom(frame, track, layout.columns.length);
   const isWrapped = zoom.perRow !== undefined;
-  const mayHideCards = zoom.isNarrow || isWrapped || board.stages.length > MANY || layout.columns.some(column => column.length > 2);
+  const mayHideCards =
+    zoom.isNarrow ||
+    isWrapped ||
+    board.stages.length > MANY ||
+    layout.columns.some(column => column.length > 2);
   const edges = edgesWithinRows(layout, zoom.perRow);
   const paths = useEdgePaths(track, edges, zoom.scale);
   const byName = new Map(board.stages.map(stage => [stage.name, stage]));

@@ -158,7 +158,8 @@ function PanelBody(
         </TabPanel>
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
-            {...about} stages={board.stages}
+            {...about}
+            stages={board.stages}
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
             rejectAll={board.permissions.reject}

@@ -148,16 +148,31 @@ function Requirements(props: WhyTabProps & Member) {
 
 /** Its failures here, and in the stages that an open requirement names. */
 function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
-  const awaited = decision.requirements.filter(isOpen).flatMap(({ who = [] }) => who);
-  return (<>
-    {stages.filter(({ name }) => name === stage.name || awaited.includes(name)).map(it => (
-      <Failure key={it.name} stage={it} freight={freight} isHere={it.name === stage.name} />
-    ))}
-  </>);
+  const awaited = decision.requirements
+    .filter(isOpen)
+    .flatMap(({ who = [] }) => who);
+  return (
+    <>
+      {stages
+        .filter(({ name }) => name === stage.name || awaited.includes(name))
+        .map(it => (
+          <Failure
+            key={it.name}
+            stage={it}
+            freight={freight}
+            isHere={it.name === stage.name}
+          />
+        ))}
+    </>
+  );
 }
 
 /** That the freight has failed in a stage, and where to read more. */
-function Failure(props: { stage: BoardStage; freight: Member['freight']; isHere: boolean }) {
+function Failure(props: {
+  stage: BoardStage;
+  freight: Member['freight'];
+  isHere: boolean;
+}) {
   const { stage, freight, isHere } = props;
   const t = useTexts();
   const runHref = useRunHref();
@@ -169,7 +184,10 @@ function Failure(props: { stage: BoardStage; freight: Member['freight']; isHere:
   return (
     <div>
       <StatusBadge tone="danger" plain>
-        {isHere ? t(`panel.failure.${failure.what}`) : t('panel.failedIn', { stage: stage.name })} <RelativeTime at={failure.at} />
+        {isHere
+          ? t(`panel.failure.${failure.what}`)
+          : t('panel.failedIn', { stage: stage.name })}{' '}
+        <RelativeTime at={failure.at} />
       </StatusBadge>
       <Hint>
         <Sentence text={failure.message} />{' '}

@@ -30,8 +30,12 @@ describe('why freight may not go', () => {
     const board = straightBoard();
     const [, staging, prod] = board.stages;
     const message = 'The smoke test failed.';
-    staging.failures = [{ freight: 'id-of-calm-fox', at: ago(3), what: 'verification', message }];
-    prod.suggestion = makeDecision('prod', 'calm-fox', [makeRequirement('upstream', { status: 'Unmet', who: ['staging'] })]);
+    staging.failures = [
+      { freight: 'id-of-calm-fox', at: ago(3), what: 'verification', message },
+    ];
+    prod.suggestion = makeDecision('prod', 'calm-fox', [
+      makeRequirement('upstream', { status: 'Unmet', who: ['staging'] }),
+    ]);
     const panel = await openPanel(new FakePromotionsApi(board), 'prod');
     expect(panel.getByText(/^It failed in staging/)).toBeVisible();
     expect(panel.getByText(message)).toBeVisible();
