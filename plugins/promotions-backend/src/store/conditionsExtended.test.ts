@@ -1,16 +1,25 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { saveOnlyDocuments } from './documentsTogether';
 import { describeEachDatabase } from './testDatabases';
 import {
   at,
   condition,
   freight,
+  goodDocument,
+  pipeline,
   promotion,
   run,
+  stage,
   storeWithPipeline,
   when,
 } from './testFixtures';
 
 const HOUR = 3600;
+
+const probed = {
+  ...stage('dev'),
+  conditions: [{ type: condition().type, uses: 'http', config: {}, every: 30_000, timeout: 10_000, ttl: 60_000 }],
+};
 
 describeEachDatabase('a condition that is found as it is known', databases => {
   async function setUp(known: Partial<Condition> = { expiresAt: at(300) }) {
@@ -119,6 +128,19 @@ describeEachDatabase('a pipeline that waits for an expiry', databases => {
     expect(await wakeAt()).toBe(at(90));
     expect(await store.duePipelines(when(89), 10)).toEqual([]);
     expect(await store.duePipelines(when(90), 10)).toEqual([id]);
+  });
+
+  it.each([
+    ['does not rest through its turn in a wave', { pipeline: pipeline({ stages: [probed] }) }, 60],
+    ['rests on if a wave leaves it as it is', {}, 90],
+  ])('%s', async (_, document, due) => {
+    const { store, wakeAt, extend } = await setUp(null);
+    await store.database.write(tx =>
+      saveOnlyDocuments(tx, [goodDocument(document)], ([row]) => row, when(10), when(75)),
+    );
+    expect(await extend()).toEqual([true]);
+    await store.restPipelines(when(30));
+    expect(await wakeAt()).toBe(at(due));
   });
 
   it('rests no longer than until anything else may happen', async () => {

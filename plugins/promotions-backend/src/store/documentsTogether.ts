@@ -47,9 +47,12 @@ export async function saveOnlyDocuments(
     const all = stored.filter(row => row.entity_ref === update.entityRef);
     const known = continued(all, update);
     const row = readingOf(update, known, now);
+    row.expiry_at = known?.expiry_at ?? null;
     if (row.document !== null && isAnother(known, row)) {
       const planned = Number(known?.wake_at ?? Infinity);
       row.wake_at = Math.min(planned, wakeAt.getTime());
+      // Or conditions that are extended would put this look off for ever.
+      row.expiry_at = null;
     }
     return { update, all, known, row };
   });
