@@ -24,6 +24,10 @@ export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
     faults.push(...(await motion(page)));
     await resize(page, WIDTHS.phone);
     faults.push(...(await overflow(page)));
+    // Only here is a menu short of room.
+    if (await page.locator('.bui-MenuPopover').count()) {
+      faults.push(...(await violations(page)));
+    }
   }
   return [...new Set(faults)];
 }

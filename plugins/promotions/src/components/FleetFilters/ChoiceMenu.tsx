@@ -11,6 +11,16 @@ import styles from './FleetFilters.module.css';
 /** Of a longer list, only what is in sight is drawn. */
 const MANY = 100;
 
+/**
+ * Keys reach the list through its search field, which does not say so and takes
+ * no props. A `tabIndex` on the list would end choosing by typing and Enter.
+ */
+function markCombobox(inMenu: HTMLElement | null) {
+  const field = inMenu?.closest('.bui-MenuPopover')?.querySelector('input');
+  field?.setAttribute('role', 'combobox');
+  field?.setAttribute('aria-expanded', 'true');
+}
+
 /** A button that says what is chosen, and opens a list to search and choose from. */
 export function ChoiceMenu(props: {
   label: string;
@@ -46,8 +56,8 @@ export function ChoiceMenu(props: {
         }
       >
         {options.map(option => (
-          <MenuListBoxItem key={option.id} id={option.id}>
-            {option.label}
+          <MenuListBoxItem key={option.id} id={option.id} textValue={option.label}>
+            <span ref={markCombobox} className={styles.option}>{option.label}</span>
           </MenuListBoxItem>
         ))}
       </MenuAutocompleteListbox>

@@ -59,8 +59,8 @@ export function MatrixGrid(props: {
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
   const viewport = useViewport(grid, 'down');
   const edges = useMemo(
-    () => edgesOf(lines, rem, isPhone),
-    [lines, rem, isPhone],
+    () => edgesOf(lines, columns, rem, isPhone),
+    [lines, columns, rem, isPhone],
   );
   const { start, end } = linesInSight(edges, viewport);
   const first = lines.at(start)?.index ?? 0;

@@ -48,7 +48,7 @@ export function StageTile(props: {
       title={cell.stages.map(each => summaryOf(t, each)).join('\n')}
     >
       {props.environment && (
-        <div className={styles.line}>
+        <div className={styles.environment}>
           <EnvironmentMark environment={props.environment} />
         </div>
       )}

@@ -14,6 +14,10 @@ const NAME = 3.25;
 const TILE = 5.25;
 const ABREAST = 2;
 
+/** The name of an environment with more characters may take a second line. */
+const SHORT_NAME = 14;
+const SECOND_LINE = 1;
+
 const OVERSCAN = 5;
 
 /** A card leaves out the environments in which it has no stage. */
@@ -32,13 +36,16 @@ export function columnsIn(
 /** In pixels: where each line begins, and where the last one ends. */
 export function edgesOf(
   lines: Line[],
+  columns: MatrixColumn[],
   rem: number,
   isPhone: boolean,
 ): number[] {
+  const long = columns.filter(({ name, title = name }) => title.length > SHORT_NAME);
+  const tileOf = (row: MatrixRow) => TILE + (columnsIn(row, long, isPhone).length > 0 ? SECOND_LINE : 0);
   const edges = [0];
   for (const { row, heading } of lines) {
     const tiles = heading ? 0 : Math.ceil(row.cells.length / ABREAST);
-    const height = isPhone ? NAME + tiles * TILE : ROW;
+    const height = isPhone ? NAME + tiles * tileOf(row) : ROW;
     edges.push(edges[edges.length - 1] + height * rem);
   }
   return edges;
