@@ -10,7 +10,9 @@ import { fromRoot } from './root.mjs';
 import { runDownloading } from './runDownloading.mjs';
 
 /** Without it, Corepack runs Yarn 1 outside of the repository. */
-const { packageManager } = JSON.parse(fs.readFileSync(fromRoot('package.json')));
+const { packageManager } = JSON.parse(
+  fs.readFileSync(fromRoot('package.json')),
+);
 
 const MANIFEST = { name: 'small', version: '1.0.0' };
 
@@ -24,7 +26,10 @@ async function install(t, states) {
   const write = (file, text) => fs.writeFileSync(join(cwd, file), text);
   fs.mkdirSync(join(cwd, 'package'));
   write('package/package.json', JSON.stringify(MANIFEST));
-  write('package.json', JSON.stringify({ packageManager, dependencies: { small: '1.0.0' } }));
+  write(
+    'package.json',
+    JSON.stringify({ packageManager, dependencies: { small: '1.0.0' } }),
+  );
   write('yarn.lock', '');
   const archive = execFileSync('tar', ['-czf', '-', 'package'], { cwd });
 

@@ -18,7 +18,16 @@ const HOUR = 3600;
 
 const probed = {
   ...stage('dev'),
-  conditions: [{ type: condition().type, uses: 'http', config: {}, every: 30_000, timeout: 10_000, ttl: 60_000 }],
+  conditions: [
+    {
+      type: condition().type,
+      uses: 'http',
+      config: {},
+      every: 30_000,
+      timeout: 10_000,
+      ttl: 60_000,
+    },
+  ],
 };
 
 describeEachDatabase('a condition that is found as it is known', databases => {
@@ -80,7 +89,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
   it('is extended with many others by one statement', async () => {
     const { store, id, change, database } = await setUp();
     const stages = Array.from({ length: 50 }, (_, n) => `stage-${n}`);
-    const known = stages.map(stage => condition({ stage }));
+    const known = stages.map(name => condition({ stage: name }));
     await change({ conditions: known });
     const statements: string[] = [];
     database.knex.on('query', ({ sql }) => statements.push(sql));
@@ -131,12 +140,22 @@ describeEachDatabase('a pipeline that waits for an expiry', databases => {
   });
 
   it.each([
-    ['does not rest through its turn in a wave', { pipeline: pipeline({ stages: [probed] }) }, 60],
+    [
+      'does not rest through its turn in a wave',
+      { pipeline: pipeline({ stages: [probed] }) },
+      60,
+    ],
     ['rests on if a wave leaves it as it is', {}, 90],
   ])('%s', async (_, document, due) => {
     const { store, wakeAt, extend } = await setUp(null);
     await store.database.write(tx =>
-      saveOnlyDocuments(tx, [goodDocument(document)], ([row]) => row, when(10), when(75)),
+      saveOnlyDocuments(
+        tx,
+        [goodDocument(document)],
+        ([row]) => row,
+        when(10),
+        when(75),
+      ),
     );
     expect(await extend()).toEqual([true]);
     await store.restPipelines(when(30));

@@ -56,8 +56,14 @@ export function ChoiceMenu(props: {
         }
       >
         {options.map(option => (
-          <MenuListBoxItem key={option.id} id={option.id} textValue={option.label}>
-            <span ref={markCombobox} className={styles.option}>{option.label}</span>
+          <MenuListBoxItem
+            key={option.id}
+            id={option.id}
+            textValue={option.label}
+          >
+            <span ref={markCombobox} className={styles.option}>
+              {option.label}
+            </span>
           </MenuListBoxItem>
         ))}
       </MenuAutocompleteListbox>

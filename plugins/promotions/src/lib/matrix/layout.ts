@@ -40,8 +40,11 @@ export function edgesOf(
   rem: number,
   isPhone: boolean,
 ): number[] {
-  const long = columns.filter(({ name, title = name }) => title.length > SHORT_NAME);
-  const tileOf = (row: MatrixRow) => TILE + (columnsIn(row, long, isPhone).length > 0 ? SECOND_LINE : 0);
+  const long = columns.filter(
+    ({ name, title = name }) => title.length > SHORT_NAME,
+  );
+  const tileOf = (row: MatrixRow) =>
+    TILE + (columnsIn(row, long, isPhone).length > 0 ? SECOND_LINE : 0);
   const edges = [0];
   for (const { row, heading } of lines) {
     const tiles = heading ? 0 : Math.ceil(row.cells.length / ABREAST);
