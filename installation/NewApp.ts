@@ -1,4 +1,4 @@
-import { execFile, spawn, ChildProcess } from 'node:child_process';
+import { execFile, ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -7,7 +7,7 @@ import { importScript } from '../e2e/Demo';
 import { freePorts } from '../faults/lib/ports';
 import { AppKind } from './apps';
 import { PastRegistry } from './PastRegistry';
-import { killGroup } from './processes';
+import { killGroup, spawnGroup } from './processes';
 
 const root = path.resolve(__dirname, '..');
 const execute = promisify(execFile);
@@ -111,11 +111,10 @@ export class NewApp {
 
   start(): void {
     const log = fs.openSync(path.join(this.folder, 'backend.log'), 'a');
-    this.#backend = spawn('yarn', ['workspace', 'backend', 'start'], {
+    this.#backend = spawnGroup('yarn', ['workspace', 'backend', 'start'], {
       cwd: this.folder,
       env: { ...this.environment, NODE_ENV: 'development' },
       stdio: ['ignore', log, log],
-      detached: true,
     });
   }
 

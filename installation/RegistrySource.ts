@@ -1,4 +1,4 @@
-import { ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { ChildProcess, execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -8,7 +8,7 @@ import { freePorts } from '../faults/lib/ports';
 import { blocksOf } from './manual';
 import { NewApp } from './NewApp';
 import { PackageSource } from './PackageSource';
-import { killGroup } from './processes';
+import { killGroup, spawnGroup } from './processes';
 
 const VERDACCIO = ['--yes', 'verdaccio@6.10.4'];
 const CONFIG = {
@@ -34,10 +34,10 @@ export class RegistrySource implements PackageSource {
     execFileSync('npx', [...VERDACCIO, '--version'], { cwd });
     const [port] = await freePorts(1);
     const host = `127.0.0.1:${port}`;
-    const server = spawn(
+    const server = spawnGroup(
       'npx',
       [...VERDACCIO, '--config', 'config.yaml', '--listen', host],
-      { cwd, stdio: ['ignore', 'ignore', 'inherit'], detached: true },
+      { cwd, stdio: ['ignore', 'ignore', 'inherit'] },
     );
     const source = new RegistrySource(cwd, host, server);
     try {

@@ -180,6 +180,7 @@ async function main() {
   process.exit(failed > 0 ? 1 : 0);
 }
 
+process.on('SIGINT', () => process.exit(130));
 main().catch(error => {
   console.error(error);
   process.exit(1);

@@ -8,7 +8,7 @@ const NETWORK_TROUBLE = new RegExp(
   [
     'ERR_SOCKET_CLOSED_BEFORE_CONNECTION',
     'handler was attached after the promise settled\\.$',
-    '\\b(ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN|EPIPE)\\b',
+    '\\b(ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN)\\b',
     'socket hang up',
     'Timeout awaiting',
     'Response Code\\W+(429|50[0234])\\b',
