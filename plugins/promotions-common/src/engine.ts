@@ -26,7 +26,7 @@ export {
 export { leadingRun } from './plan/runsTogether';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';
-export { waitingFor, waitsUntil } from './plan/starts';
+export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';
 export * from './state';
 export * from './status/conditions';
 export * from './status/stageState';

@@ -259,6 +259,23 @@ describeEachDatabase('many pipelines at once', databases => {
     await back(replaces, fix, queued).expect(201);
   });
 
+  it('rolls back past a promotion that will never start', async () => {
+    const { api, add, ship, post, plan, moveDev } = await setUp();
+    const freight = await ship(await add('1', 'good', 'b'));
+    const replaces = await add('2', 'bad');
+    for (const id of [replaces, await add('3', 'fix', 'c')]) {
+      await post('promotions', { stage: 'dev', freight: id }).expect(201);
+    }
+    await moveDev('lab');
+    await api.finish(api.id, 'dev');
+    await api.settle();
+
+    expect(await plan('rollBack', bad)).toEqual(one(/^\w+ dev 1$/));
+    const back = { stage: 'dev', freight, replaces, seen: [replaces] };
+    const { body } = await post('promotions', back).expect(201);
+    expect(body.promotion.phase).toBe('Running');
+  });
+
   it('rejects once when asked twice', async () => {
     const { api, add, post, plan } = await setUp();
     const body = { freight: await add('1', 'bad'), reason: 'Leaks.' };

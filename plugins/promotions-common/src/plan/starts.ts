@@ -30,7 +30,7 @@ export function planStarts(context: PassContext): PassChanges {
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
-      const moved = hasMoved(context, promotion);
+      const moved = hasStageMoved(snapshot, promotion);
       const decision = decisionOf(context, stage, promotion);
       if (!taken && !moved && decision?.verdict === 'Eligible') {
         const locks = locksOf(snapshot, stage, decision);
@@ -149,9 +149,11 @@ function supersede(
 /**
  * Whether the stage belongs to another environment by now. What it runs was
  * planned before, and must not escape the rules of where it goes.
+ *
+ * @public
  */
-function hasMoved(
-  { snapshot }: PassContext,
+export function hasStageMoved(
+  snapshot: PipelineSnapshot,
   { stage: name, environment }: Promotion,
 ): boolean {
   const stage = snapshot.pipeline.stages.find(each => each.name === name);

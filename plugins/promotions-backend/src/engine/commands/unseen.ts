@@ -4,7 +4,10 @@ import {
   Freight,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
-import { versionIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasStageMoved,
+  versionIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Whether one of the ids or aliases means the freight. */
 function isAmong(
@@ -32,7 +35,7 @@ export function doneMeanwhile(
 
 /**
  * Why a promotion of the members would undo one that is ahead of it. What waits
- * for people or for time is not ahead: it lets others pass.
+ * for people or for time, or will never start, is not ahead: it lets others pass.
  */
 export function whyUnsettled(
   snapshot: PipelineSnapshot,
@@ -46,9 +49,11 @@ export function whyUnsettled(
   const coming = snapshot.promotions
     .filter(it => it.stage === stage)
     .filter(
-      ({ phase, decision }) =>
-        phase === 'Running' ||
-        (phase === 'Pending' && decision.verdict === 'Eligible'),
+      it =>
+        it.phase === 'Running' ||
+        (it.phase === 'Pending' &&
+          it.decision.verdict === 'Eligible' &&
+          !hasStageMoved(snapshot, it)),
     )
     .flatMap(it => it.freight)
     .find(

@@ -4,6 +4,7 @@ import {
   VersionHit,
 } from '@promotions/backstage-plugin-promotions-common';
 import { TestDatabase } from '../../store/testDatabases';
+import { goodDocument } from '../../store/testFixtures';
 import { ADA, component, createTestApi, withSteps } from './testApi';
 
 /** The API, with short ways to ship an image, to find it and to plan. */
@@ -66,5 +67,22 @@ export async function bulkWorld(database: TestDatabase, gates: Gate[] = []) {
         .join(' '),
     );
   };
-  return { api, database, post, add, ship, get, where, plan };
+  const moveDev = async (environment: string) => {
+    await api
+      .call('post', '/environments')
+      .send({ name: environment, owns: { targets: [environment] } })
+      .expect(201);
+    await api.store.savePipelineDocument(
+      goodDocument({
+        pipeline: {
+          ...pipeline,
+          stages: pipeline.stages.map(stage =>
+            stage.name === 'dev' ? { ...stage, environment } : stage,
+          ),
+        },
+      }),
+      api.state.now,
+    );
+  };
+  return { api, database, post, add, ship, get, where, plan, moveDev };
 }
