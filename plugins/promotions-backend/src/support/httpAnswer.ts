@@ -45,7 +45,7 @@ export function answerContext(
 
 /** Headers and fields by such names hold, or may hold, what lets somebody in. */
 export const SECRET_NAME =
-  /auth|cookie|credential|csrf|xsrf|key|nonce|password|secret|session|signature|token/i;
+  /auth|cookie|credential|csrf|xsrf|key|nonce|pass(code|phrase|wd|word)|pwd|secret|session|signature|token|(?<![a-z])(pin|t?otp)(?![a-z])/i;
 
 /** An answer that is kept and shown: without headers that may hold secrets. */
 export function answerToKeep(

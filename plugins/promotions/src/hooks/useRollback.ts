@@ -25,6 +25,7 @@ export function useRollback(pipelineId: string) {
         ...wanted,
         stage: name,
         with: companionsIn(rollback, wanted.freight),
+        // Not what is on its way: one click must not undo a fix.
         seen: current.map(({ freight }) => freight),
       };
       setStage(name);
