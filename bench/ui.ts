@@ -26,7 +26,7 @@ if (!(stages >= 5 && versions >= 2 && minutes > 0) || positionals.length > 2) {
   );
 }
 
-const COMPONENT = 'storefront';
+const COMPONENT = 'many-stages';
 const PAGE = `/catalog/default/component/${COMPONENT}`;
 const LOADS = 7;
 const UPDATE_EVERY_MS = 3000;
