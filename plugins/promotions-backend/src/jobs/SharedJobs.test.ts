@@ -86,8 +86,8 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     };
   }
 
-  async function until(reached: () => boolean) {
-    for (let i = 0; i < 400 && !reached(); i++) {
+  async function until(reached: () => boolean | Promise<boolean>) {
+    for (let i = 0; i < 400 && !(await reached()); i++) {
       await sleep(50);
     }
   }
@@ -105,7 +105,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     await until(() => begun() === 2);
 
     expect(begun()).toBe(2);
-    await sleep(500);
+    await until(async () => (await store.listRunning()).length === 0);
     expect(await store.listRunning()).toEqual([]);
   });
 
@@ -118,6 +118,36 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     await until(() => begun() === 2);
 
     expect(begun()).toBe(2);
+  });
+});
+
+describe('a look at the jobs that the database holds up', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  it('leaves them the time for their next beat', async () => {
+    const scheduler = mockServices.scheduler();
+    const forgetRunning = jest.fn();
+    await new SharedJobs({
+      scheduler,
+      store: {
+        noteRunning: jest.fn(),
+        listRunning: async () => {
+          jest.advanceTimersByTime(10_000);
+          return [{ job: 'read', beat: 'one' }];
+        },
+        forgetRunning,
+      },
+      logger: mockServices.logger.mock(),
+    }).watch();
+
+    await scheduler.triggerTask('restart-jobs');
+    await scheduler.triggerTask('restart-jobs');
+    expect(forgetRunning).not.toHaveBeenCalled();
+
+    jest.advanceTimersByTime(10_000);
+    await scheduler.triggerTask('restart-jobs');
+    expect(forgetRunning).toHaveBeenCalledTimes(1);
   });
 });
 

@@ -37,6 +37,7 @@ export interface SharedJobsOptions {
 export class SharedJobs {
   /** The last beat that was seen of each job. */
   #seen = new Map<string, string>();
+  #seenAt = -Infinity;
 
   constructor(private readonly options: SharedJobsOptions) {}
 
@@ -115,8 +116,13 @@ export class SharedJobs {
   }
 
   async #restartAbandoned(): Promise<void> {
-    const { store, scheduler, logger } = this.options;
+    const { store, scheduler, logger, lookMs = LOOK_MS } = this.options;
+    // After a slow look the scheduler begins the next before a beat is due.
+    if (performance.now() - this.#seenAt < lookMs / 2) {
+      return;
+    }
     const running = await store.listRunning();
+    this.#seenAt = performance.now();
     const abandoned = running.filter(
       ({ job, beat }) => this.#seen.get(job) === beat,
     );
