@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { createServer } from 'node:http';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -44,13 +45,11 @@ async function install(t, states) {
   t.after(() => registry.close());
   await once(registry.listen(0, '127.0.0.1'), 'listening');
   const { port } = registry.address();
-  const enterState = () => {
-    registry.close();
-    if (states[attempt] !== 'down') {
-      registry.listen(port, '127.0.0.1');
-    }
-  };
-  enterState();
+  // The near end of a connection refuses others, and its port is given to nobody.
+  const held = connect({ port, host: '127.0.0.1', localAddress: '127.0.0.1' });
+  t.after(() => held.destroy());
+  await once(held, 'connect');
+  const refusing = held.localPort;
 
   const lines = [];
   const succeeded = await runDownloading('yarn', ['install'], {
@@ -61,7 +60,10 @@ async function install(t, states) {
       YARN_ENABLE_TELEMETRY: 'false',
       YARN_GLOBAL_FOLDER: join(cwd, 'global'),
       YARN_HTTP_RETRY: '1',
-      YARN_NPM_REGISTRY_SERVER: `http://127.0.0.1:${port}`,
+      get YARN_NPM_REGISTRY_SERVER() {
+        const isDown = states[attempt] === 'down';
+        return `http://127.0.0.1:${isDown ? refusing : port}`;
+      },
       YARN_UNSAFE_HTTP_WHITELIST: '127.0.0.1',
     },
     pauses: states.slice(1).map(() => 0),
@@ -69,7 +71,6 @@ async function install(t, states) {
       lines.push(line);
       if (line.includes('Trying again')) {
         attempt += 1;
-        enterState();
       }
     },
   });

@@ -78,9 +78,8 @@ describe('a deployment event', () => {
   it('waits as long as the backend asks', async () => {
     backend.answers.push({ status: 429, retryAfter: 1 });
     add('one');
-    sender.wake();
-    await eventually(() => expect(ids()).toHaveLength(1));
     const before = Date.now();
+    sender.wake();
     await eventually(() => expect(ids()).toEqual(['one', 'one']));
     expect(Date.now() - before).toBeGreaterThan(800);
   });

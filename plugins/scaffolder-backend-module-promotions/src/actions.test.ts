@@ -254,7 +254,8 @@ describe('templates and promotions', () => {
     const impatient = await scaffolder.run('ask', { timeout: '1s' });
     const [patient, approving] = await Promise.all([
       scaffolder.run('ask', { timeout: '1m' }),
-      scaffolder.run('approve', {}, 'user:default/ben'),
+      // Any sooner, and there may be nothing left to ask for.
+      scaffolder.untilLogged('Beginning step promotions:wait').then(() => scaffolder.run('approve', {}, 'user:default/ben')),
     ]);
 
     expect(impatient.status).toBe('failed');

@@ -76,7 +76,7 @@ function sender(
 async function quiet(databases: TestDatabases) {
   const world = await storeWithPipeline(databases);
   await empty(world.store);
-  const rows = async (): Promise<Array<{ kind: string }>> =>
+  const rows = async (): Promise<Array<{ kind: string; attempts: number }>> =>
     world.database.knex('outbox').orderBy('id').select('*');
   return { ...world, rows };
 }
@@ -140,7 +140,7 @@ describeEachDatabase('what follows from a change', databases => {
   it('is sent again after a failure, and nothing younger of the pipeline before it', async () => {
     const { store, id, change, rows } = await quiet(databases);
     const effects = new Recorder();
-    effects.failing.set('publish b', 1);
+    effects.failing.set('publish b', Infinity);
     await change({ timeline: [entry('a'), entry('b'), entry('c')] });
     const other = await store.savePipelineDocument(
       goodDocument({ entityRef: 'component:default/other' }),
@@ -155,6 +155,8 @@ describeEachDatabase('what follows from a change', databases => {
     await until(() => effects.done.includes(`signal ${id}`));
     expect(effects.done).not.toContain('publish c');
     await change({ timeline: [entry('d')] });
+    await until(async () => (await rows()).some(row => row.attempts > 0));
+    effects.failing.clear();
     sending.wake();
 
     await until(async () => (await rows()).length === 0);
@@ -168,13 +170,14 @@ describeEachDatabase('what follows from a change', databases => {
   it('is not published again because people could not be told', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
-    effects.failing.set('notify people', 1);
+    effects.failing.set('notify people', Infinity);
     await change({ timeline: [entry('people'), entry('b')] });
 
     sender(store, effects).start();
     await until(() => effects.done.includes('publish b'));
     await until(async () => (await rows()).length === 1);
     expect(await rows()).toMatchObject([{ kind: 'notification' }]);
+    effects.failing.clear();
     await until(async () => (await rows()).length === 0);
 
     expect(effects.done.filter(what => !what.startsWith('signal'))).toEqual([
@@ -235,7 +238,7 @@ describeEachDatabase('what follows from a change', databases => {
     await until(async () => {
       const [row] = await rows();
       return (
-        row?.kind === 'timeline' && 'attempts' in row && row.attempts === 1
+        row?.kind === 'timeline' && row.attempts === 1
       );
     });
     await sending.stop();

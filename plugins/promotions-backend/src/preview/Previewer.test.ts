@@ -54,6 +54,7 @@ describeSqlite('a preview', databases => {
     promotion: StageDocument['promotion'],
     more: Partial<StageDocument> = {},
     others: string[] = [],
+    longestMs?: number,
   ) => {
     world = await EngineWorld.create(databases, {
       workDirBase: directory.resolve('work'),
@@ -75,7 +76,7 @@ describeSqlite('a preview', databases => {
       logger: mockServices.logger.mock(),
       workDirBase,
       uiBaseUrl: 'http://localhost:3000',
-      longestMs: 4_000,
+      longestMs,
     });
     for (const origin of ['app', ...others]) {
       await world.engine.createFreight(
@@ -195,7 +196,7 @@ describeSqlite('a preview', databases => {
   });
 
   it('ends in time', async () => {
-    const answer = await previewOf({ steps: [{ uses: 'hang' }] });
+    const answer = await previewOf({ steps: [{ uses: 'hang' }] }, {}, [], 4_000);
 
     expect(answer).toEqual({
       files: [],

@@ -7,6 +7,7 @@ import { goodDocument, pipeline, stage } from '../store/testFixtures';
 import { queriesOf } from '../store/testQueries';
 import { outboundTo } from '../support/testOutbound';
 import { TestServer } from '../support/testServer';
+import { SharedLooks } from './SharedLooks';
 import { Watcher } from './Watcher';
 
 const PIPELINES = 20;
@@ -18,6 +19,7 @@ beforeAll(async () => {
   server = await TestServer.start(() => ({ status: 200 }));
 });
 afterAll(() => server.stop());
+afterEach(() => jest.restoreAllMocks());
 
 async function setUp(databases: TestDatabases) {
   const { database, knex } = await databases.create();
@@ -47,6 +49,7 @@ async function setUp(databases: TestDatabases) {
     logger: mockServices.logger.mock(),
     outboundFor: () => outboundTo(server.host),
   };
+  const looks = jest.spyOn(SharedLooks.prototype, 'look');
   const watcher = new Watcher({
     probes: { ...shared, source: () => httpConditionSource },
     discovery: { ...shared, source: () => undefined, timeoutMs: 1_000 },
@@ -67,7 +70,7 @@ async function setUp(databases: TestDatabases) {
       await new Promise(resolve => setTimeout(resolve, 20));
     }
     // What comes of the last answers is written.
-    await new Promise(resolve => setTimeout(resolve, 500));
+    await Promise.all(looks.mock.results.map(({ value }) => value));
   };
   return {
     ids,

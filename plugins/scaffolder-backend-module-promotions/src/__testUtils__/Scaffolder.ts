@@ -44,6 +44,20 @@ export class Scaffolder {
     }
   }
 
+  /** Until a task that still runs has written that. */
+  async untilLogged(text: string, user = 'user:default/ada'): Promise<void> {
+    for (;;) {
+      const { tasks } = await this.#call(user, '/v2/tasks?status=processing');
+      for (const { id } of tasks) {
+        const events = await this.#call(user, `/v2/tasks/${id}/events`);
+        if (events.some((event: any) => event.body.message === text)) {
+          return;
+        }
+      }
+      await sleep(100);
+    }
+  }
+
   async actions(user = 'user:default/ada'): Promise<string[]> {
     const actions = await this.#call(user, '/v2/actions');
     return actions.map(({ id }: { id: string }) => id);

@@ -64,6 +64,8 @@ describePostgres('the queue of several replicas', databases => {
     const queue = await bench.started();
     await bench.started();
     const gate = gated();
+    await bench.enqueue(queue, pipeline('a'));
+    await until(() => bench.runs.length >= 1);
     for (let n = 0; n < 5; n++) {
       await bench.enqueue(queue, pipeline('a'));
       queue.wake(pipeline('a'));

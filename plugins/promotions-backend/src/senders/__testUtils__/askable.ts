@@ -132,7 +132,7 @@ export async function stopServers(): Promise<void> {
 export async function askable(
   database: Parameters<typeof createTestApi>[0],
   format: 'argocd' | 'flux',
-  answer: (asked: Asked) => Answer | undefined,
+  answer: (asked: Asked) => Answer | undefined | Promise<Answer>,
   options: { ask?: Partial<AskConfig>; sender?: Partial<KnownSender> } = {},
 ) {
   const server = await TestServer.start(asked => answer(asked));

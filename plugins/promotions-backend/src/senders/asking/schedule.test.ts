@@ -13,7 +13,15 @@ afterEach(stopServers);
 describeEachDatabase('replicas that start', databases => {
   it('have the controller asked at once, by one of them', async () => {
     const database = await databases.create();
-    const api = await askable(database, 'argocd', () => applications());
+    // A replica that starts after the answer rightly asks again.
+    let allStarted = () => {};
+    const started = new Promise<void>(resolve => {
+      allStarted = resolve;
+    });
+    const api = await askable(database, 'argocd', async () => {
+      await started;
+      return applications();
+    });
     const stops: Array<() => void> = [];
     const replica = () =>
       DefaultSchedulerService.create({
@@ -37,6 +45,7 @@ describeEachDatabase('replicas that start', databases => {
       const jobs = new SharedJobs({ ...api, scheduler });
       await asker.schedule(jobs, api.senders.values());
     }
+    allStarted();
     for (let i = 0; i < 200 && api.server.asked.length === 0; i++) {
       await sleep(100);
     }
