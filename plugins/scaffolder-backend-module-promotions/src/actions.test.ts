@@ -255,7 +255,9 @@ describe('templates and promotions', () => {
     const [patient, approving] = await Promise.all([
       scaffolder.run('ask', { timeout: '1m' }),
       // Any sooner, and there may be nothing left to ask for.
-      scaffolder.untilLogged('Beginning step promotions:wait').then(() => scaffolder.run('approve', {}, 'user:default/ben')),
+      scaffolder
+        .untilLogged('Beginning step promotions:wait')
+        .then(() => scaffolder.run('approve', {}, 'user:default/ben')),
     ]);
 
     expect(impatient.status).toBe('failed');

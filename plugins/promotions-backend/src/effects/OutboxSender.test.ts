@@ -237,9 +237,7 @@ describeEachDatabase('what follows from a change', databases => {
     sending.start();
     await until(async () => {
       const [row] = await rows();
-      return (
-        row?.kind === 'timeline' && row.attempts === 1
-      );
+      return row?.kind === 'timeline' && row.attempts === 1;
     });
     await sending.stop();
 

@@ -196,7 +196,12 @@ describeSqlite('a preview', databases => {
   });
 
   it('ends in time', async () => {
-    const answer = await previewOf({ steps: [{ uses: 'hang' }] }, {}, [], 4_000);
+    const answer = await previewOf(
+      { steps: [{ uses: 'hang' }] },
+      {},
+      [],
+      4_000,
+    );
 
     expect(answer).toEqual({
       files: [],
