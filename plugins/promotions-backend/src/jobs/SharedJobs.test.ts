@@ -1,7 +1,7 @@
 import { DefaultSchedulerService } from '@backstage/backend-defaults/scheduler';
-import { DatabaseService } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
 import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
+import { HumanDuration } from '@backstage/types';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { describeEachDatabase } from '../store/testDatabases';
@@ -9,19 +9,40 @@ import { SharedJobs } from './SharedJobs';
 
 jest.setTimeout(60_000);
 
+/** Just before and just after a run, while the scheduler holds the job. */
+type Moment = 'reserved' | 'done';
+
+const LOOK_MS = 1000;
+
 describeEachDatabase('a job that one of several replicas runs', databases => {
   const stops: Array<() => void> = [];
   afterEach(() => stops.splice(0).forEach(stop => stop()));
 
-  async function setUp() {
+  async function setUp(frequency: HumanDuration) {
     const { database } = await databases.create();
     const store = await DatabaseStore.create({ database });
-    let begun = 0;
-    /** Whether the first run is heard of. */
-    let isAlive = true;
-    async function start(ofScheduler: DatabaseService = database) {
+    const knex = await database.getClient();
+
+    /** A replica. Once it is gone, nothing of it reaches the database. */
+    async function start(options: { goesAt?: Moment; runsOn?: boolean } = {}) {
+      const logger = mockServices.logger.mock();
+      const replica = { runs: 0, isGone: false, warn: logger.warn };
+      const reach = (moment: Moment) => {
+        replica.isGone ||= moment === options.goesAt;
+      };
+      const whileThere = <T>(act: () => T): T => {
+        if (replica.isGone) {
+          throw new Error('Gone');
+        }
+        return act();
+      };
       const scheduler = DefaultSchedulerService.create({
-        database: ofScheduler,
+        database: {
+          getClient: async () =>
+            new Proxy(knex, {
+              apply: (...call) => whileThere(() => Reflect.apply(...call)),
+            }),
+        },
         logger: mockServices.logger.mock(),
         metrics: metricsServiceMock.mock(),
         pluginMetadata: { getId: () => 'promotions' },
@@ -30,94 +51,98 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
           addShutdownHook: stop => stops.push(stop),
         }),
       });
+      const schedule = scheduler.scheduleTask.bind(scheduler);
+      scheduler.scheduleTask = task =>
+        schedule({
+          ...task,
+          fn: async signal => {
+            reach('reserved');
+            await task.fn(signal);
+            reach('done');
+          },
+        });
       const jobs = new SharedJobs({
         scheduler,
         store: {
           listRunning: () => store.listRunning(),
-          forgetRunning: running => store.forgetRunning(running),
-          noteRunning: async running => {
-            if (isAlive || begun > 1) {
-              await store.noteRunning(running);
-            }
-          },
+          forgetRunning: async job =>
+            whileThere(() => store.forgetRunning(job)),
+          noteRunning: async job => whileThere(() => store.noteRunning(job)),
         },
-        logger: mockServices.logger.mock(),
+        logger,
         beatMs: 100,
-        lookMs: 1000,
+        lookMs: LOOK_MS,
       });
       await jobs.schedule({
         id: 'read',
-        frequency: { hours: 1 },
+        frequency,
         timeout: { hours: 1 },
         fn: async signal => {
-          begun++;
-          // The first run does not end by itself.
-          while (begun === 1 && !signal.aborted) {
+          replica.runs++;
+          while (options.runsOn && !signal.aborted) {
             await sleep(50);
           }
         },
       });
-      return jobs;
+      return Object.assign(replica, { watch: () => jobs.watch() });
     }
-    /** The scheduler cannot give back what a process ran that is gone. */
-    async function startAndStop() {
-      let isGone = false;
-      const knex = new Proxy(await database.getClient(), {
-        apply(target, self, args) {
-          if (isGone) {
-            throw new Error('Gone');
-          }
-          return Reflect.apply(target, self, args);
-        },
-      });
-      await start({ getClient: async () => knex });
-      await until(() => begun === 1);
-      isGone = true;
-      stops.splice(0).forEach(stop => stop());
-    }
-    return {
-      store,
-      start,
-      startAndStop,
-      begun: () => begun,
-      kill: () => {
-        isAlive = false;
-      },
-    };
+    return start;
   }
 
-  async function until(reached: () => boolean | Promise<boolean>) {
-    for (let i = 0; i < 400 && !(await reached()); i++) {
+  async function reached(isSo: () => boolean): Promise<boolean> {
+    for (let i = 0; i < 400 && !isSo(); i++) {
       await sleep(50);
     }
+    return isSo();
   }
 
   it('is started again when its process is gone, long before its timeout', async () => {
-    const { store, begun, kill, start } = await setUp();
-    await start();
-    await until(() => begun() === 1);
+    const start = await setUp({ hours: 1 });
+    const first = await start({ runsOn: true });
+    await reached(() => first.runs > 0);
     const other = await start();
     await other.watch();
-    await sleep(3000);
-    expect(begun()).toBe(1);
+    await sleep(3 * LOOK_MS);
+    expect(other.warn).not.toHaveBeenCalled();
 
-    kill();
-    await until(() => begun() === 2);
+    first.isGone = true;
 
-    expect(begun()).toBe(2);
-    await until(async () => (await store.listRunning()).length === 0);
-    expect(await store.listRunning()).toEqual([]);
+    expect(await reached(() => other.runs > 0)).toBe(true);
   });
 
   it('is started again when its process stopped before it gave the job back', async () => {
-    const { begun, start, startAndStop } = await setUp();
-    await startAndStop();
+    const start = await setUp({ hours: 1 });
+    const first = await start({ runsOn: true, goesAt: 'done' });
+    await reached(() => first.runs > 0);
+    stops.splice(0).forEach(stop => stop());
     const other = await start();
     await other.watch();
 
-    await until(() => begun() === 2);
+    expect(await reached(() => other.runs > 0)).toBe(true);
+  });
 
-    expect(begun()).toBe(2);
+  it.each<Moment>(['reserved', 'done'])(
+    'has its next run when its process was killed as soon as it was %s',
+    async goesAt => {
+      const start = await setUp({ seconds: 1 });
+      const first = await start({ goesAt });
+      await reached(() => first.isGone);
+      const other = await start();
+      await other.watch();
+
+      expect(await reached(() => other.runs > 0)).toBe(true);
+    },
+  );
+
+  it('is left alone between two runs', async () => {
+    const start = await setUp({ hours: 1 });
+    const only = await start();
+    await only.watch();
+    await reached(() => only.runs > 0);
+    await sleep(3 * LOOK_MS);
+
+    expect(only.runs).toBe(1);
+    expect(only.warn).not.toHaveBeenCalled();
   });
 });
 
@@ -128,7 +153,7 @@ describe('a look at the jobs that the database holds up', () => {
   it('leaves them the time for their next beat', async () => {
     const scheduler = mockServices.scheduler();
     const forgetRunning = jest.fn();
-    await new SharedJobs({
+    const jobs = new SharedJobs({
       scheduler,
       store: {
         noteRunning: jest.fn(),
@@ -139,7 +164,14 @@ describe('a look at the jobs that the database holds up', () => {
         forgetRunning,
       },
       logger: mockServices.logger.mock(),
-    }).watch();
+    });
+    await jobs.schedule({
+      id: 'read',
+      frequency: { hours: 1 },
+      timeout: { hours: 1 },
+      fn: () => {},
+    });
+    await jobs.watch();
 
     await scheduler.triggerTask('restart-jobs');
     await scheduler.triggerTask('restart-jobs');

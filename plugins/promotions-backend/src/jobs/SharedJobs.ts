@@ -2,8 +2,8 @@ import {
   LoggerService,
   SchedulerService,
   SchedulerServiceTaskInvocationDefinition,
-  SchedulerServiceTaskScheduleDefinition,
 } from '@backstage/backend-plugin-api';
+import { durationToMilliseconds, HumanDuration } from '@backstage/types';
 import { randomUUID } from 'node:crypto';
 import { Store } from '../store/Store';
 import { messageOf } from '../support/messageOf';
@@ -14,9 +14,23 @@ const BEAT_MS = 3_000;
 const LOOK_MS = 10_000;
 /** How long the scheduler may take to give back a job that has ended. */
 const ENDING_MS = 3_000;
+/** How the last beat of a run begins. With a UUID it fills the column. */
+const ENDED = 'end:';
 
-type Job = Omit<SchedulerServiceTaskScheduleDefinition, 'scope'> &
-  SchedulerServiceTaskInvocationDefinition;
+interface Job extends SchedulerServiceTaskInvocationDefinition {
+  frequency: HumanDuration;
+  timeout: HumanDuration;
+  /** At most the frequency. */
+  initialDelay?: HumanDuration;
+}
+
+/** What this replica has last seen of a job. */
+interface Seen {
+  everyMs: number;
+  beat?: string;
+  /** By the monotonic clock. */
+  since: number;
+}
 
 /** What {@link SharedJobs} need. */
 export interface SharedJobsOptions {
@@ -33,11 +47,11 @@ export interface SharedJobsOptions {
  * The scheduler reserves a job for a replica until its timeout, even if the
  * process is gone. So whoever runs one says so every few seconds, and when that
  * stops, another replica, or the same one after its restart, starts it again.
+ * A process can also go just before the first beat or just after the last,
+ * with the job reserved: that shows when the next run is overdue.
  */
 export class SharedJobs {
-  /** The last beat that was seen of each job. */
-  #seen = new Map<string, string>();
-  #seenAt = -Infinity;
+  readonly #seen = new Map<string, Seen>();
 
   constructor(private readonly options: SharedJobsOptions) {}
 
@@ -46,6 +60,10 @@ export class SharedJobs {
       ...job,
       scope: 'global',
       fn: signal => this.#run(job, signal),
+    });
+    this.#seen.set(job.id, {
+      everyMs: durationToMilliseconds(job.frequency),
+      since: performance.now(),
     });
   }
 
@@ -89,54 +107,57 @@ export class SharedJobs {
 
   async #run({ id: job, fn }: Job, signal: AbortSignal): Promise<void> {
     const { store, logger, beatMs = BEAT_MS } = this.options;
-    let beat = '';
-    const next = async () => {
-      beat = randomUUID();
-      await store.noteRunning({ job, beat }).catch(error => {
-        logger.debug(`${job} could not be noted as running`, error);
+    const note = (prefix = '') =>
+      store.noteRunning({ job, beat: prefix + randomUUID() }).catch(error => {
+        logger.debug(`The state of ${job} could not be noted`, error);
       });
-    };
-    let noted = next();
+    let noted = note();
     const timer = setInterval(() => {
-      noted = noted.then(next);
+      noted = noted.then(() => note());
     }, beatMs);
     try {
       await fn(signal);
     } finally {
       clearInterval(timer);
       await noted;
-      // A process that stops may be gone before the scheduler has given the job
-      // back: what is still noted is started again.
+      // What was cut short is started again without waiting for its next turn.
       if (!signal.aborted) {
-        await store.forgetRunning({ job, beat }).catch(error => {
-          logger.debug(`${job} could not be noted as ended`, error);
-        });
+        await note(ENDED);
       }
     }
   }
 
   async #restartAbandoned(): Promise<void> {
-    const { store, scheduler, logger, lookMs = LOOK_MS } = this.options;
-    // After a slow look the scheduler begins the next before a beat is due.
-    if (performance.now() - this.#seenAt < lookMs / 2) {
-      return;
-    }
-    const running = await store.listRunning();
-    this.#seenAt = performance.now();
-    const abandoned = running.filter(
-      ({ job, beat }) => this.#seen.get(job) === beat,
-    );
-    this.#seen = new Map(running.map(({ job, beat }) => [job, beat]));
-    for (const one of abandoned) {
-      if (await store.forgetRunning(one)) {
-        logger.warn(`The process that ran ${one.job} is gone. Starting again.`);
-        // It may have ended just before its process did. Before Backstage 1.49,
-        // a job cannot be cancelled, and is free again after its timeout.
-        await scheduler.cancelTask?.(one.job).catch(error => {
-          logger.debug(`${one.job} was not running: ${messageOf(error)}`);
-        });
-        await this.trigger(one.job);
+    const { store, lookMs = LOOK_MS } = this.options;
+    const askedAt = performance.now();
+    const beats = await store.listRunning();
+    for (const [job, seen] of this.#seen) {
+      const beat = beats.find(one => one.job === job)?.beat;
+      const isRunning = beat !== undefined && !beat.startsWith(ENDED);
+      // Looks are not evenly spaced; the next one is to count if a little early.
+      const patienceMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
+      if (beat !== seen.beat) {
+        seen.beat = beat;
+        seen.since = performance.now();
+      } else if (askedAt - seen.since > patienceMs) {
+        seen.since = performance.now();
+        await this.#restart(job, beat);
       }
     }
+  }
+
+  async #restart(job: string, beat: string | undefined): Promise<void> {
+    const { store, scheduler, logger } = this.options;
+    if (beat !== undefined && !(await store.forgetRunning({ job, beat }))) {
+      // It has gone on, or another replica restarts it.
+      return;
+    }
+    logger.warn(`No process reports that it runs ${job}. Starting it again.`);
+    // Before Backstage 1.49, a job cannot be cancelled, and is free again after
+    // its timeout.
+    await scheduler.cancelTask?.(job).catch(error => {
+      logger.debug(`${job} was not running: ${messageOf(error)}`);
+    });
+    await this.trigger(job);
   }
 }

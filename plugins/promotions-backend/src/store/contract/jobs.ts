@@ -1,7 +1,7 @@
-/** A job that a replica runs. */
+/** A job that a replica runs, or has run last. */
 export interface RunningJob {
   job: string;
-  /** Another one every few seconds, for as long as the replica is there. */
+  /** Another one every few seconds, and a last one at the end of the run. */
   beat: string;
 }
 
