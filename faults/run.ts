@@ -10,6 +10,7 @@
  *   yarn test:faults --lanes 1        how many pairs of replicas run side by side
  */
 import fs from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { Case } from './lib/Case';
@@ -34,6 +35,8 @@ const SHORT =
   /^PostgreSQL killed|^connection of one.*silent|by 10 min|^SIGTERM 300/;
 
 const PIPELINES = { short: 4, whole: 8 };
+/** With more lanes than cores, cases run out of time waiting for each other. */
+const LANES = Math.min(4, availableParallelism());
 
 const { values: options } = parseArgs({
   options: {
@@ -41,7 +44,7 @@ const { values: options } = parseArgs({
     list: { type: 'boolean', default: false },
     only: { type: 'string' },
     from: { type: 'string', default: '1' },
-    lanes: { type: 'string', default: '4' },
+    lanes: { type: 'string', default: String(LANES) },
   },
 });
 
@@ -95,22 +98,16 @@ function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
   ];
 }
 
-async function take({ name, run }: Case, lane: Lane, report: Report) {
-  const passed = await report.case(name, () => run(lane, report));
-  if (!passed) {
-    console.log(`    What was done: ${await lane.explain(name)}`);
-  }
-}
-
 /** Takes one case after the other from those that are left. */
 async function work(n: number, cases: Case[], report: Report): Promise<void> {
-  let lane = lanes[n];
   for (let next = cases.shift(); next; next = cases.shift()) {
-    await take(next, lane, report);
-    if (!lane.isFit) {
+    const { name, run } = next;
+    const lane = lanes[n];
+    if (!(await report.case(name, () => run(lane, report)))) {
+      console.log(`    What was done: ${await lane.explain(name)}`);
+      // What a failed case has left behind would fail those after it.
       await lane.stop();
-      lane = await startLane(n);
-      lanes[n] = lane;
+      lanes[n] = await startLane(n);
     }
   }
 }

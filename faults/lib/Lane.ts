@@ -56,7 +56,6 @@ export class Lane {
   readonly pipelines: string[] = [];
   readonly #token = randomBytes(16).toString('hex');
   readonly #secret = randomBytes(16).toString('hex');
-  #isSpoilt = false;
   #run?: LaneRun;
   #runs = 0;
   #turn = 0;
@@ -195,16 +194,6 @@ export class Lane {
   nextPipeline(): string {
     this.#turn += 1;
     return this.pipelines[this.#turn % this.pipelines.length];
-  }
-
-  /** Something is left in it that others would meet with. */
-  spoil() {
-    this.#isSpoilt = true;
-  }
-
-  /** Whether nothing of earlier cases is left in it. */
-  get isFit(): boolean {
-    return !this.#isSpoilt;
   }
 
   /** Ends the database, as a crash does unless told otherwise, and starts it again. */

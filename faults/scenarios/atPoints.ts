@@ -37,7 +37,8 @@ export async function listPoints(lane: Lane): Promise<Point[]> {
     }
     await lane.arm();
   }
-  return [...found.values()];
+  // Scheduled jobs pass by at their own times, and have cases of their own.
+  return [...found.values()].filter(({ label }) => !/running_jobs/.test(label));
 }
 
 function keyOf({ label, occurrence, moment }: Point): string {
@@ -83,7 +84,6 @@ async function tryOnce(
   })()
     .catch(error => {
       problems.push(String(error.message));
-      lane.spoil();
     })
     .finally(() => {
       over = true;

@@ -34,7 +34,6 @@ export async function crowd(
   );
   const failed = (error: Error) => {
     problems.push(error.message);
-    lane.spoil();
   };
   const ways = journeys.map(journey => finish(lane, journey).catch(failed));
   await options.meanwhile(journeys).catch(failed);
