@@ -58,7 +58,7 @@ async function runOne(
     return true;
   } catch (error) {
     console.log(`✗ ${scenario.name} (${seconds(start)} s)`);
-    console.error(error);
+    console.log(error);
     for (const [index, person] of people.entries()) {
       const file = `${scenario.name.replace(/\W+/g, '-')}-${index}.png`;
       await person

@@ -168,7 +168,8 @@ async function main() {
       await tryIn(kinds[name], source).then(
         () => true,
         error => {
-          console.error(error);
+          console.log(`✗ the app ${name}`);
+          console.log(error);
           return false;
         },
       ),

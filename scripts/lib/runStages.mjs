@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { failuresIn } from './failuresIn.mjs';
 import { root } from './root.mjs';
 
 /**
@@ -18,6 +19,10 @@ export async function runStages(stages, { more = [] } = {}) {
   }
   console.log('');
   results.forEach(result => console.log(describe(result)));
+  // Long logs are read, and cut, from their end.
+  for (const { name, failures } of results.filter(({ ok }) => !ok)) {
+    console.log([`\nFailed in ${name}:`, ...failures].join('\n'));
+  }
   const sum = key => results.reduce((total, { [key]: n }) => total + n, 0);
   return { passed: sum('passed'), failed: sum('failed') };
 }
@@ -26,10 +31,11 @@ async function runStage(stage, stagesBefore, more) {
   const { name, args, env, before, count } = stage;
   const start = Date.now();
   before?.();
-  const { code, told } = await run(
+  const { code, lines } = await run(
     [...(typeof args === 'function' ? args(stagesBefore) : args), ...more],
     env,
   );
+  const told = lines.map(readCounts).findLast(Boolean);
   const counted = tryToCount(count) ?? told ?? { passed: 0, failed: 0 };
   if (counted.passed + counted.failed === 0) {
     counted[code === 0 ? 'passed' : 'failed'] = 1;
@@ -41,6 +47,7 @@ async function runStage(stage, stagesBefore, more) {
     ok: failed === 0,
     passed: counted.passed,
     failed,
+    failures: failuresIn(lines),
     seconds: (Date.now() - start) / 1000,
   };
 }
@@ -64,19 +71,19 @@ function run(args, env) {
       },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
-    let told;
+    const lines = [];
     const show = (from, to) =>
       createInterface({ input: from }).on('line', line => {
-        told = readCounts(line) ?? told;
+        lines.push(line);
         to.write(`${line}\n`);
       });
     show(child.stdout, process.stdout);
     show(child.stderr, process.stderr);
     child.on('error', error => {
       console.error(error.message);
-      resolve({ code: 1 });
+      resolve({ code: 1, lines: [error.message] });
     });
-    child.on('close', code => resolve({ code: code ?? 1, told }));
+    child.on('close', code => resolve({ code: code ?? 1, lines }));
   });
 }
 

@@ -1,0 +1,37 @@
+import { stripVTControlCharacters } from 'node:util';
+
+/** How this project's runners, Jest and Node.js name a failed test. */
+const FAILED = /^(✗|●(?! Console$)|✖|not ok) /;
+const PASSED = /^(✓|✔|PASS|ok) /;
+
+const MOST_FAILURES = 3;
+const LINES_EACH = 6;
+const WIDTH = 200;
+
+/**
+ * The first failures in the output of a stage, each with the beginning of its
+ * cause; or the last lines, where no test is named.
+ */
+export function failuresIn(output) {
+  const lines = output
+    .map(line => stripVTControlCharacters(line).trim().slice(0, WIDTH))
+    .filter(Boolean);
+  const titles = [...new Set(lines.filter(line => FAILED.test(line)))];
+  if (titles.length === 0) {
+    return lines.slice(-LINES_EACH);
+  }
+  const more = titles.length - MOST_FAILURES;
+  return [
+    ...titles
+      .slice(0, MOST_FAILURES)
+      .flatMap(title => [title, ...causeOf(title, lines)]),
+    ...(more > 0 ? [`and ${more} more`] : []),
+  ];
+}
+
+function causeOf(title, lines) {
+  const at = lines.indexOf(title);
+  const after = lines.slice(at + 1, at + LINES_EACH);
+  const next = after.findIndex(line => FAILED.test(line) || PASSED.test(line));
+  return after.slice(0, next < 0 ? undefined : next).map(line => `  ${line}`);
+}

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { test } from 'node:test';
+
+const module = new URL('./runStages.mjs', import.meta.url);
+
+/** How a run ends whose first stage prints this and fails. */
+function endOfRun(...lines) {
+  const printing = `console.log(${JSON.stringify(lines.join('\n'))})`;
+  const stages = [
+    { name: 'bad', args: ['-e', `${printing}; process.exitCode = 1`] },
+    { name: 'good', args: ['-e', 'console.log("✓ later")'] },
+  ];
+  const output = execFileSync(process.execPath, [
+    '-e',
+    `import("${module}").then(m => m.runStages(${JSON.stringify(stages)}))`,
+  ]);
+  return String(output).split('Failed in bad:\n')[1].trimEnd().split('\n');
+}
+
+test('a run ends with the first failures and their causes', () => {
+  assert.deepEqual(endOfRun('✗ a', '    in vain', '✓ b', '✗ c', '✗ d', '✗ e'), [
+    '✗ a',
+    '  in vain',
+    '✗ c',
+    '✗ d',
+    'and 1 more',
+  ]);
+});
+
+test('a failure that Jest tells twice is told once, without colours', () => {
+  const failure = ['  \u001b[1m● tab › opens\u001b[22m', '', '    not visible'];
+  assert.deepEqual(endOfRun('  ● Console', 'noise', ...failure, ...failure), [
+    '● tab › opens',
+    '  not visible',
+  ]);
+});
+
+test('of a stage that names no test, the last lines are told', () => {
+  assert.deepEqual(endOfRun(...'12345678'), [...'345678']);
+});
