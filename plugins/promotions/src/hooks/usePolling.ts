@@ -73,17 +73,16 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       asking = true;
       try {
         const data = await latest.current.load();
+        // Not compared within `setState`: React keeps an update that changes
+        // nothing, and its answer, until a render that may not come for hours.
+        const isShown =
+          failures === 0 &&
+          answer !== undefined &&
+          latest.current.same?.(answer, data);
         failures = 0;
         answer = data;
-        if (!stopped) {
-          setState(known =>
-            known.key === key &&
-            !known.error &&
-            known.data !== undefined &&
-            latest.current.same?.(known.data, data)
-              ? known
-              : { key, data },
-          );
+        if (!stopped && !isShown) {
+          setState({ key, data });
         }
       } catch (e) {
         failures++;
