@@ -14,3 +14,21 @@ it.each([
 ])('from %s, %s leads to %s', (from, key, to) => {
   expect(stageBeside(columns, from, key)).toBe(to);
 });
+
+const long = [['a'], ['b1', 'b2'], ['c'], ['d'], ['e1', 'e2']];
+
+it.each([
+  [3, 'a', 'ArrowDown', 'd'],
+  [3, 'b1', 'ArrowDown', 'b2'],
+  [3, 'b2', 'ArrowDown', 'e1'],
+  [3, 'c', 'ArrowDown', 'e1'],
+  [3, 'd', 'ArrowDown', undefined],
+  [3, 'e2', 'ArrowUp', 'e1'],
+  [3, 'e1', 'ArrowUp', 'b2'],
+  [3, 'c', 'ArrowUp', undefined],
+  [3, 'c', 'ArrowRight', 'd'],
+  [1, 'a', 'ArrowDown', 'b1'],
+  [1, 'c', 'ArrowUp', 'b2'],
+])('in rows of %i, from %s, %s leads to %s', (perRow, from, key, to) => {
+  expect(stageBeside(long, from, key, perRow)).toBe(to);
+});

@@ -10,6 +10,8 @@ export function stageBeside(
   columns: string[][],
   from: string,
   key: string,
+  /** After so many columns, the next ones stand below. */
+  perRow = columns.length,
 ): string | undefined {
   const move = MOVES[key];
   const column = columns.findIndex(names => names.includes(from));
@@ -18,6 +20,15 @@ export function stageBeside(
   }
   const row = columns[column].indexOf(from);
   const [right, down] = move;
-  const next = columns[column + right];
-  return next?.[right ? Math.min(row, next.length - 1) : row + down];
+  if (right) {
+    const next = columns[column + right];
+    return next?.[Math.min(row, next.length - 1)];
+  }
+  if (down < 0) {
+    return columns[column][row - 1] ?? columns[column - perRow]?.at(-1);
+  }
+  // The last row of columns may be shorter than the others.
+  const startBelow = column - (column % perRow) + perRow;
+  const below = columns.slice(startBelow, column + perRow + 1).at(-1);
+  return columns[column][row + 1] ?? below?.[0];
 }

@@ -43,7 +43,10 @@ export function StageGraph(props: StageGraphProps) {
     const from = (event.target as HTMLElement).closest<HTMLElement>(
       '[data-stage]',
     )?.dataset.stage;
-    const to = from && stageBeside(layout.columns, from, event.key);
+    // The styles decide where all columns stand one below the other.
+    const { flexDirection } = getComputedStyle(event.currentTarget);
+    const perRow = zoom.perRow ?? (flexDirection === 'column' ? 1 : undefined);
+    const to = from && stageBeside(layout.columns, from, event.key, perRow);
     const button = to && buttonOfStage(to);
     if (button) {
       event.preventDefault();
