@@ -52,7 +52,7 @@ export function findAttention(
     );
   };
   const found =
-    troubledStages(board.stages).map(troubleOf)[0] ??
+    troublesIn(board.stages)[0]?.trouble ??
     board.stages.map(approval).find(Boolean) ??
     board.stages.map(waitingForPerson).find(Boolean);
   return found ?? { kind: 'none' };
@@ -60,8 +60,13 @@ export function findAttention(
 
 /** The stages about which something is bad, the most urgent first. */
 export function troubledStages(stages: BoardStage[]): BoardStage[] {
+  return troublesIn(stages).map(({ stage }) => stage);
+}
+
+function troublesIn(stages: BoardStage[]) {
+  const all = stages.map(stage => ({ stage, trouble: troubleOf(stage) }));
   return TROUBLES.flatMap(kind =>
-    stages.filter(stage => troubleOf(stage)?.kind === kind),
+    all.filter(({ trouble }) => trouble?.kind === kind),
   );
 }
 

@@ -14,9 +14,12 @@ const MANY = 100;
 /**
  * Keys reach the list through its search field, which does not say so and takes
  * no props. A `tabIndex` on the list would end choosing by typing and Enter.
+ * Whichever option is drawn first marks it.
  */
 function markCombobox(inMenu: HTMLElement | null) {
-  const field = inMenu?.closest('.bui-MenuPopover')?.querySelector('input');
+  const field = inMenu
+    ?.closest('.bui-MenuPopover')
+    ?.querySelector('input:not([role=combobox])');
   field?.setAttribute('role', 'combobox');
   field?.setAttribute('aria-expanded', 'true');
 }
