@@ -1,6 +1,10 @@
 import { scrollInto, visibleRange } from './visibleRange';
 
-const row = { pitch: 100, count: 5000, overscan: 2 };
+const row = {
+  edgeOf: (index: number) => index * 100,
+  count: 5000,
+  overscan: 2,
+};
 
 describe('the visible range of a row', () => {
   it('starts at the first item', () => {
@@ -19,6 +23,18 @@ describe('the visible range of a row', () => {
     expect(
       visibleRange({ ...row, viewport: { offset: 499_700, size: 300 } }),
     ).toEqual({ start: 4995, end: 5000 });
+  });
+
+  it('has what is partly in sight, of items that differ in size', () => {
+    const edges = [0, 50, 400, 450, 900, 950];
+    expect(
+      visibleRange({
+        edgeOf: index => edges[index],
+        count: 5,
+        overscan: 0,
+        viewport: { offset: 399, size: 52 },
+      }),
+    ).toEqual({ start: 1, end: 4 });
   });
 
   it('is never turned around when the row has become shorter', () => {

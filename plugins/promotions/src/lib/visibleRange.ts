@@ -6,23 +6,41 @@ export interface Viewport {
 }
 
 /**
- * The items of a row of equal ones that are in sight, with some on each side,
+ * The items of a list that are in sight, with some on each side,
  * so that the cost of a list does not grow with its length.
  *
- * @param pitch - Pixels from the start of one item to the start of the next.
  * @returns Index of the first item, and of the first one after the last.
  */
 export function visibleRange(options: {
   viewport: Viewport;
-  pitch: number;
+  /** The pixel at which an item begins; for `count`, where the last one ends. */
+  edgeOf(index: number): number;
   count: number;
   overscan: number;
 }): { start: number; end: number } {
-  const { viewport, pitch, count, overscan } = options;
-  const first = Math.floor(viewport.offset / pitch);
-  const last = Math.ceil((viewport.offset + viewport.size) / pitch);
-  const end = Math.min(count, Math.max(last, 0) + overscan);
-  return { start: Math.max(0, Math.min(first - overscan, end)), end };
+  const { viewport, edgeOf, count, overscan } = options;
+  const { offset, size } = viewport;
+  const first = firstWhere(count, index => edgeOf(index + 1) > offset);
+  const after = firstWhere(count, index => edgeOf(index) >= offset + size);
+  return {
+    start: Math.max(0, first - overscan),
+    end: Math.min(count, after + overscan),
+  };
+}
+
+/** By bisection, the index from which on something holds; else `count`. */
+function firstWhere(count: number, holds: (index: number) => boolean): number {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (holds(middle)) {
+      high = middle;
+    } else {
+      low = middle + 1;
+    }
+  }
+  return low;
 }
 
 /** The scroll offset, changed as little as brings an item wholly into sight. */

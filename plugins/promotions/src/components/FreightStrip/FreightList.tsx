@@ -40,7 +40,7 @@ export function FreightList(props: FreightListProps) {
   const current = Math.min(active, freight.length - 1);
   const { start, end } = visibleRange({
     viewport,
-    pitch: PITCH,
+    edgeOf: index => index * PITCH,
     count: freight.length,
     overscan: OVERSCAN,
   });

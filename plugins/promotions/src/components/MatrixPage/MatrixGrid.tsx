@@ -20,14 +20,17 @@ import { useViewport } from '../../hooks/useViewport';
 import {
   columnsIn,
   edgesOf,
-  linesInSight,
+  NAME_HEIGHT,
   PHONE,
 } from '../../lib/matrix/layout';
 import { RowRange } from '../../lib/matrix/pages';
 import { linesOf } from '../../lib/matrix/rows';
+import { visibleRange } from '../../lib/visibleRange';
 import { EnvironmentMark } from '../common';
 import { PipelineCells } from './PipelineCells';
 import styles from './MatrixPage.module.css';
+
+const OVERSCAN = 5;
 
 /** In pixels; rows grow with the person's font. */
 const fontSize = () =>
@@ -62,7 +65,12 @@ export function MatrixGrid(props: {
     () => edgesOf(lines, columns, rem, isPhone),
     [lines, columns, rem, isPhone],
   );
-  const { start, end } = linesInSight(edges, viewport);
+  const { start, end } = visibleRange({
+    viewport,
+    edgeOf: place => edges[place],
+    count: lines.length,
+    overscan: OVERSCAN,
+  });
   const first = lines.at(start)?.index ?? 0;
   const last = lines[end - 1].index;
   useEffect(
@@ -140,7 +148,13 @@ export function MatrixGrid(props: {
         ref={grid}
         role="grid"
         className={styles.grid}
-        style={{ '--columns': columns.length } as CSSProperties}
+        data-phone={isPhone}
+        style={
+          {
+            '--columns': columns.length,
+            '--name-height': `${NAME_HEIGHT}rem`,
+          } as CSSProperties
+        }
         aria-label={t('matrix.title')}
         aria-describedby={keysId}
         aria-rowcount={more ? -1 : lines.length + 1}
