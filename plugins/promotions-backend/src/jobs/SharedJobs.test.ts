@@ -3,6 +3,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
 import { HumanDuration } from '@backstage/types';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../steps/__testUtils__/EngineWorld';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { describeEachDatabase } from '../store/testDatabases';
 import { SharedJobs } from './SharedJobs';
@@ -89,17 +90,10 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     return start;
   }
 
-  async function reached(isSo: () => boolean): Promise<boolean> {
-    for (let i = 0; i < 400 && !isSo(); i++) {
-      await sleep(50);
-    }
-    return isSo();
-  }
-
   it('is started again when its process is gone, long before its timeout', async () => {
     const start = await setUp({ hours: 1 });
     const first = await start({ runsOn: true });
-    await reached(() => first.runs > 0);
+    await until(async () => first.runs > 0);
     const other = await start();
     await other.watch();
     await sleep(3 * LOOK_MS);
@@ -107,18 +101,18 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
 
     first.isGone = true;
 
-    expect(await reached(() => other.runs > 0)).toBe(true);
+    expect(await until(async () => other.runs > 0)).toBe(true);
   });
 
   it('is started again when its process stopped before it gave the job back', async () => {
     const start = await setUp({ hours: 1 });
     const first = await start({ runsOn: true, goesAt: 'done' });
-    await reached(() => first.runs > 0);
+    await until(async () => first.runs > 0);
     stops.splice(0).forEach(stop => stop());
     const other = await start();
     await other.watch();
 
-    expect(await reached(() => other.runs > 0)).toBe(true);
+    expect(await until(async () => other.runs > 0)).toBe(true);
   });
 
   it.each<Moment>(['reserved', 'done'])(
@@ -126,11 +120,11 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     async goesAt => {
       const start = await setUp({ seconds: 1 });
       const first = await start({ goesAt });
-      await reached(() => first.isGone);
+      await until(async () => first.isGone);
       const other = await start();
       await other.watch();
 
-      expect(await reached(() => other.runs > 0)).toBe(true);
+      expect(await until(async () => other.runs > 0)).toBe(true);
     },
   );
 
@@ -138,7 +132,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     const start = await setUp({ hours: 1 });
     const only = await start();
     await only.watch();
-    await reached(() => only.runs > 0);
+    await until(async () => only.runs > 0);
     await sleep(3 * LOOK_MS);
 
     expect(only.runs).toBe(1);
@@ -146,25 +140,21 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
   });
 });
 
-describe('a look at the jobs that the database holds up', () => {
+describe('jobs get the time for their next beat', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
-  it('leaves them the time for their next beat', async () => {
-    const scheduler = mockServices.scheduler();
-    const forgetRunning = jest.fn();
-    const jobs = new SharedJobs({
-      scheduler,
-      store: {
-        noteRunning: jest.fn(),
-        listRunning: async () => {
-          jest.advanceTimersByTime(10_000);
-          return [{ job: 'read', beat: 'one' }];
-        },
-        forgetRunning,
-      },
-      logger: mockServices.logger.mock(),
-    });
+  const BEATS = [{ job: 'read', beat: 'one' }];
+
+  async function setUp() {
+    const scheduler = mockServices.scheduler.mock();
+    const store = {
+      noteRunning: jest.fn(),
+      listRunning: jest.fn(async () => BEATS),
+      forgetRunning: jest.fn(),
+    };
+    const logger = mockServices.logger.mock();
+    const jobs = new SharedJobs({ scheduler, store, logger });
     await jobs.schedule({
       id: 'read',
       frequency: { hours: 1 },
@@ -172,14 +162,40 @@ describe('a look at the jobs that the database holds up', () => {
       fn: () => {},
     });
     await jobs.watch();
+    const [{ fn }] = scheduler.scheduleTask.mock.lastCall!;
+    const lookAfter = async (ms: number) => {
+      jest.advanceTimersByTime(ms);
+      await fn(new AbortController().signal);
+    };
+    return { store, lookAfter };
+  }
 
-    await scheduler.triggerTask('restart-jobs');
-    await scheduler.triggerTask('restart-jobs');
-    expect(forgetRunning).not.toHaveBeenCalled();
+  it('after a look that the database held up', async () => {
+    const { store, lookAfter } = await setUp();
+    store.listRunning.mockImplementation(async () => {
+      jest.advanceTimersByTime(10_000);
+      return BEATS;
+    });
 
-    jest.advanceTimersByTime(10_000);
-    await scheduler.triggerTask('restart-jobs');
-    expect(forgetRunning).toHaveBeenCalledTimes(1);
+    await lookAfter(0);
+    await lookAfter(0);
+    expect(store.forgetRunning).not.toHaveBeenCalled();
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
+  });
+
+  it('after the database was away', async () => {
+    const { store, lookAfter } = await setUp();
+    await lookAfter(0);
+    store.listRunning.mockRejectedValueOnce(new Error('Away'));
+    await expect(lookAfter(10_000)).rejects.toThrow('Away');
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).not.toHaveBeenCalled();
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
   });
 });
 

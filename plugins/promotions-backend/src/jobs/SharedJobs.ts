@@ -28,8 +28,8 @@ interface Job extends SchedulerServiceTaskInvocationDefinition {
 interface Seen {
   everyMs: number;
   beat?: string;
-  /** By the monotonic clock. */
-  since: number;
+  /** By the monotonic clock; undefined until a look succeeds. */
+  since?: number;
 }
 
 /** What {@link SharedJobs} need. */
@@ -63,7 +63,6 @@ export class SharedJobs {
     });
     this.#seen.set(job.id, {
       everyMs: durationToMilliseconds(job.frequency),
-      since: performance.now(),
     });
   }
 
@@ -130,13 +129,19 @@ export class SharedJobs {
   async #restartAbandoned(): Promise<void> {
     const { store, lookMs = LOOK_MS } = this.options;
     const askedAt = performance.now();
-    const beats = await store.listRunning();
+    const beats = await store.listRunning().catch(error => {
+      // Nobody could note a beat either, so the wait for one begins anew.
+      for (const seen of this.#seen.values()) {
+        seen.since = undefined;
+      }
+      throw error;
+    });
     for (const [job, seen] of this.#seen) {
       const beat = beats.find(one => one.job === job)?.beat;
       const isRunning = beat !== undefined && !beat.startsWith(ENDED);
       // Looks are not evenly spaced; the next one is to count if a little early.
       const patienceMs = 0.9 * lookMs + (isRunning ? 0 : seen.everyMs);
-      if (beat !== seen.beat) {
+      if (seen.since === undefined || beat !== seen.beat) {
         seen.beat = beat;
         seen.since = performance.now();
       } else if (askedAt - seen.since > patienceMs) {
