@@ -5,10 +5,12 @@ import {
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Outside } from '../effects/__testUtils__/Outside';
+import { notificationKind } from '../effects/notifications/kinds';
 import { until } from '../steps/__testUtils__/EngineWorld';
 import { toPromote, toRollBack } from '../fleet/bulk/proposals';
 import { toTakeOut } from '../fleet/bulk/toTakeOut';
 import { describeEachDatabase } from '../store/testDatabases';
+import { goodDocument } from '../store/testFixtures';
 import {
   ADA,
   line,
@@ -262,6 +264,34 @@ describeEachDatabase('freight that goes together', databases => {
     } finally {
       await outside.stop();
     }
+  });
+
+  it('is told as failed once, and not for an abort, after its origins were reordered', async () => {
+    const w = await world({
+      targets: [{ name: 'dev' }],
+      verification: { tasks: steps },
+    });
+    const promotion = await w.promote(await w.pair('1.0.0'));
+    await w.finish('dev');
+    const { snapshot, stage, now } = await w.situation();
+    const stages = [{ ...stage, freight: [...stage.freight].reverse() }];
+    await w.store.savePipelineDocument(
+      goodDocument({ pipeline: { ...snapshot.pipeline, stages } }),
+      now,
+    );
+    const failuresTold = async () => {
+      const { items } = await w.store.listTimeline(w.id, { limit: 50 });
+      return items.filter(entry => notificationKind(entry) === 'stage-failed');
+    };
+
+    await w.event('1', 'dev', '1.0.0', 'Failed');
+    const told = await failuresTold();
+    expect(told).toHaveLength(1);
+
+    await w.event('2', 'dev', '1.0.0');
+    const { run } = await w.engine.getPromotion(promotion.id);
+    await w.engine.abortRun(run!.id, ADA);
+    expect(await failuresTold()).toEqual(told);
   });
 
   it('is deployed once the target has all of it, and verified by one task', async () => {

@@ -106,6 +106,9 @@ function planSet(
   changes.tasksCreated.push(...progress.tasksCreated);
   changes.tasksUpdated.push(...progress.tasksUpdated);
   changes.timeline.push(...progress.timeline);
+  // People hear of the first member. That stays the one that leads, which alone
+  // is aborted rather than failed, however the document orders them by now.
+  const members = [lead, ...runs.filter(run => run !== lead)];
   set.forEach((entry, n) => {
     const run = { ...progress.run, id: runs[n].id, freight: entry.freight };
     if (JSON.stringify(known[n]) !== JSON.stringify(run)) {
@@ -113,7 +116,7 @@ function planSet(
     }
     verify(context, entry, { ...progress, run }, changes);
     changes.timeline.push(
-      ...told(context, set, known[n], { ...progress, run }),
+      ...told(context, members, known[n], { ...progress, run }),
     );
   });
   return progress;
@@ -246,7 +249,7 @@ function verify(
 /** That the run failed, or that a phase of it ended with a warning. */
 function told(
   { snapshot, now }: PassContext,
-  set: CurrentFreight[],
+  members: StageRun[],
   before: StageRun | undefined,
   { run, messages }: RunProgress,
 ): PassChanges['timeline'] {
@@ -256,7 +259,7 @@ function told(
     stage: run.stage,
     freight: run.freight,
     promotionId: run.promotionId,
-    data: { run: run.id, round: run.round, ...toldMembers(set) },
+    data: { run: run.id, round: run.round, ...toldMembers(members) },
   };
   const version = versionIn(snapshot, run.freight);
   const entries: PassChanges['timeline'] = [];
