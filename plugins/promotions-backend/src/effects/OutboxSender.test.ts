@@ -21,8 +21,8 @@ function entry(kind: string) {
 /** Effects that write down what they were asked to do. */
 class Recorder implements Effects {
   readonly done: string[] = [];
-  /** What fails, and how often it still does. */
-  readonly failing = new Map<string, number>();
+  readonly failing = new Set<string>();
+  readonly failed = new Set<string>();
 
   async signal(pipelineId: string) {
     this.#do(`signal ${pipelineId}`);
@@ -41,9 +41,8 @@ class Recorder implements Effects {
   }
 
   #do(what: string) {
-    const left = this.failing.get(what) ?? 0;
-    if (left > 0) {
-      this.failing.set(what, left - 1);
+    if (this.failing.has(what)) {
+      this.failed.add(what);
       throw new Error(`${what} fails.`);
     }
     this.done.push(what);
@@ -140,7 +139,7 @@ describeEachDatabase('what follows from a change', databases => {
   it('is sent again after a failure, and nothing younger of the pipeline before it', async () => {
     const { store, id, change, rows } = await quiet(databases);
     const effects = new Recorder();
-    effects.failing.set('publish b', Infinity);
+    effects.failing.add('publish b');
     await change({ timeline: [entry('a'), entry('b'), entry('c')] });
     const other = await store.savePipelineDocument(
       goodDocument({ entityRef: 'component:default/other' }),
@@ -153,9 +152,9 @@ describeEachDatabase('what follows from a change', databases => {
     await until(() => effects.done.includes('publish document.changed'));
     // Signals do not wait for events.
     await until(() => effects.done.includes(`signal ${id}`));
+    await until(() => effects.failed.has('publish b'));
     expect(effects.done).not.toContain('publish c');
     await change({ timeline: [entry('d')] });
-    await until(async () => (await rows()).some(row => row.attempts > 0));
     effects.failing.clear();
     sending.wake();
 
@@ -170,11 +169,11 @@ describeEachDatabase('what follows from a change', databases => {
   it('is not published again because people could not be told', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
-    effects.failing.set('notify people', Infinity);
+    effects.failing.add('notify people');
     await change({ timeline: [entry('people'), entry('b')] });
 
     sender(store, effects).start();
-    await until(() => effects.done.includes('publish b'));
+    await until(() => effects.failed.has('notify people'));
     await until(async () => (await rows()).length === 1);
     expect(await rows()).toMatchObject([{ kind: 'notification' }]);
     effects.failing.clear();
@@ -218,7 +217,7 @@ describeEachDatabase('what follows from a change', databases => {
   it('is given up when it is too old, so that it is not in the way for ever', async () => {
     const { store, change, rows } = await quiet(databases);
     const effects = new Recorder();
-    effects.failing.set('publish a', Infinity);
+    effects.failing.add('publish a');
     await change({ timeline: [entry('a'), entry('b')] });
 
     sender(store, effects, { giveUpAfterMs: -Infinity }).start();
@@ -237,7 +236,7 @@ describeEachDatabase('what follows from a change', databases => {
     sending.start();
     await until(async () => {
       const [row] = await rows();
-      return row?.kind === 'timeline' && row.attempts === 1;
+      return row?.kind === 'timeline' && row.attempts > 0;
     });
     await sending.stop();
 

@@ -1,4 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { rulesOf } from '../engine/__testUtils__/rules';
 import { httpConditionSource } from '../sources/http/http';
 import { DatabaseStore } from '../store/DatabaseStore';
@@ -19,7 +20,10 @@ beforeAll(async () => {
   server = await TestServer.start(() => ({ status: 200 }));
 });
 afterAll(() => server.stop());
-afterEach(() => jest.restoreAllMocks());
+afterEach(() => {
+  jest.restoreAllMocks();
+  jest.useRealTimers();
+});
 
 async function setUp(databases: TestDatabases) {
   const { database, knex } = await databases.create();
@@ -49,6 +53,18 @@ async function setUp(databases: TestDatabases) {
     logger: mockServices.logger.mock(),
     outboundFor: () => outboundTo(server.host),
   };
+  // How much is taken together depends on how long answers take: here, no time.
+  jest.useFakeTimers({
+    doNotFake: [
+      'Date',
+      'nextTick',
+      'queueMicrotask',
+      'setImmediate',
+      'clearImmediate',
+      'setInterval',
+      'clearInterval',
+    ],
+  });
   const looks = jest.spyOn(SharedLooks.prototype, 'look');
   const watcher = new Watcher({
     probes: { ...shared, source: () => httpConditionSource },
@@ -67,7 +83,7 @@ async function setUp(databases: TestDatabases) {
   }
   const settled = async (count: number) => {
     while (server.asked.length < count) {
-      await new Promise(resolve => setTimeout(resolve, 20));
+      await sleep(20);
     }
     // What comes of the last answers is written.
     await Promise.all(looks.mock.results.map(({ value }) => value));
@@ -91,17 +107,18 @@ async function setUp(databases: TestDatabases) {
 }
 
 describeEachDatabase('conditions that stay as they are', databases => {
-  it('are looked at by a few statements for all, none of which reads a pipeline', async () => {
+  it('are looked at by two statements for all, none of which reads a pipeline', async () => {
     server.asked.length = 0;
     const { again, settled, watcher, store, ids } = await setUp(databases);
     await settled(ALL);
     // How long an answer takes is known by now, and who asks.
     await again();
     const before = await store.getPipeline(ids[0]);
+    const begun = Date.now();
     const statements = (await again()).map(({ sql }) => sql);
     await watcher.stop();
     expect(server.asked).toHaveLength(ALL);
-    expect(statements.length).toBeLessThanOrEqual(ALL / 4);
+    expect(statements).toHaveLength(2);
     expect(
       statements.filter(
         sql => !/^\s*(insert into probes|with again as)/.test(sql),
@@ -111,7 +128,7 @@ describeEachDatabase('conditions that stay as they are', databases => {
     expect(await store.getPipeline(ids[0])).toEqual(before);
     const snapshot = await store.readSnapshot(ids[0]);
     for (const { observedAt } of snapshot!.conditions) {
-      expect(Date.now() - Date.parse(observedAt)).toBeLessThan(10_000);
+      expect(Date.parse(observedAt)).toBeGreaterThanOrEqual(begun);
     }
   });
 });

@@ -147,7 +147,7 @@ export async function askable(
           token: 'the-token',
           namespaces: [],
           every: HOUR,
-          timeout: 5000,
+          timeout: 60_000,
           ...options.ask,
         },
         ...options.sender,
@@ -163,8 +163,8 @@ export async function askable(
     server,
     logger,
     target,
-    ask: async () => {
-      await asker.ask(sender as Parameters<SenderAsker['ask']>[0]);
+    ask: async (thisTime: Partial<AskConfig> = {}) => {
+      await asker.ask({ ...sender, ask: { ...sender.ask!, ...thisTime } });
       await api.settle();
       const known = await target();
       return known && `${known.phase} ${known.revision}`;

@@ -158,7 +158,7 @@ describeSqlite('asking Argo CD', databases => {
       status: 401,
       body: '{"error":"no session","code":16,"message":"no session information"}',
     };
-    const api = await argoCd(() => answer, { ask: { timeout: 1000 } });
+    const api = await argoCd(() => answer);
     const told = () =>
       api.logger.warn.mock.calls.map(([message]) => message as string);
     await api.ask();
@@ -172,7 +172,7 @@ describeSqlite('asking Argo CD', databases => {
     await api.ask();
     expect(told()[1]).toContain('Check that `url` is the address of the API.');
     answer = undefined;
-    await api.ask();
+    await api.ask({ timeout: 1000 });
     expect(told()[2]).toContain('did not answer within 1s.');
     expect(await api.store.readAsked()).toEqual([
       expect.objectContaining({ error: expect.stringContaining('1s.') }),
@@ -194,10 +194,7 @@ describeSqlite('asking Argo CD', databases => {
       ...names.map(name => application('1.0.0', { name } as {})),
     );
     const mappings = [{ name: '*', target: '$1' }];
-    const api = await argoCd(() => body, {
-      ask: { timeout: 60_000 },
-      sender: { mappings },
-    });
+    const api = await argoCd(() => body, { sender: { mappings } });
     const at = api.state.now.getTime();
     await api.knex.batchInsert(
       'target_states',
