@@ -24,7 +24,8 @@ export interface LinkedDecision {
 export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
-    key: JSON.stringify([limit, only]),
+    key: JSON.stringify([only]),
+    revision: limit,
     load: async () => {
       if (only) {
         const { pipeline, stage, freight } = only;

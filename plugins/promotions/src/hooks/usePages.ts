@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { Page } from '@promotions/backstage-plugin-promotions-common';
 import { Polled, usePolling } from './usePolling';
 
@@ -31,9 +31,9 @@ export function usePages<T>(
   const { key = '', size = PAGE } = options;
   const [asked, setAsked] = useState({ key, pages: 1 });
   const pages = asked.key === key ? asked.pages : 1;
-  const before = useRef<{ key: string; data: Loaded<T> }>();
   const polled = usePolling({
-    key: `${pages} ${size} ${key}`,
+    key,
+    revision: `${pages} ${size}`,
     load: async () => {
       const items: T[] = [];
       let cursor: string | undefined;
@@ -47,15 +47,9 @@ export function usePages<T>(
     interval: () => EVERY,
     same: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   });
-  if (polled.data) {
-    before.current = { key, data: polled.data };
-  }
-  const data = before.current?.key === key ? before.current.data : polled.data;
   return {
     ...polled,
-    data,
-    loading: polled.loading && !data,
-    loadMore: data?.more
+    loadMore: polled.data?.more
       ? () => setAsked({ key, pages: pages + 1 })
       : undefined,
   };

@@ -18,6 +18,8 @@ export interface Polled<T> {
 export interface PollingOptions<T> {
   /** What is asked for; an answer to another question is not shown. */
   key: string;
+  /** When it changes, asks again at once; what is there stays meanwhile. */
+  revision?: string | number;
   load(): Promise<T>;
   /** Milliseconds until the next request; undefined: not again. */
   interval(data: T | undefined): number | undefined;
@@ -37,7 +39,7 @@ interface State<T> {
  * hidden tab, less often while requests fail, at once when it is seen again.
  */
 export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
-  const { key, enabled = true } = options;
+  const { key, revision, enabled = true } = options;
   const [state, setState] = useState<State<T>>({ key });
   const latest = useRef(options);
   latest.current = options;
@@ -121,7 +123,7 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', onVisibility);
     };
-  }, [key, enabled]);
+  }, [key, revision, enabled]);
 
   const refresh = useCallback(() => askNow.current(), []);
   const current = state.key === key ? state : { key };

@@ -30,8 +30,9 @@ export function ConditionHistory(props: {
   const { type, target } = condition;
   const [limit, setLimit] = useState(PAGE);
   const { data, error, loading, refresh } = usePolling({
+    key: `${type} ${target}`,
     // A change that the board tells of is asked for at once.
-    key: `${type} ${target} ${limit} ${condition.lastTransitionAt}`,
+    revision: `${limit} ${condition.lastTransitionAt}`,
     load: () =>
       api.listConditionTransitions(pipelineId, stage.name, type, {
         target,
@@ -64,6 +65,7 @@ export function ConditionHistory(props: {
           />
         ))}
       </ol>
+      {error && <Problem error={error} onRetry={refresh} />}
       {data.nextCursor && limit < MOST && (
         <Button
           size="small"
