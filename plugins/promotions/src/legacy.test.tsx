@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { straightBoard } from './__testUtils__/boards';
+import { catalogRows } from './__testUtils__/catalogRows';
 import { FakeMatrix, makeRow } from './__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 import { renderLegacyApp } from './__testUtils__/legacyApp';
@@ -80,20 +81,15 @@ describe('an app on the old frontend system', () => {
 
   it('filters the catalog by who has a pipeline', async () => {
     renderLegacyApp('/catalog', new FakePromotionsApi());
-    await screen.findByRole('link', { name: 'handbook' });
+    await waitFor(() => expect(catalogRows()).toEqual(['handbook', 'podinfo']));
     await userEvent.click(
       screen.getByRole('checkbox', { name: 'Has a pipeline' }),
     );
-    await waitFor(() =>
-      expect(
-        screen.queryByRole('link', { name: 'handbook' }),
-      ).not.toBeInTheDocument(),
-    );
-    expect(await link('podinfo')).toBeVisible();
+    await waitFor(() => expect(catalogRows()).toEqual(['podinfo']));
     await userEvent.click(
       screen.getByRole('checkbox', { name: 'Has a pipeline' }),
     );
-    expect(await link('handbook')).toBeVisible();
+    await waitFor(() => expect(catalogRows()).toEqual(['handbook', 'podinfo']));
   });
 
   it('keeps the filter that is in the address', async () => {
@@ -101,12 +97,9 @@ describe('an app on the old frontend system', () => {
       '/catalog?filters[hasPipeline]=true',
       new FakePromotionsApi(),
     );
-    expect(await link('podinfo')).toBeVisible();
+    await waitFor(() => expect(catalogRows()).toEqual(['podinfo']));
     expect(
       screen.getByRole('checkbox', { name: 'Has a pipeline' }),
     ).toBeChecked();
-    expect(
-      screen.queryByRole('link', { name: 'handbook' }),
-    ).not.toBeInTheDocument();
   });
 });

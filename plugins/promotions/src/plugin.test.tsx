@@ -18,6 +18,7 @@ import {
   promotionsEntityContent,
 } from './extensions/entity';
 import { straightBoard } from './__testUtils__/boards';
+import { catalogRows } from './__testUtils__/catalogRows';
 import { podinfo } from './__testUtils__/entity';
 import { FakeMatrix, makeRow } from './__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
@@ -94,16 +95,13 @@ describe('the plugin', () => {
       initialRouteEntries: ['/catalog?filters[user]=all'],
     });
     // The first to need all of the catalog, which takes a while to load.
-    await screen.findByRole('link', { name: 'plain' }, { timeout: 20_000 });
+    await waitFor(() => expect(catalogRows()).toEqual(['plain', 'podinfo']), {
+      timeout: 20_000,
+    });
     await userEvent.click(
       await screen.findByRole('checkbox', { name: 'Has a pipeline' }),
     );
-    await waitFor(() =>
-      expect(
-        screen.queryByRole('link', { name: 'plain' }),
-      ).not.toBeInTheDocument(),
-    );
-    expect(await screen.findByRole('link', { name: 'podinfo' })).toBeVisible();
+    await waitFor(() => expect(catalogRows()).toEqual(['podinfo']));
   });
 
   it('lists all pipelines on a page of its own', async () => {

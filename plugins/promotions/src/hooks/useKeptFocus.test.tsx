@@ -37,9 +37,7 @@ describe('the focus of a page', () => {
     await userEvent.tab();
     await userEvent.click(screen.getByText('Confirm'));
     rerender(<Page done />);
-    await waitFor(() => expect(screen.getByRole('article')).toHaveFocus(), {
-      timeout: 4000,
-    });
+    await waitFor(() => expect(screen.getByRole('article')).toHaveFocus());
   });
 
   it('is left alone once the person has moved on', async () => {

@@ -78,7 +78,7 @@ describe('the inbox', () => {
       '/catalog/default/component/podinfo/promotions?pipeline=pipeline-guarded&freight=id-of-calm-fox&stage=prod',
     );
     await userEvent.click(card.getByText('Decision'));
-    expect(card.getByText('staging has verified it.')).toBeVisible();
+    expect(await card.findByText('staging has verified it.')).toBeVisible();
   });
 
   it('shows every member of a set, also of one that a policy promotes', async () => {
@@ -278,7 +278,7 @@ describe('the inbox', () => {
     expect(progress).toBeVisible();
   });
 
-  it('loads more when there is more', async () => {
+  it('loads more when there is more, and keeps what was typed', async () => {
     const api = apiWith(
       ...Array.from({ length: 21 }, (_, index) =>
         makeInboxItem({ stage: `prod-${index}` }),
@@ -288,10 +288,14 @@ describe('the inbox', () => {
     expect(
       await screen.findByRole('article', { name: '6.6.0 to prod-19' }),
     ).toBeVisible();
+    const [comment] = screen.getAllByLabelText('Comment');
+    await userEvent.type(comment, 'OK');
     await userEvent.click(screen.getByRole('button', { name: 'Load more' }));
     expect(
       await screen.findByRole('article', { name: '6.6.0 to prod-20' }),
     ).toBeVisible();
+    expect(comment).toBeVisible();
+    expect(comment).toHaveValue('OK');
   });
 
   it('says so when it may not be seen', async () => {

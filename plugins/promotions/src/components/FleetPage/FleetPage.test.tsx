@@ -36,9 +36,8 @@ describe('the way from page to page', () => {
       'href',
       '/promotions/freezes',
     );
-    expect(links.getByRole('link', { name: 'Policies' })).toHaveAttribute(
-      'href',
-      '/promotions/policies',
-    );
+    expect(
+      await links.findByRole('link', { name: 'Policies' }),
+    ).toHaveAttribute('href', '/promotions/policies');
   });
 });

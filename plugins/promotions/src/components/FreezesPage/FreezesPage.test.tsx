@@ -195,7 +195,9 @@ describe('a new freeze', () => {
     expect(api.freezes).toEqual([]);
     await userEvent.click(await form.findByRole('checkbox', { name: 'shop' }));
     await userEvent.type(form.getByLabelText('Search owners'), '1999');
-    await userEvent.click(form.getByRole('checkbox', { name: 'team-1999' }));
+    await userEvent.click(
+      await form.findByRole('checkbox', { name: 'team-1999' }),
+    );
     await userEvent.click(form.getByRole('checkbox', { name: 'live' }));
     await form.findByText('4 stages of 1 pipeline in live');
     await userEvent.click(form.getByRole('button', { name: 'Freeze' }));
@@ -204,9 +206,9 @@ describe('a new freeze', () => {
       owners: ['group:default/team-1999'],
       environments: ['live'],
     });
-    expect(await screen.findByRole('article')).toHaveTextContent(
-      'ComponentsshopOwnersteam-1999Environmentslive',
-    );
+    expect(
+      await screen.findByRole('article', { name: 'year-end' }),
+    ).toHaveTextContent('ComponentsshopOwnersteam-1999Environmentslive');
   });
 
   it('begins with a thousand components', async () => {

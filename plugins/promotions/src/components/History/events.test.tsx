@@ -18,32 +18,35 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
 /** As it was let through an hour ago. */
-const letThrough = makeDecision('prod', 'calm-fox', [
-  makeRequirement('freeze/year-end', {
-    kind: 'freeze',
-    status: 'Overridden',
-    message: 'bob has passed over it.',
-    until: ago(30),
-    override: makeOverride('freeze/year-end', { expiresAt: ago(30) }),
-  }),
-  makeApprovalRequirement(
-    { approvals: [makeApproval(BOB)], missing: 0, count: 1 },
-    { status: 'Met', message: 'bob has approved.', until: ago(10) },
-  ),
-]);
+const letThrough = () =>
+  makeDecision('prod', 'calm-fox', [
+    makeRequirement('freeze/year-end', {
+      kind: 'freeze',
+      status: 'Overridden',
+      message: 'bob has passed over it.',
+      until: ago(30),
+      override: makeOverride('freeze/year-end', { expiresAt: ago(30) }),
+    }),
+    makeApprovalRequirement(
+      { approvals: [makeApproval(BOB)], missing: 0, count: 1 },
+      { status: 'Met', message: 'bob has approved.', until: ago(10) },
+    ),
+  ]);
 
-const started = makeEntry('promotion.started', {
-  actor: 'promotions',
-  promotionId: 'promotion-1',
-  message: 'The promotion of 6.6.0 to prod started.',
-  data: { decision: letThrough },
-});
+const started = () =>
+  makeEntry('promotion.started', {
+    actor: 'promotions',
+    promotionId: 'promotion-1',
+    message: 'The promotion of 6.6.0 to prod started.',
+    data: { decision: letThrough() },
+  });
 
-const created = makeEntry('promotion.created', {
-  message: 'The promotion of 6.6.0 to prod was requested.',
-  promotionId: 'promotion-1',
-  data: { reason: 'Release of the week' },
-});
+const created = () =>
+  makeEntry('promotion.created', {
+    message: 'The promotion of 6.6.0 to prod was requested.',
+    promotionId: 'promotion-1',
+    data: { reason: 'Release of the week' },
+  });
 
 async function openHistory(api: FakePromotionsApi) {
   const panel = await openPanel(api, 'prod', { view: 'History' });
@@ -61,8 +64,8 @@ describe('the history of a stage', () => {
   it('says what changed, who did it, when, and why', async () => {
     const panel = await openHistory(
       apiWith(
-        started,
-        created,
+        started(),
+        created(),
         makeEntry('stage.verified', { stage: 'staging' }),
       ),
     );
@@ -89,7 +92,7 @@ describe('the history of a stage', () => {
   });
 
   it('unfolds why it was let through, as it was then', async () => {
-    const panel = await openHistory(apiWith(started, created));
+    const panel = await openHistory(apiWith(started(), created()));
     const button = await panel.findByRole('button', {
       name: /^Why it was allowed: The promotion of 6.6.0/,
     });
@@ -145,7 +148,7 @@ describe('the history of a stage', () => {
 describe('the history of a pipeline', () => {
   it('names the stages, and can be that of one', async () => {
     const api = apiWith(
-      started,
+      started(),
       makeEntry('stage.verified', {
         stage: 'staging',
         message: '6.6.0 is verified.',

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
@@ -131,8 +131,7 @@ describe('the history of releases', () => {
     await userEvent.click(
       screen.getByRole('button', { name: 'Load older releases' }),
     );
-    await screen.findByText('Versions');
-    expect(await releases()).toHaveLength(12);
+    await waitFor(async () => expect(await releases()).toHaveLength(12));
     expect(
       screen.queryByRole('button', { name: 'Load older releases' }),
     ).not.toBeInTheDocument();

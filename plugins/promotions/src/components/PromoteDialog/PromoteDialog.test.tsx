@@ -34,7 +34,7 @@ const refusal = makeDecision('staging', 'calm-fox', [
 describe('the dialog before a promotion', () => {
   it('shows old and new, artifact by artifact', async () => {
     const { dialog } = await openDialog(new FakePromotionsApi(straightBoard()));
-    const row = dialog.getByRole('row', { name: /^podinfo/ });
+    const row = await dialog.findByRole('row', { name: /^podinfo/ });
     expect(
       within(row)
         .getAllByRole('cell')
@@ -50,7 +50,7 @@ describe('the dialog before a promotion', () => {
     await userEvent.click(await dialog.findByText('Steps that will run'));
     const steps = within(dialog.getByRole('region', { name: 'What happens' }));
     expect(
-      steps.getAllByRole('listitem').map(step => step.textContent),
+      (await steps.findAllByRole('listitem')).map(step => step.textContent),
     ).toEqual([
       'repogit-clone',
       'yaml-update',
@@ -88,13 +88,10 @@ describe('the dialog before a promotion', () => {
     expect(
       screen.queryByRole('button', { name: 'Promote 6.6.0 to staging' }),
     ).not.toBeInTheDocument();
-    await waitFor(
-      () =>
-        expect(
-          screen.getByRole('button', { name: 'Details of staging' }),
-        ).toHaveFocus(),
-      // It is given back a moment after the dialog has gone.
-      { timeout: 5000 },
+    await waitFor(() =>
+      expect(
+        screen.getByRole('button', { name: 'Details of staging' }),
+      ).toHaveFocus(),
     );
 
     const [preview, first, second] = create.mock.calls;
@@ -117,6 +114,7 @@ describe('the dialog before a promotion', () => {
     await dialog.findByRole('region', { name: 'What happens' });
     create.mockRejectedValue(new Error('No.'));
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
+    await dialog.findByText('No.');
     keys.push(create.mock.lastCall?.[2]?.idempotencyKey);
     await userEvent.click(dialog.getByRole('button', { name: 'Cancel' }));
 

@@ -41,11 +41,14 @@ function apiWith(
 async function openDialog(api: FakePromotionsApi) {
   const panel = await openPanel(api, 'prod', { view: 'Why' });
   await userEvent.click(panel.getByRole('button', { name: NAME }));
-  return within(
+  const dialog = within(
     await screen.findByRole('dialog', {
       name: 'Override rules: 6.6.0 to prod',
     }),
   );
+  // The form comes with the decision.
+  await dialog.findByRole('textbox', { name: /^Reason/ });
+  return dialog;
 }
 
 type Dialog = Awaited<ReturnType<typeof openDialog>>;
@@ -75,13 +78,10 @@ describe('breaking glass', () => {
       ),
     );
     await userEvent.keyboard('{Escape}');
-    await waitFor(
-      () =>
-        expect(
-          screen.getByRole('button', { name: 'Details of prod' }),
-        ).toHaveFocus(),
-      // It is given back a moment after the dialog has gone.
-      { timeout: 5000 },
+    await waitFor(() =>
+      expect(
+        screen.getByRole('button', { name: 'Details of prod' }),
+      ).toHaveFocus(),
     );
   });
 

@@ -137,14 +137,13 @@ describe('what ships with a promotion', () => {
       ],
       unfinished: true as const,
     };
-    jest.spyOn(api, 'getChanges').mockResolvedValueOnce(unfinished);
+    const load = jest.spyOn(api, 'getChanges').mockResolvedValue(unfinished);
     const { ships } = await openDialog(api);
     expect(await ships.findByText(message)).toBeVisible();
-    expect(
-      await ships.findByText('Add a cart', {}, { timeout: 10_000 }),
-    ).toBeVisible();
+    load.mockRestore();
+    expect(await ships.findByText('Add a cart')).toBeVisible();
     expect(ships.queryByText(message)).not.toBeInTheDocument();
-  }, 20_000);
+  });
 
   it('keeps nobody from promoting when it cannot be loaded', async () => {
     const api = apiWith([makeChangedCommit('Add a cart')]);

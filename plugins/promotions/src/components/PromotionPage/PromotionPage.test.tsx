@@ -40,7 +40,9 @@ describe('the page of a promotion', () => {
     expect(
       await screen.findByRole('heading', { name: '6.5.1 to prod' }),
     ).toBeVisible();
-    expect(document.title).toBe('6.5.1 to prod | Promotions');
+    await waitFor(() =>
+      expect(document.title).toBe('6.5.1 to prod | Promotions'),
+    );
     expect(screen.getByText('Release of the week')).toBeVisible();
     expect(screen.getByRole('link', { name: 'jane' })).toBeVisible();
     expect(screen.getByRole('row', { name: /^podinfo/ })).toHaveTextContent(
@@ -149,7 +151,7 @@ describe('the page of a promotion', () => {
       }),
     );
     const commits = within(
-      await screen.findByRole('region', { name: 'Commits' }, { timeout: 4000 }),
+      await screen.findByRole('region', { name: 'Commits' }),
     );
     expect(commits.getByText(COMMIT.slice(0, 8))).toBeVisible();
     expect(

@@ -220,12 +220,10 @@ describe('how a whole release went', () => {
     });
     const api = open({ run: deploying });
     const status = async (text: string) =>
-      waitFor(
-        () =>
-          expect(
-            screen.getAllByRole('status').map(each => each.textContent),
-          ).toContain(text),
-        { timeout: 5000 },
+      waitFor(() =>
+        expect(
+          screen.getAllByRole('status').map(each => each.textContent),
+        ).toContain(text),
       );
     await status('Deploying');
     expect(screen.getAllByText('Waits for eu.')[0]).toBeVisible();

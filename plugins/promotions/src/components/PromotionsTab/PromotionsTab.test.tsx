@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
 import {
@@ -207,14 +207,17 @@ describe('the tab of an entity', () => {
 
   it('shows an error, and asks again when told to', async () => {
     const api = new FakePromotionsApi(straightBoard());
-    jest
+    const load = jest
       .spyOn(api, 'getBoard')
-      .mockRejectedValueOnce(new Error('The database is locked.'));
+      .mockRejectedValue(new Error('The database is locked.'));
     renderOnEntity(<PromotionsTab />, api);
     expect(await screen.findByRole('alert')).toHaveTextContent(
       'The database is locked.',
     );
-    await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
+    // At once, so that no poll takes the button away first.
+    load.mockResolvedValue(straightBoard()).mockClear();
+    fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
+    expect(load).toHaveBeenCalledTimes(1);
     expect(await stage('dev')).toBeVisible();
     expect(screen.queryByRole('alert')).not.toBeInTheDocument();
   });
@@ -226,6 +229,7 @@ describe('the tab of an entity', () => {
     const button = await screen.findByRole('button', { name: 'Refresh' });
     await userEvent.click(button);
     expect(refresh).toHaveBeenCalledWith('pipeline-podinfo');
+    await waitFor(() => expect(button).not.toHaveAttribute('data-pending'));
 
     refresh.mockRejectedValue(new Error('No answer from the repository.'));
     await userEvent.click(button);

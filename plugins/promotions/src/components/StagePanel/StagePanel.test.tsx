@@ -28,7 +28,7 @@ describe('the panel of a stage', () => {
     );
     expect(panel.getAllByRole('listitem')).toHaveLength(1);
     await userEvent.click(panel.getByText('4 other requirements'));
-    expect(await panel.findAllByRole('listitem')).toHaveLength(5);
+    await waitFor(() => expect(panel.getAllByRole('listitem')).toHaveLength(5));
     expect(
       panel.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
@@ -72,7 +72,7 @@ describe('the panel of a stage', () => {
       'prod',
     );
     expect(
-      panel.queryByRole('button', { name: /^Let/ }),
+      panel.queryByRole('button', { name: /^Clear this version/ }),
     ).not.toBeInTheDocument();
   });
 

@@ -217,18 +217,18 @@ describe('the approvals of a stage', () => {
     const api = new FakePromotionsApi(guardedBoard());
     const panel = await open(api);
     const button = await panel.findByRole('button', { name: APPROVE });
-    jest
-      .spyOn(api, 'approve')
-      .mockRejectedValue(new ConflictError('The freight is gone.'));
-    api.boards.set(
-      'pipeline-guarded',
-      guardedBoard({}, [
-        makeApprovalRequirement({
-          approvals: [makeApproval(BOB), makeApproval(TOM)],
-          missing: 0,
-        }),
-      ]),
-    );
+    jest.spyOn(api, 'approve').mockImplementation(async () => {
+      api.boards.set(
+        'pipeline-guarded',
+        guardedBoard({}, [
+          makeApprovalRequirement({
+            approvals: [makeApproval(BOB), makeApproval(TOM)],
+            missing: 0,
+          }),
+        ]),
+      );
+      throw new ConflictError('The freight is gone.');
+    });
     await userEvent.click(button);
     expect(await panel.findByRole('alert')).toHaveTextContent(
       'The freight is gone.',

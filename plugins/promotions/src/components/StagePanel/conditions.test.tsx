@@ -1,4 +1,4 @@
-import { within } from '@testing-library/react';
+import { waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
 import { ConditionTransition } from '@promotions/backstage-plugin-promotions-common';
@@ -7,7 +7,7 @@ import { ago, makeCondition } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 
-const conditions = [
+const conditions = () => [
   makeCondition('prod', 'Healthy', { target: 'us' }),
   makeCondition('prod', 'Incident', {
     status: 'Unknown',
@@ -18,7 +18,7 @@ const conditions = [
   makeCondition('prod', 'Budget', { expiresAt: ago(-10) }),
 ];
 
-const transitions: ConditionTransition[] = [
+const transitions = (): ConditionTransition[] => [
   {
     id: '2',
     at: ago(15),
@@ -36,7 +36,7 @@ const open = (api: FakePromotionsApi) =>
 describe('the conditions of a stage', () => {
   it('are told by target, with their source', async () => {
     const panel = await open(
-      new FakePromotionsApi(guardedBoard({ conditions })),
+      new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
     );
     const whole = within(
       panel.getByRole('region', { name: 'The whole stage' }),
@@ -50,7 +50,7 @@ describe('the conditions of a stage', () => {
 
   it('say until when they count, and since when not', async () => {
     const panel = await open(
-      new FakePromotionsApi(guardedBoard({ conditions })),
+      new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
     );
     expect(panel.getByText(/^Valid/)).toHaveTextContent(
       /^Valid for another (10|9) min/,
@@ -61,8 +61,10 @@ describe('the conditions of a stage', () => {
   });
 
   it('have a history, told when it is asked for', async () => {
-    const api = new FakePromotionsApi(guardedBoard({ conditions }));
-    api.transitions = transitions;
+    const api = new FakePromotionsApi(
+      guardedBoard({ conditions: conditions() }),
+    );
+    api.transitions = transitions();
     const list = jest.spyOn(api, 'listConditionTransitions');
     const panel = await open(api);
     expect(list).not.toHaveBeenCalled();
@@ -87,26 +89,33 @@ describe('the conditions of a stage', () => {
   });
 
   it('have more history than is loaded at first', async () => {
-    const api = new FakePromotionsApi(guardedBoard({ conditions }));
+    const api = new FakePromotionsApi(
+      guardedBoard({ conditions: conditions() }),
+    );
     api.transitions = Array.from({ length: 12 }, (_, index) => ({
-      ...transitions[0],
+      ...transitions()[0],
       id: String(index),
     }));
     const panel = await open(api);
     await userEvent.click(
       panel.getByRole('button', { name: 'History of Budget' }),
     );
-    await userEvent.click(
-      await panel.findByRole('button', { name: 'Load older changes' }),
-    );
     const history = within(
       await panel.findByRole('list', { name: 'History of Budget' }),
     );
-    expect(history.getAllByRole('listitem')).toHaveLength(12);
+    await userEvent.click(
+      await panel.findByRole('button', { name: 'Load older changes' }),
+    );
+    // In the same list, which stays while more is loaded.
+    await waitFor(() =>
+      expect(history.getAllByRole('listitem')).toHaveLength(12),
+    );
   });
 
   it('say so where there is no history, or none for this person', async () => {
-    const api = new FakePromotionsApi(guardedBoard({ conditions }));
+    const api = new FakePromotionsApi(
+      guardedBoard({ conditions: conditions() }),
+    );
     const panel = await open(api);
     await userEvent.click(
       panel.getByRole('button', { name: 'History of Budget' }),

@@ -14,13 +14,14 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 
-const overridden = makeRequirement('freeze/year-end', {
-  kind: 'freeze',
-  status: 'Overridden',
-  message: 'bob has passed over it.',
-  until: ago(-55),
-  override: makeOverride('freeze/year-end'),
-});
+const overridden = () =>
+  makeRequirement('freeze/year-end', {
+    kind: 'freeze',
+    status: 'Overridden',
+    message: 'bob has passed over it.',
+    until: ago(-55),
+    override: makeOverride('freeze/year-end'),
+  });
 
 const row = (panel: ReturnType<typeof within>, title: string) =>
   panel.getByText(title).closest('li')!;
@@ -43,7 +44,7 @@ describe('why freight may not go', () => {
 
   it('says for how much longer a gate is passed over', async () => {
     const panel = await openPanel(
-      new FakePromotionsApi(guardedBoard({}, [overridden])),
+      new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
     );
     const passed = row(panel, 'Freeze year-end');
@@ -111,9 +112,7 @@ describe('why freight may not go', () => {
       );
     const first = seconds();
     expect(first).toBeLessThanOrEqual(31);
-    await waitFor(() => expect(seconds()).toBeLessThan(first), {
-      timeout: 5000,
-    });
+    await waitFor(() => expect(seconds()).toBeLessThan(first));
   });
 
   it('names the policy that makes it mandatory, and links further', async () => {
@@ -164,7 +163,7 @@ describe('why freight may not go', () => {
 describe('a gate that was passed over', () => {
   it('says who did so, why and for how long', async () => {
     const panel = await openPanel(
-      new FakePromotionsApi(guardedBoard({}, [overridden])),
+      new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
     );
     const item = row(panel, 'Freeze year-end');
@@ -179,7 +178,7 @@ describe('a gate that was passed over', () => {
 
   it('is revoked by those who may', async () => {
     const api = new FakePromotionsApi(
-      guardedBoard({ permissions: permissions('override') }, [overridden]),
+      guardedBoard({ permissions: permissions('override') }, [overridden()]),
     );
     const revoke = jest.spyOn(api, 'revokeOverride');
     const panel = await openPanel(api, 'prod');
@@ -367,7 +366,7 @@ describe('what a person may do about a stage', () => {
       panel.getByText(/^Some requirements cannot be overridden/),
     ).toBeVisible();
     expect(
-      panel.queryByRole('button', { name: /^Override gates/ }),
+      panel.queryByRole('button', { name: /^Override rules/ }),
     ).not.toBeInTheDocument();
   });
 });
