@@ -92,9 +92,10 @@ function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
     ...eventCases,
     ...jobCases,
     ...databaseCases.filter(({ name }) => whole || SHORT.test(name)),
-    ...clockCases.filter(({ name }) => whole || SHORT.test(name)),
     ...shutdownCases.filter(({ name }) => whole || SHORT.test(name)),
     ...faultsAt(points, whole),
+    // Last, as they leave records from the future in their lanes.
+    ...clockCases.filter(({ name }) => whole || SHORT.test(name)),
   ];
 }
 

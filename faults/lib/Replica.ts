@@ -1,5 +1,4 @@
 import { ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { FromReplica, ToReplica } from '../replica/main';
@@ -7,7 +6,7 @@ import type { Armed } from '../replica/Points';
 import { until } from './until';
 
 const root = path.resolve(__dirname, '../..');
-const START_TIMEOUT_MS = 90_000;
+const PATIENCE_MS = 90_000;
 
 /** How a replica is set up. */
 export interface ReplicaOptions {
@@ -97,7 +96,7 @@ export class Replica {
     await until(
       `replica ${this.name} to start; see ${this.options.logFile}`,
       () => this.#isReady || !this.isAlive,
-      START_TIMEOUT_MS,
+      PATIENCE_MS,
     );
     if (!this.isAlive) {
       const log = fs.readFileSync(this.options.logFile, 'utf8').split('\n');
@@ -139,8 +138,11 @@ export class Replica {
     if (!child || !this.isAlive) {
       return;
     }
-    const exited = once(child, 'exit');
     child.kill(signal);
-    await exited;
+    await until(
+      `replica ${this.name} to end on ${signal}`,
+      () => !this.isAlive,
+      PATIENCE_MS,
+    );
   }
 }
