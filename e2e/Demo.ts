@@ -87,11 +87,6 @@ export class Demo {
     }
   }
 
-  /** `SIGSTOP` freezes the process until it gets `SIGCONT`. */
-  signal(name: string, signal: NodeJS.Signals): void {
-    this.#children.get(name)?.kill(signal);
-  }
-
   async ready(): Promise<void> {
     for (const { name, ready } of this.specs) {
       await until(
@@ -252,7 +247,6 @@ export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined | null | false>,
   timeoutMs = 60_000,
-  pauseMs = 150,
 ): Promise<T> {
   const end = Date.now() + timeoutMs;
   let last: unknown;
@@ -272,7 +266,7 @@ export async function until<T>(
         last ? { cause: last } : undefined,
       );
     }
-    await new Promise(resolve => setTimeout(resolve, pauseMs));
+    await new Promise(resolve => setTimeout(resolve, 150));
   }
 }
 

@@ -79,3 +79,29 @@ export async function pushesOf(
         push.old !== push.new,
     ).length;
 }
+
+/** Notes the messages of what is pushed, and waits for as long as it exists. */
+const holdingHook = (repository: string) => `#!/bin/sh
+[ "$PROMOTIONS_REPOSITORY" = '${repository}' ] || exit 0
+while read -r old new ref; do git log -1 --format=%B "$new" >> "$0.held"; done
+while [ -e "$0" ]; do sleep 0.1; done
+`;
+
+/** Meanwhile the repository receives pushes, and neither applies nor answers them. */
+export async function holdingPushes<T>(
+  demo: Demo,
+  repository: string,
+  work: (isHeld: (promotionId: string) => Promise<boolean>) => Promise<T>,
+): Promise<T> {
+  const hook = path.join(demo.dataDir, 'git/.hooks/pre-receive');
+  await fs.writeFile(`${hook}.held`, '');
+  await fs.writeFile(`${hook}.new`, holdingHook(repository), { mode: 0o755 });
+  await fs.rename(`${hook}.new`, hook);
+  try {
+    return await work(async promotionId =>
+      (await fs.readFile(`${hook}.held`, 'utf8')).includes(promotionId),
+    );
+  } finally {
+    await fs.rm(hook);
+  }
+}

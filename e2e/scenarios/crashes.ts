@@ -1,12 +1,9 @@
 import { Demo, until } from '../Demo';
 import { expectEqual } from '../expect';
-import { commitsOf, pushesOf } from '../git';
+import { commitsOf, holdingPushes, pushesOf } from '../git';
 import { Scenario } from '../Scenario';
 
 const STEPS = ['git-clone', 'yaml-update', 'git-commit', 'git-push'];
-
-/** A fast machine gets from the clone through the push within the usual pause. */
-const QUICK_PAUSE_MS = 20;
 
 /** What the API tells of a promotion. */
 interface Run {
@@ -23,7 +20,6 @@ async function promoteUntil(
   demo: Demo,
   what: string,
   wanted: (run: Run) => boolean,
-  pauseMs?: number,
 ): Promise<Run> {
   const before = await demo.board('podinfo');
   await demo.release('podinfo');
@@ -46,7 +42,6 @@ async function promoteUntil(
       return wanted(run) && run;
     },
     90_000,
-    pauseMs,
   );
 }
 
@@ -86,35 +81,18 @@ const atStep = (uses: string): Scenario => ({
 const withinPush: Scenario = {
   name: 'kill -9 of the backend while git-push waits for the server: one commit and one push',
   run: async ({ demo }) => {
-    for (let attempt = 1; ; attempt++) {
-      // The server is frozen once it has been cloned from, so that the push
-      // hangs; a promotion that was faster than that is no use.
+    const caught = await holdingPushes(demo, 'podinfo-deploy', async isHeld => {
       const { id } = await promoteUntil(
         demo,
-        'a promotion to dev has cloned',
-        run => stateOf(run, 'git-clone') === 'Succeeded',
-        QUICK_PAUSE_MS,
+        'a promotion to dev pushes',
+        run => stateOf(run, 'git-push') === 'Running',
       );
-      demo.signal('demo', 'SIGSTOP');
-      try {
-        const run = await until('the promotion pushes', async () => {
-          const { body } = await demo.api('rita', `/promotions/${id}`);
-          return stateOf(body, 'git-push') !== 'Pending' && body;
-        });
-        if (stateOf(run, 'git-push') === 'Running') {
-          await demo.kill('backend');
-          demo.signal('demo', 'SIGCONT');
-          await demo.restart('backend');
-          await expectOneEffect(demo, id, 'within git-push');
-          return;
-        }
-      } finally {
-        demo.signal('demo', 'SIGCONT');
-      }
-      if (attempt === 5) {
-        throw new Error('Five promotions were too fast to be caught pushing.');
-      }
-    }
+      await until('the server holds its push', () => isHeld(id));
+      await demo.kill('backend');
+      return id;
+    });
+    await demo.restart('backend');
+    await expectOneEffect(demo, caught, 'within git-push');
   },
 };
 
