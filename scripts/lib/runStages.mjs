@@ -20,8 +20,8 @@ export async function runStages(stages, { more = [] } = {}) {
   console.log('');
   results.forEach(result => console.log(describe(result)));
   // Long logs are read, and cut, from their end.
-  for (const { name, failures } of results.filter(({ ok }) => !ok)) {
-    console.log([`\nFailed in ${name}:`, ...failures].join('\n'));
+  for (const { name, lines } of results.filter(({ ok }) => !ok)) {
+    console.log([`\nFailed in ${name}:`, ...failuresIn(lines)].join('\n'));
   }
   const sum = key => results.reduce((total, { [key]: n }) => total + n, 0);
   return { passed: sum('passed'), failed: sum('failed') };
@@ -47,7 +47,7 @@ async function runStage(stage, stagesBefore, more) {
     ok: failed === 0,
     passed: counted.passed,
     failed,
-    failures: failuresIn(lines),
+    lines,
     seconds: (Date.now() - start) / 1000,
   };
 }

@@ -1,34 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ADA, until } from '../../steps/__testUtils__/EngineWorld';
 import { describeEachDatabase } from '../../store/testDatabases';
-import { TestServer } from '../../support/testServer';
 import { WatchedPipelines } from '../../watch/WatchedPipelines';
 import { LiveStage, liveStage } from './__testUtils__/liveStage';
+import { otherSystem } from './__testUtils__/otherSystem';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);
 
-let server: TestServer;
 let setup: LiveStage;
-/** Status of what is asked, by path; 200 if left out. */
-let answers: Record<string, number>;
-
-beforeEach(async () => {
-  answers = {};
-  server = await TestServer.start(({ path }) => ({
-    status: answers[path] ?? 200,
-  }));
-});
-afterEach(async () => {
-  await setup.stop();
-  await server.stop();
-});
+afterEach(() => setup.stop());
+const outside = otherSystem();
 
 describeEachDatabase('what steps report about their stage', databases => {
   const checked = (path: string) => ({
     type: 'Healthy',
     uses: 'http',
-    with: { url: `${server.url}${path}` },
+    with: { url: `${outside.server.url}${path}` },
     every: 1_000,
   });
 
@@ -46,7 +34,7 @@ describeEachDatabase('what steps report about their stage', databases => {
     });
     setup = await liveStage(
       databases,
-      server,
+      outside.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [deploy],
     );
@@ -69,7 +57,7 @@ describeEachDatabase('what steps report about their stage', databases => {
       source: 'promotion:deploy',
       freight: promotion.freight[0],
     });
-    answers = { '/1.0.0': 503 };
+    outside.answers = { '/1.0.0': 503 };
     await until(
       async () => (await setup.condition('Healthy'))?.status === 'False',
     );
@@ -85,9 +73,9 @@ describeEachDatabase('what steps report about their stage', databases => {
     );
     // What was under way ends; then nobody asks any more.
     await until(async () => {
-      const before = server.asked.length;
+      const before = outside.server.asked.length;
       await sleep(1_500);
-      return server.asked.length === before;
+      return outside.server.asked.length === before;
     });
   });
 
@@ -98,7 +86,7 @@ describeEachDatabase('what steps report about their stage', databases => {
     }));
     setup = await liveStage(
       databases,
-      server,
+      outside.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [deploy],
     );
@@ -126,7 +114,7 @@ describeEachDatabase('what steps report about their stage', databases => {
     let path = '/first';
     setup = await liveStage(
       databases,
-      server,
+      outside.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [
         runnerOf('deploy', () => ({
@@ -147,17 +135,19 @@ describeEachDatabase('what steps report about their stage', databases => {
       const [current] = (await setup.snapshot()).current;
       return (
         current.promotionId === first.id &&
-        current.healthChecks?.[0].config.url === `${server.url}/second`
+        current.healthChecks?.[0].config.url === `${outside.server.url}/second`
       );
     });
     await until(async () =>
-      server.asked.some(asked => asked.path === '/second'),
+      outside.server.asked.some(asked => asked.path === '/second'),
     );
     expect((await setup.snapshot()).current).toHaveLength(1);
   });
 
   it('is taken in only from who holds the work, and only about what there is', async () => {
-    setup = await liveStage(databases, server, { promotion: { steps: [] } });
+    setup = await liveStage(databases, outside.server, {
+      promotion: { steps: [] },
+    });
     const { freight } = await setup.engine.createFreight(
       setup.id,
       { artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }] },

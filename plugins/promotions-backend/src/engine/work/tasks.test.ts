@@ -1,47 +1,37 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ADA, until } from '../../steps/__testUtils__/EngineWorld';
 import { describeEachDatabase } from '../../store/testDatabases';
-import { TestServer } from '../../support/testServer';
 import { LiveStage, liveStage } from './__testUtils__/liveStage';
+import { otherSystem } from './__testUtils__/otherSystem';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);
 
-let server: TestServer;
 let setup: LiveStage;
-/** Status of what is asked, by path; 200 if left out. */
-let answers: Record<string, number>;
-
-beforeEach(async () => {
-  answers = {};
-  server = await TestServer.start(({ path }) => ({
-    status: answers[path] ?? 200,
-  }));
-});
-afterEach(async () => {
-  await setup.stop();
-  await server.stop();
-});
+afterEach(() => setup.stop());
+const outside = otherSystem();
 
 const post = (path: string) => ({
   uses: 'http',
-  with: { url: `${server.url}${path}`, method: 'POST', expect: 200 },
+  with: { url: `${outside.server.url}${path}`, method: 'POST', expect: 200 },
 });
 
 describeEachDatabase('tasks that call another system', databases => {
   const runOf = async () => (await setup.snapshot()).runs[0];
+  const endedRun = (state: 'Succeeded' | 'Failed') =>
+    until(async () => {
+      const found = await runOf();
+      return found?.state === state && found;
+    });
 
   it('verify the freight that was promoted, and what comes after is run', async () => {
-    setup = await liveStage(databases, server, {
+    setup = await liveStage(databases, outside.server, {
       promotion: { steps: [post('/promote')] },
       verification: { tasks: [{ id: 'smoke', ...post('/verify') }] },
       promotionTasks: [{ id: 'tell', ...post('/tell') }],
     });
     const promotion = await setup.promote('1.0.0');
-    const run = await until(async () => {
-      const found = await runOf();
-      return found?.state === 'Succeeded' && found;
-    });
+    const run = await endedRun('Succeeded');
     expect(run).toMatchObject({
       verification: 'Succeeded',
       promotionTasks: 'Succeeded',
@@ -49,7 +39,7 @@ describeEachDatabase('tasks that call another system', databases => {
     });
     const { freight, tasks } = await setup.snapshot();
     expect(freight[0].status.verifiedIn).toHaveProperty('dev');
-    expect(server.asked.map(({ path }) => path)).toEqual([
+    expect(outside.server.asked.map(({ path }) => path)).toEqual([
       '/promote',
       '/verify',
       '/tell',
@@ -61,23 +51,22 @@ describeEachDatabase('tasks that call another system', databases => {
       task: { state: 'Succeeded', promotionId: promotion.id },
       steps: [{ state: 'Succeeded', attempts: 1, output: { status: 200 } }],
     });
-    const keys = server.asked.map(({ headers }) => headers['idempotency-key']);
+    const keys = outside.server.asked.map(
+      ({ headers }) => headers['idempotency-key'],
+    );
     expect(keys[1]).toBe(`${smoke.id}/${stored!.steps[0].id}`);
     expect(new Set(keys).size).toBe(3);
   });
 
   it('fail the run when it says no, and freight is not verified', async () => {
-    answers = { '/verify': 500 };
-    setup = await liveStage(databases, server, {
+    outside.answers = { '/verify': 500 };
+    setup = await liveStage(databases, outside.server, {
       promotion: { steps: [post('/promote')] },
       verification: { tasks: [{ id: 'smoke', ...post('/verify') }] },
       promotionTasks: [{ id: 'tell', ...post('/tell') }],
     });
     await setup.promote('1.0.0');
-    const run = await until(async () => {
-      const found = await runOf();
-      return found?.state === 'Failed' && found;
-    });
+    const run = await endedRun('Failed');
     expect(run).toMatchObject({
       verification: 'Failed',
       promotionTasks: 'Deprecated',
@@ -90,14 +79,14 @@ describeEachDatabase('tasks that call another system', databases => {
         'answered 500 (Internal Server Error) instead of',
       ),
     });
-    expect(server.asked.map(({ path }) => path)).not.toContain('/tell');
+    expect(outside.server.asked.map(({ path }) => path)).not.toContain('/tell');
   });
 
   it('are told to stop when their run is aborted', async () => {
     let told = '';
     setup = await liveStage(
       databases,
-      server,
+      outside.server,
       {
         promotion: { steps: [post('/promote')] },
         verification: { tasks: [{ id: 'slow', uses: 'slow' }] },
@@ -132,7 +121,7 @@ describeEachDatabase('tasks that call another system', databases => {
     async (_does, ms) => {
       setup = await liveStage(
         databases,
-        server,
+        outside.server,
         {
           promotion: { steps: [post('/promote')] },
           verification: { tasks: [{ uses: 'open' }] },
@@ -146,7 +135,7 @@ describeEachDatabase('tasks that call another system', databases => {
             },
             {
               async withdraw({ outbound, promotion }) {
-                await outbound.fetch(`${server.url}/${promotion?.id}`, {
+                await outbound.fetch(`${outside.server.url}/${promotion?.id}`, {
                   method: 'DELETE',
                 });
               },
@@ -163,7 +152,7 @@ describeEachDatabase('tasks that call another system', databases => {
       await setup.engine.abortRun(task.runId, ADA);
       expect(
         await until(async () =>
-          server.asked.find(({ method }) => method === 'DELETE'),
+          outside.server.asked.find(({ method }) => method === 'DELETE'),
         ),
       ).toMatchObject({ path: `/${id}` });
     },
@@ -172,7 +161,7 @@ describeEachDatabase('tasks that call another system', databases => {
   it('write what they do where it is read', async () => {
     setup = await liveStage(
       databases,
-      server,
+      outside.server,
       {
         promotion: { steps: [post('/promote')] },
         verification: { tasks: [{ id: 'chat', uses: 'chat' }] },
@@ -185,7 +174,7 @@ describeEachDatabase('tasks that call another system', databases => {
       ],
     );
     await setup.promote('1.0.0');
-    await until(async () => (await runOf())?.state === 'Succeeded');
+    await endedRun('Succeeded');
     const [task] = (await setup.snapshot()).tasks;
     const log = await setup.store.listLog(
       { kind: 'task', id: task.id },
