@@ -12,7 +12,7 @@ import {
   PipelineSummary,
   StagePermissions,
 } from '@promotions/backstage-plugin-promotions-common';
-import { buildBoard } from '../plugins/promotions-backend/src/engine/board';
+import { buildBoard } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { line, measure, ms } from './lib/measure';
 import { makeSnapshot, NOW, Situation } from './lib/situations';
 

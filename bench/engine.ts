@@ -8,9 +8,10 @@
  *   yarn bench:engine [pipelines] [sqlite | postgres]
  */
 import { Knex } from 'knex';
+import { openStore } from '@promotions/testkit/fixtures';
 import { Backend } from './engine/Backend';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
-import { endSoaks, fill, openStore, unlocked } from './engine/fill';
+import { endSoaks, fill, unlocked } from './engine/fill';
 import { replay, unitsOf } from './engine/replay';
 import { line } from './lib/measure';
 import { run } from './lib/run';

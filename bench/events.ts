@@ -9,7 +9,7 @@
  */
 import { Knex } from 'knex';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePorts } from '../faults/lib/ports';
+import { freePorts } from '@promotions/testkit/net';
 import { Backend } from './engine/Backend';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
 import { declarePipelines } from './events/pipelines';

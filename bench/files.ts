@@ -7,9 +7,11 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { parse, parseAllDocuments } from 'yaml';
-import { parseKey } from '../plugins/promotions-backend/src/steps/files/keyPath';
-import { editJson } from '../plugins/promotions-backend/src/steps/json-update/editJson';
-import { editYaml } from '../plugins/promotions-backend/src/steps/yaml-update/editYaml';
+import {
+  editJson,
+  editYaml,
+  parseKey,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
 import { line, ms } from './lib/measure';
 
 const KIB = 1024;

@@ -8,7 +8,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Remote } from '../plugins/promotions-backend-module-git/src/__testUtils__/Remote';
+import { Remote } from '@promotions/testkit/git';
 import { documentFor, Promoter } from './git/Promoter';
 import { byHand, fillRepository, VALUES } from './git/repositories';
 import { line } from './lib/measure';

@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePorts } from '../faults/lib/ports';
+import { freePorts } from '@promotions/testkit/net';
 import { Backend } from './engine/Backend';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
 

@@ -8,11 +8,15 @@
  */
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { Browser, Person } from '../e2e/Browser';
-import { Demo, importScript } from '../e2e/Demo';
-import { MadePipeline } from '../e2e/MadePipeline';
+import {
+  Browser,
+  Demo,
+  importScript,
+  MadePipeline,
+  makeLarge,
+  Person,
+} from '@promotions/tests/e2e';
 import { line } from './lib/measure';
-import { makeLarge } from './ui/largePipeline';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -11,7 +11,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { freePorts } from '../faults/lib/ports';
+import { freePorts } from '@promotions/testkit/net';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
 import { line } from './lib/measure';
 import { run } from './lib/run';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { freePorts } from '../../faults/lib/ports';
+import { freePorts } from '@promotions/testkit/net';
 import { BenchDatabase } from './databases';
 import type { Ask, Reply } from './process';
 

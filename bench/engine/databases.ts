@@ -18,10 +18,7 @@ export interface BenchDatabase {
   remove(): Promise<void>;
 }
 
-const POSTGRES = path.resolve(
-  __dirname,
-  '../../plugins/promotions-backend/src/store/postgresServer.mjs',
-);
+const POSTGRES = require.resolve('@promotions/testkit/postgres');
 
 /** As many connections as Backstage gives a plugin. */
 const CONNECTIONS = 10;

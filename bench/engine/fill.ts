@@ -4,8 +4,8 @@ import {
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { DatabaseStore } from '../../plugins/promotions-backend/src/store/DatabaseStore';
-import { write } from '../../plugins/promotions-backend/src/store/testChanges';
+import { DatabaseStore } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { openStore, write } from '@promotions/testkit/fixtures';
 
 export const SOAK_MS = 60 * 60 * 1000;
 
@@ -49,12 +49,6 @@ function benchPipeline(name: string): Pipeline {
       },
     }),
   );
-}
-
-export async function openStore(knex: Knex): Promise<DatabaseStore> {
-  return DatabaseStore.create({
-    database: { getClient: async () => knex, migrations: { skip: false } },
-  });
 }
 
 /**

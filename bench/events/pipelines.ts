@@ -4,7 +4,7 @@ import {
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { openStore } from '../engine/fill';
+import { openStore } from '@promotions/testkit/fixtures';
 
 export const TARGETS = ['eu', 'us'];
 

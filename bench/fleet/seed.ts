@@ -1,17 +1,17 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { Knex } from 'knex';
 import { createRequire } from 'node:module';
-import { toStoredEntity } from '../../plugins/promotions-backend/src/catalog/storedEntity';
-import { declared } from '../../plugins/promotions-backend/src/router/__testUtils__/stages';
-import { write } from '../../plugins/promotions-backend/src/store/testChanges';
+import { toStoredEntity } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { declared } from '@promotions/testkit/api';
 import {
+  openStore,
   at,
   freight,
   goodDocument,
   pipeline,
   run,
-} from '../../plugins/promotions-backend/src/store/testFixtures';
-import { openStore } from '../engine/fill';
+  write,
+} from '@promotions/testkit/fixtures';
 
 const STAGES = ['dev', 'test', 'staging', 'prod'];
 const AT_ONCE = 250;

@@ -12,7 +12,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Remote } from '../../plugins/promotions-backend-module-git/src/__testUtils__/Remote';
+import { Remote } from '@promotions/testkit/git';
 import { VALUES } from './repositories';
 
 /** Every promotion clones, edits, commits and pushes. */

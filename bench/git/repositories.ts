@@ -2,10 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import {
-  environment,
-  Remote,
-} from '../../plugins/promotions-backend-module-git/src/__testUtils__/Remote';
+import { environment, Remote } from '@promotions/testkit/git';
 
 const run = promisify(execFile);
 

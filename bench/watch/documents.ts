@@ -5,11 +5,13 @@ import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { Knex } from 'knex';
-import { PipelineCatalog } from '../../plugins/promotions-backend/src/catalog';
-import { createRegistry } from '../../plugins/promotions-backend/src/engine/registry';
-import { builtInConditionSources } from '../../plugins/promotions-backend/src/sources';
-import { builtInSteps } from '../../plugins/promotions-backend/src/steps';
-import { openStore } from '../engine/fill';
+import {
+  builtInConditionSources,
+  builtInSteps,
+  createRegistry,
+  PipelineCatalog,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { openStore } from '@promotions/testkit/fixtures';
 import { bareLoop, Cost, costOf, leastOf } from './cpu';
 import { ETAG, nameOf, Outside } from './pipelines';
 import { quietLogger } from './quietLogger';

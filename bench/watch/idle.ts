@@ -7,7 +7,7 @@ import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
-import { quickRootLogger } from '../../faults/replica/rootLogger';
+import { quickRootLogger } from '@promotions/testkit/backend';
 import type { Ask, Reply } from '../engine/process';
 
 const idle = createBackendPlugin({

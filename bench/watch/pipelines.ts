@@ -4,9 +4,12 @@ import {
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { toStoredEntity } from '../../plugins/promotions-backend/src/catalog/storedEntity';
-import { conditions } from '../../plugins/promotions-backend/src/store/tables/conditions';
-import { openStore, PROD } from '../engine/fill';
+import {
+  conditions,
+  toStoredEntity,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { openStore } from '@promotions/testkit/fixtures';
+import { PROD } from '../engine/fill';
 
 export const CONDITIONS = ['Healthy', 'Ready'];
 /** As it is where a document does not say. */

@@ -2,11 +2,13 @@ import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { readConfig } from '../../plugins/promotions-backend/src/config';
-import { createOutbounds } from '../../plugins/promotions-backend/src/outbound';
-import { httpConditionSource } from '../../plugins/promotions-backend/src/sources/http/http';
-import { Watcher } from '../../plugins/promotions-backend/src/watch/Watcher';
-import { openStore } from '../engine/fill';
+import {
+  createOutbounds,
+  httpConditionSource,
+  readConfig,
+  Watcher,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { openStore } from '@promotions/testkit/fixtures';
 import { bareLoop, Cost, costOf, get, getBarely, leastOf } from './cpu';
 import { CONDITIONS, nameOf, Outside } from './pipelines';
 import { quietLogger } from './quietLogger';

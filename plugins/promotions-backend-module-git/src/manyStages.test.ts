@@ -14,8 +14,8 @@ import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Remote } from '@promotions/testkit/git';
 import gitModule from '.';
-import { Remote } from './__testUtils__/Remote';
 
 /** The machine may have other things to do. */
 jest.setTimeout(600_000);

@@ -4,9 +4,9 @@ import { notificationService } from '@backstage/plugin-notifications-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { createHmac } from 'node:crypto';
+import { TestServer } from '@promotions/testkit/net';
+import { until } from '@promotions/testkit/engine';
 import { RunningBackend, startBackend } from './__testUtils__/startBackend';
-import { until } from './steps/__testUtils__/EngineWorld';
-import { TestServer } from './support/testServer';
 import { Collector, Measured } from './telemetry/__testUtils__/Collector';
 import { COUNTERS, GAUGES, HISTOGRAMS } from './telemetry/metrics';
 

@@ -11,8 +11,8 @@ import {
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import request from 'supertest';
+import { describePostgres } from '@promotions/testkit/databases';
 import { promotionsPlugin } from './plugin';
-import { describePostgres } from './store/testDatabases';
 
 const signals = createServiceFactory({
   service: signalsServiceRef,

@@ -1,7 +1,7 @@
 import { rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { runStep } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 import { changedFiles } from './changedFiles';
 import { WorkRepository } from './WorkRepository';
 

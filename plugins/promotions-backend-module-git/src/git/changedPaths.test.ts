@@ -1,4 +1,4 @@
-import { Remote } from '../__testUtils__/Remote';
+import { Remote } from '@promotions/testkit/git';
 import { assertMayMerge } from './changedPaths';
 
 describe('a merge into a branch of which others own a part', () => {

@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { openOutbound } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 import { DEFAULT_GIT_LIMITS } from '../git/limits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { createGitHistory } from './gitHistory';

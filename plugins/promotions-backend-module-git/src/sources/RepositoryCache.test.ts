@@ -1,7 +1,7 @@
 import { readdir, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { openOutbound } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 import { DEFAULT_GIT_LIMITS, GitLimits } from '../git/limits';
 import { reach } from '../git/remote';
 import { sizeOf } from '../git/size';

@@ -6,8 +6,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { openOutbound } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 import { DEFAULT_GIT_LIMITS } from '../git/limits';
 import { createGitSource } from './gitSource';
 import { RepositoryCache } from './RepositoryCache';

@@ -2,8 +2,8 @@ import { safePath } from '@promotions/backstage-plugin-promotions-node';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { openOutbound, runStep } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 import { createGitCloneRunner } from './clone';
 
 const VALUES = 'image: none\nreplicas: 1\n';

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { Parts, runStep, setValue } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 
 const VALUES = 'image: none\nreplicas: 1\n';
 

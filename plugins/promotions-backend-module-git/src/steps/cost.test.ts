@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import { Parts, openOutbound, runStep, setValue } from '../__testUtils__/Flow';
 import { GitCalls } from '../__testUtils__/GitCalls';
-import { Remote } from '../__testUtils__/Remote';
 import { sizeOf } from '../git/size';
 
 const VALUES = 'image: none\nreplicas: 1\n';

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
+import { Remote } from '@promotions/testkit/git';
 import type { FlowRequest } from '../__testUtils__/flowProcess';
-import { Remote } from '../__testUtils__/Remote';
 import { Outcome, Workers } from '../__testUtils__/Workers';
 
 const VALUES = 'image: none\nreplicas: 1\n';

@@ -1,6 +1,7 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { Remote } from '@promotions/testkit/git';
 import {
   openOutbound,
   Parts,
@@ -8,7 +9,6 @@ import {
   runStep,
   setValue,
 } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 
 const VALUES = 'image: none\nreplicas: 1\n';
 

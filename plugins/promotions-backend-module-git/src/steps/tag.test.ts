@@ -1,5 +1,5 @@
+import { Remote } from '@promotions/testkit/git';
 import { runStep, openOutbound } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 
 describe('git-tag', () => {
   let remote: Remote;

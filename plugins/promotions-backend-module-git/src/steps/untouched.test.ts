@@ -8,8 +8,8 @@ import {
 } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
+import { Remote } from '@promotions/testkit/git';
 import { runStep, setValue } from '../__testUtils__/Flow';
-import { Remote } from '../__testUtils__/Remote';
 
 const ATTRIBUTES = `* text=auto
 *.txt text

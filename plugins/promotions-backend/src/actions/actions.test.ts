@@ -7,17 +7,18 @@ import {
   promotionCreatePermission,
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hiddenWorld } from '../router/__testUtils__/hiddenWorld';
-import { asking, declared } from '../router/__testUtils__/stages';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
+  asking,
   BEN,
   createTestApi,
+  declared,
   DENY,
   TestApi,
-} from '../router/__testUtils__/testApi';
-import { describeSqlite } from '../store/testDatabases';
+} from '@promotions/testkit/api';
+import { hiddenWorld } from '../router/__testUtils__/hiddenWorld';
 import { registerActions } from './index';
 
 function registered({ engine, store, authorizer, auditor }: TestApi) {

@@ -2,9 +2,9 @@ import { stringifyEntityRef } from '@backstage/catalog-model';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describeSqlite } from '../store/testDatabases';
-import { brokenDocument } from '../store/testFixtures';
-import { queriesOf } from '../store/testQueries';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { brokenDocument } from '@promotions/testkit/fixtures';
+import { queriesOf } from '../store/__testUtils__/queries';
 import {
   closeAll,
   component,

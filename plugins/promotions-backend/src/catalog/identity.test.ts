@@ -1,4 +1,4 @@
-import { describeSqlite } from '../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,

@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { CommitHistory } from '@promotions/backstage-plugin-promotions-node';
-import { pipeline } from '../store/testFixtures';
-import { outboundTo } from '../support/testOutbound';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { outboundTo } from '@promotions/testkit/engine';
 import { Comparer } from './Comparer';
 
 const UNREAD = { message: 'The commits cannot be read now. Try again later.' };

@@ -7,9 +7,9 @@ import {
   CommitHistory,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { ADA, createTestApi, TestApi } from '../router/__testUtils__/testApi';
-import { describeSqlite } from '../store/testDatabases';
-import { outboundTo } from '../support/testOutbound';
+import { ADA, createTestApi, TestApi } from '@promotions/testkit/api';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { outboundTo } from '@promotions/testkit/engine';
 import { Comparer } from './Comparer';
 import { freightChanges } from './freightChanges';
 

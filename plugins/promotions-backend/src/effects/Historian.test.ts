@@ -1,14 +1,14 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { DatabaseStore } from '../store/DatabaseStore';
-import { describeSqlite } from '../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   at,
   goodDocument,
   storeWithPipeline,
   when,
-} from '../store/testFixtures';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from '../store/DatabaseStore';
 import { Historian, HistoryLimits } from './Historian';
-import { write } from '../store/testChanges';
 
 const SECOND = 1_000;
 

@@ -1,8 +1,15 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import {
+  at,
+  goodDocument,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
-import { at, goodDocument, storeWithPipeline } from '../store/testFixtures';
 import { Effects, OutboxLimits, OutboxSender } from './OutboxSender';
 
 const LIMITS: OutboxLimits = {

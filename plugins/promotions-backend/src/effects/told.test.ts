@@ -1,12 +1,7 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
-import {
-  ADA,
-  EngineWorld,
-  RITA,
-  until,
-} from '../steps/__testUtils__/EngineWorld';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, EngineWorld, RITA, until } from '@promotions/testkit/engine';
 import { Outside } from './__testUtils__/Outside';
 
 jest.setTimeout(60_000);

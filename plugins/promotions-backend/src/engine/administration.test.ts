@@ -2,17 +2,18 @@ import {
   FreezeRequest,
   PolicyRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import { goodDocument } from '../store/testFixtures';
-import { describeEachDatabase } from '../store/testDatabases';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  aFreeze,
+  aPolicy,
   EngineFixture,
   line,
   RITA,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
-import { aFreeze, aPolicy } from './__testUtils__/rules';
+} from '@promotions/testkit/engine';
 
 const HOUR = 3_600_000;
 

@@ -4,10 +4,13 @@ import {
   Gate,
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CatalogPeople } from '../catalog/people';
-import { describeEachDatabase, describeSqlite } from '../store/testDatabases';
+import {
+  describeEachDatabase,
+  describeSqlite,
+} from '@promotions/testkit/databases';
 import {
   ADA,
+  aPolicy,
   asking,
   EngineFixture,
   line,
@@ -15,8 +18,8 @@ import {
   setUp,
   stagesOf,
   UMA,
-} from './__testUtils__/engineFixture';
-import { aPolicy } from './__testUtils__/rules';
+} from '@promotions/testkit/engine';
+import { CatalogPeople } from '../catalog/people';
 import { Actor } from './callers';
 
 /** Asks for freight in dev, and lets it wait. */

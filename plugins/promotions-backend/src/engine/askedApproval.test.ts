@@ -1,5 +1,5 @@
-import { describeSqlite } from '../store/testDatabases';
-import { ADA, asking, line, RITA, setUp } from './__testUtils__/engineFixture';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, asking, line, RITA, setUp } from '@promotions/testkit/engine';
 import { askedApproval } from './askedApproval';
 
 const SAM = { ref: 'user:default/sam', kind: 'person' as const };

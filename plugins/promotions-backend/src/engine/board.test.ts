@@ -1,12 +1,19 @@
 import { FreightWithStatus } from '@promotions/backstage-plugin-promotions-common';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import {
+  freight,
+  goodDocument,
+  pipeline,
+  stage,
+  write,
+} from '@promotions/testkit/fixtures';
+import { ADA, rulesOf, setUp } from '@promotions/testkit/engine';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
-import { freight, goodDocument, pipeline, stage } from '../store/testFixtures';
-import { queriesOf } from '../store/testQueries';
-import { ADA, setUp } from './__testUtils__/engineFixture';
-import { rulesOf } from './__testUtils__/rules';
+import { queriesOf } from '../store/__testUtils__/queries';
 import { createEngine } from './createEngine';
-import { write } from '../store/testChanges';
 
 const EVERYTHING = {
   stage: () => ({

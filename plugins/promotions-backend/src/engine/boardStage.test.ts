@@ -1,13 +1,14 @@
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  aFreeze,
+  aPolicy,
   asking,
   line,
   RITA,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
-import { aFreeze, aPolicy } from './__testUtils__/rules';
+} from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
 describeEachDatabase('a stage of the board', databases => {

@@ -1,13 +1,13 @@
 import { ReportConditionRequest } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   EngineFixture,
   line,
   RITA,
   setUp,
-} from './__testUtils__/engineFixture';
-import { write } from '../store/testChanges';
+} from '@promotions/testkit/engine';
+import { write } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('a condition that is reported', databases => {
   const HEALTHY = {

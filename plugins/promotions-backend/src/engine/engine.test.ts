@@ -2,7 +2,10 @@ import {
   CreatePromotionResponse,
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase, describePostgres } from '../store/testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   ADA,
   CLUSTER,
@@ -10,7 +13,7 @@ import {
   line,
   RITA,
   setUp,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
 const ALLOWED = {

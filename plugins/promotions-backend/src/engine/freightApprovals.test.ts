@@ -2,7 +2,7 @@ import {
   Approval,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freight } from '../store/testFixtures';
+import { freight } from '@promotions/testkit/fixtures';
 import { withApprovals } from './freightApprovals';
 
 const [first, second] = [1, 2].map(

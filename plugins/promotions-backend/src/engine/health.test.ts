@@ -1,5 +1,5 @@
-import { describeEachDatabase } from '../store/testDatabases';
-import { at, storeWithPipeline, when } from '../store/testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, storeWithPipeline, when } from '@promotions/testkit/fixtures';
 import { readHealth, unaskedFor } from './health';
 
 describeEachDatabase('the health of the engine', databases => {

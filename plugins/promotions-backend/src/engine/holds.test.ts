@@ -1,5 +1,5 @@
 import { InputError, NotFoundError } from '@backstage/errors';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   asking,
@@ -8,7 +8,7 @@ import {
   setUp,
   stagesOf,
   UMA,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 
 describeEachDatabase('a hold', databases => {
   it('keeps policies out until it is lifted, and says why', async () => {

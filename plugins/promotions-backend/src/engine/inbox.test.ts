@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   asking,
@@ -7,7 +7,7 @@ import {
   RITA,
   setUp,
   UMA,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
 describeEachDatabase('the inbox', databases => {

@@ -2,9 +2,11 @@ import {
   Gate,
   OverrideRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  aFreeze,
+  aPolicy,
   asking,
   EngineFixture,
   line,
@@ -12,8 +14,7 @@ import {
   setUp,
   stagesOf,
   UMA,
-} from './__testUtils__/engineFixture';
-import { aFreeze, aPolicy } from './__testUtils__/rules';
+} from '@promotions/testkit/engine';
 
 const MINUTE = 60_000;
 const SLOW: Gate = { kind: 'wait', name: 'slow', duration: 3_600_000 };

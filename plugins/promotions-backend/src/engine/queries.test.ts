@@ -1,6 +1,9 @@
-import { describeEachDatabase, TestDatabase } from '../store/testDatabases';
-import { queriesOf } from '../store/testQueries';
-import { ADA, setUp } from './__testUtils__/engineFixture';
+import {
+  describeEachDatabase,
+  TestDatabase,
+} from '@promotions/testkit/databases';
+import { ADA, setUp } from '@promotions/testkit/engine';
+import { queriesOf } from '../store/__testUtils__/queries';
 
 /**
  * Enough for freight that is new, enters a stage, and is verified there. Up to

@@ -3,9 +3,9 @@ import {
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
 import fc from 'fast-check';
-import { describeEachDatabase } from '../store/testDatabases';
-import { goodDocument } from '../store/testFixtures';
-import { ADA, EngineFixture, line, setUp } from './__testUtils__/engineFixture';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import { ADA, EngineFixture, line, setUp } from '@promotions/testkit/engine';
 
 /** dev → staging → choice → prod, where `choice` only lets pass. */
 function withChoice(targets: string[] = []): Pipeline {

@@ -1,13 +1,13 @@
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  aPolicy,
   EngineFixture,
   line,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 import { withOutcomes } from './outcomes';
-import { aPolicy } from './__testUtils__/rules';
 
 /** Promotes to dev, whose target then reports what became of it. */
 async function release(

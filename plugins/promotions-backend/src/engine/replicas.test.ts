@@ -1,5 +1,5 @@
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
-import { describePostgres } from '../store/testDatabases';
+import { describePostgres } from '@promotions/testkit/databases';
 import {
   ADA,
   asking,
@@ -8,7 +8,7 @@ import {
   RITA,
   setUp,
   UMA,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 import { Actor } from './callers';
 import { Engine } from './createEngine';
 

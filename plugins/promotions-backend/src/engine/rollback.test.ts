@@ -1,14 +1,14 @@
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
+  aPolicy,
   asking,
   EngineFixture,
   line,
   RITA,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
-import { aPolicy } from './__testUtils__/rules';
+} from '@promotions/testkit/engine';
 
 const rollback = aPolicy('safe', { stages: ['dev'], autoRollback: true });
 

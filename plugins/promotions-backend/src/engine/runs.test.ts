@@ -5,8 +5,10 @@ import {
   StepDefinition,
   TaskDefinition,
 } from '@promotions/backstage-plugin-promotions-common';
-import { LeaseLostError } from '../store/Store';
-import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import {
   ADA,
   EngineFixture,
@@ -14,7 +16,8 @@ import {
   RITA,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
+import { LeaseLostError } from '../store/Store';
 
 const aStep = (id: string): StepDefinition => ({
   id,

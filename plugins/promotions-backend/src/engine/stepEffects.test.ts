@@ -1,7 +1,7 @@
-import { describeEachDatabase } from '../store/testDatabases';
-import { setUp } from './__testUtils__/engineFixture';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { setUp } from '@promotions/testkit/engine';
+import { write } from '@promotions/testkit/fixtures';
 import { changeFreightByStep, tellByStep } from './commands/stepEffects';
-import { write } from '../store/testChanges';
 
 describeEachDatabase('what a step tells', databases => {
   it('is written down once, however much has happened since', async () => {

@@ -4,21 +4,21 @@ import {
   normalizeStage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Outside } from '../effects/__testUtils__/Outside';
-import { notificationKind } from '../effects/notifications/kinds';
-import { until } from '../steps/__testUtils__/EngineWorld';
-import { toPromote, toRollBack } from '../fleet/bulk/proposals';
-import { toTakeOut } from '../fleet/bulk/toTakeOut';
-import { describeEachDatabase } from '../store/testDatabases';
-import { goodDocument } from '../store/testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
+  aPolicy,
   line,
   RITA,
   setUp,
   stagesOf,
-} from './__testUtils__/engineFixture';
-import { aPolicy } from './__testUtils__/rules';
+  until,
+} from '@promotions/testkit/engine';
+import { Outside } from '../effects/__testUtils__/Outside';
+import { notificationKind } from '../effects/notifications/kinds';
+import { toPromote, toRollBack } from '../fleet/bulk/proposals';
+import { toTakeOut } from '../fleet/bulk/toTakeOut';
 import { askedApproval } from './askedApproval';
 import { readSnapshot } from './changePipeline';
 

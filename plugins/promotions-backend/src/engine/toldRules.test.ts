@@ -1,12 +1,12 @@
-import { describeEachDatabase } from '../store/testDatabases';
-import { goodDocument } from '../store/testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
   EngineFixture,
   line,
   RITA,
   setUp,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 
 /** What the timeline of the pipeline was told of rules, oldest first. */
 async function toldOf(what: string, { store, id }: EngineFixture) {

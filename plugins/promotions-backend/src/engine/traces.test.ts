@@ -1,6 +1,6 @@
 import { TraceContext } from '@promotions/backstage-plugin-promotions-common';
-import { describeSqlite } from '../store/testDatabases';
-import { ADA, line, setUp } from './__testUtils__/engineFixture';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, line, setUp } from '@promotions/testkit/engine';
 
 /** Traces that can be told apart. */
 function numbered() {

@@ -1,6 +1,9 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase, describePostgres } from '../store/testDatabases';
-import { goodDocument } from '../store/testFixtures';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
   asking,
@@ -8,7 +11,7 @@ import {
   line,
   RITA,
   setUp,
-} from './__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
 
 const lock: Gate = { kind: 'lock', name: 'database', lock: 'shared-database' };
 const dependsOnCheckout: Gate = {

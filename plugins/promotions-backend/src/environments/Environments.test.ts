@@ -3,8 +3,8 @@ import {
   OwnedPlaces,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { stage } from '@promotions/testkit/fixtures';
 import { configuredEnvironments } from '../config/rules';
-import { stage } from '../store/testFixtures';
 import { Environments } from './Environments';
 
 const REPOSITORY = 'https://git.example.com/shop/deploy';

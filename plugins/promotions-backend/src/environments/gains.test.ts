@@ -13,19 +13,14 @@ import {
   gateApprovePermission,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import { ADA, ALLOW, component, createTestApi } from '@promotions/testkit/api';
 import { toStoredEntity } from '../catalog/storedEntity';
 import { readConfig } from '../config';
 import { createOutbounds } from '../outbound';
 import { resolvingTo } from '../outbound/__testUtils__/outbounds';
 import { promotionsStageConditions } from '../permissions/rules';
-import {
-  ADA,
-  ALLOW,
-  component,
-  createTestApi,
-} from '../router/__testUtils__/testApi';
-import { goodDocument } from '../store/testFixtures';
-import { describeSqlite } from '../store/testDatabases';
 import { Environments } from './Environments';
 
 type Document = PipelineDocument['spec'];

@@ -2,7 +2,10 @@ import {
   ForgeBusyError,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { describeEachDatabase, describeSqlite } from '../store/testDatabases';
+import {
+  describeEachDatabase,
+  describeSqlite,
+} from '@promotions/testkit/databases';
 import { reporting, REPOSITORY } from './__testUtils__/reporting';
 
 jest.setTimeout(60_000);

@@ -3,9 +3,9 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
 import { HumanDuration } from '@backstage/types';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from '../steps/__testUtils__/EngineWorld';
+import { until } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase } from '../store/testDatabases';
 import { SharedJobs } from './SharedJobs';
 
 jest.setTimeout(60_000);

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { TestServer } from '../support/testServer';
+import { TestServer } from '@promotions/testkit/net';
 import { entity, outbounds } from './__testUtils__/outbounds';
 
 function outboundTo({ host }: TestServer) {

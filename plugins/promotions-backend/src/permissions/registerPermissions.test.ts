@@ -7,10 +7,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import express from 'express';
 import request from 'supertest';
-import { component } from '../router/__testUtils__/testApi';
+import { component } from '@promotions/testkit/api';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeSqlite } from '../store/testDatabases';
-import { goodDocument } from '../store/testFixtures';
 import { registerPermissions } from './registerPermissions';
 
 describeSqlite('the permissions of the plugin', databases => {

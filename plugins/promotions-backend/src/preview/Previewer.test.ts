@@ -8,11 +8,10 @@ import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, EngineWorld, outboundTo } from '@promotions/testkit/engine';
 import { createRegistry } from '../engine/registry';
 import { builtInSteps } from '../steps';
-import { ADA, EngineWorld } from '../steps/__testUtils__/EngineWorld';
-import { describeSqlite } from '../store/testDatabases';
-import { outboundTo } from '../support/testOutbound';
 import { Previewer } from './Previewer';
 
 const directory = createMockDirectory();

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import { A_WHILE, QueueBench, sleep, until } from './__testUtils__/queueBench';
 
 const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });

@@ -13,8 +13,7 @@ import {
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import request from 'supertest';
-import { describeSqlite } from '../store/testDatabases';
-import { where } from './__testUtils__/hiddenWorld';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
@@ -23,7 +22,8 @@ import {
   createTestApi,
   DENY,
   Policy,
-} from './__testUtils__/testApi';
+} from '@promotions/testkit/api';
+import { where } from './__testUtils__/hiddenWorld';
 
 const inStages = (...names: string[]) =>
   where(RESOURCE_TYPE_PROMOTIONS_STAGE, 'HAS_STAGE', { names });

@@ -1,7 +1,7 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, automatic, createTestApi } from '@promotions/testkit/api';
 import { expectAnswer } from './__testUtils__/expectAnswer';
-import { ADA, automatic, createTestApi } from './__testUtils__/testApi';
 
 const freeze = {
   name: 'holidays',

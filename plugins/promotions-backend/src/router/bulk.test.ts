@@ -1,14 +1,14 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
-import { asking } from '../engine/__testUtils__/engineFixture';
+import { asking } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { brokenDocument, pendingEvent } from '@promotions/testkit/fixtures';
+import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { isPostgres, rowsOf } from '../store/dialect';
-import { describeEachDatabase } from '../store/testDatabases';
-import { brokenDocument, pendingEvent } from '../store/testFixtures';
-import { downTo } from '../store/testMigrations';
+import { downTo } from '../store/__testUtils__/migrations';
 import { termsFound } from '../store/versions/VersionStore';
 import { bulkWorld } from './__testUtils__/bulkWorld';
-import { ALLOW, BEN, component, DENY } from './__testUtils__/testApi';
 
 describeEachDatabase('many pipelines at once', databases => {
   const setUp = async (gates?: Gate[]) =>

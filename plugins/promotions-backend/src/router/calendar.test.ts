@@ -1,10 +1,9 @@
 import { Calendar, Gate } from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { asking, automatic, BEN } from '@promotions/testkit/api';
 import { keepPastFreeze } from '../store/calendar/pastFreezes';
-import { describeEachDatabase } from '../store/testDatabases';
-import { queriesOf } from '../store/testQueries';
+import { queriesOf } from '../store/__testUtils__/queries';
 import { calendarWorld } from './__testUtils__/calendarWorld';
-import { asking } from './__testUtils__/stages';
-import { automatic, BEN } from './__testUtils__/testApi';
 
 const HOUR = 3_600_000;
 const iso = (time: string) => new Date(`2026-${time}Z`).toISOString();

@@ -5,10 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { createServer, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
-import { describeSqlite } from '../store/testDatabases';
-import { pipeline } from '../store/testFixtures';
-import { declared } from './__testUtils__/stages';
-import { ADA, createTestApi, DENY } from './__testUtils__/testApi';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { ADA, createTestApi, declared, DENY } from '@promotions/testkit/api';
 
 describeSqlite('the client and the REST API', databases => {
   let server: Server | undefined;

@@ -1,5 +1,5 @@
-import { describeEachDatabase } from '../store/testDatabases';
-import { ADA, createTestApi } from './__testUtils__/testApi';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, createTestApi } from '@promotions/testkit/api';
 
 describeEachDatabase('environments by API', databases => {
   it('are made, changed and deleted, and stages belong to them at once', async () => {

@@ -3,10 +3,10 @@ import {
   FreezePreview,
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { BEN } from '@promotions/testkit/api';
 import { calendarWorld } from './__testUtils__/calendarWorld';
 import { expectAnswer } from './__testUtils__/expectAnswer';
-import { BEN } from './__testUtils__/testApi';
 
 const PREVIEW = '/fleet/freeze-preview';
 

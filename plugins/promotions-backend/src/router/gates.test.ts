@@ -1,8 +1,13 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  ADA,
+  asking,
+  BEN,
+  createTestApi,
+  declared,
+} from '@promotions/testkit/api';
 import { expectAnswer } from './__testUtils__/expectAnswer';
-import { asking, declared } from './__testUtils__/stages';
-import { ADA, BEN, createTestApi } from './__testUtils__/testApi';
 
 const HOUR = 3_600_000;
 

@@ -5,18 +5,19 @@ import {
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
-import { where } from './__testUtils__/hiddenWorld';
-import { asking, declared } from './__testUtils__/stages';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { write } from '@promotions/testkit/fixtures';
 import {
   ADA,
   ALLOW,
+  asking,
   BEN,
   component,
   createTestApi,
+  declared,
   DENY,
-} from './__testUtils__/testApi';
-import { write } from '../store/testChanges';
+} from '@promotions/testkit/api';
+import { where } from './__testUtils__/hiddenWorld';
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];
 const TEAM = 'group:default/team-a';

@@ -2,9 +2,9 @@ import {
   Operation,
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeSqlite } from '../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, BEN } from '@promotions/testkit/api';
 import { HiddenWorld, hiddenWorld, VISIBLE } from './__testUtils__/hiddenWorld';
-import { ADA, BEN } from './__testUtils__/testApi';
 
 /** One call of an operation. */
 interface Asked {

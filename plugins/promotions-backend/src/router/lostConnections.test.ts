@@ -1,5 +1,5 @@
-import { describeSqlite } from '../store/testDatabases';
-import { ADA, ALLOW, createTestApi } from './__testUtils__/testApi';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, ALLOW, createTestApi } from '@promotions/testkit/api';
 
 const ADDRESS = 'http://localhost:7007/api/permission/authorize';
 

@@ -11,12 +11,12 @@ import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import request from 'supertest';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
+import { component } from '@promotions/testkit/api';
 import { toStoredEntity } from '../catalog/storedEntity';
 import { promotionsPlugin } from '../plugin';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeSqlite } from '../store/testDatabases';
-import { goodDocument, pipeline } from '../store/testFixtures';
-import { component } from './__testUtils__/testApi';
 
 /** Tokens as the manual has them, with what each may do. */
 const MACHINES = {

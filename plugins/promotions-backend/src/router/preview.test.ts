@@ -4,16 +4,17 @@ import {
   promotionCreatePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeSqlite } from '../store/testDatabases';
-import { asking, declared } from './__testUtils__/stages';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
+  asking,
   BEN,
   component,
   createTestApi,
+  declared,
   DENY,
-} from './__testUtils__/testApi';
+} from '@promotions/testkit/api';
 
 describeSqlite('an approver who may not promote', databases => {
   /** One version waits for anybody in prod, and for somebody else in vault. */

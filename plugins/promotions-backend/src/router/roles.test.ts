@@ -14,21 +14,22 @@ import {
   StagePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { describeSqlite } from '@promotions/testkit/databases';
+import {
+  ADA,
+  ALLOW,
+  asking,
+  BEN,
+  component,
+  createTestApi,
+  declared,
+  DENY,
+  Policy,
+} from '@promotions/testkit/api';
 import {
   createPromotionsStageConditionalDecision,
   promotionsStageConditions,
 } from '../permissions';
-import { describeSqlite } from '../store/testDatabases';
-import { asking, declared } from './__testUtils__/stages';
-import {
-  ADA,
-  ALLOW,
-  BEN,
-  component,
-  createTestApi,
-  DENY,
-  Policy,
-} from './__testUtils__/testApi';
 
 const RITA = 'user:default/rita';
 const ROOT = 'user:default/root';

@@ -4,10 +4,10 @@ import {
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
 import request from 'supertest';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, automatic, createTestApi } from '@promotions/testkit/api';
 import { upsertSteps } from '../store/steps';
-import { describeEachDatabase } from '../store/testDatabases';
 import { expectAnswer } from './__testUtils__/expectAnswer';
-import { ADA, automatic, createTestApi } from './__testUtils__/testApi';
 
 const artifact = { kind: 'generic', name: 'app', version: '1.0.0' };
 

@@ -9,17 +9,17 @@ import {
   promotionCreatePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { WorkRef } from '../store/Store';
-import { describeSqlite, TestDatabases } from '../store/testDatabases';
-import { declared } from './__testUtils__/stages';
+import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
   BEN,
   createTestApi,
+  declared,
   DENY,
   Policy,
-} from './__testUtils__/testApi';
+} from '@promotions/testkit/api';
+import { WorkRef } from '../store/Store';
 
 const [step] = declared('any', []).promotion.steps;
 

@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { SignalPayload } from '@backstage/plugin-signals-node';
 import { signalsChannel } from '@promotions/backstage-plugin-promotions-common';
+import { describeSqlite } from '@promotions/testkit/databases';
 import { readConfig } from '../config';
 import { createOutboxSender } from '../effects/createOutboxSender';
-import { describeSqlite } from '../store/testDatabases';
 import { hiddenWorld } from './__testUtils__/hiddenWorld';
 
 describeSqlite('signals of what somebody may not see', databases => {

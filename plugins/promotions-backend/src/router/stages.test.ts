@@ -1,7 +1,7 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, createTestApi } from '@promotions/testkit/api';
 import { expectAnswer } from './__testUtils__/expectAnswer';
-import { ADA, createTestApi } from './__testUtils__/testApi';
 
 describeEachDatabase('one stage, over the REST API', databases => {
   async function setUp() {

@@ -4,17 +4,17 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../store/testDatabases';
-import { where } from './__testUtils__/hiddenWorld';
-import { declared } from './__testUtils__/stages';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   ALLOW,
   BEN,
   component,
   createTestApi,
+  declared,
   DENY,
-} from './__testUtils__/testApi';
+} from '@promotions/testkit/api';
+import { where } from './__testUtils__/hiddenWorld';
 
 describeEachDatabase('what steps ask people', databases => {
   /** A promotion of Ada's into dev whose step waits, as its worker has left it. */

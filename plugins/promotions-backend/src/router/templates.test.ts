@@ -1,7 +1,7 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
 import { component } from '../catalog/__testUtils__/catalogFixture';
-import { describeEachDatabase } from '../store/testDatabases';
 import { service, user } from '../templates/__testUtils__/service';
-import { ADA, ALLOW, createTestApi, DENY } from './__testUtils__/testApi';
 
 describeEachDatabase('the calls about templates', databases => {
   async function setUp() {

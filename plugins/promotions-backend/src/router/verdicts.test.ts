@@ -1,6 +1,6 @@
 import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
-import { describeSqlite } from '../store/testDatabases';
-import { TestServer } from '../support/testServer';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
 import { situations } from './__testUtils__/situations';
 import { inSituation } from './__testUtils__/situationWorld';
 

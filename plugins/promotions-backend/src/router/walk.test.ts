@@ -5,10 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { createServer, request as httpRequest, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
-import { describeEachDatabase } from '../store/testDatabases';
-import { run, task } from '../store/testFixtures';
-import { ADA, createTestApi, DENY, TestApi } from './__testUtils__/testApi';
-import { write } from '../store/testChanges';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { run, task, write } from '@promotions/testkit/fixtures';
+import { ADA, createTestApi, DENY, TestApi } from '@promotions/testkit/api';
 
 /** As the document has it: the walk is over what is published. */
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';

@@ -3,10 +3,16 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeSqlite } from '../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
+import {
+  ADA,
+  ALLOW,
+  asking,
+  BEN,
+  createTestApi,
+  declared,
+} from '@promotions/testkit/api';
 import { where } from './__testUtils__/hiddenWorld';
-import { asking, declared } from './__testUtils__/stages';
-import { ADA, ALLOW, BEN, createTestApi } from './__testUtils__/testApi';
 
 /** Names of hidden stages that are words of sentences as well. */
 const WORDS =

@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { DefaultEventsService } from '@backstage/plugin-events-node';
-import { describeSqlite } from '../store/testDatabases';
-import { createTestApi } from '../router/__testUtils__/testApi';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { createTestApi } from '@promotions/testkit/api';
 import { ALERT, kustomization } from './__testUtils__/bodies';
 import { listenForDeployments } from './DeploymentTopics';
 

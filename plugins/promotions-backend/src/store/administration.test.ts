@@ -1,9 +1,17 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import {
+  aFreeze,
+  aPolicy,
+  at,
+  storeWithPipeline,
+  when,
+} from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
-import { describeEachDatabase, describePostgres } from './testDatabases';
-import { at, storeWithPipeline, when } from './testFixtures';
-import { aFreeze, aPolicy } from './testGateFixtures';
 
 const NOW = when(0);
 

@@ -1,16 +1,22 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import { DatabaseStore } from './DatabaseStore';
-import { RevisionConflictError, Store } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
 import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import {
+  aCheck,
+  anApproval,
+  anOverride,
   at,
   freight,
   goodDocument,
+  Happened,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { aCheck, anApproval, anOverride } from './testGateFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { RevisionConflictError, Store } from './Store';
 
 const ADA = 'user:default/ada';
 const BOB = 'user:default/bob';

@@ -1,6 +1,10 @@
-import { describeEachDatabase } from './testDatabases';
-import { at, storeWithPipeline, when } from './testFixtures';
-import { write } from './testChanges';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  at,
+  storeWithPipeline,
+  when,
+  write,
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('what is known of controllers', databases => {
   it('is news once, whoever says it, and again when it is something else', async () => {

@@ -1,6 +1,8 @@
 import { InputError } from '@backstage/errors';
-import { RevisionConflictError } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   at,
   condition,
@@ -8,8 +10,9 @@ import {
   promotion,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { RevisionConflictError } from './Store';
 
 describeEachDatabase('changes', databases => {
   it('raise the revision, and wake the pipeline when they say so', async () => {

@@ -1,16 +1,16 @@
-import { DatabaseStore } from './DatabaseStore';
-import { RevisionConflictError } from './Store';
-import { describePostgres } from './testDatabases';
+import { describePostgres } from '@promotions/testkit/databases';
 import {
   freight,
   goodDocument,
+  pendingEvent,
   pipeline,
   promotion,
   storeWithPipeline,
   when,
-  pendingEvent,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { RevisionConflictError } from './Store';
 
 const REPLICAS = 4;
 const AT_ONCE = 20;

@@ -1,7 +1,12 @@
 import { InputError } from '@backstage/errors';
 import { ConditionTransition } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
-import { at, condition, freight, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  at,
+  condition,
+  freight,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('conditions that expire', databases => {
   it('say when, until they are reported without', async () => {

@@ -1,6 +1,5 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
-import { saveOnlyDocuments } from './documentsTogether';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   condition,
@@ -12,7 +11,8 @@ import {
   stage,
   storeWithPipeline,
   when,
-} from './testFixtures';
+} from '@promotions/testkit/fixtures';
+import { saveOnlyDocuments } from './documentsTogether';
 
 const HOUR = 3600;
 

@@ -1,8 +1,8 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import knexFactory from 'knex';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { storeWithPipeline, when } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
-import { describeSqlite } from './testDatabases';
-import { storeWithPipeline, when } from './testFixtures';
 
 describeSqlite('the store', databases => {
   it('lets requests and timers in between its work, however much there is', async () => {

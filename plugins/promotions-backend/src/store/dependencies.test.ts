@@ -2,7 +2,7 @@ import {
   DependencyGate,
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   freight,
@@ -12,8 +12,8 @@ import {
   stage,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
 
 const API = 'api:default/accounts';
 const gate = (options: Partial<DependencyGate> = {}): DependencyGate => ({

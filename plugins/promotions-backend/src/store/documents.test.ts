@@ -1,5 +1,4 @@
-import { describeEachDatabase } from './testDatabases';
-import { DatabaseStore } from './DatabaseStore';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   brokenDocument,
@@ -9,8 +8,9 @@ import {
   REF,
   stage,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
 
 describeEachDatabase('documents', databases => {
   async function emptyStore() {

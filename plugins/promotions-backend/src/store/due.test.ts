@@ -1,17 +1,21 @@
-import { DatabaseStore } from './DatabaseStore';
-import { LeaseLostError, WakeRef } from './Store';
-import { describeEachDatabase, TestDatabases } from './testDatabases';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import {
   at,
   freight,
   goodDocument,
+  Happened,
   pipeline,
   promotion,
   step,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { LeaseLostError, WakeRef } from './Store';
 
 async function setUp(databases: TestDatabases) {
   const { database, id, revision } = await storeWithPipeline(databases);

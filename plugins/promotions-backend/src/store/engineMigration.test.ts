@@ -1,10 +1,17 @@
 import { Knex } from 'knex';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  at,
+  freight,
+  run,
+  step,
+  task,
+  when,
+  write,
+} from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
 import { migrationsDirectory } from './migrate';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, run, step, task, when } from './testFixtures';
-import { downTo, insertRows, rowsOf, tables } from './testMigrations';
-import { write } from './testChanges';
+import { downTo, insertRows, rowsOf, tables } from './__testUtils__/migrations';
 
 const config = { directory: migrationsDirectory() };
 const ENGINE = '20261121180000_engine.js';

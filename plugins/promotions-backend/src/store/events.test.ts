@@ -1,5 +1,8 @@
 import { EVENTS_IN_SNAPSHOT } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase, describePostgres } from './testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   freight,
   goodDocument,
@@ -7,8 +10,8 @@ import {
   pipeline,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('deployment events', databases => {
   it('wait in the order in which they came, and make their pipeline due', async () => {

@@ -1,6 +1,6 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('freight', databases => {
   it('is read as it was made, by id and by alias', async () => {

@@ -1,6 +1,6 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 import { freightNamedBy } from './freightRevisions';
-import { describeEachDatabase } from './testDatabases';
-import { freight, storeWithPipeline } from './testFixtures';
 
 describeEachDatabase('freight that a deployment names', databases => {
   it('is found by what it may mean, the letter v, builds and short hashes included', async () => {

@@ -3,7 +3,7 @@ import {
   ConditionWatch,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   brokenDocument,
@@ -14,7 +14,7 @@ import {
   stage,
   storeWithPipeline,
   when,
-} from './testFixtures';
+} from '@promotions/testkit/fixtures';
 
 const watch = (type: string, target?: string): ConditionWatch => ({
   type,

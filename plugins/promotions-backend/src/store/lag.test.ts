@@ -1,4 +1,4 @@
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   ENTITY,
@@ -8,7 +8,7 @@ import {
   promotion,
   storeWithPipeline,
   when,
-} from './testFixtures';
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('what waits', databases => {
   it('is nothing where all was looked at and told', async () => {

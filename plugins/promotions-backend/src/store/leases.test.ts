@@ -1,5 +1,7 @@
-import { LeaseLostError, WorkRef } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   at,
   freight,
@@ -9,7 +11,8 @@ import {
   storeWithPipeline,
   task,
   when,
-} from './testFixtures';
+} from '@promotions/testkit/fixtures';
+import { LeaseLostError, WorkRef } from './Store';
 
 const LEASE_MS = 30_000;
 

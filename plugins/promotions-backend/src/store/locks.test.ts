@@ -1,17 +1,18 @@
 import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
-import { RevisionConflictError } from './Store';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   freight,
   goodDocument,
+  Happened,
   pipeline,
   promotion,
   stage,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { RevisionConflictError } from './Store';
 
 const LOCK = { kind: 'lock' as const, name: 'database', lock: 'database' };
 const OTHER = 'component:default/other';

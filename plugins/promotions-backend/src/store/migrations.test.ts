@@ -1,16 +1,23 @@
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import {
+  anApproval,
+  at,
+  freight,
+  when,
+  write,
+} from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
 import { migrationsDirectory } from './migrate';
-import { describeEachDatabase, describePostgres } from './testDatabases';
-import { at, freight, when } from './testFixtures';
-import { anApproval } from './testGateFixtures';
 import {
   downTo,
   insertRows,
   migrationNames,
   rowsOf,
   tables,
-} from './testMigrations';
-import { write } from './testChanges';
+} from './__testUtils__/migrations';
 
 const GATES = '20261121120000_gates.js';
 

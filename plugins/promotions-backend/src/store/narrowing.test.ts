@@ -1,5 +1,10 @@
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, promotion, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  at,
+  freight,
+  promotion,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
 
 const entry = (stage: string | undefined, kind: string) => ({
   at: at(0),

@@ -1,10 +1,15 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, freight, when } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
 import { migrationsDirectory } from './migrate';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, when } from './testFixtures';
-import { downTo, insertRows, migrationNames, rowsOf } from './testMigrations';
+import {
+  downTo,
+  insertRows,
+  migrationNames,
+  rowsOf,
+} from './__testUtils__/migrations';
 
 const config = { directory: migrationsDirectory() };
 /** Migrations of the release before. */

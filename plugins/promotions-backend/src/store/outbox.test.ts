@@ -1,17 +1,20 @@
-import { OutboxEntry } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   at,
   freight,
   goodDocument,
   promotion,
-  storeWithPipeline,
   StoreWithPipeline,
+  storeWithPipeline,
   when,
-} from './testFixtures';
+  write,
+} from '@promotions/testkit/fixtures';
+import { OutboxEntry } from './Store';
 import { DatabaseStore } from './DatabaseStore';
 import { writeOutbox } from './outbox';
-import { write } from './testChanges';
 
 const LEASE_MS = 60_000;
 

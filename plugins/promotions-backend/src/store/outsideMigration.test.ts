@@ -1,8 +1,8 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { freight } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
 import { migrationsDirectory } from './migrate';
-import { describeEachDatabase } from './testDatabases';
-import { freight } from './testFixtures';
-import { downTo, insertRows } from './testMigrations';
+import { downTo, insertRows } from './__testUtils__/migrations';
 
 const OUTSIDE = '20261218060000_outside.js';
 

@@ -1,17 +1,18 @@
-import { DatabaseStore } from './DatabaseStore';
-import { RevisionConflictError, Store } from './Store';
-import { describePostgres } from './testDatabases';
+import { describePostgres } from '@promotions/testkit/databases';
 import {
   at,
+  aWait,
   freight,
   goodDocument,
+  Happened,
   pipeline,
   promotion,
   stage,
   when,
-} from './testFixtures';
-import { aWait } from './testGateFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { RevisionConflictError, Store } from './Store';
 
 const REPLICAS = 3;
 const LOCK = { kind: 'lock' as const, name: 'database', lock: 'database' };

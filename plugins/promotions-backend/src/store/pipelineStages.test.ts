@@ -1,21 +1,22 @@
 import { Policy, Stage } from '@promotions/backstage-plugin-promotions-common';
-import { DatabaseStore } from './DatabaseStore';
-import { savePipelineDocument } from './documents';
 import {
   describeEachDatabase,
   describePostgres,
   describeSqlite,
   TestDatabases,
-} from './testDatabases';
+} from '@promotions/testkit/databases';
 import {
+  aFreeze,
+  aPolicy,
   brokenDocument,
   goodDocument,
   pipeline,
   stage,
   when,
-} from './testFixtures';
-import { aFreeze, aPolicy } from './testGateFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { savePipelineDocument } from './documents';
 
 const NOW = when(60);
 

@@ -1,14 +1,14 @@
 import { InputError } from '@backstage/errors';
-import { DatabaseStore } from './DatabaseStore';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   brokenDocument,
   goodDocument,
   pipeline,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
 
 describeEachDatabase('pipelines', databases => {
   async function storeOf(names: string[]) {

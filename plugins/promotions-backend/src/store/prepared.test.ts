@@ -1,5 +1,5 @@
-import { describePostgres } from './testDatabases';
-import { storeWithPipeline } from './testFixtures';
+import { describePostgres } from '@promotions/testkit/databases';
+import { storeWithPipeline } from '@promotions/testkit/fixtures';
 
 /*
  * Behind a pooler, the next transaction may get another connection of the server.

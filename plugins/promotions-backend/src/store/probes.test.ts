@@ -1,7 +1,10 @@
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from './DatabaseStore';
 import { ProbeClaim, ProbeRef } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
-import { goodDocument } from './testFixtures';
 
 const NOW = new Date('2026-11-21T12:00:00.000Z');
 const MINUTE = 60_000;

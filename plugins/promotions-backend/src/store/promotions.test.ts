@@ -1,6 +1,5 @@
 import { InputError } from '@backstage/errors';
-import { LeaseLostError, RevisionConflictError } from './Store';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   decision,
@@ -9,8 +8,9 @@ import {
   step,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { LeaseLostError, RevisionConflictError } from './Store';
 
 describeEachDatabase('promotions', databases => {
   async function withFreight() {

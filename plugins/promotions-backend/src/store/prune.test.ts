@@ -1,13 +1,14 @@
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
+  aCheck,
+  anOverride,
   at,
   freight,
   goodDocument,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { aCheck, anOverride } from './testGateFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
 
 const DAY = 24 * 3600;
 

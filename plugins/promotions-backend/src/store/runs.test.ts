@@ -1,6 +1,11 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, run, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  at,
+  freight,
+  run,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('stage runs', databases => {
   it('change until they have ended', async () => {

@@ -1,9 +1,16 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { freightNamedBy } from './freightRevisions';
-import { queriesOf } from './testQueries';
-import { describeEachDatabase, describeSqlite } from './testDatabases';
 import {
+  describeEachDatabase,
+  describeSqlite,
+} from '@promotions/testkit/databases';
+import {
+  aCheck,
+  aFreeze,
+  anApproval,
+  anOverride,
+  aPolicy,
   at,
+  aWait,
   condition,
   ENTITY,
   freight,
@@ -12,21 +19,15 @@ import {
   promotion,
   run,
   stage,
-  StoreWithPipeline,
   storeWithPipeline,
+  StoreWithPipeline,
   target,
   task,
   when,
-} from './testFixtures';
-import {
-  aCheck,
-  aFreeze,
-  anApproval,
-  anOverride,
-  aPolicy,
-  aWait,
-} from './testGateFixtures';
-import { write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { freightNamedBy } from './freightRevisions';
+import { queriesOf } from './__testUtils__/queries';
 
 /** More than that are never needed, whatever the size of the pipeline. */
 const MAX_QUERIES = 13;

@@ -1,18 +1,20 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
+  aFreeze,
+  anApproval,
+  aPolicy,
   at,
   condition,
   freight,
   promotion,
   run,
-  StoreWithPipeline,
   storeWithPipeline,
+  StoreWithPipeline,
   task,
   when,
-} from './testFixtures';
-import { aFreeze, anApproval, aPolicy } from './testGateFixtures';
-import { queriesOf } from './testQueries';
+} from '@promotions/testkit/fixtures';
+import { queriesOf } from './__testUtils__/queries';
 
 /** Of a pipeline that rests: its row. */
 const MAX_QUERIES = 1;

@@ -1,11 +1,11 @@
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   condition,
   freight,
   storeWithPipeline,
   target,
-} from './testFixtures';
+} from '@promotions/testkit/fixtures';
 
 describeEachDatabase('conditions', databases => {
   it('are kept by stage, target and type', async () => {

@@ -1,6 +1,6 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 
 const watch: ConditionWatch = {
   type: 'Synced',

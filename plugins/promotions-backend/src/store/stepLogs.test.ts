@@ -1,7 +1,7 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, storeWithPipeline } from '@promotions/testkit/fixtures';
 import { NewLogLine, WorkRef } from './Store';
 import { DEFAULT_LOG_LIMITS } from './stepLogs';
-import { describeEachDatabase } from './testDatabases';
-import { at, storeWithPipeline } from './testFixtures';
 
 const { logLines: MAX_LINES, logLineLength: MAX_LINE_LENGTH } =
   DEFAULT_LOG_LIMITS;

@@ -1,16 +1,17 @@
-import { DatabaseStore } from './DatabaseStore';
-import { LeaseLostError, RevisionConflictError, WakeRef } from './Store';
-import { describeEachDatabase } from './testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
   freight,
+  Happened,
   run,
   step,
   storeWithPipeline,
   task,
   when,
-} from './testFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from './DatabaseStore';
+import { LeaseLostError, RevisionConflictError, WakeRef } from './Store';
 
 const LEASE_MS = 20_000;
 

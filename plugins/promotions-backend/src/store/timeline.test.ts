@@ -1,7 +1,7 @@
 import { InputError } from '@backstage/errors';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 import { NewTimelineEntry } from './Store';
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, storeWithPipeline } from './testFixtures';
 
 describeEachDatabase('the timeline', databases => {
   const entry = (

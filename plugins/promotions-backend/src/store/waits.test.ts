@@ -1,19 +1,23 @@
 import { InputError } from '@backstage/errors';
 import { Wait } from '@promotions/backstage-plugin-promotions-common';
-import { RevisionConflictError } from './Store';
-import { describeEachDatabase, describePostgres } from './testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   at,
+  aWait,
   ENTITY,
   freight,
   goodDocument,
+  Happened,
   pipeline,
   promotion,
   storeWithPipeline,
   when,
-} from './testFixtures';
-import { aWait } from './testGateFixtures';
-import { Happened, write } from './testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { RevisionConflictError } from './Store';
 
 const OTHER = 'component:default/other';
 

@@ -1,5 +1,5 @@
-import { describeEachDatabase } from './testDatabases';
-import { at, freight, storeWithPipeline } from './testFixtures';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('what steps are told about', databases => {
   it('is their freight in the order of the work, then what the stage keeps of other origins', async () => {

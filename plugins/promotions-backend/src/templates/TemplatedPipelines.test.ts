@@ -1,6 +1,7 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { JsonObject } from '@backstage/types';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,
@@ -11,7 +12,6 @@ import { readConfig } from '../config';
 import { createRegistry } from '../engine/registry';
 import { createOutbounds } from '../outbound';
 import { builtInSteps } from '../steps';
-import { describeEachDatabase } from '../store/testDatabases';
 import { service, user } from './__testUtils__/service';
 
 const PIA = 'user:default/pia';

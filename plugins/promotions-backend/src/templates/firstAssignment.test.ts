@@ -1,6 +1,6 @@
+import { describeSqlite } from '@promotions/testkit/databases';
+import { pendingEvent } from '@promotions/testkit/fixtures';
 import { closeAll, setUp } from '../catalog/__testUtils__/catalogFixture';
-import { describeSqlite } from '../store/testDatabases';
-import { pendingEvent } from '../store/testFixtures';
 import { WatchedPipelines } from '../watch/WatchedPipelines';
 import { service, user } from './__testUtils__/service';
 

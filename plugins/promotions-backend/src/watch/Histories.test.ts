@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { pipeline } from '../store/testFixtures';
-import { outboundTo } from '../support/testOutbound';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { outboundTo } from '@promotions/testkit/engine';
 import { Histories } from './Histories';
 
 /** The first question is never answered. */

@@ -1,6 +1,6 @@
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { Reported } from '../store/Store';
-import { pipeline, stage } from '../store/testFixtures';
 import { SeenDeployments, withReporters } from './SeenDeployments';
 
 const watch = {

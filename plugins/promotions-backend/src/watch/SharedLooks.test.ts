@@ -6,10 +6,13 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { rulesOf } from '../engine/__testUtils__/rules';
+import { rulesOf } from '@promotions/testkit/engine';
+import {
+  describeEachDatabase,
+  TestDatabase,
+} from '@promotions/testkit/databases';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase, TestDatabase } from '../store/testDatabases';
-import { goodDocument, pipeline, stage } from '../store/testFixtures';
 import { Gathering } from './Gathering';
 import { SharedLooks } from './SharedLooks';
 import { Watcher } from './Watcher';

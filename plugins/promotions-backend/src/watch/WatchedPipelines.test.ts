@@ -1,12 +1,12 @@
-import { DatabaseStore } from '../store/DatabaseStore';
-import { describeSqlite } from '../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   freight,
   goodDocument,
   pipeline,
   stage,
   storeWithPipeline,
-} from '../store/testFixtures';
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from '../store/DatabaseStore';
 import { WatchedPipelines } from './WatchedPipelines';
 
 const NOW = new Date('2026-11-21T12:00:00.000Z');

@@ -1,13 +1,15 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { rulesOf } from '../engine/__testUtils__/rules';
+import { outboundTo, rulesOf } from '@promotions/testkit/engine';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import { httpConditionSource } from '../sources/http/http';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
-import { goodDocument, pipeline, stage } from '../store/testFixtures';
-import { queriesOf } from '../store/testQueries';
-import { outboundTo } from '../support/testOutbound';
-import { TestServer } from '../support/testServer';
+import { queriesOf } from '../store/__testUtils__/queries';
 import { SharedLooks } from './SharedLooks';
 import { Watcher } from './Watcher';
 

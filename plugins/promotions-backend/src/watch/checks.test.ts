@@ -10,14 +10,14 @@ import {
   asking,
   EngineFixture,
   line,
+  outboundTo,
   RITA,
   setUp,
-} from '../engine/__testUtils__/engineFixture';
+} from '@promotions/testkit/engine';
+import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
+import { Answer, TestServer } from '@promotions/testkit/net';
+import { REF } from '@promotions/testkit/fixtures';
 import { builtInConditionSources } from '../sources';
-import { describeSqlite, TestDatabases } from '../store/testDatabases';
-import { REF } from '../store/testFixtures';
-import { outboundTo } from '../support/testOutbound';
-import { Answer, TestServer } from '../support/testServer';
 import { askCheck } from './checks';
 import { Watcher } from './Watcher';
 

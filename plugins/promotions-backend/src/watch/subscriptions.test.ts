@@ -6,13 +6,16 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { z } from 'zod';
-import { rulesOf } from '../engine/__testUtils__/rules';
+import { rulesOf } from '@promotions/testkit/engine';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import { readOriginNotes } from '../engine/board';
 import { PipelineAccess, readSnapshot } from '../engine/changePipeline';
 import { createFreight } from '../engine/commands/createFreight';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../store/testDatabases';
-import { goodDocument, pipeline, stage } from '../store/testFixtures';
 import { discoverOnce, DiscoveryContext } from './subscriptions';
 
 const REPOSITORY = 'https://git.example.com/app';

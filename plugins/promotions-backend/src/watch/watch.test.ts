@@ -10,21 +10,21 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { rulesOf } from '../engine/__testUtils__/rules';
+import { rulesOf } from '@promotions/testkit/engine';
+import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
+import {
+  freight as aFreight,
+  goodDocument,
+  pipeline,
+  stage,
+  write,
+} from '@promotions/testkit/fixtures';
 import {
   changePipeline,
   PipelineAccess,
   readSnapshot,
 } from '../engine/changePipeline';
 import { DatabaseStore } from '../store/DatabaseStore';
-import { describeSqlite, TestDatabases } from '../store/testDatabases';
-import { write } from '../store/testChanges';
-import {
-  freight as aFreight,
-  goodDocument,
-  pipeline,
-  stage,
-} from '../store/testFixtures';
 import { askerOf } from './askSource';
 import { nextProbeIn, probeOnce } from './probes';
 import { discoverOnce } from './subscriptions';

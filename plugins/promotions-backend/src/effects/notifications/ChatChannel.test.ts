@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
+import { Answer, TestServer } from '@promotions/testkit/net';
 import { readConfig } from '../../config/readConfig';
-import { Answer, TestServer } from '../../support/testServer';
 import { ChatChannel } from './ChatChannel';
 
 const read = (url: string) =>

@@ -6,9 +6,9 @@ import emailModule from '@backstage/plugin-notifications-backend-module-email';
 import { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
+import { TestServer } from '@promotions/testkit/net';
+import { until } from '@promotions/testkit/engine';
 import { RunningBackend, startBackend } from '../../__testUtils__/startBackend';
-import { until } from '../../steps/__testUtils__/EngineWorld';
-import { TestServer } from '../../support/testServer';
 
 jest.setTimeout(120_000);
 

@@ -1,14 +1,17 @@
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
-import { DatabaseStore } from '../../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../../store/testDatabases';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import {
   ENTITY,
   goodDocument,
   pipeline,
   stage,
   when,
-} from '../../store/testFixtures';
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from '../../store/DatabaseStore';
 import { EventSender } from '../callers';
 import { EventIntake, IntakeOptions } from './EventIntake';
 

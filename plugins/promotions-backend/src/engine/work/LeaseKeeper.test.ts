@@ -1,18 +1,18 @@
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { DatabaseStore } from '../../store/DatabaseStore';
-import { LeaseLostError, Store, WorkRef } from '../../store/Store';
 import {
   describeEachDatabase,
   describeSqlite,
   TestDatabases,
-} from '../../store/testDatabases';
+} from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
 import {
   freight,
   promotion,
   storeWithPipeline,
-} from '../../store/testFixtures';
-import { fencedOutboundTo } from '../../support/testOutbound';
-import { TestServer } from '../../support/testServer';
+} from '@promotions/testkit/fixtures';
+import { fencedOutboundTo } from '@promotions/testkit/engine';
+import { DatabaseStore } from '../../store/DatabaseStore';
+import { LeaseLostError, Store, WorkRef } from '../../store/Store';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LEASE_MS } from './StepWorker';
 

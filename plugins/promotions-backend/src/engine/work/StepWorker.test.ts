@@ -10,11 +10,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
+import { rulesOf } from '@promotions/testkit/engine';
 import { DatabaseStore } from '../../store/DatabaseStore';
-import { describeEachDatabase, TestDatabases } from '../../store/testDatabases';
-import { goodDocument, pipeline, stage } from '../../store/testFixtures';
 import { runnerOf, stageWith } from './__testUtils__/work';
-import { rulesOf } from '../__testUtils__/rules';
 import { PipelineAccess } from '../changePipeline';
 import { Actor } from '../callers';
 import { createEngine } from '../createEngine';
@@ -22,7 +25,7 @@ import {
   RunningWorker,
   RunningWorkerOptions,
   wakes,
-} from './__testUtils__/RunningWorker';
+} from '@promotions/testkit/engine';
 import { StepWorkerOptions } from './StepWorker';
 import { createRegistry } from '../registry';
 

@@ -1,8 +1,8 @@
 import { FreightRequest } from '@promotions/backstage-plugin-promotions-common';
 import { moveFreight } from '@promotions/backstage-plugin-promotions-common/engine';
-import { goodDocument } from '../../store/testFixtures';
-import { describeSqlite } from '../../store/testDatabases';
-import { ADA, line, setUp } from '../__testUtils__/engineFixture';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ADA, line, setUp } from '@promotions/testkit/engine';
 import { changePipeline, readSnapshot } from '../changePipeline';
 import { readFacts } from './facts';
 import { workOf } from './work';

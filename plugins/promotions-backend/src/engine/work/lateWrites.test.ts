@@ -1,7 +1,7 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { EngineWorld } from '@promotions/testkit/engine';
 import { WorkRef } from '../../store/Store';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { EngineWorld } from '../../steps/__testUtils__/EngineWorld';
 
 jest.setTimeout(60_000);
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ADA, until } from '../../steps/__testUtils__/EngineWorld';
-import { describeEachDatabase } from '../../store/testDatabases';
+import { ADA, until } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import { WatchedPipelines } from '../../watch/WatchedPipelines';
 import { LiveStage, liveStage } from './__testUtils__/liveStage';
 import { otherSystem } from './__testUtils__/otherSystem';

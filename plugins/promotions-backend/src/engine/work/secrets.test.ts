@@ -6,23 +6,23 @@ import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readConfig } from '../../config';
-import { createOutbounds } from '../../outbound';
-import { httpRunner } from '../../steps/http/http';
-import { DatabaseStore } from '../../store/DatabaseStore';
 import {
   describeEachDatabase,
   TestDatabase,
   TestDatabases,
-} from '../../store/testDatabases';
-import { goodDocument, pipeline, stage } from '../../store/testFixtures';
-import { tables } from '../../store/testMigrations';
-import { TestServer } from '../../support/testServer';
+} from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
+import { rulesOf } from '@promotions/testkit/engine';
+import { readConfig } from '../../config';
+import { createOutbounds } from '../../outbound';
+import { httpRunner } from '../../steps/http/http';
+import { DatabaseStore } from '../../store/DatabaseStore';
+import { tables } from '../../store/__testUtils__/migrations';
 import { runnerOf, stageWith, StepSpec } from './__testUtils__/work';
-import { rulesOf } from '../__testUtils__/rules';
 import { Actor } from '../callers';
 import { createEngine } from '../createEngine';
-import { RunningWorker, wakes } from './__testUtils__/RunningWorker';
+import { RunningWorker, wakes } from '@promotions/testkit/engine';
 import { createRegistry } from '../registry';
 
 const SECRET = 's3cr+t/"wörd"';

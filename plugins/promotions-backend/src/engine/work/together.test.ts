@@ -1,8 +1,8 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { ADA, EngineWorld, until } from '../../steps/__testUtils__/EngineWorld';
-import { describeEachDatabase } from '../../store/testDatabases';
+import { ADA, EngineWorld, until } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 
 jest.setTimeout(60_000);
 

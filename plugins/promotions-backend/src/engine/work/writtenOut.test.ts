@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { EngineWorld } from '../../steps/__testUtils__/EngineWorld';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { EngineWorld } from '@promotions/testkit/engine';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '../../store/testDatabases';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   DAY,
   deliveryWorld,

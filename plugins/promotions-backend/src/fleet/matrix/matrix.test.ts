@@ -2,19 +2,18 @@ import {
   pipelineReadPermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { ADA, ALLOW, asking, declared } from '@promotions/testkit/api';
 import {
   createPromotionsPipelineConditionalDecision,
   createPromotionsStageConditionalDecision,
   promotionsPipelineConditions,
   promotionsStageConditions,
 } from '../../permissions/rules';
-import { asking, declared } from '../../router/__testUtils__/stages';
-import { ADA, ALLOW } from '../../router/__testUtils__/testApi';
 import { FEW } from '../../store/fleet/FleetStore';
 import { toCursor } from '../../store/paging';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { pipeline } from '../../store/testFixtures';
-import { queriesOf } from '../../store/testQueries';
+import { queriesOf } from '../../store/__testUtils__/queries';
 import { ada, matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 
 const [A, B] = ['group:default/a', 'group:default/b'];

@@ -3,24 +3,24 @@ import {
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
-import { NO_ENVIRONMENTS } from '../../environments/Environments';
-import { declared } from '../../router/__testUtils__/stages';
-import { Random } from '../../steps/__testUtils__/random';
-import { ProjectionStore } from '../../store/fleet/ProjectionStore';
-import { migrate } from '../../store/migrate';
 import {
   describeEachDatabase,
   describePostgres,
   TestDatabase,
-} from '../../store/testDatabases';
+} from '@promotions/testkit/databases';
 import {
   brokenDocument,
   ENTITY,
   goodDocument,
   pendingEvent,
   pipeline,
-} from '../../store/testFixtures';
-import { downTo } from '../../store/testMigrations';
+} from '@promotions/testkit/fixtures';
+import { declared } from '@promotions/testkit/api';
+import { NO_ENVIRONMENTS } from '../../environments/Environments';
+import { Random } from '../../steps/__testUtils__/random';
+import { ProjectionStore } from '../../store/fleet/ProjectionStore';
+import { migrate } from '../../store/migrate';
+import { downTo } from '../../store/__testUtils__/migrations';
 import { project } from '../scope/project';
 import { matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 

@@ -6,11 +6,11 @@ import {
   ForgeDeployment,
   ForgeDeployments,
 } from '@promotions/backstage-plugin-promotions-node';
+import { TestDatabases } from '@promotions/testkit/databases';
+import { ADA, setUp } from '@promotions/testkit/engine';
 import { readConfig } from '../../config';
-import { ADA, setUp } from '../../engine/__testUtils__/engineFixture';
 import { createOutbounds } from '../../outbound';
 import { ReportStore } from '../../store/forges/ReportStore';
-import { TestDatabases } from '../../store/testDatabases';
 import { DeploymentReporter } from '../DeploymentReporter';
 
 export const REPOSITORY = 'https://forge.test/acme/app';

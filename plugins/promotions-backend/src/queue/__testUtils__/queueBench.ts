@@ -1,8 +1,8 @@
 /* Queues for tests, over work whose truth lies in a table; development only. */
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
+import { TestDatabase } from '@promotions/testkit/databases';
 import { WakeRef } from '../../store/Store';
-import { TestDatabase } from '../../store/testDatabases';
 import { createQueue } from '../createQueue';
 import { DueWork, WorkHandlers, WorkQueue } from '../WorkQueue';
 

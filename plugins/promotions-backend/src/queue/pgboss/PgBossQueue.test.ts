@@ -1,4 +1,4 @@
-import { describePostgres, TestDatabase } from '../../store/testDatabases';
+import { describePostgres, TestDatabase } from '@promotions/testkit/databases';
 import { A_WHILE, QueueBench, sleep, until } from '../__testUtils__/queueBench';
 import { createQueue } from '../createQueue';
 import { QUEUES } from './boss';

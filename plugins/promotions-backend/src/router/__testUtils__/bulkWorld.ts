@@ -3,9 +3,14 @@ import {
   Gate,
   VersionHit,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TestDatabase } from '../../store/testDatabases';
-import { goodDocument } from '../../store/testFixtures';
-import { ADA, component, createTestApi, withSteps } from './testApi';
+import { TestDatabase } from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import {
+  ADA,
+  component,
+  createTestApi,
+  withSteps,
+} from '@promotions/testkit/api';
 
 /** The API, with short ways to ship an image, to find it and to plan. */
 export async function bulkWorld(database: TestDatabase, gates: Gate[] = []) {

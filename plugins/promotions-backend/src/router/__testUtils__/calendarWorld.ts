@@ -6,10 +6,16 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TestDatabase } from '../../store/testDatabases';
+import { TestDatabase } from '@promotions/testkit/databases';
+import {
+  ADA,
+  ALLOW,
+  BEN,
+  component,
+  createTestApi,
+  declared,
+} from '@promotions/testkit/api';
 import { expectAnswer } from './expectAnswer';
-import { declared } from './stages';
-import { ADA, ALLOW, BEN, component, createTestApi } from './testApi';
 
 const entities = {
   cart: component('cart', 'group:default/web'),

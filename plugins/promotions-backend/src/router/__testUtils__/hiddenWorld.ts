@@ -12,21 +12,22 @@ import {
   stageReadPermission,
   TaskDefinition,
 } from '@promotions/backstage-plugin-promotions-common';
-import { WorkRef } from '../../store/Store';
-import { TestDatabase } from '../../store/testDatabases';
-import { brokenDocument, goodDocument } from '../../store/testFixtures';
-import { toStoredEntity } from '../../catalog/storedEntity';
+import { TestDatabase } from '@promotions/testkit/databases';
+import { brokenDocument, goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
   ALLOW,
+  asking,
   automatic,
   BEN,
   component,
   createTestApi,
+  declared,
   DENY,
   Policy,
-} from './testApi';
-import { asking, declared } from './stages';
+} from '@promotions/testkit/api';
+import { WorkRef } from '../../store/Store';
+import { toStoredEntity } from '../../catalog/storedEntity';
 
 /** As a permission policy answers by a rule. */
 export function where(

@@ -2,13 +2,18 @@ import { actionsRegistryServiceMock } from '@backstage/backend-test-utils/alpha'
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
 import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { TestDatabase } from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
+import {
+  ADA,
+  automatic,
+  component,
+  createTestApi,
+  declared,
+} from '@promotions/testkit/api';
 import { registerActions } from '../../actions';
 import { Actor } from '../../engine/callers';
-import { TestDatabase } from '../../store/testDatabases';
-import { TestServer } from '../../support/testServer';
 import type { Situation } from './situations';
-import { declared } from './stages';
-import { ADA, automatic, component, createTestApi } from './testApi';
 
 const HOUR = 3_600_000;
 

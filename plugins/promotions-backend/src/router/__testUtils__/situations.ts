@@ -5,8 +5,7 @@ import {
   Stage,
   Verdict,
 } from '@promotions/backstage-plugin-promotions-common';
-import { automatic, BEN } from './testApi';
-import { asking } from './stages';
+import { asking, automatic, BEN } from '@promotions/testkit/api';
 import { SituationWorld } from './situationWorld';
 
 const MINUTE = 60_000;

@@ -2,18 +2,21 @@ import { createHmac } from 'node:crypto';
 import request from 'supertest';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import {
-  ALERT,
-  application,
-  helmRelease,
-  kustomization,
-} from '../../senders/__testUtils__/bodies';
-import { describeEachDatabase, TestDatabase } from '../../store/testDatabases';
+  describeEachDatabase,
+  TestDatabase,
+} from '@promotions/testkit/databases';
 import {
   automatic,
   createTestApi,
   TestApi,
   withSteps,
-} from '../__testUtils__/testApi';
+} from '@promotions/testkit/api';
+import {
+  ALERT,
+  application,
+  helmRelease,
+  kustomization,
+} from '../../senders/__testUtils__/bodies';
 
 const SECRET = 'a secret of the cluster';
 const TOKEN = 'a-token-of-argo-cd';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { createHmac } from 'node:crypto';
 import request from 'supertest';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { component, createTestApi } from '../__testUtils__/testApi';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { component, createTestApi } from '@promotions/testkit/api';
 
 const PATH = '/events/deployments';
 

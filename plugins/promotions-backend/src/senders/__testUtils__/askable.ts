@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { Answer, Asked, TestServer } from '@promotions/testkit/net';
+import { createTestApi, withSteps } from '@promotions/testkit/api';
 import { AskConfig } from '../../config';
-import { createTestApi, withSteps } from '../../router/__testUtils__/testApi';
-import { Answer, Asked, TestServer } from '../../support/testServer';
 import { SenderAsker } from '../asking/SenderAsker';
 import { KnownSender } from '../Sender';
 import { ALERT } from './bodies';

@@ -4,12 +4,12 @@ import { createServer } from 'node:https';
 import { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { automatic } from '../../router/__testUtils__/testApi';
+import { automatic } from '@promotions/testkit/api';
 import {
   describeEachDatabase,
   describeSqlite,
-} from '../../store/testDatabases';
-import { Answer } from '../../support/testServer';
+} from '@promotions/testkit/databases';
+import { Answer } from '@promotions/testkit/net';
 import {
   application,
   applications,

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { describeSqlite } from '../../store/testDatabases';
+import { describeSqlite } from '@promotions/testkit/databases';
 import {
   askable,
   cluster,

@@ -2,8 +2,8 @@ import { DefaultSchedulerService } from '@backstage/backend-defaults/scheduler';
 import { mockServices } from '@backstage/backend-test-utils';
 import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import { SharedJobs } from '../../jobs/SharedJobs';
-import { describeEachDatabase } from '../../store/testDatabases';
 import { askable, applications, stopServers } from '../__testUtils__/askable';
 import { SenderAsker } from './SenderAsker';
 

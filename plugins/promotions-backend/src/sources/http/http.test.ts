@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { outboundTo } from '../../support/testOutbound';
-import { Answer, TestServer } from '../../support/testServer';
+import { outboundTo } from '@promotions/testkit/engine';
+import { Answer, TestServer } from '@promotions/testkit/net';
 import { httpConditionSource } from './http';
 
 let server: TestServer;

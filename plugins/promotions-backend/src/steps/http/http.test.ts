@@ -1,6 +1,6 @@
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { outboundTo } from '../../support/testOutbound';
-import { Answer, TestServer } from '../../support/testServer';
+import { outboundTo } from '@promotions/testkit/engine';
+import { Answer, TestServer } from '@promotions/testkit/net';
 import { httpRunner } from './http';
 
 let server: TestServer;

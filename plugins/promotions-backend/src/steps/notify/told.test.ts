@@ -1,17 +1,11 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, EngineWorld, RITA, UMA, until } from '@promotions/testkit/engine';
 import { Outside } from '../../effects/__testUtils__/Outside';
 import { readSnapshot } from '../../engine/changePipeline';
 import { tellByStep } from '../../engine/commands/stepEffects';
 import { toDecide } from '../../fleet/bulk/proposals';
-import { describeEachDatabase } from '../../store/testDatabases';
-import {
-  ADA,
-  EngineWorld,
-  RITA,
-  UMA,
-  until,
-} from '../__testUtils__/EngineWorld';
 import { notifyRunner } from './notify';
 
 jest.setTimeout(60_000);

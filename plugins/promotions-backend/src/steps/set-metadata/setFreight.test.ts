@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { EngineWorld } from '../__testUtils__/EngineWorld';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { EngineWorld } from '@promotions/testkit/engine';
 
 jest.setTimeout(60_000);
 

@@ -1,13 +1,7 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '../../store/testDatabases';
-import {
-  ADA,
-  EngineWorld,
-  RITA,
-  UMA,
-  until,
-} from '../__testUtils__/EngineWorld';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { ADA, EngineWorld, RITA, UMA, until } from '@promotions/testkit/engine';
 import { waitForApprovalRunner } from './waitForApproval';
 
 const directory = createMockDirectory();

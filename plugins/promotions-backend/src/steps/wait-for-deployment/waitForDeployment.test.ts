@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { describeEachDatabase } from '../../store/testDatabases';
-import { EngineWorld, until } from '../__testUtils__/EngineWorld';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { EngineWorld, until } from '@promotions/testkit/engine';
 import { waitForDeploymentRunner } from './waitForDeployment';
 
 jest.setTimeout(60_000);

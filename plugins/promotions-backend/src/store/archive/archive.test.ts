@@ -1,11 +1,14 @@
 import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
-import { DatabaseStore } from '../DatabaseStore';
-import { describeEachDatabase, describePostgres } from '../testDatabases';
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
 import {
   at,
   condition,
   freight,
   goodDocument,
+  Happened,
   pendingEvent,
   promotion,
   run,
@@ -14,8 +17,9 @@ import {
   StoreWithPipeline,
   task,
   when,
-} from '../testFixtures';
-import { Happened, write } from '../testChanges';
+  write,
+} from '@promotions/testkit/fixtures';
+import { DatabaseStore } from '../DatabaseStore';
 
 /** Long after everything. */
 const LATE = 10_000;

@@ -1,7 +1,7 @@
-import { ADA, setUp } from '../../engine/__testUtils__/engineFixture';
+import { ADA, setUp } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import { checks } from '../tables/checks';
 import { conditions } from '../tables/conditions';
-import { describeEachDatabase } from '../testDatabases';
 import { WaitingStore } from './WaitingStore';
 
 jest.setTimeout(60_000);

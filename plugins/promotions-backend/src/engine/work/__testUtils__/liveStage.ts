@@ -7,21 +7,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { TestDatabases } from '@promotions/testkit/databases';
+import { TestServer } from '@promotions/testkit/net';
+import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
+import { ADA, fencedOutboundTo, rulesOf } from '@promotions/testkit/engine';
 import { httpConditionSource } from '../../../sources/http';
 import { httpRunner } from '../../../steps/http/http';
 import { DatabaseStore } from '../../../store/DatabaseStore';
-import { TestDatabases } from '../../../store/testDatabases';
-import { goodDocument, pipeline } from '../../../store/testFixtures';
-import { fencedOutboundTo } from '../../../support/testOutbound';
-import { TestServer } from '../../../support/testServer';
 import { WatchedPipelines } from '../../../watch/WatchedPipelines';
 import { Watcher } from '../../../watch/Watcher';
-import { ADA } from '../../__testUtils__/engineFixture';
-import { rulesOf } from '../../__testUtils__/rules';
 import { PipelineAccess } from '../../changePipeline';
 import { createEngine } from '../../createEngine';
 import { createRegistry } from '../../registry';
-import { RunningWorker, wakes } from './RunningWorker';
+import { RunningWorker, wakes } from '@promotions/testkit/engine';
 
 const { logger } = createMockStepContext({ config: {} });
 const directory = createMockDirectory();

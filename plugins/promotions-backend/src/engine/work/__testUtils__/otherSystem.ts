@@ -1,4 +1,4 @@
-import { TestServer } from '../../../support/testServer';
+import { TestServer } from '@promotions/testkit/net';
 
 interface OtherSystem {
   server: TestServer;

@@ -4,18 +4,11 @@ import {
   Deployment,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
+import { TestDatabase } from '@promotions/testkit/databases';
+import { component, createTestApi } from '@promotions/testkit/api';
+import { ADA, CLUSTER, line } from '@promotions/testkit/engine';
 import { Historian } from '../../../effects/Historian';
-import {
-  ADA,
-  CLUSTER,
-  line,
-} from '../../../engine/__testUtils__/engineFixture';
-import {
-  component,
-  createTestApi,
-} from '../../../router/__testUtils__/testApi';
 import { Random } from '../../../steps/__testUtils__/random';
-import { TestDatabase } from '../../../store/testDatabases';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;

@@ -3,11 +3,7 @@ import {
   MatrixPage,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  ADA,
-  component,
-  createTestApi,
-} from '../../../router/__testUtils__/testApi';
+import { ADA, component, createTestApi } from '@promotions/testkit/api';
 
 export const ada = { ref: ADA, kind: 'person' as const };
 

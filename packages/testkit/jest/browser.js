@@ -1,0 +1,50 @@
+// @ts-check
+
+/** Node.js has these too, but jsdom's elements accept only jsdom's. */
+const REPLACED = [
+  ...['Event', 'CustomEvent', 'EventTarget', 'MessageEvent', 'DOMException'],
+  ...['navigator', 'Navigator', 'localStorage', 'sessionStorage', 'Storage'],
+];
+
+/** jsdom lacks these or has versions that `fetch` rejects. */
+const FROM_NODE = [
+  ...['fetch', 'Headers', 'Request', 'Response', 'FormData', 'Blob'],
+  ...['AbortController', 'AbortSignal', 'URL', 'URLSearchParams'],
+  ...['TextDecoder', 'TextEncoder', 'ReadableStream', 'structuredClone'],
+];
+
+/**
+ * Makes the properties of a jsdom window global.
+ *
+ * @returns {() => void} resets the page for the next test file
+ */
+function installBrowserGlobals() {
+  const { JSDOM } = require('jsdom');
+  const { window } = new JSDOM('<!DOCTYPE html>', {
+    url: 'http://localhost/',
+    pretendToBeVisual: true,
+  });
+  for (const name of FROM_NODE) {
+    window[name] = Reflect.get(globalThis, name);
+  }
+  for (const name of Object.keys(window.EventTarget.prototype)) {
+    Reflect.set(globalThis, name, window[name].bind(window));
+  }
+  for (const name of Object.getOwnPropertyNames(window)) {
+    if (REPLACED.includes(name) || !(name in globalThis || name[0] === '_')) {
+      Object.defineProperty(globalThis, name, {
+        configurable: true,
+        get: () => window[name],
+        set: value => Reflect.set(window, name, value),
+      });
+    }
+  }
+  return () => {
+    window.document.body.replaceWith(window.document.createElement('body'));
+    window.localStorage.clear();
+    window.sessionStorage.clear();
+    window.history.replaceState(null, '', '/');
+  };
+}
+
+module.exports = { installBrowserGlobals };

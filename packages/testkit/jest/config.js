@@ -1,0 +1,64 @@
+// @ts-check
+const path = require('node:path');
+
+const root = path.resolve(__dirname, '../../..');
+const BROWSER_PACKAGES = ['plugins/promotions', 'packages/demo-sign-in'];
+
+/**
+ * @param {'node' | 'browser'} platform
+ * @returns {import('@jest/types').Config.InitialProjectOptions}
+ */
+function project(platform) {
+  const swc = (/** @type {object} */ parser) =>
+    /** @type {[string, Record<string, unknown>]} */ ([
+      require.resolve('@backstage/cli/config/jestSwcTransform'),
+      {
+        // Node.js runs import() itself. Browser packages are not valid modules
+        // for Node.js, so their import() becomes require().
+        module: {
+          ignoreDynamic: platform === 'node',
+          exportInteropAnnotation: true,
+        },
+        jsc: {
+          parser,
+          target: 'es2022',
+          transform: { react: { runtime: 'automatic' } },
+        },
+      },
+    ]);
+  return {
+    displayName: platform,
+    rootDir: root,
+    roots: ['demo', 'packages', 'plugins', 'tests'],
+    modulePathIgnorePatterns: ['/dist/'],
+    runner: require.resolve('./runner'),
+    testEnvironmentOptions: { platform },
+    cacheDirectory: path.join(root, 'node_modules/.cache/promotions/jest'),
+    transformIgnorePatterns: [],
+    transform: {
+      '\\.m?js$': swc({ syntax: 'ecmascript' }),
+      '\\.ts$': swc({ syntax: 'typescript' }),
+      '\\.tsx$': swc({ syntax: 'typescript', tsx: true }),
+    },
+  };
+}
+
+/** @type {import('@jest/types').Config.InitialOptions} */
+module.exports = {
+  rootDir: root,
+  // A busy machine must not fail a test. Benchmarks measure speed.
+  testTimeout: 30_000,
+  projects: [
+    {
+      ...project('node'),
+      testMatch: ['**/*.test.ts'],
+      testPathIgnorePatterns: BROWSER_PACKAGES.map(dir => `<rootDir>/${dir}/`),
+    },
+    {
+      ...project('browser'),
+      testMatch: BROWSER_PACKAGES.map(
+        dir => `<rootDir>/${dir}/**/*.test.ts?(x)`,
+      ),
+    },
+  ],
+};

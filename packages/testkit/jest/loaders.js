@@ -1,0 +1,88 @@
+// @ts-check
+const { createScriptTransformer } = require('@jest/transform');
+const fs = require('node:fs');
+const Module = require('node:module');
+const path = require('node:path');
+
+/** Modules that may hold the state of a test. Each test file gets its own copy. */
+const PER_FILE = /\.test\.tsx?$|[\\/](__testUtils__[\\/]|setupTests\.ts$)/;
+const ES_MODULE = /^(import|export)\b(?!\()/m;
+const ASSETS = ['.css', '.svg', '.png', '.jpg', '.gif', '.woff', '.woff2'];
+
+/** @type {string[]} */
+const loading = [];
+
+/** @param {string} file */
+const isPerFile = file => PER_FILE.test(file) && !file.includes('node_modules');
+
+/**
+ * Lets `require` load TypeScript, through Jest's transform cache. For the
+ * browser platform it also loads what only a bundler can: styles, images, and
+ * ES modules whose imports Node.js cannot resolve.
+ *
+ * @param {import('@jest/types').Config.ProjectConfig} config
+ * @param {boolean} browser
+ */
+async function installLoaders(config, browser) {
+  const transformer = await createScriptTransformer(config);
+  /** @type {(module: any, file: string) => void} */
+  const transform = (module, file) => {
+    const { code } = transformer.transformSource(
+      file,
+      fs.readFileSync(file, 'utf8'),
+      {
+        instrument: false,
+        supportsDynamicImport: !browser,
+        supportsExportNamespaceFrom: false,
+        supportsStaticESM: false,
+        supportsTopLevelAwait: false,
+      },
+    );
+    module._compile(code, file, 'commonjs');
+  };
+  const loaders = require.extensions;
+  const native = loaders['.js'];
+  /** @type {(load: typeof transform) => typeof transform} */
+  const tracked = load => (module, file) => {
+    loading.push(file);
+    try {
+      load(module, file);
+    } finally {
+      loading.pop();
+    }
+  };
+  loaders['.ts'] = loaders['.tsx'] = tracked(transform);
+  loaders['.js'] = tracked((module, file) =>
+    browser && ES_MODULE.test(fs.readFileSync(file, 'utf8'))
+      ? transform(module, file)
+      : native(module, file),
+  );
+  for (const extension of browser ? ASSETS : []) {
+    loaders[extension] = (module, file) => {
+      module.exports = path.basename(file);
+    };
+  }
+  /** @type {any} */ (Module).enableCompileCache?.(
+    path.join(config.cacheDirectory, 'compiled'),
+  );
+  process.setSourceMapsEnabled(true);
+}
+
+/** Whether the caller runs at the top level of a module that later files reuse. */
+function isLoadingSharedModule() {
+  return loading.length > 0 && !isPerFile(loading[loading.length - 1]);
+}
+
+function forgetPerFileModules() {
+  for (const file of Object.keys(require.cache).filter(isPerFile)) {
+    const { parent } = /** @type {NodeModule} */ (require.cache[file]);
+    parent?.children.splice(0);
+    delete require.cache[file];
+  }
+}
+
+module.exports = {
+  forgetPerFileModules,
+  installLoaders,
+  isLoadingSharedModule,
+};

@@ -1,0 +1,99 @@
+// @ts-check
+const { Worker } = require('jest-worker');
+const { isIntegrationFile, selectedSuite } = require('./suites');
+
+/** @typedef {import('@jest/test-result').Test} Test */
+/** @typedef {import('@jest/test-result').TestResult} TestResult */
+
+/**
+ * A Jest runner whose workers load each module once, instead of once per test
+ * file. Loading Backstage takes seconds, which is more than most files take to run.
+ */
+module.exports = class SharedModulesRunner {
+  /** @param {import('@jest/types').Config.GlobalConfig} globalConfig */
+  constructor(globalConfig) {
+    this.globalConfig = globalConfig;
+  }
+
+  /**
+   * @param {Test[]} tests
+   * @param {{ isInterrupted(): boolean }} watcher
+   * @param {(test: Test) => Promise<void>} onStart
+   * @param {(test: Test, result: TestResult) => Promise<void>} onResult
+   * @param {(test: Test, error: unknown) => Promise<void>} onFailure
+   */
+  async runTests(tests, watcher, onStart, onResult, onFailure) {
+    const { globalConfig } = this;
+    const suite = selectedSuite();
+    const queue = tests.filter(test =>
+      suite === 'unit'
+        ? !isIntegrationFile(test.path)
+        : platformOf(test) === 'node' || isIntegrationFile(test.path),
+    );
+
+    // A worker has either browser globals or none, so it serves one platform.
+    const runPlatform = async (/** @type {unknown} */ platform) => {
+      const next = () => {
+        const index = queue.findIndex(test => platformOf(test) === platform);
+        return index < 0 || watcher.isInterrupted()
+          ? undefined
+          : queue.splice(index, 1)[0];
+      };
+      /** @type {ReturnType<typeof startWorker> | undefined} */
+      let worker;
+      for (let test = next(); test; test = next()) {
+        worker ??= startWorker();
+        try {
+          const { path, context } = test;
+          const result = await worker.runFile({
+            path,
+            config: context.config,
+            globalConfig,
+            suite,
+          });
+          if (result) {
+            await onStart(test);
+            await onResult(test, result);
+          }
+          if (!result?.testExecError && !result?.numFailingTests) {
+            continue;
+          }
+        } catch (error) {
+          await onStart(test);
+          await onFailure(test, error);
+        }
+        // A failed test may leave work running that would fail later files.
+        await worker.end();
+        worker = undefined;
+      }
+      await worker?.end();
+    };
+
+    const platforms = [...new Set(queue.map(platformOf))].sort();
+    await Promise.all(
+      Array.from({ length: globalConfig.maxWorkers }, async (_, slot) => {
+        // Workers start on different platforms, which spreads the real waiting.
+        for (let step = 0; step < platforms.length; step++) {
+          await runPlatform(platforms[(slot + step + 1) % platforms.length]);
+        }
+      }),
+    );
+  }
+};
+
+/** @param {Test} test */
+function platformOf(test) {
+  return test.context.config.testEnvironmentOptions.platform;
+}
+
+function startWorker() {
+  const worker = new Worker(require.resolve('./worker'), {
+    exposedMethods: ['runFile'],
+    numWorkers: 1,
+    maxRetries: 0,
+    forkOptions: { serialization: 'json' },
+  });
+  worker.getStdout().pipe(process.stdout, { end: false });
+  worker.getStderr().pipe(process.stderr, { end: false });
+  return /** @type {Worker & typeof import('./worker')} */ (worker);
+}

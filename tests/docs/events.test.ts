@@ -1,0 +1,278 @@
+import { ConfigReader } from '@backstage/config';
+import {
+  Artifact,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import request from 'supertest';
+import { parse } from 'yaml';
+import {
+  configuredSenders,
+  readConfig,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { automatic, createTestApi, withSteps } from '@promotions/testkit/api';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { ArgoCdNotifications } from './lib/argocd';
+import {
+  appliedKustomization,
+  FluxEvent,
+  forwardedByFlux,
+  kubernetesTime,
+  upgradedHelmRelease,
+} from './lib/flux';
+import { ClusterObject, isOfCluster, Notification } from './lib/kubernetes';
+import { readPage } from './lib/pages';
+import { readConfigBlock } from './lib/yaml';
+
+/** The machine may have a lot to do. */
+jest.setTimeout(60_000);
+
+const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
+const MINUTE = 60_000;
+
+const PUSHED: Artifact = {
+  kind: 'commit',
+  name: 'podinfo',
+  repository: 'https://git.example.com/apps/podinfo',
+  commit: COMMIT,
+};
+
+const values = readPage('docs/events.md')
+  .blocks.filter(({ language }) => language === 'yaml')
+  .map(({ text }) => ({ text, value: parse(text) }));
+
+const objects = values
+  .filter(({ value }) => isOfCluster(value))
+  .map(({ value }) => value as ClusterObject);
+
+/** The senders as the page configures them, first without mappings and then with. */
+const configured = values
+  .filter(({ value }) => value.promotions?.senders)
+  .map(({ text }) =>
+    configuredSenders(
+      readConfig(new ConfigReader(readConfigBlock(text))).senders,
+    ),
+  );
+
+const sendersCalled = (name: string) =>
+  configured.flatMap(senders => senders.get(name) ?? []);
+
+/** One stage as the page names it, which waits for what its target reports. */
+function oneStage(name: string, target: string): Pipeline {
+  const [first] = withSteps().stages;
+  const targets = [{ name: target, labels: {} }];
+  return { ...withSteps(), stages: [{ ...first, name, targets }] };
+}
+
+/** Whoever the page lets report, and freight that has been promoted. */
+describeSqlite('what the documentation sets up in clusters', databases => {
+  async function promoted(
+    sender: ReturnType<typeof sendersCalled>[number],
+    artifact: Artifact,
+    [stage, target] = ['prod', 'eu'],
+  ) {
+    const api = await createTestApi(await databases.create(), {
+      pipeline: oneStage(stage, target),
+      senders: { [sender.name]: sender },
+    });
+    api.state.configured.policies.push(automatic('all'));
+    await api.engine.createFreight(
+      api.id,
+      { artifacts: [artifact] },
+      { ref: 'user:default/ada', kind: 'person' },
+    );
+    await api.settle();
+    await api.finish(api.id, stage);
+    await api.settle();
+    const post = async ({ headers, body }: Notification) => {
+      const answer = await request(api.app)
+        .post('/events/deployments')
+        .set(headers)
+        .send(body);
+      await api.settle();
+      return answer.status;
+    };
+    const read = async () => (await api.store.readSnapshot(api.id))!;
+    return {
+      ...api,
+      post,
+      target: async () => (await read()).targets[0],
+      isVerified: async () => {
+        const { freight } = await read();
+        expect(freight).toHaveLength(1);
+        return Object.hasOwn(freight[0].status.verifiedIn, stage);
+      },
+      reports: async () =>
+        (await api.store.listTimeline(api.id, { limit: 100 })).items.filter(
+          ({ kind }) => kind === 'target.reported',
+        ),
+    };
+  }
+
+  /** The secret that the page has in both places. */
+  const inFlux = (sender: ReturnType<typeof sendersCalled>[number]) => ({
+    ...sender,
+    secrets: [
+      objects.find(({ stringData }) => stringData?.token)!.stringData!.token,
+    ],
+  });
+
+  it.each(sendersCalled('flux-eu').map((sender, n) => [n, sender] as const))(
+    'leads from a push to Verified with the HelmRelease of Flux (%i)',
+    async (_, sender) => {
+      const { state, post, isVerified } = await promoted(inFlux(sender), {
+        kind: 'chart',
+        repository: 'oci://ghcr.io/stefanprodan/charts',
+        name: 'podinfo',
+        version: '6.7.0',
+      });
+      const release = { name: 'podinfo-prod', namespace: 'apps' };
+      const event = upgradedHelmRelease(release, '6.7.0', state.now);
+
+      expect(await isVerified()).toBe(false);
+      expect(await post(forwardedByFlux(objects, event)!)).toBe(202);
+      expect(await isVerified()).toBe(true);
+    },
+  );
+
+  it('leads from a push to Verified with the Kustomization of Flux', async () => {
+    const [sender] = sendersCalled('flux-eu');
+    const { state, post, isVerified, target } = await promoted(
+      inFlux(sender),
+      PUSHED,
+      ['dev', 'dev'],
+    );
+    const events = appliedKustomization(
+      { name: 'podinfo-dev', namespace: 'apps' },
+      `main@sha1:${COMMIT}`,
+      state.now,
+    );
+    const statuses: number[] = [];
+    for (const event of events) {
+      expect(await isVerified()).toBe(false);
+      statuses.push(await post(forwardedByFlux(objects, event)!));
+    }
+
+    expect(statuses).toEqual([202, 202, 202]);
+    expect(await isVerified()).toBe(true);
+    expect(await target()).toMatchObject({
+      phase: 'Succeeded',
+      revision: `main@sha1:${COMMIT}`,
+      drift: false,
+    });
+  });
+
+  describe('for Argo CD', () => {
+    async function synced() {
+      const [sender] = sendersCalled('argocd-eu');
+      const api = await promoted(sender, PUSHED);
+      const controller = new ArgoCdNotifications(objects, {
+        'promotions-token': sender.secrets[0],
+      });
+      const started = kubernetesTime(api.state.now);
+      const running = {
+        sync: { status: 'OutOfSync' },
+        health: { status: 'Healthy' },
+        operationState: {
+          phase: 'Running',
+          startedAt: started,
+          operation: { sync: { revision: COMMIT }, retry: { limit: 5 } },
+          message: 'waiting for "completion"',
+        },
+      };
+      const done = (health: string, since = api.state.now) => ({
+        sync: { status: 'Synced', revision: COMMIT },
+        health: { status: health, lastTransitionTime: kubernetesTime(since) },
+        summary: { images: ['ghcr.io/stefanprodan/podinfo:6.7.0'] },
+        operationState: {
+          ...running.operationState,
+          phase: 'Succeeded',
+          message: 'successfully synced (all tasks run)',
+          finishedAt: started,
+          syncResult: { revision: COMMIT },
+        },
+      });
+      return {
+        ...api,
+        running,
+        done,
+        process: (status: object, send = api.post) =>
+          controller.process({ ...status }, api.state.now, send),
+      };
+    }
+
+    it('leads from a push to Verified', async () => {
+      const { process, running, done, pass, target, isVerified } =
+        await synced();
+      await process({ health: { status: 'Healthy' } });
+      expect(await target()).toBeUndefined();
+      await process(running);
+      expect(await target()).toMatchObject({
+        phase: 'Started',
+        revision: COMMIT,
+      });
+      pass(2000);
+      await process(done('Progressing'));
+      expect(await isVerified()).toBe(false);
+      pass(2000);
+      await process(done('Healthy'));
+      expect(await isVerified()).toBe(true);
+      expect(await target()).toMatchObject({
+        phase: 'Succeeded',
+        url: 'https://argocd.example.com/applications/argocd/podinfo-prod',
+        message: 'successfully synced (all tasks run)',
+      });
+    });
+
+    it('tells again what was not taken in, and nothing twice', async () => {
+      const { process, running, done, pass, isVerified, reports } =
+        await synced();
+      await process(running);
+      pass(2000);
+      const healthy = done('Healthy');
+      await process(healthy, async () => 503);
+      expect(await isVerified()).toBe(false);
+      pass(MINUTE);
+      await process(healthy);
+      expect(await isVerified()).toBe(true);
+      pass(MINUTE);
+      await process(healthy);
+      expect(await reports()).toHaveLength(2);
+    });
+
+    it('tells of a sync that follows another at once', async () => {
+      const { process, done, pass, reports } = await synced();
+      await process(done('Healthy'));
+      expect(await reports()).toHaveLength(1);
+      pass(5000);
+      const { operationState, ...status } = done('Healthy');
+      const finishedAt = '2026-12-01T12:00:05Z';
+      await process({
+        ...status,
+        operationState: { ...operationState, finishedAt },
+      });
+      expect(await reports()).toHaveLength(2);
+    });
+
+    it('tells of health that was lost, and that came back', async () => {
+      const { process, done, pass, target } = await synced();
+      for (const [health, phase] of [
+        ['Healthy', 'Succeeded'],
+        ['Degraded', 'Failed'],
+        ['Progressing', 'Failed'],
+        ['Healthy', 'Succeeded'],
+      ]) {
+        await process(done(health));
+        expect(await target()).toMatchObject({ phase });
+        pass(MINUTE);
+      }
+    });
+  });
+
+  it('has Alerts for what it is about, and no others', () => {
+    const event = (name: string): FluxEvent =>
+      upgradedHelmRelease({ name, namespace: 'apps' }, '1.0.0', new Date());
+
+    expect(forwardedByFlux(objects, event('podinfo-prod'))).toBeDefined();
+    expect(forwardedByFlux(objects, event('other'))).toBeUndefined();
+  });
+});

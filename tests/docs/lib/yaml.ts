@@ -1,0 +1,206 @@
+import {
+  componentEntityV1alpha1Validator,
+  KindValidator,
+} from '@backstage/catalog-model';
+import { ConfigReader } from '@backstage/config';
+import { ConfigSchema, loadConfigSchema } from '@backstage/config-loader';
+import { templateEntityV1beta3Validator } from '@backstage/plugin-scaffolder-common';
+import { JsonObject } from '@backstage/types';
+import {
+  Operation,
+  operations,
+  parsePipelineDocument,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import path from 'node:path';
+import { parse } from 'yaml';
+import {
+  checkedTemplate,
+  readConfig,
+  readTemplates,
+  Registry,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { checkClusterObject, isOfCluster } from './kubernetes';
+import { Block, ROOT } from './pages';
+
+/** What blocks of YAML are checked with. */
+export interface YamlChecks {
+  registry: Registry;
+  configSchema: ConfigSchema;
+}
+
+/** Packages whose configuration the documentation describes. */
+const CONFIGURED = [
+  'packages/backend',
+  'packages/demo-sign-in',
+  'plugins/promotions-backend',
+  'plugins/promotions-backend-module-git',
+  'plugins/promotions-backend-module-helm',
+  'plugins/promotions-backend-module-kubernetes',
+  'plugins/promotions-backend-module-oci',
+  'plugins/search-backend-module-promotions',
+];
+
+/** Of the kinds of entities that the documentation shows. */
+const entityValidators: Record<string, KindValidator | undefined> = {
+  Component: componentEntityV1alpha1Validator,
+  Template: templateEntityV1beta3Validator,
+};
+
+/** What the schema wants of every Backstage. */
+const ANY_BACKSTAGE = {
+  app: { baseUrl: 'https://backstage.example.com' },
+  backend: {
+    baseUrl: 'https://backstage.example.com',
+    listen: ':7007',
+    database: { client: 'pg', connection: '' },
+  },
+};
+
+/** Of the configuration, what has a schema; an unknown key is an error. */
+export function loadDocumentedConfigSchema(): Promise<ConfigSchema> {
+  return loadConfigSchema({
+    dependencies: [],
+    packagePaths: CONFIGURED.map(name => path.join(ROOT, name, 'package.json')),
+    noUndeclaredProperties: true,
+  });
+}
+
+/**
+ * Checks a block as what it is: a pipeline document or a part of one, an
+ * entity, or configuration.
+ *
+ * @throws Error that says what is wrong, also when it is none of them
+ */
+export async function checkYaml(block: Block, checks: YamlChecks) {
+  const value: unknown = parse(block.text);
+  const document = asDocument(block.text);
+  if (document) {
+    pipelineOf(document, checks.registry);
+  } else if (value === null) {
+    checkComment(block.text);
+  } else if (isObject(value) && value.kind === 'PipelineTemplate') {
+    checkTemplate(block.text, checks.registry);
+  } else if (isObject(value) && isOfCluster(value)) {
+    checkClusterObject(value);
+  } else if (isObject(value) && 'apiVersion' in value) {
+    const validator = entityValidators[String(value.kind)];
+    if (!(await validator?.check(value as never))) {
+      throw new Error(`This is no entity: ${block.text}`);
+    }
+  } else if (isObject(value)) {
+    checkConfig(block.text, checks.configSchema);
+    readTemplates(
+      new ConfigReader(readConfigBlock(block.text)),
+      checks.registry,
+    );
+  } else {
+    throw new Error('Nobody knows what kind of YAML this is.');
+  }
+}
+
+/** It can be published, and works for a component that gives no parameters. */
+function checkTemplate(text: string, registry: Registry) {
+  const template = checkedTemplate(text, registry);
+  const entity = { kind: 'Component', metadata: { name: 'cart' } };
+  const errors = Array.isArray(template)
+    ? template
+    : template.fillIn(entity, registry).errors;
+  if (errors) {
+    throw new Error(JSON.stringify(errors));
+  }
+}
+
+/** The pipeline document that the text is, or that it is a part of. */
+export function asDocument(text: string): string | undefined {
+  const value: unknown = parse(text);
+  if (Array.isArray(value) && value.every(item => 'uses' in item)) {
+    return withPromotion(`steps:\n${indent(text, 2)}`);
+  }
+  if (!isObject(value) || value.kind === 'Pipeline') {
+    return isObject(value) ? text : undefined;
+  }
+  if ('steps' in value) {
+    return withPromotion(text);
+  }
+  if ('origins' in value) {
+    return withStages(text);
+  }
+  return 'gates' in value ? withGates(text) : undefined;
+}
+
+/** @throws Error with all errors of the document */
+export function pipelineOf(text: string, registry: Registry): Pipeline {
+  const { pipelines, errors } = parsePipelineDocument(text, registry);
+  if (errors) {
+    throw new Error(
+      errors.map(({ line, message }) => `line ${line}: ${message}`).join('\n'),
+    );
+  }
+  return pipelines[0];
+}
+
+const HEAD = `apiVersion: promotions/v1alpha1
+kind: Pipeline
+metadata: { name: part }
+spec:`;
+
+/** A pipeline with a stage that is promoted to in this way. */
+function withPromotion(promotion: string): string {
+  return `${HEAD}
+  stages:
+    - name: dev
+      promotion:
+${indent(promotion, 8)}`;
+}
+
+/** A pipeline with these origins. */
+function withStages(origins: string): string {
+  return `${HEAD}
+${indent(origins, 2)}
+  stages: [{ name: dev }]`;
+}
+
+/** A pipeline with a stage after another one, which has these gates. */
+function withGates(gates: string): string {
+  return `${HEAD}
+  stages:
+    - name: staging
+    - name: prod
+${indent(gates, 6)}`;
+}
+
+function indent(text: string, by: number): string {
+  return text.trimEnd().replace(/^(?=.)/gm, ' '.repeat(by));
+}
+
+/** The line for editors, with the address of a schema that is served. */
+function checkComment(text: string) {
+  const [, served] =
+    /^# yaml-language-server: \$schema=https:\/\/[^/]+\/api\/promotions(\/\S+)\s*$/.exec(
+      text,
+    ) ?? [];
+  const known = Object.values<Operation>(operations).map(({ path: p }) => p);
+  if (!known.includes(served)) {
+    throw new Error('Nobody knows what this comment is for.');
+  }
+}
+
+/** With a value for what is taken from the environment. */
+export function readConfigBlock(text: string): JsonObject {
+  return parse(text.replace(/\$\{(\w+)\}/g, 'the-value-of-$1'));
+}
+
+/** @throws Error that says what is wrong */
+export function checkConfig(text: string, schema: ConfigSchema) {
+  const data = readConfigBlock(text);
+  schema.process([
+    { context: 'of any Backstage', data: ANY_BACKSTAGE },
+    { context: 'of the documentation', data },
+  ]);
+  readConfig(new ConfigReader(data));
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

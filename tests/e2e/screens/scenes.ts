@@ -1,0 +1,157 @@
+/* What has to have happened for screens to show something, in a fresh or a used demo. */
+import { Board } from '@promotions/backstage-plugin-promotions-common';
+import { makeLarge } from '../largePipeline';
+import { Demo, until } from '../Demo';
+import { accepted, MadePipeline, stageAfter } from '../MadePipeline';
+
+/** Gives paths of screens; the first that is asked for brings the scene about. */
+export function scene<T>(make: (demo: Demo) => Promise<T>) {
+  let made: Promise<T> | undefined;
+  return (path: string | ((made: T) => string)) => async (demo: Demo) => {
+    made ??= make(demo);
+    const result = await made;
+    return typeof path === 'string' ? path : path(result);
+  };
+}
+
+/** Releases a version, and waits until the stage has verified it. */
+async function releaseTo(demo: Demo, component: string, stage: string) {
+  const verifiedAfter = (id?: string) =>
+    until(
+      `${component} is verified in ${stage}`,
+      async () => {
+        const {
+          freight: [newest],
+        }: Board = await demo.board(component);
+        return newest.id !== id && newest.status.verifiedIn[stage] && newest.id;
+      },
+      120_000,
+    );
+  const before = await until(`a version of ${component}`, async () => {
+    const { freight }: Board = await demo.board(component);
+    return freight[0]?.id;
+  });
+  await demo.release(component);
+  return verifiedAfter(before);
+}
+
+/** Podinfo may go to staging; billing waits for approvals, and is frozen. */
+export const everyday = scene(async demo => {
+  const [freight] = await Promise.all([
+    releaseTo(demo, 'billing', 'staging'),
+    releaseTo(demo, 'podinfo', 'dev'),
+  ]);
+  const { id } = await demo.pipeline('billing');
+  const { promotion } = await accepted<{ promotion: { id: string } }>(
+    demo,
+    'ada',
+    `/pipelines/${id}/promotions`,
+    {
+      body: {
+        stage: 'prod',
+        freight,
+        request: true,
+        reason: 'The new invoices.',
+      },
+    },
+  );
+  await accepted(demo, 'sam', '/freezes', {
+    body: {
+      name: 'audit',
+      reason: 'The auditors are reading the books.',
+      stages: ['prod'],
+      entities: { 'metadata.name': 'billing' },
+      windows: [{ from: new Date().toISOString() }],
+    },
+  });
+  const { current } = await demo.stage('billing', 'staging');
+  return { waiting: promotion.id, succeeded: String(current[0].promotionId) };
+});
+
+/** A stage in each state of a release. All names end with `tail`. */
+async function makeEventful(demo: Demo, tail: string) {
+  const [component, dev, load, canary, prod, partners, banks] = [
+    'delivery',
+    'dev',
+    'load',
+    'canary',
+    'prod',
+    'partners',
+    'banks',
+  ].map(name => name + tail);
+  const wait = { id: 'warm-up', uses: 'wait', with: { duration: '1h' } };
+  // The cluster has smoke tests for ledger, whose pipeline runs none.
+  const smoke = {
+    id: 'smoke',
+    name: `Smoke test${tail}`,
+    uses: 'http',
+    with: {
+      url: `${demo.clusterUrl}/smoke/ledger/dev`,
+      failureExpression: 'response.body.failed',
+      successExpression: 'response.body.passed',
+      every: '1s',
+    },
+  };
+  const gates = [
+    {
+      name: `release${tail}`,
+      approval: { from: ['group:default/release-managers'] },
+    },
+  ];
+  const pipeline = await MadePipeline.create(demo, component, [
+    stageAfter([], dev),
+    stageAfter([dev], load, { promotion: { steps: [wait] } }),
+    stageAfter([dev], canary, {
+      verification: { timeout: '2h', tasks: [wait] },
+    }),
+    stageAfter([dev], prod, { verification: { tasks: [smoke] } }),
+    stageAfter([prod], partners, { gates }),
+    stageAfter([prod], banks, { gates }),
+  ]);
+  const good = await pipeline.addVersion(`1.0.0${tail}`);
+  await pipeline.ship(good, dev);
+  // Smoke tests fail while nothing runs, as in a demo that has just started.
+  await until('ledger runs in dev', async () => {
+    const { freight }: Board = await demo.board('ledger');
+    return freight.some(({ status }) => status.verifiedIn.dev);
+  });
+  await demo.setSmokeTests('ledger', 'dev', true);
+  await pipeline.ship(good, prod);
+  await demo.setSmokeTests('ledger', 'dev', false);
+  await pipeline.promote(good, partners);
+  const bad = await pipeline.addVersion(`1.1.0${tail}`);
+  await pipeline.ship(bad, dev);
+  return {
+    component,
+    prod,
+    bad,
+    running: await pipeline.promote(bad, load),
+    verifying: await pipeline.ship(bad, canary, 'Progressing'),
+    failed: await pipeline.ship(bad, prod, 'Failed'),
+  };
+}
+
+export const eventful = scene(demo => makeEventful(demo, ''));
+
+export const longNames = scene(demo =>
+  makeEventful(demo, '-southeastasiaregulatedcustomersdisasterrecovery-blue'),
+);
+
+/** Stages in a row that is wider than any window, and no version yet. */
+export const unused = scene(demo =>
+  MadePipeline.create(
+    demo,
+    'rings',
+    Array.from({ length: 9 }, (_, n) =>
+      stageAfter(n > 0 ? [`ring-${n - 1}`] : [], `ring-${n}`),
+    ),
+  ),
+);
+
+export const manyStages = scene(demo =>
+  makeLarge(demo, 'regions', { stages: 50, versions: 2 }),
+);
+
+export const manyVersions = scene(demo =>
+  makeLarge(demo, 'storefront', { stages: 50, versions: 5000 }),
+);

@@ -1,0 +1,62 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { createServer, Server } from 'node:http';
+import { AddressInfo } from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import { HttpBackend } from '@promotions/demo';
+import { blocksOf } from './manual';
+import { NewApp } from './NewApp';
+import { PackageSource } from './PackageSource';
+
+const NAME = 'promotions.git';
+
+/** What is committed of this repository, at an address from which it can be cloned. */
+export class GitSource implements PackageSource {
+  private constructor(
+    private readonly folder: string,
+    private readonly server: Server,
+    private readonly backend: HttpBackend,
+  ) {}
+
+  static async serve(repository: string): Promise<GitSource> {
+    const root = fs.mkdtempSync(path.join(os.tmpdir(), 'promotions-git-'));
+    execFileSync('git', [
+      ...['clone', '--quiet', '--bare', repository],
+      path.join(root, NAME),
+    ]);
+    const backend = new HttpBackend();
+    const server = createServer((request, response) => {
+      const { pathname, search } = new URL(request.url ?? '/', 'http://git');
+      void backend.serve(request, response, {
+        root,
+        path: pathname,
+        query: search.slice(1),
+        user: 'reader',
+        env: {},
+      });
+    });
+    server.listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    return new GitSource(root, server, backend);
+  }
+
+  async offerTo(app: NewApp): Promise<void> {
+    const { port } = this.server.address() as AddressInfo;
+    const [added] = blocksOf('docs/install.md', 'From git', 'json');
+    const { resolutions } = JSON.parse(
+      added.replace(/https:[^#"]*\.git/g, `http://127.0.0.1:${port}/${NAME}`),
+    );
+    const manifest = JSON.parse(app.read('package.json'));
+    Object.assign(manifest.resolutions, resolutions);
+    app.write('package.json', JSON.stringify(manifest, null, 2));
+  }
+
+  async stop(): Promise<void> {
+    await this.backend.stop();
+    this.server.closeAllConnections();
+    this.server.close();
+    fs.rmSync(this.folder, { recursive: true, force: true });
+  }
+}

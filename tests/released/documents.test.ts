@@ -1,0 +1,41 @@
+import { documentedRegistry } from '../docs/lib/registry';
+import {
+  checkConfig,
+  loadDocumentedConfigSchema,
+  pipelineOf,
+} from '../docs/lib/yaml';
+import { Documents } from './lib/documents';
+import { lost } from './lib/lost';
+import { readReleased, releases } from './lib/stored';
+
+jest.setTimeout(120_000);
+
+describe.each(releases())('what people wrote for %s', release => {
+  const { pipelines, configurations }: Documents = JSON.parse(
+    readReleased(release, 'documents.json'),
+  );
+
+  it('is understood as the same pipelines', async () => {
+    const registry = await documentedRegistry();
+
+    const changed = pipelines.flatMap(({ name, text, pipeline }) =>
+      lost(pipeline, toJson(pipelineOf(text, registry)), name),
+    );
+
+    expect(pipelines.length).toBeGreaterThan(0);
+    expect(changed).toEqual([]);
+  });
+
+  it('configures the backend', async () => {
+    const schema = await loadDocumentedConfigSchema();
+
+    expect(configurations.length).toBeGreaterThan(0);
+    for (const { text } of configurations) {
+      expect(() => checkConfig(text, schema)).not.toThrow();
+    }
+  });
+});
+
+function toJson(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value));
+}

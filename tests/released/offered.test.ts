@@ -1,0 +1,16 @@
+import { missing } from './lib/missing';
+import { readReleased, releases } from './lib/stored';
+import { readSurface, Surface } from './lib/surface';
+
+describe('the project', () => {
+  let now: Surface;
+  beforeAll(async () => {
+    now = await readSurface();
+  }, 120_000);
+
+  it.each(releases())('offers all that %s offered', release => {
+    const then = JSON.parse(readReleased(release, 'surface.json'));
+
+    expect(missing(then, now)).toEqual([]);
+  });
+});

@@ -1,0 +1,36 @@
+import { createTestApi } from '@promotions/testkit/api';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { lost } from './lib/lost';
+import { entitiesOf, readStored, releases, restore } from './lib/stored';
+
+jest.setTimeout(60_000);
+
+describe.each(releases())('what %s stored', release => {
+  const stored = readStored(release);
+
+  describeEachDatabase('today', databases => {
+    it('is all there, and the API says the same of it', async () => {
+      const database = await databases.create();
+      await restore(database.knex, stored);
+
+      const api = await createTestApi(database, {
+        pipeline: null,
+        entities: entitiesOf(stored),
+      });
+      api.state.now = new Date(stored.now);
+      const missing: string[] = [];
+      for (const { path, answer } of stored.said) {
+        const { status, body } = await api.call('get', path);
+        missing.push(
+          ...(status === 200
+            ? lost(answer, body)
+            : [`${status} ${JSON.stringify(body)}`]
+          ).map(what => `GET ${path} ${what}`),
+        );
+      }
+
+      expect(stored.said.length).toBeGreaterThan(0);
+      expect(missing).toEqual([]);
+    });
+  });
+});
