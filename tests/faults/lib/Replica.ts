@@ -57,7 +57,7 @@ export class Replica {
     const child = spawn(
       process.execPath,
       [
-        ...['--require', '@backstage/cli/config/nodeTransform.cjs'],
+        ...['--require', '@promotions/testkit/register'],
         path.join(__dirname, '../replica/main.ts'),
         ...['--config', config],
       ],
@@ -67,8 +67,6 @@ export class Replica {
           ...process.env,
           NODE_ENV: 'production',
           LOG_LEVEL: 'info',
-          // The second start of what has been compiled takes half the time.
-          NODE_COMPILE_CACHE: path.join(root, 'node_modules/.cache/faults'),
           FAULTS_REPLICA: name,
           FAULTS_EFFECTS_HOST: effectsHost,
           FAULTS_CLOCK_OFFSET: String(this.clockOffsetMs),

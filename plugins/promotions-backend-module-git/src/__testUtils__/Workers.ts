@@ -100,7 +100,7 @@ export class Workers {
     const worker = spawn(
       process.execPath,
       [
-        ...['--require', '@backstage/cli/config/nodeTransform.cjs'],
+        ...['--require', '@promotions/testkit/register'],
         join(__dirname, 'flowProcess.ts'),
       ],
       {
