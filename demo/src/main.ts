@@ -2,19 +2,18 @@
  * The demo beside Backstage: git server, registry, simulated cluster, and
  * releases. Ends on SIGTERM and SIGINT.
  */
+import { GitServer, Repositories } from '@promotions/testkit/git';
+import { SimulatedGithub } from '@promotions/testkit/github';
+import { forward, sendText } from '@promotions/testkit/http';
+import { startRegistry } from '@promotions/testkit/registry';
 import { join } from 'node:path';
 import { SimulatedCluster } from './cluster/SimulatedCluster';
 import { components, findComponent } from './components';
-import { GitServer } from './git-server';
-import { Repositories } from './git-server/Repositories';
-import { SimulatedGithub } from './github/SimulatedGithub';
-import { forward, startRegistry } from './registry';
 import { releaseFleet } from './releases/fleet';
 import { pushNewestImage } from './releases/image';
 import { release } from './releases/release';
 import { Releases } from './releases/Releases';
 import { seed } from './seed/seed';
-import { sendText } from './shared/http';
 import { addresses, readSettings } from './shared/settings';
 
 async function main(): Promise<void> {

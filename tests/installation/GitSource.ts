@@ -5,7 +5,7 @@ import { createServer, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
-import { HttpBackend } from '@promotions/demo';
+import { HttpBackend } from '@promotions/testkit/git';
 import { blocksOf } from './manual';
 import { NewApp } from './NewApp';
 import { PackageSource } from './PackageSource';

@@ -1,5 +1,5 @@
+import { listen, Listening, readBody } from '@promotions/testkit/http';
 import { createHmac } from 'node:crypto';
-import { listen, Listening, readBody } from '../shared/http';
 
 /** An event as it arrived, and what it was signed with. */
 export interface Received {

@@ -1,9 +1,8 @@
+import { GitServer, Repositories } from '@promotions/testkit/git';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, Receiver } from '../__testUtils__/Receiver';
-import { GitServer } from '../git-server';
-import { Repositories } from '../git-server/Repositories';
 import { seed } from '../seed/seed';
 import { commitAndPush } from '../shared/commit';
 import { SimulatedCluster } from './SimulatedCluster';

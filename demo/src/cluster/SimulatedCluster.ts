@@ -1,8 +1,13 @@
+import {
+  answerAdmin,
+  listen,
+  Listening,
+  sendJson,
+  sendText,
+} from '@promotions/testkit/http';
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { deployed, DemoTarget, findComponent } from '../components';
 import { release } from '../releases/release';
-import { answerAdmin } from '../shared/admin';
-import { listen, Listening, sendJson, sendText } from '../shared/http';
 import { EventSender } from './EventSender';
 import { GitPoller } from './GitPoller';
 import { takeAnnouncement } from './chat';

@@ -1,6 +1,6 @@
+import { readFields, sendJson } from '@promotions/testkit/http';
 import { randomUUID } from 'node:crypto';
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { readFields, sendJson } from '../shared/http';
 import { ClusterState } from './state';
 
 /** Takes in what is to be said in the simulated chat, if it answers. */

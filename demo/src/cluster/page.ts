@@ -1,3 +1,4 @@
+import { html, Html, sendPage } from '@promotions/testkit/http';
 import { ServerResponse } from 'node:http';
 import {
   deployed,
@@ -5,7 +6,6 @@ import {
   deployRepository,
   DemoTarget,
 } from '../components';
-import { html, Html, sendPage } from '../shared/html';
 import { ClusterEvent, ClusterState, Running, TargetState } from './state';
 
 const SHOWN_EVENTS = 25;

@@ -1,6 +1,6 @@
+import { writeJson } from '@promotions/testkit/files';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { writeJson } from '../shared/writeJson';
 
 const runningSchema = z.object({
   /** Commit of the source repository. */

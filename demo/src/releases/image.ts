@@ -1,6 +1,5 @@
-import { Repositories } from '../git-server/Repositories';
-import { ImageRepository } from '../registry';
-import { git } from '../shared/git';
+import { git, Repositories } from '@promotions/testkit/git';
+import { ImageRepository } from '@promotions/testkit/registry';
 
 /** Builds and pushes the image of a commit, as CI would, unless it is there. */
 export async function pushImage(

@@ -1,3 +1,4 @@
+import { GitServer, Repositories } from '@promotions/testkit/git';
 import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-common';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -5,8 +6,6 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { components, deployed, deployRepository } from '../components';
-import { GitServer } from '../git-server';
-import { Repositories } from '../git-server/Repositories';
 import { changeDocument } from '../releases/document';
 import { release } from '../releases/release';
 import { seed } from './seed';

@@ -1,3 +1,4 @@
+import { git, Repositories } from '@promotions/testkit/git';
 import {
   cp,
   mkdtemp,
@@ -9,9 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { components, deployRepository, filesOf } from '../components';
-import { Repositories } from '../git-server/Repositories';
 import { commitAll, commitAndPush } from '../shared/commit';
-import { git } from '../shared/git';
 
 /** Who set the demo up. */
 const author = { name: 'Pia Platform', email: 'pia@example.com' };

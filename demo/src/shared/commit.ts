@@ -1,8 +1,7 @@
+import { git, untilPushed } from '@promotions/testkit/git';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { git } from './git';
-import { untilPushed } from './untilPushed';
 
 /** Who makes a commit of the demo. */
 export interface Author {

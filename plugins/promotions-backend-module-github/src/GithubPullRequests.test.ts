@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { pullRequestContract } from '@promotions/demo/forges';
+import { pullRequestContract } from '@promotions/testkit/forges';
 import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
 import { forgeCall } from './__testUtils__/forgeCall';
 import { GithubPullRequests } from './GithubPullRequests';

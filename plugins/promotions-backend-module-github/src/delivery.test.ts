@@ -5,7 +5,7 @@ import {
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { EventsService, eventsServiceRef } from '@backstage/plugin-events-node';
 import { readFile } from 'node:fs/promises';
-import { refuse } from '@promotions/demo/github';
+import { refuse } from '@promotions/testkit/github';
 import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
 import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
 

@@ -4,7 +4,7 @@ import {
   ForgeCall,
   ForgeDeployment,
 } from '@promotions/backstage-plugin-promotions-node';
-import { refuse } from '@promotions/demo/github';
+import { refuse } from '@promotions/testkit/github';
 import { FakeGithub } from './__testUtils__/FakeGithub';
 import { forgeCall } from './__testUtils__/forgeCall';
 import { githubDeployments } from './deployments';

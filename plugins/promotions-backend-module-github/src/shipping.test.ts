@@ -2,7 +2,7 @@ import { createMockDirectory } from '@backstage/backend-test-utils';
 import { readdirSync } from 'node:fs';
 import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
 import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
-import { mergeIn } from '@promotions/demo/forges';
+import { mergeIn } from '@promotions/testkit/forges';
 
 /** The machine may have other things to do. */
 jest.setTimeout(120_000);

@@ -2,7 +2,7 @@ import { createMockDirectory } from '@backstage/backend-test-utils';
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
 import { FakeGithub } from './__testUtils__/FakeGithub';
-import { git } from '@promotions/demo/forges';
+import { git } from '@promotions/testkit/forges';
 
 /** The machine may have other things to do. */
 jest.setTimeout(120_000);

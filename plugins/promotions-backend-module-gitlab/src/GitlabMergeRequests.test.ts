@@ -1,5 +1,5 @@
 import { MergeMethod } from '@promotions/backstage-plugin-promotions-node';
-import { git, pullRequestContract } from '@promotions/demo/forges';
+import { git, pullRequestContract } from '@promotions/testkit/forges';
 import { refuse } from './__testUtils__/answers';
 import { FakeGitlab, NOW, TOKEN } from './__testUtils__/FakeGitlab';
 import { GitlabMergeRequests } from './GitlabMergeRequests';

@@ -1,5 +1,5 @@
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
-import { git } from '@promotions/demo/forges';
+import { git } from '@promotions/testkit/forges';
 import { ok } from './__testUtils__/answers';
 import { FakeGitlab } from './__testUtils__/FakeGitlab';
 import { GitlabDeployments } from './GitlabDeployments';

@@ -1,5 +1,5 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { git } from '@promotions/demo';
+import { git } from '@promotions/testkit/git';
 import { createHmac } from 'node:crypto';
 import { createWorld, SECRET, until } from './__testUtils__/World';
 

@@ -15,7 +15,7 @@ import { Entity } from '@backstage/catalog-model';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import scaffolderPlugin from '@backstage/plugin-scaffolder-backend';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import { GitServer } from '@promotions/demo';
+import { GitServer } from '@promotions/testkit/git';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';

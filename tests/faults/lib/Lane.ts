@@ -1,4 +1,4 @@
-import { GitServer } from '@promotions/demo';
+import { GitServer } from '@promotions/testkit/git';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs/promises';
 import os from 'node:os';

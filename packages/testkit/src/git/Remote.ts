@@ -1,4 +1,4 @@
-import { GitServer, GitServerOptions } from '@promotions/demo';
+import { GitServer, GitServerOptions } from './GitServer';
 import { execFile } from 'node:child_process';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,1 +1,7 @@
 export * from './Remote';
+export { git } from './git';
+export * from './GitServer';
+export { HttpBackend } from './httpBackend';
+export type { PushRecord } from './pushLog';
+export * from './Repositories';
+export * from './untilPushed';

@@ -5,7 +5,7 @@ import {
   pageOf,
   Query,
   refuse,
-} from '@promotions/demo/github';
+} from '@promotions/testkit/github';
 import { z } from 'zod';
 
 // With the defaults that GitHub documents.

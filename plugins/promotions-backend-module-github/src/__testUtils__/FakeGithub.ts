@@ -1,5 +1,5 @@
-import { GitServer } from '@promotions/demo';
-import { commitIn, git } from '@promotions/demo/forges';
+import { GitServer } from '@promotions/testkit/git';
+import { commitIn, git } from '@promotions/testkit/forges';
 import {
   Answer,
   BranchProtection,
@@ -15,7 +15,7 @@ import {
   refuse,
   SimulatedPulls,
   Status,
-} from '@promotions/demo/github';
+} from '@promotions/testkit/github';
 import { mkdtemp, rm } from 'node:fs/promises';
 import {
   createServer,

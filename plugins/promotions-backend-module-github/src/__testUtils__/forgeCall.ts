@@ -1,4 +1,4 @@
-import { grantedCall } from '@promotions/demo/forges';
+import { grantedCall } from '@promotions/testkit/forges';
 import { FakeGithub, TOKEN } from './FakeGithub';
 
 /** The way to the fake, as it is where everything is granted. */

@@ -1,13 +1,13 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { GitServer } from '@promotions/demo';
+import { GitServer } from '@promotions/testkit/git';
 import {
   Answer,
   commitIn,
   git,
   grantedCall,
   SimulatedForge,
-} from '@promotions/demo/forges';
+} from '@promotions/testkit/forges';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import {

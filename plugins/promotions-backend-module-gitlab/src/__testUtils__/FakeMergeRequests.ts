@@ -1,5 +1,5 @@
 import type { MergeRequestSchema } from '@gitbeaker/core';
-import { Answer, git, mergeIn } from '@promotions/demo/forges';
+import { Answer, git, mergeIn } from '@promotions/testkit/forges';
 import { z } from 'zod';
 import { GitlabRequest } from '../answers';
 import { created, listQuery, ok, pageOf, refuse, Routes } from './answers';

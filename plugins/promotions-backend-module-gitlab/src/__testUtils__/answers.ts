@@ -1,4 +1,4 @@
-import { Answer } from '@promotions/demo/forges';
+import { Answer } from '@promotions/testkit/forges';
 import { z } from 'zod';
 
 /** What answers a request, by `<method> <path below the project>` with `:id` for one part. */

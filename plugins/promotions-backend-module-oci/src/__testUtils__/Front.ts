@@ -1,4 +1,4 @@
-import { forward } from '@promotions/demo';
+import { forward } from '@promotions/testkit/http';
 import { once } from 'node:events';
 import { createServer, IncomingHttpHeaders } from 'node:http';
 import { AddressInfo } from 'node:net';

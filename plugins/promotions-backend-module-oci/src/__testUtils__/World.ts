@@ -18,12 +18,12 @@ import {
   promotionsExtensionPoint,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
+import { GitServer } from '@promotions/testkit/git';
 import {
-  GitServer,
   ImageRepository,
   RunningRegistry,
   startRegistry,
-} from '@promotions/demo';
+} from '@promotions/testkit/registry';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';

@@ -1,7 +1,7 @@
 import { ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { isolatedEnvironment } from '../shared/git';
+import { isolatedEnvironment } from './git';
 
 /** One request to a repository over git's smart HTTP protocol. */
 export interface HttpBackendCall {

@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { GitServer } from '../git-server';
-import { commitIn, git } from '../shared/scratch';
+import { GitServer } from '../git';
+import { commitIn, git } from '../forges/scratch';
 import { SimulatedGithub } from './SimulatedGithub';
 
 const API = '/api/v3/repos/git/deploy/pulls';

@@ -4,7 +4,7 @@ import { createServer, Server } from 'node:http';
 import { AddressInfo, connect, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { git } from '../shared/git';
+import { git } from './git';
 import { HttpBackend } from './httpBackend';
 
 describe('git behind the server', () => {

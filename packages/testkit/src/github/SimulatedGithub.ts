@@ -1,9 +1,8 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import { Repositories } from '../git-server/Repositories';
-import { answerAdmin } from '../shared/admin';
-import { isForeign, readBody, sendJson, sendText } from '../shared/http';
-import { writeJson } from '../shared/writeJson';
+import { Repositories } from '../git';
+import { answerAdmin, isForeign, readBody, sendJson, sendText } from '../http';
+import { writeJson } from '../files';
 import { refuse } from './answers';
 import { viewPull } from './page';
 import { OWNER, SimulatedPulls } from './SimulatedPulls';

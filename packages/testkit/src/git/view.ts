@@ -1,6 +1,5 @@
 import { ServerResponse } from 'node:http';
-import { html, Html, sendPage } from '../shared/html';
-import { sendText } from '../shared/http';
+import { html, Html, sendPage, sendText } from '../http';
 import { Repositories } from './Repositories';
 
 /** Shows all repositories. */

@@ -1,4 +1,4 @@
-import { git, mergeIn } from '../shared/scratch';
+import { git, mergeIn } from '../forges/scratch';
 import { Answer, ok, pageOf, refuse } from './answers';
 import {
   Comment,

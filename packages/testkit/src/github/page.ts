@@ -1,5 +1,5 @@
 import { ServerResponse } from 'node:http';
-import { html, Html, sendPage } from '../shared/html';
+import { html, Html, sendPage } from '../http';
 import { StoredPull } from './storedPulls';
 
 /** Shows one pull request. */

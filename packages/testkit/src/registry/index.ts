@@ -1,3 +1,2 @@
-export { forward } from './forward';
 export { ImageRepository } from './ImageRepository';
 export { type RunningRegistry, startRegistry } from './startRegistry';

@@ -1,8 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { Administer, answerAdmin } from '../shared/admin';
-import { listen, Listening, sendText } from '../shared/http';
+import { Administer, answerAdmin, listen, Listening, sendText } from '../http';
 import { HttpBackend } from './httpBackend';
 import { PushLog } from './pushLog';
 import { Repositories } from './Repositories';

@@ -2,3 +2,4 @@ export * from './answers';
 export * from './github';
 export * from './requests';
 export * from './SimulatedPulls';
+export * from './SimulatedGithub';

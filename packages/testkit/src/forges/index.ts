@@ -1,3 +1,3 @@
 export * from './grantedCall';
 export * from './pullRequestContract';
-export * from '../../shared/scratch';
+export * from './scratch';

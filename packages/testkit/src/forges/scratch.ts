@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { untilPushed } from './untilPushed';
+import { untilPushed } from '../git/untilPushed';
 
 const run = promisify(execFile);
 

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { git } from '../shared/git';
+import { git } from './git';
 import { GitServer } from './GitServer';
 
 const identity = ['-c', 'user.name=Dev', '-c', 'user.email=dev@example.com'];

@@ -9,7 +9,7 @@ import {
   rm,
 } from 'node:fs/promises';
 import { join } from 'node:path';
-import { git, gitBytes } from '../shared/git';
+import { git, gitBytes } from './git';
 
 const NAME = /^[a-z0-9][a-z0-9-]{0,60}$/;
 const BRANCH = /^[A-Za-z0-9][A-Za-z0-9_-]*$/;

@@ -1,0 +1,4 @@
+export * from './admin';
+export * from './forward';
+export * from './html';
+export * from './http';
