@@ -3,7 +3,7 @@
  * somebody who listens to what it asks its database for.
  */
 import { createBackend } from '@backstage/backend-defaults';
-import { quickRootLogger } from '@promotions/testkit/backend';
+import { quickRootLogger } from '@promotions/testkit/logger';
 import { Created, Recorded, Recorder } from './recorder';
 
 /** What the benchmark asks of it. */

@@ -18,7 +18,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '@promotions/testkit/net';
-import { quickRootLogger } from '@promotions/testkit/backend';
+import { quickRootLogger } from '@promotions/testkit/logger';
 import { backstageConfig } from '../engine/Backend';
 import { postgres, sqlite } from '../engine/databases';
 import { run } from '../lib/run';

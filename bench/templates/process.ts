@@ -5,7 +5,7 @@ import {
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
 import express from 'express';
-import { quickRootLogger } from '@promotions/testkit/backend';
+import { quickRootLogger } from '@promotions/testkit/logger';
 import { entityOf, nameOf } from '../watch/pipelines';
 
 const entities = Array.from(

@@ -7,7 +7,7 @@ import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
-import { quickRootLogger } from '@promotions/testkit/backend';
+import { quickRootLogger } from '@promotions/testkit/logger';
 import type { Ask, Reply } from '../engine/process';
 
 const idle = createBackendPlugin({

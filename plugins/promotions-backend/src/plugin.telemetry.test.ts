@@ -6,7 +6,11 @@ import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common
 import { createHmac } from 'node:crypto';
 import { TestServer } from '@promotions/testkit/net';
 import { until } from '@promotions/testkit/engine';
-import { RunningBackend, startBackend } from './__testUtils__/startBackend';
+import {
+  pipelineComponent,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
 import { Collector, Measured } from './telemetry/__testUtils__/Collector';
 import { COUNTERS, GAUGES, HISTOGRAMS } from './telemetry/metrics';
 
@@ -56,11 +60,7 @@ beforeAll(async () => {
     path === '/promotions.yaml' ? { body: document() } : {},
   );
   backend = await startBackend({
-    component: {
-      name: 'podinfo',
-      documentUrl: `${server.url}/promotions.yaml`,
-      spec: { owner: 'group:default/team' },
-    },
+    entities: [pipelineComponent('podinfo', `${server.url}/promotions.yaml`)],
     features: [signals, notifications],
     config: {
       promotions: {
@@ -78,7 +78,7 @@ beforeAll(async () => {
       },
     },
   });
-  await backend.scheduler.triggerTask('watch-pipelines');
+  await backend.runTask('watch-pipelines');
   client = backend.as('ada');
 });
 

@@ -1,40 +1,11 @@
-import {
-  coreServices,
-  createServiceFactory,
-  DatabaseService,
-} from '@backstage/backend-plugin-api';
-import {
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { describePostgres } from '@promotions/testkit/databases';
-import { promotionsPlugin } from './plugin';
-
-const signals = createServiceFactory({
-  service: signalsServiceRef,
-  deps: {},
-  factory: () => ({ publish: async () => {} }),
-});
+import { startBackend } from '@promotions/testkit/backend';
 
 describe('the plugin', () => {
   it('starts in a backend, answers, and offers its actions', async () => {
-    const backend = await startTestBackend({
-      features: [
-        promotionsPlugin,
-        signals,
-        catalogServiceMock.factory(),
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            backend: { baseUrl: 'http://localhost:7007' },
-          },
-        }),
-      ],
-    });
+    const backend = await startBackend();
     try {
       const get = (path: string) =>
         request(backend.server)
@@ -58,32 +29,12 @@ describe('the plugin', () => {
 });
 
 describePostgres('the plugin on several replicas', databases => {
-  const start = (database: DatabaseService) =>
-    startTestBackend({
-      features: [
-        promotionsPlugin,
-        signals,
-        catalogServiceMock.factory(),
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            backend: { baseUrl: 'http://localhost:7007' },
-          },
-        }),
-        createServiceFactory({
-          service: coreServices.database,
-          deps: {},
-          factory: () => database,
-        }),
-      ],
-    });
-
   it('starts, shares a queue in a schema of its own, and stops', async () => {
-    const first = await databases.create();
+    const first = await databases.createEmpty();
     const second = await first.replica();
     const backends = await Promise.all([
-      start(first.database),
-      start(second.database),
+      startBackend({ database: first.database }),
+      startBackend({ database: second.database }),
     ]);
     const { rows } = await first.knex.raw(
       "select nspname from pg_namespace where nspname = current_schema() || '_queue'",

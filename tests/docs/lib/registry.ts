@@ -1,6 +1,5 @@
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
 import gitlabModule from '@promotions/backstage-plugin-promotions-backend-module-gitlab';
@@ -11,12 +10,12 @@ import {
   builtInConditionSources,
   builtInSteps,
   commitStatusSource,
-  createRegistry,
   engineSteps,
   Registry,
   serviceConditionSources,
   StepServices,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { registerModules } from '@promotions/testkit/backend';
 
 /** What the example of docs/kubernetes.md needs. */
 const ALLOWED_JOBS = {
@@ -29,8 +28,18 @@ const ALLOWED_JOBS = {
 
 /** All kinds of steps and sources that the documentation describes. */
 export async function documentedRegistry(): Promise<Registry> {
-  const registry = createRegistry();
-  // They are looked at, and never run.
+  const registry = await registerModules(
+    [
+      gitModule,
+      githubModule,
+      gitlabModule,
+      helmModule,
+      kubernetesModule,
+      ociModule,
+    ],
+    { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } },
+  );
+  // Only their schemas are read, so they need no services.
   registry.addStepRunner(...builtInSteps, ...engineSteps({} as StepServices));
   registry.addConditionSource(
     ...builtInConditionSources,
@@ -40,20 +49,5 @@ export async function documentedRegistry(): Promise<Registry> {
       auth: mockServices.auth(),
     }),
   );
-  const backend = await startTestBackend({
-    extensionPoints: [[promotionsExtensionPoint, registry]],
-    features: [
-      mockServices.rootConfig.factory({
-        data: { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } },
-      }),
-      gitModule,
-      githubModule,
-      gitlabModule,
-      helmModule,
-      kubernetesModule,
-      ociModule,
-    ],
-  });
-  await backend.stop();
   return registry;
 }

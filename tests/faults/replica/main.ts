@@ -7,7 +7,7 @@
 // Before anything that may keep the clock.
 import './clock';
 import { createBackend } from '@backstage/backend-defaults';
-import { quickRootLogger } from '@promotions/testkit/backend';
+import { quickRootLogger } from '@promotions/testkit/logger';
 import { hookDatabase } from './databaseHook';
 import { GitHook, hookRequests } from './effectHooks';
 import { Armed, Points } from './Points';

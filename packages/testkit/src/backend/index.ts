@@ -1,1 +1,2 @@
-export * from './rootLogger';
+export * from './registerModules';
+export * from './startBackend';

@@ -6,16 +6,14 @@ import {
   coreServices,
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import request from 'supertest';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
 import { component } from '@promotions/testkit/api';
+import { startBackend } from '@promotions/testkit/backend';
 import { toStoredEntity } from '../catalog/storedEntity';
-import { promotionsPlugin } from '../plugin';
 import { DatabaseStore } from '../store/DatabaseStore';
 
 /** Tokens as the manual has them, with what each may do. */
@@ -37,22 +35,12 @@ describeSqlite('a machine with a restricted token', databases => {
       goodDocument({ pipeline: pipeline(), entity: toStoredEntity(entity) }),
       new Date(),
     );
-    const backend = await startTestBackend({
+    const backend = await startBackend({
+      database,
       features: [
-        promotionsPlugin,
         authServiceFactory,
         httpAuthServiceFactory,
         permissionsServiceFactory,
-        createServiceFactory({
-          service: signalsServiceRef,
-          deps: {},
-          factory: () => ({ publish: async () => {} }),
-        }),
-        createServiceFactory({
-          service: coreServices.database,
-          deps: {},
-          factory: () => database,
-        }),
         // As the client of the catalog does, it asks for a token first.
         createServiceFactory({
           service: catalogServiceRef,
@@ -74,26 +62,21 @@ describeSqlite('a machine with a restricted token', databases => {
             });
           },
         }),
-        mockServices.scheduler.mock().factory,
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            permission: { enabled: true },
-            backend: {
-              baseUrl: 'http://localhost:7007',
-              auth: {
-                externalAccess: Object.entries(MACHINES).map(
-                  ([subject, permission]) => ({
-                    type: 'static',
-                    options: { token: tokenOf(subject), subject },
-                    accessRestrictions: [{ plugin: 'promotions', permission }],
-                  }),
-                ),
-              },
-            },
-          },
-        }),
       ],
+      config: {
+        permission: { enabled: true },
+        backend: {
+          auth: {
+            externalAccess: Object.entries(MACHINES).map(
+              ([subject, permission]) => ({
+                type: 'static',
+                options: { token: tokenOf(subject), subject },
+                accessRestrictions: [{ plugin: 'promotions', permission }],
+              }),
+            ),
+          },
+        },
+      },
     });
     const call = async (
       who: keyof typeof MACHINES,

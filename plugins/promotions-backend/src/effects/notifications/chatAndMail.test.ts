@@ -8,7 +8,11 @@ import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
 import { TestServer } from '@promotions/testkit/net';
 import { until } from '@promotions/testkit/engine';
-import { RunningBackend, startBackend } from '../../__testUtils__/startBackend';
+import {
+  pipelineComponent,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
 
 jest.setTimeout(120_000);
 
@@ -65,8 +69,8 @@ beforeAll(async () => {
   });
   const { port } = smtp.server.address() as AddressInfo;
   backend = await startBackend({
-    component: { name: 'shop', documentUrl: `${server.url}/shop.yaml` },
-    people: [
+    entities: [
+      pipelineComponent('shop', `${server.url}/shop.yaml`, {}),
       {
         apiVersion: 'backstage.io/v1alpha1',
         kind: 'User',

@@ -1,19 +1,15 @@
 import {
   coreServices,
-  createBackendPlugin,
+  createBackendModule,
 } from '@backstage/backend-plugin-api';
-import {
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-} from '@backstage/backend-test-utils';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
   NotificationSendOptions,
   notificationService,
 } from '@backstage/plugin-notifications-node';
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
+import { startBackend } from '@promotions/testkit/backend';
 import request from 'supertest';
 import { OptionalNotifications } from './OptionalNotifications';
 
@@ -36,13 +32,14 @@ const entities = [
   ]),
 ];
 
-/** A backend with a plugin that can tell people something. */
+/** A backend with a module that sends notifications. */
 async function start(options: { installed: boolean }) {
   const logger = mockServices.logger.mock();
   let time = 0;
   let notifications!: OptionalNotifications;
-  const plugin = createBackendPlugin({
+  const sender = createBackendModule({
     pluginId: 'promotions',
+    moduleId: 'sender',
     register(reg) {
       reg.registerInit({
         deps: {
@@ -59,18 +56,9 @@ async function start(options: { installed: boolean }) {
       });
     },
   });
-  const backend = await startTestBackend({
-    features: [
-      plugin,
-      catalogServiceMock.factory({ entities }),
-      mockServices.rootConfig.factory({
-        data: {
-          app: { baseUrl: 'http://localhost:3000' },
-          backend: { baseUrl: 'http://localhost:7007' },
-        },
-      }),
-      ...(options.installed ? [notificationsPlugin] : []),
-    ],
+  const backend = await startBackend({
+    entities,
+    features: options.installed ? [sender, notificationsPlugin] : [sender],
   });
   return {
     backend,

@@ -7,10 +7,10 @@ import {
 import { transports } from 'winston';
 
 /**
- * The logger of a packed backend, which knows the schema of its configuration.
- * That of one that runs from its sources compiles the schemas of all packages
- * first, which takes longer than all the rest of its start, and a great deal
- * of memory.
+ * Root logger for production backends that run from source. The default logger
+ * first compiles the config schemas of all packages, which dominates startup
+ * time and memory. It has its own entry point, so that those processes do not
+ * load the test utilities.
  */
 export const quickRootLogger = createServiceFactory({
   service: coreServices.rootLogger,

@@ -1,0 +1,174 @@
+import {
+  BackendFeature,
+  coreServices,
+  createServiceFactory,
+  DatabaseService,
+  ServiceRef,
+} from '@backstage/backend-plugin-api';
+import {
+  mockCredentials,
+  mockServices,
+  startTestBackend,
+} from '@backstage/backend-test-utils';
+import { Entity } from '@backstage/catalog-model';
+import { ConfigReader } from '@backstage/config';
+import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { JsonObject } from '@backstage/types';
+import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
+import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { TestServer } from '../net';
+
+const PIPELINE_REF = 'promotions/pipeline-ref';
+
+export interface BackendOptions {
+  /** Modules, other plugins and services. A service replaces the default one. */
+  features?: BackendFeature[];
+  /** Root configuration. It is merged over the defaults. */
+  config?: object;
+  /** Entities of the mock catalog. `false` if `features` has the real catalog. */
+  entities?: Entity[] | false;
+  /** Pipeline documents by component name. Each is served over HTTP and gets a component. */
+  documents?: Record<string, string>;
+  /** Defaults to a new SQLite database in memory. */
+  database?: DatabaseService;
+}
+
+export type RunningBackend = Awaited<ReturnType<typeof startBackend>>;
+
+/** A component, owned by `group:default/team`, whose pipeline document is at the URL. */
+export function pipelineComponent(
+  name: string,
+  documentUrl: string,
+  spec: Entity['spec'] = { owner: 'group:default/team' },
+): Entity {
+  return {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Component',
+    metadata: {
+      name,
+      namespace: 'default',
+      annotations: { [PIPELINE_REF]: `url:${documentUrl}` },
+    },
+    spec,
+  };
+}
+
+/** A factory that gives every plugin the same instance of a service. */
+export function provideService<T>(
+  service: ServiceRef<T, 'plugin', 'singleton'>,
+  instance: T,
+) {
+  return createServiceFactory({ service, deps: {}, factory: () => instance });
+}
+
+/**
+ * Starts the real plugin and reads the pipeline documents of the entities.
+ * Scheduled tasks run only when the test triggers them.
+ */
+export async function startBackend(options: BackendOptions = {}) {
+  const { features = [], config = {}, documents = {}, database } = options;
+  const workingDirectory = await mkdtemp(join(tmpdir(), 'promotions-'));
+  const documentServer = await TestServer.start(({ path }) => {
+    const body = documents[path.slice(1, -'.yaml'.length)];
+    return body === undefined ? { status: 404 } : { body };
+  });
+  const cleanUp = async () => {
+    await documentServer.stop();
+    await rm(workingDirectory, { recursive: true, force: true });
+  };
+  const entities = [
+    ...Object.keys(documents).map(name =>
+      pipelineComponent(name, `${documentServer.url}/${name}.yaml`),
+    ),
+    ...(options.entities || []),
+  ];
+  const hosts = documentHosts(entities);
+  const defaults = {
+    app: { baseUrl: 'http://localhost:3000' },
+    backend: {
+      baseUrl: 'http://localhost:7007',
+      reading: { allow: hosts.map(host => ({ host })) },
+    },
+    promotions: { workingDirectory },
+  };
+  const data = ConfigReader.fromConfigs([
+    { context: 'defaults', data: defaults },
+    { context: 'test', data: config as JsonObject },
+  ]).get<JsonObject>();
+  const scheduler = mockServices.scheduler();
+  const services = [
+    mockServices.rootConfig.factory({ data }),
+    provideService(coreServices.scheduler, scheduler),
+    ...(database ? [provideService(coreServices.database, database)] : []),
+    ...(options.entities === false
+      ? []
+      : [catalogServiceMock.factory({ entities })]),
+  ].filter(({ service }) => !features.some(one => provides(one, service.id)));
+
+  const backend = await startTestBackend({
+    features: [promotionsPlugin, ...services, ...features],
+  }).catch(async error => {
+    await cleanUp();
+    throw error;
+  });
+  if (entities.length > 0) {
+    await scheduler.triggerTask('read-documents');
+  }
+
+  const baseUrl = `http://localhost:${backend.server.port()}`;
+  const url = `${baseUrl}/api/promotions`;
+  const clientWith = (token: string) =>
+    new PromotionsClient({
+      discoveryApi: { getBaseUrl: async () => url },
+      token,
+    });
+  const serviceClient = clientWith(mockCredentials.service.token());
+  return {
+    server: backend.server,
+    /** Origin of the backend, for the APIs of other plugins. */
+    baseUrl,
+    /** Base URL of the plugin's API. */
+    url,
+    /** Client of Backstage's default mock user. */
+    client: clientWith(mockCredentials.user.token()),
+    serviceClient,
+    /** Client of `user:default/<name>`. */
+    as: (name: string) =>
+      clientWith(mockCredentials.user.token(`user:default/${name}`)),
+    /** Runs a scheduled task, such as `read-documents`, to its end. */
+    runTask: (id: string) => scheduler.triggerTask(id),
+    /** Returns the first pipeline. Throws if its document has errors. */
+    async pipeline() {
+      const [pipeline] = (await serviceClient.listPipelines({})).items;
+      if (!pipeline) {
+        throw new Error('The backend has no pipeline.');
+      }
+      if (pipeline.document.errors.length > 0) {
+        throw new Error(JSON.stringify(pipeline.document.errors));
+      }
+      return pipeline;
+    },
+    async stop() {
+      await backend.stop();
+      await cleanUp();
+    },
+  };
+}
+
+function provides(feature: BackendFeature, serviceId: string): boolean {
+  return (
+    'service' in feature &&
+    (feature.service as ServiceRef<unknown>).id === serviceId
+  );
+}
+
+function documentHosts(entities: Entity[]): string[] {
+  const hosts = entities
+    .map(({ metadata }) => metadata.annotations?.[PIPELINE_REF] ?? '')
+    .filter(ref => ref.startsWith('url:'))
+    .map(ref => new URL(ref.slice('url:'.length)).host);
+  return [...new Set(hosts)];
+}
