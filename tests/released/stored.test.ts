@@ -10,7 +10,7 @@ describe.each(releases())('what %s stored', release => {
 
   describeEachDatabase('today', databases => {
     it('is all there, and the API says the same of it', async () => {
-      const database = await databases.create();
+      const database = await databases.createEmpty();
       await restore(database.knex, stored);
 
       const api = await createTestApi(database, {

@@ -1,10 +1,13 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { automatic, createTestApi, TestApi } from '@promotions/testkit/api';
-import { ADA, EngineWorld, RITA } from '@promotions/testkit/engine';
+import {
+  ADA,
+  createTestEngine,
+  RITA,
+  TestEngine,
+} from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { entitiesOf, readStored, restore } from './lib/stored';
 
-const directory = createMockDirectory();
 const stored = readStored('ec5b227');
 const { pipelines, promotions } = stored.rows;
 
@@ -26,17 +29,18 @@ jest.setTimeout(60_000);
 
 describeEachDatabase('what ec5b227 had under way', databases => {
   const restored = async () => {
-    const database = await databases.create();
+    const database = await databases.createEmpty();
     await restore(database.knex, stored);
     return database;
   };
 
   describe('goes on with the worker of today:', () => {
-    let world: EngineWorld;
+    let world: TestEngine;
     beforeEach(async () => {
       const ahead = Date.parse(stored.now) - Date.now();
-      world = await EngineWorld.open(await restored(), idOf('reports'), {
-        workDirBase: directory.resolve('work'),
+      world = await createTestEngine(await restored(), {
+        pipelineId: idOf('reports'),
+        worker: { pollOnly: true },
         now: () => new Date(Date.now() + ahead),
         people: {
           owners: ['group:default/team-reports'],
@@ -58,7 +62,7 @@ describeEachDatabase('what ec5b227 had under way', databases => {
 
       await approve('dev', promotion.freight, 'step:ask');
 
-      const { phase, steps } = await world.ended(promotion);
+      const { phase, steps } = await world.waitForEnd(promotion);
       expect(phase).toBe('Succeeded');
       expect(steps.at(-1)!.output).toEqual({
         version: '1.4.2',
@@ -71,7 +75,7 @@ describeEachDatabase('what ec5b227 had under way', databases => {
 
       await approve('prod', promotion.freight, 'release');
 
-      expect(await world.ended(promotion)).toMatchObject({
+      expect(await world.waitForEnd(promotion)).toMatchObject({
         phase: 'Succeeded',
         reason: 'The quarter ends.',
         requestedBy: ADA.ref,

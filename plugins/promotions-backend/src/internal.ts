@@ -100,7 +100,7 @@ export type {
 /** @internal */
 export { changesBetween } from './store/difference';
 /** @internal */
-export { migrationsDirectory } from './store/migrate';
+export { migrate, migrationsDirectory } from './store/migrate';
 /** @internal */
 export { conditions } from './store/tables/conditions';
 /** @internal */

@@ -1,1 +1,2 @@
+export { createSqlite } from './sqlite';
 export * from './testDatabases';

@@ -1,17 +1,10 @@
 /*
- * A PostgreSQL server for tests. Started by testDatabases.ts.
- *
- *   node testPostgres.mjs NOTE
- *
- * Prints one line of JSON with its address once it accepts connections, and
- * writes the same with its process id to the file NOTE. It goes, with NOTE and
- * all its data, when its standard input ends, that is, when the process that
- * started it has gone, however it went.
+ * Runs a PostgreSQL server for the parent process, and prints its address as
+ * one line of JSON. The server and its data are removed when standard input
+ * closes, so they do not outlive the parent even if it is killed.
  */
-import fs from 'node:fs';
 import { PostgresServer } from './postgresServer.mjs';
 
-const [, , note] = process.argv;
 let server;
 let stopping = false;
 
@@ -21,7 +14,6 @@ async function stop(code) {
   }
   stopping = true;
   await server?.remove();
-  fs.rmSync(note, { force: true });
   process.exit(code);
 }
 
@@ -34,9 +26,6 @@ try {
   server = new PostgresServer();
   const address = await server.start();
   server.child.once('exit', () => stop(1));
-  fs.writeFileSync(note, JSON.stringify({ pid: process.pid, address }), {
-    mode: 0o600,
-  });
   process.stdout.write(`${JSON.stringify(address)}\n`);
 } catch (error) {
   process.stderr.write(`${error.stack}\n`);

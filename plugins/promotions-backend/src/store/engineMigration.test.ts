@@ -26,7 +26,7 @@ const NEW_TABLES = [
 describeEachDatabase('the migration of the engine', databases => {
   /** As the release before wrote it, and then brought up to date. */
   async function withRows() {
-    const all = await databases.create();
+    const all = await databases.createEmpty();
     const { knex } = all;
     await knex.migrate.up(config);
     await knex.migrate.up(config);

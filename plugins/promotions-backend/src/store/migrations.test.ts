@@ -25,7 +25,7 @@ describeEachDatabase('the migration of gates', databases => {
   const config = { directory: migrationsDirectory() };
 
   async function withRows() {
-    const all = await databases.create();
+    const all = await databases.createEmpty();
     await all.knex.migrate.up(config);
     await insertRows(all.knex);
     const before = await rowsOf(all.knex);
@@ -120,7 +120,7 @@ describeEachDatabase('the migration of gates', databases => {
 
 describeEachDatabase('migrations', databases => {
   it('go up, down to nothing, and up again', async () => {
-    const { knex } = await databases.create();
+    const { knex } = await databases.createEmpty();
     const config = { directory: migrationsDirectory() };
     await knex.migrate.latest(config);
     const up = await tables(knex);
@@ -132,7 +132,7 @@ describeEachDatabase('migrations', databases => {
   });
 
   it('do not run where they are switched off', async () => {
-    const { knex } = await databases.create();
+    const { knex } = await databases.createEmpty();
     await DatabaseStore.create({
       database: {
         getClient: async () => knex,
@@ -143,7 +143,7 @@ describeEachDatabase('migrations', databases => {
   });
 
   it('keep what is there when the store is made again', async () => {
-    const { database, knex } = await databases.create();
+    const { database, knex } = await databases.createEmpty();
     await DatabaseStore.create({ database });
     const before = await tables(knex);
     await DatabaseStore.create({ database });
@@ -153,7 +153,7 @@ describeEachDatabase('migrations', databases => {
 
 describePostgres('migrations', databases => {
   it('are run once by replicas that start at the same moment', async () => {
-    const first = await databases.create();
+    const first = await databases.createEmpty();
     const replicas = await Promise.all(
       Array.from({ length: 6 }, () => first.replica()),
     );

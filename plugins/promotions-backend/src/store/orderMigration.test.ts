@@ -18,7 +18,7 @@ const RELEASED = 3;
 describeEachDatabase('the migration of the order of freight', databases => {
   /** As the release before wrote it. */
   async function before() {
-    const all = await databases.create();
+    const all = await databases.createEmpty();
     for (let count = 0; count < RELEASED; count++) {
       await all.knex.migrate.up(config);
     }

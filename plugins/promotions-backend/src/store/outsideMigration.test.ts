@@ -8,7 +8,7 @@ const OUTSIDE = '20261218060000_outside.js';
 
 describeEachDatabase('the migration of what was left outside', databases => {
   it('knows what was pushed before it, and reads again what nobody understood', async () => {
-    const { database, knex } = await databases.create();
+    const { database, knex } = await databases.createEmpty();
     const config = { directory: migrationsDirectory() };
     await knex.migrate.up(config);
     await insertRows(knex);
