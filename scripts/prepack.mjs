@@ -1,6 +1,7 @@
 // What packs a package runs first, in its folder: also who installs it from a
 // git address, where nothing is built yet.
 import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { root } from './lib/root.mjs';
 
 if (process.env.npm_config_user_agent?.startsWith('npm/')) {
@@ -10,10 +11,16 @@ if (process.env.npm_config_user_agent?.startsWith('npm/')) {
 }
 if (!process.env.PROMOTIONS_BUILT) {
   // Type declarations are made for the whole repository at once.
-  run(['tsc'], root);
+  run(['build:types'], root);
   run(['backstage-cli', 'package', 'build']);
 }
 run(['backstage-cli', 'package', 'prepack']);
+
+// Only this repository may use the internal entry point. postpack restores the file.
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+delete manifest.exports?.['./internal'];
+delete manifest.typesVersions?.['*']?.internal;
+writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
 
 function run(args, cwd = process.cwd()) {
   const { status } = spawnSync('yarn', args, {

@@ -25,7 +25,7 @@ await withTools();
 await ensureInstalled();
 const repository = repositoryOf(values.repository);
 
-run(['tsc']);
+run(['build:types']);
 run(['backstage-cli', 'repo', 'build']);
 
 mkdirSync(target, { recursive: true });

@@ -1,33 +1,75 @@
-// npm test: runs the stages of lib/stages.mjs, all of them or those named.
+// Runs a suite of lib/stages.mjs.
 //
-//   npm test -- tsc unit            only these
-//   npm test -- unit -- plugins/x   what follows the second -- goes to the last
+//   test.mjs <suite>                  all its stages
+//   test.mjs <suite> unit vectors     these stages, from any suite
+//   test.mjs <suite> unit -- path     what follows -- goes to the last stage
+//   test.mjs changed [base]           the tests that the changes since base affect
+import { affectedStages, changedFiles } from './lib/affected.mjs';
 import { ensureInstalled } from './lib/install.mjs';
+import { ensurePrograms } from './lib/programs.mjs';
+import { root } from './lib/root.mjs';
 import { runStages } from './lib/runStages.mjs';
-import { stages } from './lib/stages.mjs';
+import { stagesOf } from './lib/stages.mjs';
 import { rememberTools, withTools } from './lib/tools.mjs';
 
-const [names, more] = splitAt(process.argv.slice(2), '--');
-const unknown = names.filter(
-  name => !stages.some(stage => stage.name === name),
+const [suite, ...args] = process.argv.slice(2);
+const stages = orExit(() =>
+  suite === 'changed' ? changedStages(args[0]) : selectedStages(),
 );
-if (unknown.length > 0) {
-  const known = stages.map(({ name }) => name).join(', ');
-  console.error(`No such stage: ${unknown.join(', ')}. There are: ${known}`);
-  process.exit(2);
-}
+const programs = [...new Set(stages.flatMap(stage => stage.programs ?? []))];
 
 await withTools();
 await ensureInstalled();
 rememberTools();
+// After the installation, which empties the folder that programs go to.
+orExit(() => ensurePrograms(programs));
 
-const chosen =
-  names.length > 0 ? stages.filter(({ name }) => names.includes(name)) : stages;
-const { passed, failed } = await runStages(chosen, { more });
+const { passed, failed } = await runStages(stages, {
+  // Each check uses one core. Test stages use all cores themselves.
+  concurrency: suite === 'check' ? 2 : 1,
+});
 console.log(`${passed} passed, ${failed} failed`);
-process.exit(failed > 0 ? 1 : 0);
+process.exitCode = failed > 0 ? 1 : 0;
 
-function splitAt(args, separator) {
-  const at = args.indexOf(separator);
-  return at < 0 ? [args, []] : [args.slice(0, at), args.slice(at + 1)];
+function selectedStages() {
+  const separator = args.includes('--') ? args.indexOf('--') : args.length;
+  const names = args.slice(0, separator);
+  const selected = names.length > 0 ? names.map(stageNamed) : stagesOf(suite);
+  return [
+    ...selected.slice(0, -1),
+    withArguments(selected.at(-1), args.slice(separator + 1)),
+  ];
+}
+
+function changedStages(base = 'HEAD') {
+  const affected = affectedStages(root, changedFiles(root, base));
+  if (Object.keys(affected).length === 0) {
+    console.log(`Nothing has changed since ${base}.`);
+  }
+  return Object.entries(affected).map(([name, more]) =>
+    withArguments(stageNamed(name), more),
+  );
+}
+
+function stageNamed(name) {
+  const all = stagesOf('all');
+  const stage = all.find(candidate => candidate.name === name);
+  if (!stage) {
+    const names = all.map(candidate => candidate.name).join(', ');
+    throw new Error(`Unknown stage "${name}". Use one of: ${names}.`);
+  }
+  return stage;
+}
+
+function withArguments(stage, more) {
+  return { ...stage, command: [...stage.command, ...more] };
+}
+
+function orExit(action) {
+  try {
+    return action();
+  } catch (error) {
+    console.error(error.message);
+    return process.exit(2);
+  }
 }

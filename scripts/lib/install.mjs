@@ -7,7 +7,7 @@ const STAMP = 'install';
 
 /** Installs the dependencies as locked, unless that has been done. */
 export async function ensureInstalled() {
-  const hash = hashOf(whatDecides());
+  const hash = dependencyHash();
   if (existsSync(fromRoot('node_modules/.yarn-state.yml'))) {
     if (isDone(STAMP, hash)) {
       return;
@@ -27,14 +27,17 @@ export async function ensureInstalled() {
   markDone(STAMP, hash);
 }
 
-function whatDecides() {
+/** A hash of the files that decide what is installed. */
+export function dependencyHash() {
   const { workspaces } = JSON.parse(
     readFileSync(fromRoot('package.json'), 'utf8'),
   );
   const manifests = ['.', ...workspaces.flatMap(foldersOf)]
     .sort()
     .map(folder => `${folder}/package.json`);
-  return ['.yarnrc.yml', 'yarn.lock', ...manifests].map(path => fromRoot(path));
+  return hashOf(
+    ['.yarnrc.yml', 'yarn.lock', ...manifests].map(path => fromRoot(path)),
+  );
 }
 
 function foldersOf(workspace) {

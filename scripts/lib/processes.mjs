@@ -11,11 +11,10 @@ export const url = `http://localhost:${port}`;
 const gitUrl = `http://localhost:${gitPort}`;
 const clusterUrl = `http://localhost:${clusterPort}`;
 
-/** Runs a TypeScript file as the Backstage CLI does. */
 const typescript = file => [
   '--enable-source-maps',
   '--require',
-  '@backstage/cli/config/nodeTransform.cjs',
+  '@promotions/testkit/register',
   file,
 ];
 

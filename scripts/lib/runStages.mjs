@@ -1,52 +1,44 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { stripVTControlCharacters } from 'node:util';
 import { failuresIn } from './failuresIn.mjs';
 import { root } from './root.mjs';
 
-/**
- * Runs stages one after the other, whether or not one fails, and sums up the
- * tests in them.
- */
-export async function runStages(stages, { more = [] } = {}) {
+/** Runs all stages, also after a failure, and adds up their tests. */
+export async function runStages(stages, { concurrency = 1 } = {}) {
   const results = [];
-  for (const stage of stages) {
-    const last = stage === stages[stages.length - 1];
-    const before = results.map(({ name }) => name);
-    console.log(`\n== ${stage.name}`);
-    const result = await runStage(stage, before, last ? more : []);
-    console.log(`== ${describe(result)}`);
-    results.push(result);
-  }
+  const waiting = [...stages];
+  const work = async () => {
+    while (waiting.length > 0) {
+      const stage = waiting.shift();
+      console.log(`\n== ${stage.name}`);
+      const result = await runStage(stage);
+      console.log(`== ${describe(result)}`);
+      results.push(result);
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, work));
   console.log('');
   results.forEach(result => console.log(describe(result)));
   // Long logs are read, and cut, from their end.
-  for (const { name, lines } of results.filter(({ ok }) => !ok)) {
+  for (const { name, lines } of results.filter(({ failed }) => failed > 0)) {
     console.log([`\nFailed in ${name}:`, ...failuresIn(lines)].join('\n'));
   }
   const sum = key => results.reduce((total, { [key]: n }) => total + n, 0);
   return { passed: sum('passed'), failed: sum('failed') };
 }
 
-async function runStage(stage, stagesBefore, more) {
-  const { name, args, env, before, count } = stage;
+async function runStage({ name, command, env, before, count }) {
   const start = Date.now();
   before?.();
-  const { code, lines } = await run(
-    [...(typeof args === 'function' ? args(stagesBefore) : args), ...more],
-    env,
-  );
-  const told = lines.map(readCounts).findLast(Boolean);
-  const counted = tryToCount(count) ?? told ?? { passed: 0, failed: 0 };
-  if (counted.passed + counted.failed === 0) {
-    counted[code === 0 ? 'passed' : 'failed'] = 1;
-  }
-  // A stage that fails has a failed test, whatever it says about itself.
-  const failed = code === 0 ? counted.failed : Math.max(1, counted.failed);
+  const { code, lines } = await run(command, env);
+  const counted = tryToCount(count) ??
+    countsIn(lines) ?? { passed: code === 0 ? 1 : 0, failed: 0 };
   return {
     name,
-    ok: failed === 0,
     passed: counted.passed,
-    failed,
+    // The exit code wins over the counts that a stage prints.
+    failed: code === 0 ? counted.failed : Math.max(1, counted.failed),
     lines,
     seconds: (Date.now() - start) / 1000,
   };
@@ -60,9 +52,9 @@ function tryToCount(count) {
   }
 }
 
-function run(args, env) {
+function run([program, ...args], env) {
   return new Promise(resolve => {
-    const child = spawn(process.execPath, args, {
+    const child = spawn(program, args, {
       cwd: root,
       env: {
         ...process.env,
@@ -87,17 +79,19 @@ function run(args, env) {
   });
 }
 
-function readCounts(line) {
-  const match = /^(\d+) passed, (\d+) failed\s*$/.exec(line);
-  return match
-    ? { passed: Number(match[1]), failed: Number(match[2]) }
-    : undefined;
+/** The last summary of this project's runners or of `node --test`. */
+function countsIn(lines) {
+  const summaries = stripVTControlCharacters(lines.join('\n')).matchAll(
+    /^(?:ℹ pass )?(\d+)(?: passed, |\nℹ fail )(\d+)(?: failed)?$/gm,
+  );
+  const last = [...summaries].at(-1);
+  return last && { passed: Number(last[1]), failed: Number(last[2]) };
 }
 
-function describe({ name, ok, passed, failed, seconds }) {
+function describe({ name, passed, failed, seconds }) {
   return [
     name.padEnd(12),
-    ok ? 'ok    ' : 'FAILED',
+    failed === 0 ? 'ok    ' : 'FAILED',
     `${seconds.toFixed(1)} s`.padStart(8),
     `  ${passed} of ${passed + failed}`,
   ].join(' ');

@@ -8,8 +8,14 @@ const module = new URL('./runStages.mjs', import.meta.url);
 function endOfRun(...lines) {
   const printing = `console.log(${JSON.stringify(lines.join('\n'))})`;
   const stages = [
-    { name: 'bad', args: ['-e', `${printing}; process.exitCode = 1`] },
-    { name: 'good', args: ['-e', 'console.log("✓ later")'] },
+    {
+      name: 'bad',
+      command: [process.execPath, '-e', `${printing}; process.exitCode = 1`],
+    },
+    {
+      name: 'good',
+      command: [process.execPath, '-e', 'console.log("✓ later")'],
+    },
   ];
   const output = execFileSync(process.execPath, [
     '-e',

@@ -1,134 +1,116 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { ensureKubernetesPrograms } from './kubernetesPrograms.mjs';
+import { dependencyHash } from './install.mjs';
 import { cacheDir, fromRoot } from './root.mjs';
 
-const exists = path => existsSync(fromRoot(path));
-const bin = path => fromRoot('node_modules', path);
-const backstageCli = bin('@backstage/cli/bin/backstage-cli');
-const repoTools = bin('@backstage/repo-tools/bin/backstage-repo-tools');
+const node = (...args) => [process.execPath, ...args];
+const tool = (path, ...args) => node(fromRoot('node_modules', path), ...args);
+const typescript = (...args) =>
+  node('--require', '@promotions/testkit/register', ...args);
 
-/** Runs a TypeScript file as the Backstage CLI does. */
-const typescript = file => [
-  '--require',
-  '@backstage/cli/config/nodeTransform.cjs',
-  file,
-];
-
-const jestReport = fromRoot('.test-results/unit.json');
-
-/**
- * What `npm test` runs, in this order. Each has
- * - `name`
- * - `args`: of node
- * - `env`: added to the environment
- * - `count()`: what passed and failed. Without it the last line of the output
- *   that reads `N passed, N failed` tells, and without such a line the stage is
- *   one test.
- * - `before()`
- *
- * A stage whose `when` is a path that does not exist is left out.
- */
-const all = [
-  {
-    // From scratch: what an earlier run left changes the order of unions in the
-    // declarations, and so in the API reports that are made from them.
-    name: 'tsc',
-    args: [bin('typescript/bin/tsc'), '--incremental', 'false'],
-  },
-  {
-    // That the packages describe themselves as Backstage wants them to.
-    name: 'packages',
-    args: [backstageCli, ...['repo', 'fix', '--publish', '--check']],
-  },
-  {
-    name: 'lint',
-    args: [
-      backstageCli,
-      ...['repo', 'lint', '--success-cache'],
-      ...['--success-cache-dir', `${cacheDir}/lint`],
-    ],
-  },
-  {
-    // The folders that are no packages.
-    name: 'lint-tools',
-    args: [
-      bin('eslint/bin/eslint.js'),
-      ...['--no-eslintrc', '--config', 'scripts/lib/eslintrc.cjs'],
-      ...['--ext', '.ts,.tsx,.js,.mjs,.cjs', '--max-warnings', '0'],
-      ...[
-        'bench',
-        'e2e',
-        'faults',
-        'installation',
-        'released',
-        'scripts',
-        'vectors',
-      ].filter(exists),
-    ],
-  },
-  {
-    name: 'format',
-    args: [
-      bin('prettier/bin-prettier.js'),
-      ...['--loglevel', 'warn', '--check', '.'],
-    ],
-  },
-  {
-    name: 'api-reports',
-    // The reports are made from the declarations that tsc leaves behind.
-    args: [
-      repoTools,
-      ...['api-reports', '--ci', '--sql-reports', '--include', 'plugins/*'],
-      ...['--omit-messages', 'ae-undocumented,ae-wrong-input-file-type'],
-    ],
-  },
-  {
-    name: 'scripts',
-    args: ['--test', 'scripts/lib/*.test.mjs'],
-  },
-  {
-    name: 'unit',
-    args: [
-      backstageCli,
-      ...['repo', 'test', '--no-watch', '--coverage=false'],
-      ...['--json', `--outputFile=${jestReport}`],
-    ],
+function jest(suite) {
+  const report = fromRoot(`.test-results/${suite}.json`);
+  return {
+    command: tool('jest/bin/jest.js', '--json', `--outputFile=${report}`),
+    env: { PROMOTIONS_TEST_SUITE: suite },
     before: () => {
-      ensureKubernetesPrograms();
-      mkdirSync(dirname(jestReport), { recursive: true });
-      rmSync(jestReport, { force: true });
+      mkdirSync(dirname(report), { recursive: true });
+      rmSync(report, { force: true });
     },
     count: () => {
-      const report = JSON.parse(readFileSync(jestReport, 'utf8'));
+      const results = JSON.parse(readFileSync(report, 'utf8'));
       return {
-        passed: report.numPassedTests,
-        failed: report.numFailedTests + report.numRuntimeErrorTestSuites,
+        passed: results.numPassedTests,
+        failed: results.numFailedTests + results.numRuntimeErrorTestSuites,
       };
     },
-  },
-  {
-    name: 'vectors',
-    when: 'vectors/run.ts',
-    args: [...typescript('vectors/run.ts'), 'vectors'],
-  },
-  {
-    // The milestones only; `yarn test:faults` tries every point.
-    name: 'faults',
-    when: 'faults/run.ts',
-    args: [...typescript('faults/run.ts'), '--short'],
-  },
-  {
-    name: 'e2e',
-    when: 'e2e/run.ts',
-    args: typescript('e2e/run.ts'),
-  },
-  {
-    // The packages as others install them, at both ends of what is supported.
-    name: 'installation',
-    when: 'installation/run.ts',
-    args: [...typescript('installation/run.ts'), 'oldest', 'newest'],
-  },
-];
+  };
+}
 
-export const stages = all.filter(({ when }) => !when || exists(when));
+const installation = (...args) => ({
+  command: typescript('tests/installation/run.ts', ...args),
+  programs: ['chromium', 'git'],
+});
+
+/**
+ * The stages of each suite, in order. A stage has
+ * - `command`: the program and its arguments
+ * - `programs`: the names in programs.mjs that must be available
+ * - `env`: added to the environment
+ * - `before()`
+ * - `count()`: the passed and failed tests. Defaults to the counts in the
+ *   output, or to one test.
+ */
+export const suites = {
+  check: {
+    lint: {
+      command: tool(
+        'eslint/bin/eslint.js',
+        ...['--ext', '.ts,.tsx,.js,.mjs,.cjs', '--max-warnings', '0'],
+        // Some rules read package.json, which ESLint's cache does not notice.
+        ...['--cache', '--cache-strategy', 'content', '--cache-location'],
+        ...[`${cacheDir}/eslint/${dependencyHash()}`, '.'],
+      ),
+    },
+    tsc: { command: tool('typescript/bin/tsc') },
+    format: {
+      command: tool(
+        'prettier/bin-prettier.js',
+        ...['--loglevel', 'warn', '--cache', '--check', '.'],
+      ),
+    },
+    packages: {
+      command: tool(
+        '@backstage/cli/bin/backstage-cli',
+        ...['repo', 'fix', '--publish', '--check'],
+      ),
+    },
+  },
+  test: {
+    scripts: {
+      command: node('--test', '--test-reporter=spec', 'scripts/**/*.test.mjs'),
+      programs: ['git'],
+    },
+    vectors: { command: typescript('tests/vectors/run.ts') },
+    unit: { ...jest('unit'), programs: ['git'] },
+  },
+  integration: {
+    workflows: { command: ['actionlint'], programs: ['actionlint'] },
+    'api-reports': { command: ['yarn', 'api-reports', '--ci'] },
+    integration: {
+      ...jest('integration'),
+      programs: [
+        ...['curl', 'docker-registry', 'git', 'helm', 'openssl'],
+        ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
+      ],
+    },
+    faults: {
+      command: typescript('tests/faults/run.ts', '--short'),
+      programs: ['git'],
+    },
+    e2e: {
+      command: typescript('tests/e2e/run.ts'),
+      programs: ['chromium', 'docker-registry', 'git'],
+    },
+  },
+  release: {
+    installation: installation(),
+    'other-apps': installation(
+      'current-old-frontend',
+      'oldest',
+      'oldest-old-frontend',
+    ),
+    'from-git': installation('--git'),
+    'all-faults': {
+      command: typescript('tests/faults/run.ts'),
+      programs: ['git'],
+    },
+  },
+};
+
+/** The stages of a suite, or of all suites, each with its `name`. */
+export function stagesOf(suite) {
+  return (suite === 'all' ? Object.values(suites) : [suites[suite]])
+    .flatMap(Object.entries)
+    .map(([name, stage]) => ({ name, ...stage }));
+}

@@ -8,7 +8,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { cacheDir, root } from './root.mjs';
 
 /** A hash over the names and contents of files and folders, where they exist. */
@@ -30,7 +30,7 @@ export function hashOf(paths, { ignore = () => false } = {}) {
   return hash.digest('hex');
 }
 
-const file = name => join(cacheDir, `${name}.stamp`);
+const file = name => resolve(cacheDir, `${name}.stamp`);
 
 /** Whether the last time that `name` was done, it was for this hash. */
 export function isDone(name, hash) {

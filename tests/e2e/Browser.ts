@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import {
@@ -8,7 +7,7 @@ import {
   Locator,
   Page,
 } from 'playwright-core';
-import { Demo } from './Demo';
+import { Demo, importScript } from './Demo';
 import { Input, InputName, INPUTS } from './Input';
 
 const FLAGS = [
@@ -19,14 +18,6 @@ const FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-];
-
-const CANDIDATES = [
-  process.env.CHROMIUM_PATH,
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
 ];
 
 /** Names of the demo's users on their sign-in buttons. */
@@ -160,18 +151,16 @@ export class Browser {
   ) {}
 
   /** Of the Chromium that is installed here. */
-  static options(): LaunchOptions {
-    const executablePath = CANDIDATES.find(file => file && existsSync(file));
-    if (!executablePath) {
-      throw new Error(
-        'There is no Chromium here. Install it (Debian: apt-get install chromium), or name it with CHROMIUM_PATH.',
-      );
-    }
-    return { executablePath, args: FLAGS };
+  static async options(): Promise<LaunchOptions> {
+    const { ensurePrograms, findProgram } = await importScript(
+      'scripts/lib/programs.mjs',
+    );
+    ensurePrograms(['chromium']);
+    return { executablePath: findProgram('chromium'), args: FLAGS };
   }
 
   static async launch(demo: Demo): Promise<Browser> {
-    return new Browser(await chromium.launch(Browser.options()), demo);
+    return new Browser(await chromium.launch(await Browser.options()), demo);
   }
 
   /** A person at their own browser, signed in. */

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { freePorts } from '@promotions/testkit/net';
 import { importScript } from '../e2e/Demo';
-import { AppKind } from './apps';
+import { AppKind, INSTALLATION_DAY, NO_LIMIT } from './apps';
 import { PastRegistry } from './PastRegistry';
 import { killGroup, spawnGroup } from './processes';
 
@@ -24,24 +24,45 @@ const ENVIRONMENT = {
   YARN_ENABLE_TELEMETRY: 'false',
   YARN_ENABLE_IMMUTABLE_INSTALLS: 'false',
   YARN_TS_ENABLE_AUTO_TYPES: 'false',
+  YARN_UNSAFE_HTTP_WHITELIST: '127.0.0.1',
 };
 
 /** A Backstage as `@backstage/create-app` makes it, in a folder of its own. */
 export class NewApp {
-  /** Of all its commands. */
-  readonly environment: NodeJS.ProcessEnv = { ...process.env, ...ENVIRONMENT };
+  /** The environment of all its commands. */
+  readonly environment: NodeJS.ProcessEnv;
   #backend?: ChildProcess;
 
   private constructor(
-    /** Of the app; beside it lies `promotions`, this repository. */
+    /** The app's folder. Its sibling `promotions` links to this repository. */
     readonly folder: string,
     readonly url: string,
-  ) {}
+    private readonly registry: PastRegistry,
+  ) {
+    this.environment = {
+      ...process.env,
+      ...ENVIRONMENT,
+      npm_config_registry: registry.url,
+      YARN_NPM_REGISTRY_SERVER: registry.url,
+    };
+  }
 
   static async create(kind: AppKind): Promise<NewApp> {
     const parent = fs.mkdtempSync(path.join(os.tmpdir(), 'promotions-app-'));
     fs.symlinkSync(root, path.join(parent, 'promotions'), 'dir');
-    const making = execute(
+    const lastDay = kind.isUpdated ? NO_LIMIT : INSTALLATION_DAY;
+    let backstageDay = lastDay;
+    const upstream = await execute('npm', ['config', 'get', 'registry']);
+    const registry = await PastRegistry.serve(upstream.stdout.trim(), name =>
+      name.startsWith('@backstage/') ? backstageDay : lastDay,
+    );
+    const [port] = await freePorts(1);
+    const app = new NewApp(
+      path.join(parent, 'shop'),
+      `http://localhost:${port}`,
+      registry,
+    );
+    const creating = execute(
       'npx',
       [
         '--yes',
@@ -49,15 +70,10 @@ export class NewApp {
         '--skip-install',
         ...(kind.frontendOption ? [kind.frontendOption] : []),
       ],
-      { cwd: parent, env: { ...process.env, ...ENVIRONMENT } },
+      { cwd: parent, env: app.environment },
     );
-    making.child.stdin?.end('shop\n');
-    await making;
-    const [port] = await freePorts(1);
-    const app = new NewApp(
-      path.join(parent, 'shop'),
-      `http://localhost:${port}`,
-    );
+    creating.child.stdin?.end('shop\n');
+    await creating;
     app.#useOtherVersions();
     app.write(
       'app-config.local.yaml',
@@ -77,7 +93,9 @@ export class NewApp {
     for (const name of ['.', 'packages/app', 'packages/backend']) {
       app.#changePackages(`${name}/package.json`, kind);
     }
-    await app.#installAsOf(kind.day);
+    backstageDay = kind.day;
+    await app.shell('yarn install');
+    backstageDay = lastDay;
     return app;
   }
 
@@ -126,6 +144,7 @@ export class NewApp {
 
   async remove(): Promise<void> {
     await killGroup(this.#backend);
+    this.registry.stop();
     fs.rmSync(path.dirname(this.folder), { recursive: true, force: true });
   }
 
@@ -141,25 +160,6 @@ export class NewApp {
       manifest[key] = Object.fromEntries(wanted);
     }
     this.write(file, JSON.stringify(manifest, null, 2));
-  }
-
-  /** As people did who made their app on that day. */
-  async #installAsOf(day: string): Promise<void> {
-    const asked = await execute('npm', ['config', 'get', 'registry']);
-    const past = await PastRegistry.serve(asked.stdout.trim(), day);
-    const scope = 'npmScopes.backstage.npmRegistryServer';
-    const local = 'unsafeHttpWhitelist';
-    try {
-      await this.shell(`
-        yarn config set ${scope} ${past.url}
-        yarn config set ${local} --json '["127.0.0.1"]'
-        yarn install
-        yarn config unset ${scope}
-        yarn config unset ${local}
-      `);
-    } finally {
-      past.stop();
-    }
   }
 
   /** What is not of Backstage may be as here. */

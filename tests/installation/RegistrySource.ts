@@ -53,7 +53,6 @@ export class RegistrySource implements PackageSource {
   async offerTo(app: NewApp): Promise<void> {
     const [, name, approve] = this.#commands();
     app.environment.NPM_TOKEN = this.#token;
-    app.environment.YARN_UNSAFE_HTTP_WHITELIST = '127.0.0.1';
     await app.shell(name);
     if (app.read('.yarnrc.yml').includes('npmMinimalAgeGate')) {
       await app.shell(approve);

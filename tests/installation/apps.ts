@@ -7,13 +7,22 @@ export interface AppKind {
   oldFrontend: boolean;
   /** A package that it does not need, and of which registries lose versions. */
   without?: string;
-  /** Its packages were updated since, to the newest of all. */
+  /** Uses the newest versions in the registry, so its result can change without a commit. */
   isUpdated?: boolean;
   /** It needs what the manual says of older releases. */
   isOlder?: boolean;
-  /** Its packages of Backstage are the newest that there were then. */
+  /** The day on which the app was created, which decides its Backstage packages. */
   day: string;
 }
+
+/**
+ * The day on which the plugin is added to the apps. They see no package that was
+ * published later. Move it forward when a dependency is upgraded.
+ */
+export const INSTALLATION_DAY = '2026-12-25';
+
+/** A day that hides no version. */
+export const NO_LIMIT = '9999';
 
 const CURRENT = { createApp: '0.9.2', day: '2026-09-17' };
 const OLDEST = { createApp: '0.7.7', day: '2025-12-18', isOlder: true };
@@ -26,7 +35,7 @@ export const APPS = {
     oldFrontend: true,
     frontendOption: '--legacy',
   },
-  newest: { ...CURRENT, day: '9999', isUpdated: true, oldFrontend: false },
+  newest: { ...CURRENT, day: NO_LIMIT, isUpdated: true, oldFrontend: false },
   oldest: {
     ...OLDEST,
     oldFrontend: false,

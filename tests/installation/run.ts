@@ -74,7 +74,7 @@ function addPipeline(app: NewApp) {
 async function shipByPage(url: string, version: FirstVersion) {
   const pipeline = await version.pipeline();
   const freight = await version.create(pipeline, '2.0.0');
-  const browser = await chromium.launch(Browser.options());
+  const browser = await chromium.launch(await Browser.options());
   try {
     const page = await browser.newPage();
     const tab = '/catalog/default/component/example-website/promotions';

@@ -1,4 +1,5 @@
 // @ts-check
+const { availableParallelism } = require('node:os');
 const path = require('node:path');
 
 const root = path.resolve(__dirname, '../../..');
@@ -48,6 +49,8 @@ module.exports = {
   rootDir: root,
   // A busy machine must not fail a test. Benchmarks measure speed.
   testTimeout: 30_000,
+  // One more than the cores, since tests also wait. Each worker needs about 1 GB.
+  maxWorkers: Math.min(availableParallelism() + 1, 6),
   projects: [
     {
       ...project('node'),

@@ -14,7 +14,7 @@ function selectedSuite() {
 }
 
 /** @param {string} file */
-const isIntegrationFile = file => /\.integration\.test\.tsx?$/.test(file);
+const isIntegrationFile = file => file.includes('.integration.test.');
 
 /** @param {string} title - of a `describe` block */
 const isIntegrationBlock = title => title.endsWith('(PostgreSQL)');

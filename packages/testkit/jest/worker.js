@@ -93,6 +93,7 @@ async function runFile({ path, config, globalConfig, suite }) {
     handleTestEvent({ name }, { rootDescribeBlock: root }) {
       if (name === 'run_start' && root.children.length > 0) {
         inOtherSuite = !keepTestsOf(root, suite, isIntegrationFile(path));
+        root.hooks = inOtherSuite ? [] : root.hooks;
       }
     },
   };

@@ -22,6 +22,9 @@ export function problemsOf(content) {
     ...NEEDED.filter(key => !manifest[key]).map(
       key => `package.json has no "${key}".`,
     ),
+    ...(manifest.exports?.['./internal']
+      ? ['package.json exports "./internal", which must not be published.']
+      : []),
     ...entryPoints(manifest)
       .filter(missing)
       .map(file => `${file} is missing. Build the package first.`),

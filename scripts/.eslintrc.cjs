@@ -1,0 +1,8 @@
+const { createConfigForRole } = require('@backstage/cli/config/eslint-factory');
+
+module.exports = createConfigForRole(__dirname, 'cli', {
+  rules: {
+    // The scripts are not a package: the root declares what they import.
+    '@backstage/no-undeclared-imports': 'off',
+  },
+});

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { test } from 'node:test';
+import { fromRoot } from './root.mjs';
+import { stagesOf } from './stages.mjs';
+
+/** Runs .ci/run with a simulated npm, which fails for one command. */
+function runCi(failing) {
+  const bin = fs.mkdtempSync(join(tmpdir(), 'promotions-ci-'));
+  fs.writeFileSync(
+    join(bin, 'npm'),
+    `#!/bin/sh
+echo "called: $*"
+[ "$*" != "${failing}" ] || { echo "1 passed, 2 failed"; exit 1; }
+echo "10 passed, 0 failed"`,
+    { mode: 0o755 },
+  );
+  const { status, stdout } = spawnSync('bash', [fromRoot('.ci/run')], {
+    env: { PATH: [bin, process.env.PATH].join(delimiter) },
+    encoding: 'utf8',
+  });
+  fs.rmSync(bin, { recursive: true });
+  const calls = stdout.match(/(?<=^called: ).*/gm);
+  return { status, calls, last: stdout.trimEnd().split('\n').pop() };
+}
+
+const CI_CALLS = [
+  'run check',
+  'test',
+  'run test:integration',
+  'run test:release -- installation',
+];
+
+test('CI runs the suites in order and adds up their tests', () => {
+  assert.deepEqual(runCi(), {
+    status: 0,
+    calls: CI_CALLS,
+    last: '40 passed, 0 failed',
+  });
+});
+
+test('CI stops when the static checks fail', () => {
+  assert.deepEqual(runCi('run check'), {
+    status: 1,
+    calls: ['run check'],
+    last: '1 passed, 2 failed',
+  });
+});
+
+test('CI continues after failed tests, and fails', () => {
+  assert.deepEqual(runCi('test'), {
+    status: 1,
+    calls: CI_CALLS,
+    last: '31 passed, 2 failed',
+  });
+});
+
+test('npm test needs no program but git', () => {
+  const programs = stagesOf('test').flatMap(stage => stage.programs ?? []);
+  assert.deepEqual([...new Set(programs)], ['git']);
+});
+
+test('no suite installs the newest Backstage, which changes without a commit', () => {
+  const words = stagesOf('all').flatMap(stage => stage.command);
+  assert.deepEqual(
+    words.filter(word => ['newest', 'all'].includes(word)),
+    [],
+  );
+});
