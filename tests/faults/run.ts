@@ -4,7 +4,7 @@
  *
  *   yarn test:faults                  all faults at all points
  *   yarn test:faults --short          the milestones, in a few minutes
- *   yarn test:faults --only <words>   cases whose name has the words
+ *   yarn test:faults --only <words>   cases whose name has the words (repeatable)
  *   yarn test:faults --from <n>       the n-th case and those after it
  *   yarn test:faults --list           names of all cases
  *   yarn test:faults --lanes 1        how many pairs of replicas run side by side
@@ -42,7 +42,7 @@ const { values: options } = parseArgs({
   options: {
     short: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
-    only: { type: 'string' },
+    only: { type: 'string', multiple: true },
     from: { type: 'string', default: '1' },
     lanes: { type: 'string', default: String(LANES) },
   },
@@ -64,7 +64,9 @@ async function main(): Promise<boolean> {
     console.log(`${points.length} points in the work of a promotion`);
     const cases = casesOf(points)
       .slice(Number(options.from) - 1)
-      .filter(({ name }) => !options.only || name.includes(options.only));
+      .filter(
+        ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
+      );
     if (options.list) {
       cases.forEach(({ name }) => console.log(name));
       console.log(`${cases.length} passed, 0 failed`);

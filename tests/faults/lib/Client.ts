@@ -26,13 +26,15 @@ export interface Event {
 }
 
 const EVENTS = '/promotions/events/deployments';
+/** A paused replica accepts connections and never answers, so fail over early. */
+const FIRST_TIMEOUT_MS = 2_000;
 const TIMEOUT_MS = 10_000;
 const PATIENCE_MS = 60_000;
 const PAUSE_MS = 100;
 
 /**
- * A program that uses the API, and knows that backends may go: what fails is
- * tried again, with the same idempotency key, at the other replica.
+ * An API client that fails over: it retries a failed request at the other
+ * replica, with the same idempotency key, and stays with that replica.
  */
 export class Client {
   #next = 0;
@@ -47,9 +49,11 @@ export class Client {
   async call(route: string, call: Call = {}): Promise<Answer> {
     const end = performance.now() + PATIENCE_MS;
     let last: unknown;
-    while (performance.now() < end) {
+    for (let attempt = 1; performance.now() < end; attempt++) {
+      const used = this.#next;
+      const timeoutMs = Math.min(attempt * FIRST_TIMEOUT_MS, TIMEOUT_MS);
       try {
-        const answer = await this.once(route, call);
+        const answer = await this.once(route, call, timeoutMs);
         if (!isOfThatReplicaAlone(answer)) {
           return answer;
         }
@@ -57,7 +61,8 @@ export class Client {
       } catch (error) {
         last = error;
       }
-      this.#next += 1;
+      // Concurrent failures at one replica switch only once.
+      this.#next = Math.max(this.#next, used + 1);
       await sleep(PAUSE_MS);
     }
     throw new InVainError(
@@ -90,7 +95,7 @@ export class Client {
 
   /** Sends a signed event once. */
   sendOnce(event: Event): Promise<Answer> {
-    return this.once(EVENTS, this.signed(event));
+    return this.once(EVENTS, this.signed(event), TIMEOUT_MS);
   }
 
   private signed({ at = new Date().toISOString(), ...event }: Event): Call {
@@ -106,7 +111,11 @@ export class Client {
     };
   }
 
-  private async once(route: string, call: Call): Promise<Answer> {
+  private async once(
+    route: string,
+    call: Call,
+    timeoutMs: number,
+  ): Promise<Answer> {
     const url = this.urls[this.#next % this.urls.length];
     const { method, body, headers } = call;
     const response = await fetch(`${url}/api${route}`, {
@@ -122,7 +131,7 @@ export class Client {
         typeof body === 'string' || body === undefined
           ? body
           : JSON.stringify(body),
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+      signal: AbortSignal.timeout(timeoutMs),
     });
     const text = await response.text();
     return { status: response.status, body: parse(text) };

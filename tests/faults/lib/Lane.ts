@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import knexFactory, { Knex } from 'knex';
 import { freePorts } from '@promotions/testkit/net';
 import type { Armed } from '../replica/Points';
@@ -40,6 +41,15 @@ export interface LaneOptions {
   results: string;
 }
 
+/** Settings of a case that differ from those of its lane. */
+export interface Overrides {
+  leaseMs?: number;
+  /** Clock error of each replica. */
+  clockOffsetsMs?: number[];
+  /** Interval at which documents are read. */
+  refreshMs?: number;
+}
+
 const REPOSITORY = 'deploy';
 
 const guard = new Guard();
@@ -54,6 +64,8 @@ export class Lane {
   readonly #token = randomBytes(16).toString('hex');
   readonly #secret = randomBytes(16).toString('hex');
   #run?: LaneRun;
+  #client?: Client;
+  #overrides: Overrides = {};
   #runs = 0;
   #turn = 0;
 
@@ -125,16 +137,23 @@ export class Lane {
     await fs.rm(this.directory, { recursive: true, force: true });
   }
 
-  client(...replicas: Replica[]): Client {
-    return new Client(
-      (replicas.length > 0 ? replicas : this.replicas).map(each => each.url),
-      this.#token,
-      this.#secret,
-    );
+  /** The client of the current run, which remembers the replica that answers. */
+  client(): Client {
+    return (this.#client ??= this.clientOf(...this.replicas));
   }
 
-  /** Starts what has ended, and waits until both answer. */
-  async revive(): Promise<void> {
+  clientOf(...replicas: Replica[]): Client {
+    const urls = replicas.map(({ url }) => url);
+    return new Client(urls, this.#token, this.#secret);
+  }
+
+  /** Makes both replicas run with these settings. Restarts them only if needed. */
+  async revive(overrides: Overrides = {}): Promise<void> {
+    if (!isDeepStrictEqual(overrides, this.#overrides)) {
+      this.#overrides = overrides;
+      await Promise.all(this.replicas.map(replica => replica.end()));
+      await this.#configure();
+    }
     for (const replica of this.replicas) {
       replica.signal('SIGCONT');
       if (!replica.isAlive) {
@@ -144,27 +163,11 @@ export class Lane {
     await Promise.all(this.replicas.map(replica => replica.ready()));
   }
 
-  /** Restarts both with another configuration, or with clocks that are wrong. */
-  async restart(
-    change: {
-      leaseMs?: number;
-      clockOffsetsMs?: number[];
-      refreshMs?: number;
-    } = {},
-  ): Promise<void> {
-    const { leaseMs = this.options.leaseMs, clockOffsetsMs = [] } = change;
-    const { refreshMs } = change;
-    await Promise.all(this.replicas.map(replica => replica.end()));
-    for (const [n, replica] of this.replicas.entries()) {
-      replica.clockOffsetMs = clockOffsetsMs[n] ?? 0;
-      await this.#configure(n, leaseMs, refreshMs);
-    }
-    await this.revive();
-  }
-
   /** Begins a run: from here on all that is done is traced. */
   async arm(armed: Omit<Armed, 'directory'> = {}): Promise<LaneRun> {
     this.#runs += 1;
+    // Each run starts at the first replica, which the scenarios disturb.
+    this.#client = undefined;
     const directory = path.join(this.directory, `run-${this.#runs}`);
     await fs.mkdir(directory);
     await Promise.all(
@@ -244,8 +247,8 @@ export class Lane {
           effectsHost: effects.host,
         }),
       );
-      await this.#configure(n, options.leaseMs);
     }
+    await this.#configure();
     // One makes the tables, both of a new database at once would be another test.
     this.replicas[0].start();
     await this.replicas[0].ready();
@@ -258,21 +261,25 @@ export class Lane {
     return path.join(this.directory, 'entities.yaml');
   }
 
-  async #configure(n: number, leaseMs: number, refreshMs?: number) {
-    const { port, workDir, config } = this.replicas[n].options;
-    const written = replicaConfig({
-      port,
-      database: { ...this.postgres.address, port: this.cables[n].port },
-      workDir,
-      entitiesFile: this.#entities,
-      effectsHost: this.effects.host,
-      gitUrl: this.git.baseUrl,
-      token: this.#token,
-      senderSecret: this.#secret,
-      leaseMs,
-      refreshMs,
-    });
-    await fs.writeFile(config, JSON.stringify(written, null, 2));
+  async #configure() {
+    const { leaseMs, refreshMs, clockOffsetsMs = [] } = this.#overrides;
+    for (const [n, replica] of this.replicas.entries()) {
+      const { port, workDir, config } = replica.options;
+      const written = replicaConfig({
+        port,
+        database: { ...this.postgres.address, port: this.cables[n].port },
+        workDir,
+        entitiesFile: this.#entities,
+        effectsHost: this.effects.host,
+        gitUrl: this.git.baseUrl,
+        token: this.#token,
+        senderSecret: this.#secret,
+        leaseMs: leaseMs ?? this.options.leaseMs,
+        refreshMs,
+      });
+      replica.clockOffsetMs = clockOffsetsMs[n] ?? 0;
+      await fs.writeFile(config, JSON.stringify(written, null, 2));
+    }
   }
 
   async #readDocuments() {

@@ -57,6 +57,20 @@ export class LaneRun {
     return exists(path.join(this.directory, 'fired'));
   }
 
+  /**
+   * Prevents the fault atomically, as a replica may be about to reach its point.
+   *
+   * @returns false if the fault has already fired
+   */
+  cancel(): Promise<boolean> {
+    return fs
+      .writeFile(path.join(this.directory, 'fired'), '', { flag: 'wx' })
+      .then(
+        () => true,
+        () => false,
+      );
+  }
+
   /** Lets go on what stands still. */
   async release(): Promise<void> {
     await fs.writeFile(path.join(this.directory, 'go'), '');

@@ -78,6 +78,10 @@ export class Report {
       console.log('Failed');
       this.#failures.forEach(name => console.log(`  ${name}`));
     }
+    const seconds = Math.round(process.uptime());
+    console.log(
+      `Total time: ${Math.floor(seconds / 60)} min ${seconds % 60} s`,
+    );
     console.log(`${this.#passed} passed, ${this.#failures.length} failed`);
     return this.#failures.length === 0 && this.#passed > 0;
   }

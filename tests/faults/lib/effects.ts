@@ -34,7 +34,9 @@ export function caughtOnTheWay(trace: TraceLine[]): Set<string> {
 
 /** What was written about a step, when and by whom. */
 interface StepRecord {
+  /** When the database's answer arrived. */
   at: number;
+  sentAt: number;
   replica: string;
   state: string;
 }
@@ -71,12 +73,12 @@ export function checkEffects(
     report.checked('twice');
     const records = trace
       .filter(({ moment }) => moment === 'after')
-      .flatMap(({ at, replica, steps = [] }) =>
+      .flatMap(({ at, sentAt = at, replica, steps = [] }) =>
         steps
           .filter(
             ({ work, step }) => step === name && keys.has(`${work}/${step}`),
           )
-          .map(({ state }) => ({ at, replica, state })),
+          .map(({ state }) => ({ at, sentAt, replica, state })),
       )
       // That it was made may be traced after who took it has begun.
       .filter(({ state }) => state !== 'Pending');
@@ -147,7 +149,11 @@ function notTwice(
 ): string[] {
   const problems: string[] = [];
   for (const effect of effects) {
-    const holder = records.filter(({ at }) => at < effect.at).at(-1);
+    // A silent connection can deliver the answer to an old write after a takeover.
+    const holder = records
+      .filter(({ at }) => at < effect.at)
+      .sort((one, other) => one.sentAt - other.sentAt)
+      .at(-1);
     if (holder?.replica !== effect.replica || holder.state !== 'Running') {
       problems.push(
         `effect ${name}: had by ${effect.replica}, while ${

@@ -3,7 +3,9 @@ export class InVainError extends Error {
   override name = 'InVainError';
 }
 
-const POLL_MS = 60;
+const MIN_POLL_MS = 60;
+/** Long waits back off, because each poll may cost a replica CPU time. */
+const MAX_POLL_MS = 300;
 
 /** Asks again until the answer is truthy. */
 export async function until<T>(
@@ -11,7 +13,7 @@ export async function until<T>(
   ask: () => T | Promise<T | undefined | null | false>,
   timeoutMs = 30_000,
 ): Promise<T> {
-  const end = performance.now() + timeoutMs;
+  const start = performance.now();
   for (;;) {
     let failure: unknown;
     try {
@@ -22,13 +24,14 @@ export async function until<T>(
     } catch (error) {
       failure = error;
     }
-    if (performance.now() > end) {
+    const elapsed = performance.now() - start;
+    if (elapsed > timeoutMs) {
       throw new InVainError(
         `Waited ${timeoutMs / 1000} s in vain for ${what}`,
         failure ? { cause: failure } : undefined,
       );
     }
-    await sleep(POLL_MS);
+    await sleep(Math.min(MIN_POLL_MS + elapsed / 8, MAX_POLL_MS));
   }
 }
 

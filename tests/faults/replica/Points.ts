@@ -49,6 +49,8 @@ export interface TraceLine extends Point {
   pid: number;
   /** The steps that were written. */
   steps?: StepWrite[];
+  /** When the statement that wrote them was sent, on the same clock as `at`. */
+  sentAt?: number;
   /** The fault that came here. */
   fault?: PointFault;
 }
@@ -104,7 +106,11 @@ export class Points {
    * @param cut - breaks the connection that the point is about
    * @returns whether the connection was cut
    */
-  reach(point: Point, steps: StepWrite[] = [], cut?: () => void): boolean {
+  reach(
+    point: Point,
+    write?: Pick<TraceLine, 'steps' | 'sentAt'>,
+    cut?: () => void,
+  ): boolean {
     const armed = this.#armed;
     if (!armed) {
       return false;
@@ -113,7 +119,7 @@ export class Points {
     this.#write({
       ...point,
       fault,
-      ...(steps.length > 0 && { steps }),
+      ...write,
     });
     if (fault === 'kill') {
       process.kill(process.pid, 'SIGKILL');

@@ -1,4 +1,4 @@
-import { Points, StepWrite } from './Points';
+import { monotonic, Points, StepWrite } from './Points';
 import { labelOfAll, readStatements, Statement } from './statements';
 
 /** What matters of an answer. */
@@ -24,6 +24,7 @@ const NAMING: Array<(statement: Statement) => boolean> = [
 
 /** One statement on its way to the database and back. */
 export class Visit {
+  readonly #sentAt = monotonic();
   #point?: { label: string; occurrence: number };
   #steps: StepWrite[] = [];
   #statements: Statement[] = [];
@@ -84,7 +85,7 @@ export class Visit {
   #reach(moment: 'before' | 'after'): boolean {
     return this.points.reach(
       { ...this.#point!, moment },
-      this.#steps,
+      { steps: this.#steps, sentAt: this.#sentAt },
       this.cut,
     );
   }

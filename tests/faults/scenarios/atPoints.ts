@@ -88,11 +88,16 @@ async function tryOnce(
     .finally(() => {
       over = true;
     });
-  const hit = await until(
+  await until(
     'the point or the end',
     async () => (await run.hasFired()) || over,
     90_000,
-  ).then(() => run.hasFired());
+  );
+  if (!(await run.hasFired())) {
+    // The last points come after the client has seen the result.
+    await sleep(AFTERMATH_MS);
+  }
+  const hit = !(await run.cancel());
   if (hit) {
     report.injected(FAULT_NAMES[fault]);
     await atPoint(lane, run, fault, travelling);

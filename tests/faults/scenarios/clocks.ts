@@ -8,23 +8,17 @@ const MIDDLE_MS = 500;
 function wrongBy(minutes: number): Case {
   return {
     name: `clock of one replica wrong by ${minutes} min, and the other is killed`,
-    async run(lane, report) {
-      await lane.restart({ clockOffsetsMs: [0, minutes * MINUTE] });
-      report.injected('clock of one replica wrong');
-      try {
-        return await crowd(lane, report, {
-          wrongClock: true,
-          meanwhile: async () => {
-            await sleep(MIDDLE_MS);
-            await lane.replicas[0].end('SIGKILL');
-            report.injected('SIGKILL');
-            lane.replicas[0].start();
-          },
-        });
-      } finally {
-        await lane.restart();
-      }
-    },
+    run: (lane, report) =>
+      crowd(lane, report, {
+        overrides: { clockOffsetsMs: [0, minutes * MINUTE] },
+        meanwhile: async () => {
+          report.injected('clock of one replica wrong');
+          await sleep(MIDDLE_MS);
+          await lane.replicas[0].end('SIGKILL');
+          report.injected('SIGKILL');
+          lane.replicas[0].start();
+        },
+      }),
   };
 }
 

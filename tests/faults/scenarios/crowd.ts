@@ -1,6 +1,6 @@
 import { checkAll } from '../lib/invariants';
 import { begin, finish, Journey } from '../lib/journey';
-import { Lane } from '../lib/Lane';
+import { Lane, Overrides } from '../lib/Lane';
 import { Report } from '../lib/Report';
 import { sleep } from '../lib/until';
 import type { TraceLine } from '../replica/Points';
@@ -18,14 +18,14 @@ export async function crowd(
   options: {
     /** How many; default: all pipelines of the lane. */
     size?: number;
-    wrongClock?: boolean;
+    overrides?: Overrides;
     /** Looks at what was done for more than always holds. */
     also?: (trace: TraceLine[]) => string[];
     /** Happens when they have begun. */
     meanwhile: (journeys: Journey[]) => Promise<void>;
   },
 ): Promise<string[]> {
-  await lane.revive();
+  await lane.revive(options.overrides);
   const run = await lane.arm();
   const pipelines = lane.pipelines.slice(0, options.size);
   const problems: string[] = [];
@@ -44,7 +44,7 @@ export async function crowd(
     ...(options.also?.(trace) ?? []),
     ...(await checkAll(lane, report, journeys, {
       trace,
-      wrongClock: options.wrongClock,
+      wrongClock: options.overrides?.clockOffsetsMs !== undefined,
     })),
   );
   return problems;

@@ -11,7 +11,7 @@ const TIMES = 100;
 function flood(lane: Lane, event: ReturnType<typeof deployment>) {
   return Promise.allSettled(
     lane.replicas.flatMap(replica => {
-      const client = lane.client(replica);
+      const client = lane.clientOf(replica);
       return Array.from({ length: TIMES / 2 }, () => client.sendOnce(event));
     }),
   );

@@ -4,6 +4,7 @@ import { sleep, until } from '../lib/until';
 
 /** As administrators have it, but for their patience. */
 const REFRESH_MS = 5_000;
+const OVERRIDES = { refreshMs: REFRESH_MS };
 /** A scheduler that waited for the timeout of the job would take ten minutes. */
 const PATIENCE_MS = 60_000;
 /** So long each answer takes, so that any moment is in the middle. */
@@ -19,18 +20,14 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
     name: `${signal} while documents are read`,
     async run(lane, report) {
       const pipeline = lane.nextPipeline();
-      await lane.restart({ refreshMs: REFRESH_MS });
-      try {
-        await endAll(lane, signal);
-        report.injected(signal, lane.replicas.length);
-        const isRead = change(lane, pipeline, () => {});
-        await lane.revive();
-        await isRead();
-        report.checked('reading');
-        return [];
-      } finally {
-        await lane.restart();
-      }
+      await lane.revive(OVERRIDES);
+      await endAll(lane, signal);
+      report.injected(signal, lane.replicas.length);
+      const isRead = change(lane, pipeline, () => {});
+      await lane.revive(OVERRIDES);
+      await isRead();
+      report.checked('reading');
+      return [];
     },
   },
   {
@@ -40,7 +37,7 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
       const pipeline = lane.nextPipeline();
       const health = `health-of-${pipeline}`;
       const url = `http://${host}/documents/${health}`;
-      await lane.restart({ refreshMs: REFRESH_MS });
+      await lane.revive(OVERRIDES);
       try {
         await change(lane, pipeline, ({ stages }) => {
           stages[0].conditions = [
@@ -51,7 +48,7 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
         await endAll(lane, signal);
         report.injected(signal, lane.replicas.length);
         documents.set(health, 'It is well.');
-        await lane.revive();
+        await lane.revive(OVERRIDES);
         await hasStatus(lane, pipeline, 'True');
         report.checked('looking');
         await change(lane, pipeline, ({ stages }) => {
@@ -60,7 +57,6 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
         return [];
       } finally {
         documents.delete(health);
-        await lane.restart();
       }
     },
   },

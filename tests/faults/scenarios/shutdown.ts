@@ -14,13 +14,13 @@ const MOMENTS_MS = [50, 300, 700];
 export const shutdownCases: Case[] = MOMENTS_MS.map(moment => ({
   name: `SIGTERM ${moment} ms into a crowd`,
   async run(lane, report) {
-    await lane.restart({ leaseMs: LEASE_MS });
     // Steps are under way at any time.
     lane.effects.delays.set('slow', 800);
     const [ending] = lane.replicas;
     let endedAt = Infinity;
     try {
       return await crowd(lane, report, {
+        overrides: { leaseMs: LEASE_MS },
         meanwhile: async () => {
           await sleep(moment);
           await ending.end('SIGTERM');
@@ -31,7 +31,6 @@ export const shutdownCases: Case[] = MOMENTS_MS.map(moment => ({
       });
     } finally {
       lane.effects.delays.delete('slow');
-      await lane.restart();
     }
   },
 }));
