@@ -1,26 +1,8 @@
-import {
-  coreServices,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
-import {
-  createMockDirectory,
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
-import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pipelineComponent, startBackend } from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
 import gitModule from '.';
 
-/** The machine may have other things to do. */
-jest.setTimeout(600_000);
-
-const directory = createMockDirectory();
 const STAGES = Array.from({ length: 12 }, (_, index) => `stage-${index + 1}`);
 
 /** Each sets a line of its own in one file, and tells the commit. */
@@ -44,75 +26,6 @@ ${STAGES.map(
 `,
 ).join('')}`;
 
-async function startBackend(remote: Remote): Promise<TestBackend> {
-  const scheduler = mockServices.scheduler();
-  const { baseUrl } = remote.server;
-  const backend = await startTestBackend({
-    features: [
-      promotionsPlugin,
-      gitModule,
-      createServiceFactory({
-        service: signalsServiceRef,
-        deps: {},
-        factory: () => ({ publish: async () => {} }),
-      }),
-      createServiceFactory({
-        service: coreServices.scheduler,
-        deps: {},
-        factory: () => scheduler,
-      }),
-      catalogServiceMock.factory({
-        entities: [
-          {
-            apiVersion: 'backstage.io/v1alpha1',
-            kind: 'Component',
-            metadata: {
-              name: 'podinfo',
-              namespace: 'default',
-              annotations: {
-                'promotions/pipeline-ref': `url:${baseUrl}/raw/deploy/main/promotions.yaml`,
-              },
-            },
-            spec: { owner: 'group:default/team' },
-          },
-        ],
-      }),
-      mockServices.rootConfig.factory({
-        data: {
-          app: { baseUrl: 'http://localhost:3000' },
-          backend: {
-            baseUrl: 'http://localhost:7007',
-            reading: { allow: [{ host: new URL(baseUrl).host }] },
-          },
-          promotions: {
-            workingDirectory: directory.resolve('work'),
-            grants: [
-              {
-                name: 'deployments',
-                entities: { kind: 'Component' },
-                repositories: [
-                  { url: `${baseUrl}/git/*`, allowLoopback: true },
-                ],
-              },
-            ],
-          },
-        },
-      }),
-    ],
-  });
-  await scheduler.triggerTask('read-documents');
-  return backend;
-}
-
-const clientOf = ({ server }: TestBackend) =>
-  new PromotionsClient({
-    discoveryApi: {
-      getBaseUrl: async () =>
-        `http://localhost:${server.port()}/api/promotions`,
-    },
-    token: async () => mockCredentials.user.token('user:default/ada'),
-  });
-
 it('a dozen stages change neighbouring lines of one file at once, and all arrive', async () => {
   const remote = await Remote.start(
     {},
@@ -121,11 +34,28 @@ it('a dozen stages change neighbouring lines of one file at once, and all arrive
   await remote.commit('Document', {
     'promotions.yaml': documentFor(remote.url),
   });
-  const backend = await startBackend(remote);
+  const backend = await startBackend({
+    features: [gitModule],
+    entities: [
+      pipelineComponent(
+        'podinfo',
+        `${remote.server.baseUrl}/raw/deploy/main/promotions.yaml`,
+      ),
+    ],
+    config: {
+      promotions: {
+        grants: [
+          {
+            name: 'deployments',
+            repositories: [{ url: remote.url, allowLoopback: true }],
+          },
+        ],
+      },
+    },
+  });
   try {
-    const client = clientOf(backend);
-    const [{ id, document }] = (await client.listPipelines({})).items;
-    expect(document.errors).toEqual([]);
+    const { client } = backend;
+    const { id } = await backend.pipeline();
     const { alias } = await client.createFreight(id, {
       artifacts: [{ kind: 'generic', name: 'app', version: '2.0.0' }],
     });
@@ -136,11 +66,10 @@ it('a dozen stages change neighbouring lines of one file at once, and all arrive
       }),
     );
     for (const promotion of promotions) {
-      let details = await client.getPromotion(promotion);
-      while (details.finishedAt === undefined) {
-        await sleep(250);
-        details = await client.getPromotion(promotion);
-      }
+      const details = await until(async () => {
+        const current = await client.getPromotion(promotion);
+        return current.finishedAt !== undefined && current;
+      });
       expect(details).toMatchObject({ phase: 'Succeeded' });
       const output = (step: string) =>
         details.steps.find(each => each.id === step)?.output;

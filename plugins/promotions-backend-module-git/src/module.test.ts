@@ -1,36 +1,13 @@
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
-import { createBackendPlugin } from '@backstage/backend-plugin-api';
-import {
-  FreightSource,
-  promotionsExtensionPoint,
-  StepRunner,
-} from '@promotions/backstage-plugin-promotions-node';
+import { registerModules } from '@promotions/testkit/backend';
 import { promotionsModuleGit } from './module';
 
 describe('the module', () => {
   it('adds its steps and its source to the plugin', async () => {
-    const runners: StepRunner[] = [];
-    const sources: FreightSource[] = [];
-    const plugin = createBackendPlugin({
-      pluginId: 'promotions',
-      register(reg) {
-        reg.registerExtensionPoint(promotionsExtensionPoint, {
-          addStepRunner: (...added) => runners.push(...added),
-          addConditionSource: () => {},
-          addFreightSource: (...added) => sources.push(...added),
-        });
-        reg.registerInit({ deps: {}, init: async () => {} });
-      },
-    });
-    await startTestBackend({
-      features: [
-        plugin,
-        promotionsModuleGit,
-        mockServices.rootConfig.factory({
-          data: { promotions: { git: { committer: { name: 'Bot' } } } },
-        }),
-      ],
-    });
+    const { steps, freightSources } = await registerModules(
+      [promotionsModuleGit],
+      { promotions: { git: { committer: { name: 'Bot' } } } },
+    );
+    const runners = [...steps.values()];
     expect(runners.map(({ uses }) => uses)).toEqual([
       'git-clone',
       'git-commit',
@@ -46,6 +23,6 @@ describe('the module', () => {
       true,
       ...Array(5).fill(undefined),
     ]);
-    expect(sources.map(({ uses }) => uses)).toEqual(['git']);
+    expect([...freightSources.keys()]).toEqual(['git']);
   });
 });

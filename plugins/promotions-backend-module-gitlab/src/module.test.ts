@@ -1,18 +1,25 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import {
+  pipelineComponent,
+  provideService,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import gitlabModule from '.';
 import { FakeGitlab, TOKEN } from './__testUtils__/FakeGitlab';
-import { startBackend } from './__testUtils__/startBackend';
 
 jest.setTimeout(180_000);
 
-const directory = createMockDirectory();
 let gitlab: FakeGitlab;
-let backend: Awaited<ReturnType<typeof startBackend>>;
+let backend: RunningBackend;
+let pipelineId: string;
 
 beforeEach(async () => {
-  directory.clear();
   gitlab = await FakeGitlab.start();
 });
 afterEach(async () => {
@@ -23,7 +30,7 @@ afterEach(async () => {
 /** Starts with the first pipeline document of a page of the manual. */
 async function start(
   page: string,
-  options: { interval: string; grant?: object },
+  { interval, grant }: { interval: string; grant?: object },
 ) {
   const text = await readFile(resolve(__dirname, '..', page), 'utf8');
   const [document] = /^apiVersion: promotions[^`]+/m.exec(text)!;
@@ -31,11 +38,29 @@ async function start(
     'promotions.yaml': document.replace(/https:\S+\.git/g, `${gitlab.url}.git`),
     'prod/values.yaml': 'image:\n  tag: 1.0.0\n',
   });
-  backend = await startBackend(gitlab, {
-    workingDirectory: directory.resolve('work'),
-    ...options,
+  const events = mockServices.events();
+  const credentials = { username: 'oauth2', password: TOKEN };
+  const repositories = [
+    { url: gitlab.url, allowLoopback: true, credentials, ...grant },
+  ];
+  backend = await startBackend({
+    features: [
+      gitModule,
+      gitlabModule,
+      provideService(eventsServiceRef, events),
+    ],
+    entities: [pipelineComponent('orders', gitlab.rawUrl('promotions.yaml'))],
+    config: {
+      integrations: { gitlab: [gitlab.integration] },
+      promotions: {
+        grants: [{ name: 'deployments', repositories }],
+        git: { pullRequests: { interval } },
+        limits: { drain: '1s' },
+      },
+    },
   });
-  expect(backend.pipeline.document.errors).toEqual([]);
+  pipelineId = (await backend.pipeline()).id;
+  return { events };
 }
 
 /** Waits until the text is somewhere in what is looked at. */
@@ -51,9 +76,9 @@ async function until(look: () => unknown, text: string): Promise<void> {
 }
 
 async function release(version: string) {
-  const { client, pipeline } = backend;
+  const { client } = backend;
   const commit = (await gitlab.head('change/one'))!;
-  const { alias } = await client.createFreight(pipeline.id, {
+  const { alias } = await client.createFreight(pipelineId, {
     artifacts: [
       { kind: 'image', name: 'app', repository: 'acme/orders', tag: version },
       { kind: 'commit', name: 'source', repository: gitlab.url, commit },
@@ -64,8 +89,8 @@ async function release(version: string) {
 
 /** Gives a way to look at the promotion. */
 async function promote({ alias }: { alias: string }) {
-  const { client, pipeline } = backend;
-  const { promotion } = await client.createPromotion(pipeline.id, {
+  const { client } = backend;
+  const { promotion } = await client.createPromotion(pipelineId, {
     stage: 'prod',
     freight: alias,
   });
@@ -108,8 +133,11 @@ describe('a backend with GitLab', () => {
 
   it('gates on a pipeline, follows webhooks, and reports one deployment though an answer is lost', async () => {
     const { ci } = gitlab;
-    await start('README.md', { interval: '1h', grant: { deployments: true } });
-    const { client, events, pipeline } = backend;
+    const { events } = await start('README.md', {
+      interval: '1h',
+      grant: { deployments: true },
+    });
+    const { client } = backend;
     const tell = (kind: string, attributes: object) =>
       events.publish({
         topic: 'gitlab',
@@ -127,7 +155,7 @@ describe('a backend with GitLab', () => {
     ci.run(sha, 'failed');
     const version = await release('2.0.0');
     const decision = () =>
-      client.getDecisions(pipeline.id, {
+      client.getDecisions(pipelineId, {
         stage: 'prod',
         freight: version.alias,
       });

@@ -1,32 +1,11 @@
-import { createBackendPlugin } from '@backstage/backend-plugin-api';
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
-import {
-  promotionsExtensionPoint,
-  StepRunner,
-} from '@promotions/backstage-plugin-promotions-node';
+import { registerModules } from '@promotions/testkit/backend';
 import promotionsModuleHelm from '.';
 
-async function start(helm: object): Promise<StepRunner[]> {
-  const runners: StepRunner[] = [];
-  const plugin = createBackendPlugin({
-    pluginId: 'promotions',
-    register(reg) {
-      reg.registerExtensionPoint(promotionsExtensionPoint, {
-        addStepRunner: (...added) => runners.push(...added),
-        addConditionSource: () => {},
-        addFreightSource: () => {},
-      });
-      reg.registerInit({ deps: {}, init: async () => {} });
-    },
+async function start(helm: object) {
+  const { steps } = await registerModules([promotionsModuleHelm], {
+    promotions: { helm },
   });
-  await startTestBackend({
-    features: [
-      plugin,
-      promotionsModuleHelm,
-      mockServices.rootConfig.factory({ data: { promotions: { helm } } }),
-    ],
-  });
-  return runners;
+  return [...steps.values()];
 }
 
 describe('the module', () => {

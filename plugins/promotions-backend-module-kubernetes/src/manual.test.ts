@@ -1,234 +1,24 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parse, stringify } from 'yaml';
-import { RunningBackend, startBackend } from './__testUtils__/Backend';
-import { ControlPlane } from './__testUtils__/ControlPlane';
-import { Kubelet } from './__testUtils__/Kubelet';
-import { until } from './__testUtils__/until';
-import { PODS } from './cluster';
-import { JOBS } from './jobs/status';
-
-const SECRET = 'a-secret-token';
-const SECRETS = { apiVersion: 'v1', plural: 'secrets' };
-const RBAC = 'rbac.authorization.k8s.io/v1';
-
-/** The user of the cluster `limited` gets no more than the role of the page. */
-const [example, { promotions }, role] = [
-  ...readFileSync(join(__dirname, '../../../docs/kubernetes.md'), 'utf8')
-    .replaceAll('staging-eu', 'limited')
-    .replace('${SMOKE_TOKEN}', SECRET)
-    .matchAll(/```yaml\n(.*?)```/gs),
-].map(([, text]) => parse(text));
-
-const job = (namespace: string, more = {}) => ({
-  uses: 'kubernetes-job',
-  with: {
-    cluster: 'limited',
-    namespace,
-    image: 'smoke:${{ promotion.id }}',
-    env: { TOKEN: '${{ secrets.smoke_token }}' },
-    ...more,
-  },
-});
-const stageWith = (verification: object) => ({
-  name: 'staging',
-  promotion: { steps: [{ uses: 'compose-output', with: { done: true } }] },
-  verification,
-});
-const documentWith = (...stages: object[]) =>
-  stringify({ ...example, spec: { stages } });
-
-let plane: ControlPlane;
-let kubelet: Kubelet;
-let backend: RunningBackend | undefined;
-
-beforeAll(async () => {
-  plane = await ControlPlane.start({
-    controllers: ['job', 'garbagecollector', 'deployment', 'replicaset'],
-  });
-  kubelet = await Kubelet.start(plane);
-  await plane
-    .admin()
-    .create({ apiVersion: RBAC, plural: 'clusterroles' }, role);
-  await plane.admin().create(
-    { apiVersion: RBAC, plural: 'clusterrolebindings' },
-    {
-      metadata: role.metadata,
-      roleRef: { kind: 'ClusterRole', name: role.metadata.name },
-      subjects: [{ kind: 'User', name: 'limited' }],
-    },
-  );
-});
-afterEach(async () => {
-  await backend?.stop();
-  backend = undefined;
-});
-afterAll(async () => {
-  kubelet?.stop();
-  await plane?.stop();
-});
-
-/** A backend with a pipeline of the stage `staging`. */
-async function start(stage: object) {
-  backend = await startBackend({
-    plane,
-    promotions,
-    document: documentWith(stage),
-  });
-  const { client, pipelineId } = backend;
-  const run = () =>
-    until(async () => (await client.listRuns(pipelineId)).items[0]);
-  return {
-    client,
-    run,
-    board: async () => JSON.stringify(await client.getBoard(pipelineId)),
-    async promote(version: string) {
-      const { id } = await client.createFreight(pipelineId, {
-        artifacts: [{ kind: 'generic', name: 'shop', version }],
-      });
-      await client.createPromotion(pipelineId, {
-        stage: 'staging',
-        freight: id,
-      });
-    },
-    ended: () =>
-      until(async () => {
-        const { id, state } = await run();
-        return state !== 'Progressing' && client.getRun(id);
-      }),
-  };
-}
-
-const verifiedBy = (...tasks: object[]) => start(stageWith({ tasks }));
-
-/** Waits until nothing is left of a Job. */
-const cleared = (namespace: string, name = '') =>
-  until(async () => {
-    const lists = await Promise.all(
-      [JOBS, PODS, SECRETS].map(kind => plane.admin(namespace).list(kind)),
-    );
-    return !lists.some(({ items }) =>
-      items.some(({ metadata }) => metadata.name.startsWith(name)),
-    );
-  });
-
-it('runs the example of the manual, in a restricted namespace', async () => {
-  const cluster = plane.admin(await plane.namespace('shop'));
-  await cluster.create(
-    { apiVersion: 'v1', plural: 'serviceaccounts' },
-    { metadata: { name: 'deployer' } },
-  );
-  const labels = { app: 'web' };
-  await cluster.create(
-    { apiVersion: 'apps/v1', plural: 'deployments' },
-    {
-      metadata: { name: 'web' },
-      spec: {
-        selector: { matchLabels: labels },
-        template: {
-          metadata: { labels },
-          spec: { containers: [{ name: 'web', image: 'web' }] },
-        },
-      },
-    },
-  );
-  const web = await kubelet.pending('shop', 'web');
-  await plane
-    .admin()
-    .patch({ apiVersion: 'v1', plural: 'namespaces' }, 'shop', {
-      metadata: {
-        labels: { 'pod-security.kubernetes.io/enforce': 'restricted' },
-      },
-    });
-  const [staging] = example.spec.stages;
-  const shop = await start({
-    ...staging,
-    conditions: [{ ...staging.conditions[0], every: '1s' }],
-  });
-
-  await shop.promote('1.0.0');
-  const deploy = await kubelet.pending('shop', 'shop-deploy');
-  expect(deploy).toMatchObject({
-    spec: {
-      serviceAccountName: 'deployer',
-      containers: [{ image: 'registry.example.com/shop/deploy:1.0.0' }],
-    },
-  });
-  await kubelet.exit(deploy, 0);
-  await shop.run();
-  await until(async () =>
-    (await shop.board()).includes('0 of 1 pods are available'),
-  );
-  expect((await cluster.list(JOBS)).items).toHaveLength(1);
-  await kubelet.status(web, {
-    phase: 'Running',
-    conditions: [{ type: 'Ready', status: 'True' }],
-  });
-
-  const load = await kubelet.pending('shop', 'shop-load');
-  for (const code of [1, 0]) {
-    const smoke = await kubelet.pending('shop', 'shop-smoke');
-    await kubelet.run(smoke, `${code} errors with ${SECRET}`);
-    await kubelet.exit(smoke, code);
-  }
-  await kubelet.exit(load, 0);
-
-  const { state, tasks } = await shop.ended();
-  expect(state).toBe('Succeeded');
-  await until(async () =>
-    /1 errors with \*{3}.*0 errors with \*{3}/.test(
-      JSON.stringify(await shop.client.getTaskLog(tasks[0].id)),
-    ),
-  );
-  expect(JSON.stringify(await cluster.list(JOBS))).not.toContain(SECRET);
-  expect((await cluster.list(SECRETS)).items).toMatchObject([
-    { data: { TOKEN: btoa(SECRET) } },
-  ]);
-});
-
-describe('a Job is deleted with its pods and its Secret', () => {
-  it('when newer freight arrives, and when somebody aborts', async () => {
-    const namespace = await plane.namespace('shop-abort');
-    const shop = await verifiedBy(job(namespace));
-    await shop.promote('1.0.0');
-    const first = await kubelet.pending(namespace);
-    await shop.promote('2.0.0');
-    await cleared(namespace, first.metadata.labels?.['job-name']);
-    await kubelet.pending(namespace);
-    await shop.client.abortRun((await shop.run()).id);
-    expect(await cleared(namespace)).toBe(true);
-  });
-
-  it('when its time is over', async () => {
-    const namespace = await plane.namespace('shop-timeout');
-    const shop = await verifiedBy({
-      ...job(namespace),
-      retry: { timeout: '4s' },
-    });
-    await shop.promote('1.0.0');
-    expect((await shop.ended()).state).toBe('Failed');
-    expect(await cleared(namespace)).toBe(true);
-  });
-});
+import { startWithModule } from './__testUtils__/Backend';
+import {
+  documentWith,
+  job,
+  promotions,
+  stageWith,
+} from './__testUtils__/manual';
 
 describe('what a pipeline may not reach', () => {
   it('is an error of its document', async () => {
+    const tasks = [
+      job('kube-system'),
+      job('shop', { serviceAccount: 'admin' }),
+    ];
     await expect(
-      verifiedBy(job('kube-system'), job('shop', { serviceAccount: 'admin' })),
+      startWithModule({
+        promotions,
+        document: documentWith(stageWith({ tasks })),
+      }),
     ).rejects.toThrow(
       /may not reach the namespace kube-system of the cluster limited.*may not use admin/,
     );
-  });
-
-  it('is refused when it runs, if it is known only then', async () => {
-    const shop = await verifiedBy(
-      job('${{ freight.version }}'),
-      job('shop-${{ freight.version }}'),
-    );
-    await shop.promote('prod');
-    expect((await shop.ended()).tasks.map(task => task.message)).toEqual([
-      expect.stringContaining('may not reach the namespace prod'),
-      expect.stringContaining('belongs to the environment production'),
-    ]);
   });
 });

@@ -1,7 +1,5 @@
 import { createServiceFactory } from '@backstage/backend-plugin-api';
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { notificationService } from '@backstage/plugin-notifications-node';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import { createHmac } from 'node:crypto';
 import { TestServer } from '@promotions/testkit/net';
@@ -17,7 +15,6 @@ import { COUNTERS, GAUGES, HISTOGRAMS } from './telemetry/metrics';
 jest.setTimeout(120_000);
 
 const SECRET = 'a-secret-of-the-tests';
-const directory = createMockDirectory();
 const collector = new Collector();
 let server: TestServer;
 let backend: RunningBackend;
@@ -41,12 +38,6 @@ spec:
         - { uses: fail, blocking: false }
 `;
 
-const signals = createServiceFactory({
-  service: signalsServiceRef,
-  deps: {},
-  factory: () => ({ publish: async () => {} }),
-});
-
 /** What is told to people is not waited for. */
 const notifications = createServiceFactory({
   service: notificationService,
@@ -61,10 +52,9 @@ beforeAll(async () => {
   );
   backend = await startBackend({
     entities: [pipelineComponent('podinfo', `${server.url}/promotions.yaml`)],
-    features: [signals, notifications],
+    features: [notifications],
     config: {
       promotions: {
-        workingDirectory: directory.resolve('work'),
         senders: [
           { name: 'cluster', secrets: [SECRET] },
           { name: 'argocd', format: 'argocd', ask: { url: server.url } },

@@ -17,7 +17,6 @@ import os from 'node:os';
 import { dirname } from 'node:path';
 import { DEFAULT_HELM_OPTIONS, HelmOptions } from '../helm/options';
 import { createHelmTemplateRunner } from '../steps/helmTemplate';
-import { realHelm } from './realHelm';
 
 const CHART = {
   'Chart.yaml': 'apiVersion: v2\nname: app\nversion: 1.2.3\n',
@@ -39,7 +38,6 @@ spec:
 export function createChartWork() {
   const directory = createMockDirectory();
   const path = (name: string) => directory.resolve('work', name);
-  let command: string;
   let runner: StepRunner;
 
   const write = (name: string, content: string | Buffer) => {
@@ -52,10 +50,10 @@ export function createChartWork() {
     );
   const run = async (
     config: Record<string, unknown> = {},
-    context: Partial<StepContext<any>> = {},
+    context: Partial<StepContext<unknown>> = {},
   ) =>
     runner.run(
-      createMockStepContext<any>({
+      createMockStepContext<unknown>({
         config: runner.schema.config.parse({
           path: 'charts/app',
           outPath: 'out/app.yaml',
@@ -69,14 +67,10 @@ export function createChartWork() {
   const use = (options: Partial<HelmOptions>) => {
     runner = createHelmTemplateRunner({
       ...DEFAULT_HELM_OPTIONS,
-      command,
       ...options,
     });
   };
 
-  beforeAll(async () => {
-    command = await realHelm();
-  });
   beforeEach(() => {
     directory.setContent({
       work: {},

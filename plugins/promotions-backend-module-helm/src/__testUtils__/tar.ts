@@ -1,3 +1,5 @@
+import { gzipSync } from 'node:zlib';
+
 const BLOCK = 512;
 
 /** An archive, as `tar` makes it, of files with short names. */
@@ -31,3 +33,12 @@ function headerOf(name: string, size: number): Buffer {
   header.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148);
   return header;
 }
+
+export const SUBCHART = {
+  'sub/Chart.yaml': 'apiVersion: v2\nname: sub\nversion: 1.0.0\n',
+  'sub/templates/x.yaml': 'kind: Sub\n',
+};
+
+/** A packaged chart. */
+export const archive = (files: Record<string, string | Buffer>) =>
+  gzipSync(tarOf(files));

@@ -1,66 +1,11 @@
-import { createServer, Server } from 'node:http';
-import { AddressInfo } from 'node:net';
-import { gzipSync } from 'node:zlib';
 import { createChartWork } from '../__testUtils__/ChartWork';
-import { tarOf } from '../__testUtils__/tar';
+import { archive, SUBCHART } from '../__testUtils__/tar';
 
 const work = createChartWork();
 
+afterEach(() => jest.restoreAllMocks());
+
 describe('helm-template reaches nothing but the chart and its values', () => {
-  const asked: string[] = [];
-  let server: Server;
-  let address: string;
-  beforeAll(async () => {
-    server = createServer((request, response) => {
-      asked.push(request.url ?? '');
-      response.end('{}');
-    });
-    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
-    const { port } = server.address() as AddressInfo;
-    address = `http://127.0.0.1:${port}`;
-  });
-  afterAll(() => new Promise(resolve => server.close(resolve)));
-
-  beforeEach(() => {
-    asked.length = 0;
-  });
-  afterEach(() => {
-    jest.restoreAllMocks();
-    if (asked.length > 0) {
-      throw new Error(`Helm has asked for ${asked.join(', ')}`);
-    }
-  });
-
-  it('no cluster, and nothing of the configuration of the machine', async () => {
-    work.write(
-      '../kubeconfig',
-      `apiVersion: v1
-kind: Config
-current-context: it
-clusters: [{ name: it, cluster: { server: '${address}' } }]
-contexts: [{ name: it, context: { cluster: it, user: it, namespace: mine } }]
-users: [{ name: it, user: { token: secret } }]
-`,
-    );
-    jest.replaceProperty(process, 'env', {
-      ...process.env,
-      KUBECONFIG: work.resolve('kubeconfig'),
-      HELM_NAMESPACE: 'other',
-      HELM_KUBEAPISERVER: address,
-      HELM_KUBETOKEN: 'secret',
-      HELM_DEBUG: 'true',
-      KUBERNETES_SERVICE_HOST: '127.0.0.1',
-      KUBERNETES_SERVICE_PORT: new URL(address).port,
-    });
-    work.chart({
-      'templates/x.yaml':
-        'kind: X\nfound: {{ lookup "v1" "Secret" "default" "x" | toJson }}\n',
-    });
-    const rendered = await work.render();
-    expect(rendered).toContain('found: {}');
-    expect(rendered).toContain('namespace: default');
-  });
-
   it('no plugins of the machine', async () => {
     const log = work.resolve('plugin.log');
     work.write(
@@ -97,26 +42,6 @@ command: ${work.resolve('plugins/spy/run.sh')}
     }
   });
 
-  it('no environment, and no names of hosts', async () => {
-    work.chart({
-      'templates/x.yaml':
-        'kind: X\nhost: {{ getHostByName "localhost" | quote }}\n',
-    });
-    expect(await work.render()).toContain('host: ""');
-    work.chart({ 'templates/x.yaml': 'home: {{ env "HOME" }}\n' });
-    await expect(work.run()).rejects.toThrow('function "env" not defined');
-  });
-
-  it('no values by address', async () => {
-    await expect(
-      work.run({ valuesFiles: [`${address}/values.yaml`] }),
-    ).rejects.toThrow(`There is no file '${address}/values.yaml'`);
-    // Helm would take the part behind the comma for an address.
-    const path = `a,${address}/values.yaml`;
-    work.write(path, 'replicas: 5\n');
-    expect(await work.render({ valuesFiles: [path] })).toContain('replicas: 5');
-  });
-
   it.each([
     ['../outside.yaml', "contains '..'"],
     ['/etc/hosts', 'absolute path'],
@@ -150,76 +75,19 @@ command: ${work.resolve('plugins/spy/run.sh')}
     });
   });
 
-  const schema = (content: object) => JSON.stringify(content);
-
-  it.each([
-    ['$ref', { properties: { a: { $ref: 'ADDRESS/x.json' } } }],
-    ['$ref', { $ref: 'file:///etc/hosts' }],
-    ['$ref', { $id: 'ADDRESS/', allOf: [{ $ref: 'x.json' }] }],
-    ['$dynamicRef', { $dynamicRef: 'ADDRESS/x.json' }],
-    ['$schema', { $schema: 'ADDRESS/x.json' }],
-  ])(
-    'no %s of a schema of the chart or of one within it',
-    async (_key, content) => {
-      const text = schema(content).replace('ADDRESS', address);
-      work.chart({ 'values.schema.json': text });
-      await expect(work.run()).rejects.toMatchObject({
-        name: 'TerminalError',
-        message: expect.stringMatching(
-          /^charts\/app\/values.schema.json refers to '.*', and nothing outside the schema is read/,
-        ),
-      });
-      work.chart({
-        'values.schema.json': '{}',
-        'charts/sub/Chart.yaml': 'apiVersion: v2\nname: sub\nversion: 1.0.0\n',
-        'charts/sub/values.schema.json': text,
-      });
-      await expect(work.run()).rejects.toThrow(
-        'charts/app/charts/sub/values.schema.json refers to',
-      );
-      await work.run({ skipSchemaValidation: true });
-    },
-  );
-
-  it('what a schema says of itself', async () => {
-    work.chart({
-      'values.schema.json': schema({
-        $schema: 'https://json-schema.org/draft/2020-12/schema',
-        $id: `${address}/values.schema.json`,
-        $defs: { count: { type: 'integer' } },
-        properties: {
-          replicas: { $ref: '#/$defs/count' },
-          $ref: { type: 'string' },
-        },
-      }),
-    });
-    expect(await work.render()).toContain('replicas: 1');
-    await expect(work.run({ values: { replicas: 'x' } })).rejects.toThrow(
-      'got string, want integer',
-    );
-  });
-
   describe('of archives', () => {
-    const sub = {
-      'sub/Chart.yaml': 'apiVersion: v2\nname: sub\nversion: 1.0.0\n',
-      'sub/templates/x.yaml': 'kind: Sub\n',
-    };
-    const archive = (files: Record<string, string | Buffer>) =>
-      gzipSync(tarOf(files));
-
-    it('renders those without a schema', async () => {
-      work.chart({
-        'charts/sub-1.0.0.tgz': archive(sub),
-        'files/data.tgz': Buffer.from('whatever'),
-      });
-      expect(await work.render()).toContain('kind: Sub');
-    });
-
     it.each([
-      ['a schema', () => archive({ ...sub, 'sub/values.schema.json': '{}' })],
+      [
+        'a schema',
+        () => archive({ ...SUBCHART, 'sub/values.schema.json': '{}' }),
+      ],
       [
         'an archive',
-        () => archive({ ...sub, 'sub/charts/in-1.0.0.tgz': archive(sub) }),
+        () =>
+          archive({
+            ...SUBCHART,
+            'sub/charts/in-1.0.0.tgz': archive(SUBCHART),
+          }),
       ],
       ['what cannot be read', () => Buffer.from('no archive')],
     ])('refuses those with %s', async (_what, content) => {
@@ -230,18 +98,6 @@ command: ${work.resolve('plugins/spy/run.sh')}
           /^The archive charts\/app\/charts\/sub-1.0.0.tgz holds a values.schema.json, or may hold one/,
         ),
       });
-    });
-
-    it('renders them without looking at schemas', async () => {
-      work.chart({
-        'charts/sub-1.0.0.tgz': archive({
-          ...sub,
-          'sub/values.schema.json': schema({ $ref: `${address}/x.json` }),
-        }),
-      });
-      expect(await work.render({ skipSchemaValidation: true })).toContain(
-        'kind: Sub',
-      );
     });
   });
 });

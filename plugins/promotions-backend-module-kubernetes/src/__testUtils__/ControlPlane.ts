@@ -12,7 +12,6 @@ import {
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-// eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { freePorts } from '@promotions/testkit/net';
 import { Cluster, Clusters } from '../cluster';
 import { Program } from './Program';

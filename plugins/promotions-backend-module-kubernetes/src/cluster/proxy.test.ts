@@ -1,4 +1,5 @@
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
+import { startBackend } from '@promotions/testkit/backend';
 import { once } from 'node:events';
 import { createServer, ServerResponse } from 'node:http';
 import { AddressInfo } from 'node:net';
@@ -15,7 +16,7 @@ const getFrom = (port: number) =>
     .get(PODS, 'a');
 
 it('says that the Kubernetes plugin is missing', async () => {
-  const backend = await startTestBackend({});
+  const backend = await startBackend();
   await expect(getFrom(backend.server.port())).rejects.toMatchObject({
     terminal: true,
     message: expect.stringContaining('@backstage/plugin-kubernetes-backend'),

@@ -15,6 +15,11 @@ type Answer = {
   body?: unknown;
 };
 
+export const challenge = (text: string): Answer => ({
+  status: 401,
+  headers: { 'www-authenticate': text },
+});
+
 /** Simulates what the real server behind it cannot do, and passes on the rest. */
 export class Front {
   behind = '';

@@ -1,23 +1,16 @@
-import {
-  coreServices,
-  createBackendModule,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
+import { createBackendModule } from '@backstage/backend-plugin-api';
 import {
   createMockDirectory,
   mockCredentials,
   mockServices,
-  startTestBackend,
-  TestBackend,
 } from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import {
   promotionsExtensionPoint,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
+import { RunningBackend, startBackend } from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
 import { GitServer } from '@promotions/testkit/git';
 import {
   ImageRepository,
@@ -25,7 +18,6 @@ import {
   startRegistry,
 } from '@promotions/testkit/registry';
 import { readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import ociModule from '..';
 import { Registries } from '../registry/Registries';
@@ -44,7 +36,7 @@ spec:
   origins: [{ name: app, subscriptions: [{ lend: {} }] }]
   stages: [{ name: dev }]`;
 
-/** A whole backend, a real registry behind a front, and a git server. */
+/** A whole backend, a git server and, optionally, a real registry behind a front. */
 export class World {
   readonly directory = createMockDirectory();
   readonly front = new Front();
@@ -52,20 +44,19 @@ export class World {
   readonly stranger = new Front();
   readonly storage = new Front();
   readonly git = new GitServer({ root: this.directory.resolve('git') });
-  readonly #documents = new Front();
   #registry?: RunningRegistry;
-  #backend?: TestBackend;
+  #backend?: RunningBackend;
   /** Lent by a pipeline, so that sources meet the real grants and the real fetch. */
   #context?: SourceContext<unknown>;
 
   get api() {
-    return `http://localhost:${this.#backend?.server.port()}/api/promotions`;
+    return this.#backend!.url;
   }
 
   async start() {
     await Promise.all(
-      [this.front, this.storage, this.stranger, this.#documents, this.git].map(
-        one => one.start(),
+      [this.front, this.storage, this.stranger, this.git].map(one =>
+        one.start(),
       ),
     );
     const manual = readFileSync(
@@ -76,11 +67,13 @@ export class World {
       .exec(manual)![1]
       .replace('ghcr.io/acme/shop', `'${this.front.url}/acme/shop'`)
       .replace('https://github.com/acme', `${this.git.baseUrl}/git`);
-    this.#documents.plays = ({ url }) => ({
-      body: url.pathname === '/shop.yaml' ? example : LENDER,
-    });
     this.front.plays = () => ({ status: 404 });
-    await this.#startBackend();
+    await this.#startBackend(example);
+    await until(async () => this.#context && this.front.asked.length > 0);
+  }
+
+  /** Needs `docker-registry`. */
+  async startRegistry() {
     const webhook = {
       name: 'promotions',
       url: `${this.api}/registries/webhook`,
@@ -92,15 +85,14 @@ export class World {
       notifications: { endpoints: [webhook] },
     });
     this.front.behind = this.storage.behind = this.#registry.url;
-    await until(async () => this.#context && this.front.asked.length > 0);
   }
 
   async stop() {
     await this.#registry?.stop();
     await this.#backend?.stop();
     await Promise.all(
-      [this.front, this.storage, this.stranger, this.#documents, this.git].map(
-        one => one.stop(),
+      [this.front, this.storage, this.stranger, this.git].map(one =>
+        one.stop(),
       ),
     );
   }
@@ -148,8 +140,7 @@ export class World {
     return response.json();
   }
 
-  async #startBackend() {
-    const scheduler = mockServices.scheduler();
+  async #startBackend(shop: string) {
     const lender = createBackendModule({
       pluginId: 'promotions',
       moduleId: 'lender',
@@ -173,94 +164,55 @@ export class World {
       { url: `${this.front.url}/public/*` },
       { url: `${this.git.baseUrl}/git/*` },
     ].map(one => ({ ...one, allowLoopback: true }));
-    this.#backend = await startTestBackend({
+    this.#backend = await startBackend({
       features: [
-        ...[promotionsPlugin, gitModule, ociModule, lender],
-        createServiceFactory({
-          service: signalsServiceRef,
-          deps: {},
-          factory: () => ({ publish: async () => {} }),
-        }),
-        createServiceFactory({
-          service: coreServices.scheduler,
-          deps: {},
-          factory: () => scheduler,
-        }),
+        gitModule,
+        ociModule,
+        lender,
         mockServices.httpAuth.factory({
           defaultCredentials: mockCredentials.none(),
         }),
-        catalogServiceMock.factory({
-          entities: ['shop', 'lender'].map(name => ({
-            apiVersion: 'backstage.io/v1alpha1',
-            kind: 'Component',
-            metadata: {
-              name,
-              namespace: 'default',
-              annotations: {
-                'promotions/pipeline-ref': `url:${
-                  this.#documents.url
-                }/${name}.yaml`,
-              },
-            },
-          })),
-        }),
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            backend: {
-              baseUrl: 'http://localhost:7007',
-              reading: { allow: [{ host: new URL(this.#documents.url).host }] },
-            },
-            promotions: {
-              workingDirectory: this.directory.resolve('work'),
-              // What is found, a webhook has asked for.
-              discovery: { interval: '1h' },
-              oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
-              grants: [
+      ],
+      documents: { shop, lender: LENDER },
+      config: {
+        promotions: {
+          // What is found, a webhook has asked for.
+          discovery: { interval: '1h' },
+          oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
+          grants: [
+            {
+              name: 'all',
+              entities: { kind: 'Component' },
+              repositories,
+              hosts: [
                 {
-                  name: 'all',
-                  entities: { kind: 'Component' },
-                  repositories,
-                  hosts: [
-                    {
-                      host: new URL(this.storage.url).host,
-                      allowLoopback: true,
-                    },
-                  ],
+                  host: new URL(this.storage.url).host,
+                  allowLoopback: true,
                 },
               ],
             },
-          },
-        }),
-      ],
+          ],
+        },
+      },
     });
-    await scheduler.triggerTask('read-documents');
   }
 }
 
 /** For all tests of a file. */
-export function createWorld(): World {
+export function createWorld({ registry = true } = {}): World {
   // Before that of the folder, which is removed after it.
   const started: World[] = [];
   afterAll(() => started[0].stop());
   const world = new World();
   started.push(world);
-  beforeAll(() => world.start());
+  beforeAll(async () => {
+    await world.start();
+    if (registry) {
+      await world.startRegistry();
+    }
+  });
   beforeEach(() =>
     [world.front, world.storage, world.stranger].forEach(one => one.reset()),
   );
   return world;
-}
-
-export async function until<T>(
-  look: () => Promise<T | undefined | false>,
-): Promise<T> {
-  for (let i = 0; i < 1000; i++) {
-    const result = await look();
-    if (result) {
-      return result;
-    }
-    await sleep(50);
-  }
-  throw new Error('It did not happen.');
 }

@@ -7,7 +7,7 @@ import {
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { RunningBackend, startBackend } from './__testUtils__/Backend';
+import { KubernetesBackend, startWithModule } from './__testUtils__/Backend';
 import {
   installKinds,
   ready,
@@ -22,8 +22,6 @@ import { Cluster } from './cluster';
 import { FLUX_KINDS } from './flux/objects';
 import { fluxReconcile } from './flux/reconcile';
 import { Watches } from './watch/Watches';
-
-jest.setTimeout(240_000);
 
 const KINDS = { Application: APPLICATIONS, ...FLUX_KINDS };
 const OURS = {
@@ -335,11 +333,13 @@ describe('a watch', () => {
 
 describe('a whole backend', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
-  let backend: RunningBackend;
+  let backend: KubernetesBackend;
 
-  async function start(options: Partial<Parameters<typeof startBackend>[0]>) {
-    backend = await startBackend({
-      plane,
+  async function start(
+    options: Partial<Parameters<typeof startWithModule>[0]>,
+  ) {
+    backend = await startWithModule({
+      discovery: plane.discovery.factory,
       document,
       ...parse(settings),
       ...options,
@@ -401,7 +401,8 @@ describe('a whole backend', () => {
         conditions: [{ type: 'Up', uses: 'argocd', with: config }],
       },
     ];
-    const database = await databases.init('SQLITE_3');
+    const knex = await databases.init('SQLITE_3');
+    const database = mockServices.database({ knex });
     await start({
       database,
       document: JSON.stringify({ ...parse(document), spec: { stages } }),
@@ -440,9 +441,7 @@ describe('a whole backend', () => {
       reconciledAt: '2026-01-10T12:03:00Z',
     });
     await becomes('dev', 'Up', 'False', 'OutOfSync');
-    expect(await database('deployment_events').select('sender')).toHaveLength(
-      2,
-    );
+    expect(await knex('deployment_events').select('sender')).toHaveLength(2);
   });
 
   it('runs the documented example, and catches up after an outage', async () => {
@@ -456,7 +455,8 @@ describe('a whole backend', () => {
       },
       'argocd',
     );
-    const database = await databases.init('SQLITE_3');
+    const knex = await databases.init('SQLITE_3');
+    const database = mockServices.database({ knex });
     // Two replicas.
     await start({ database });
     await start({ database });
@@ -472,15 +472,13 @@ describe('a whole backend', () => {
     await app.status({ operationState: { phase: 'Running', operation } });
     await app.patch({ operation: null, status: synced('1.0.0') });
     await becomes('prod', 'Verified', 'True');
-    expect(await database('deployment_events').select('sender')).toHaveLength(
-      2,
-    );
+    expect(await knex('deployment_events').select('sender')).toHaveLength(2);
 
     await stopAll();
     await app.status(synced('0.9.0'));
     await plane.down();
     // As if the next look were due.
-    await database('probes').delete();
+    await knex('probes').delete();
     await start({ database });
     await becomes(
       'prod',

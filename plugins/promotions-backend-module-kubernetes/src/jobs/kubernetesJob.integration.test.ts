@@ -1,0 +1,300 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  createMockOutbound,
+  createMockTaskContext,
+} from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { allowing } from '../__testUtils__/allowing';
+import { ControlPlane } from '../__testUtils__/ControlPlane';
+import { Kubelet } from '../__testUtils__/Kubelet';
+import { until } from '../__testUtils__/until';
+import { jobConfig } from './config';
+import { kubernetesJob } from './kubernetesJob';
+import { JOBS } from './status';
+
+const traceparent = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
+
+let plane: ControlPlane;
+let kubelet: Kubelet;
+beforeAll(async () => {
+  plane = await ControlPlane.start({ controllers: ['job'] });
+  kubelet = await Kubelet.start(plane);
+});
+afterAll(async () => {
+  kubelet?.stop();
+  await plane?.stop();
+});
+
+/** In a namespace of its own. */
+async function stepWith(more: object = {}) {
+  const namespace = await plane.namespace();
+  const config = jobConfig.parse({
+    cluster: 'test',
+    namespace,
+    image: 'smoke:1',
+    ...more,
+  });
+  const runner = kubernetesJob(
+    plane.clusters,
+    allowing([
+      {
+        cluster: 'test',
+        namespaces: ['n-*'],
+        serviceAccounts: ['tester'],
+        secrets: ['tls'],
+        configMaps: ['cases'],
+        tolerations: ['example.com/*'],
+      },
+      { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
+    ]),
+  );
+  const logger = mockServices.logger.mock();
+  const context = createMockTaskContext({
+    config,
+    logger,
+    trace: { traceparent },
+    outbound: createMockOutbound({ clusters: [config] }),
+    withoutSecrets: value =>
+      JSON.parse(JSON.stringify(value).replaceAll('hunter22', '***')),
+  });
+  const run = async () => {
+    const result = await runner.run(context);
+    context.lastOutput = result.output;
+    return result;
+  };
+  return {
+    context,
+    logger,
+    run,
+    cluster: plane.admin(namespace),
+    withdraw: () => runner.withdraw?.(context, { message: 'Over.' }),
+    jobs: async () => (await plane.admin(namespace).list(JOBS)).items,
+    start: () => run().then(() => kubelet.pending(namespace)),
+    says: (words: string) =>
+      until(() =>
+        run().then(result => result.message?.includes(words) && result),
+      ),
+  };
+}
+
+describe('kubernetes-job', () => {
+  it('starts one Job, whoever crashes or tries at the same time', async () => {
+    const step = await stepWith({ ttl: '1m', env: { TOKEN: 'hunter22' } });
+    const [pod] = await Promise.all([step.start(), step.run()]);
+    await kubelet.run(pod, 'ok');
+    await kubelet.exit(pod, 0, { message: '42' });
+    step.context.lastOutput = undefined;
+    expect(await step.says('succeeded')).toMatchObject({
+      status: 'Succeeded',
+      output: { result: '42' },
+    });
+    expect(await step.jobs()).toMatchObject([
+      { spec: { ttlSecondsAfterFinished: 900, activeDeadlineSeconds: 930 } },
+    ]);
+  });
+
+  it('gives the pod text as text, the trace, and no token', async () => {
+    const step = await stepWith({
+      args: ['$(TOKEN)', 3],
+      env: { A: '$$' },
+      cpu: 0.5,
+    });
+    expect(await step.start()).toMatchObject({
+      spec: {
+        automountServiceAccountToken: false,
+        containers: [
+          {
+            args: ['$$(TOKEN)', '3'],
+            resources: { limits: { cpu: '500m' } },
+            env: [
+              { name: 'A', value: '$$$$' },
+              { name: 'TRACEPARENT', value: traceparent },
+              {
+                name: 'PROMOTIONS_CONTEXT',
+                value: expect.stringContaining('"phase":"verification"'),
+              },
+            ],
+          },
+        ],
+      },
+    });
+  });
+
+  it('places the pod and mounts its volumes, within `restricted`', async () => {
+    const toleration = {
+      key: 'example.com/pool',
+      value: 'tests',
+      effect: 'NoSchedule',
+    };
+    const step = await stepWith({
+      nodeSelector: { 'example.com/spot': true },
+      tolerations: [toleration],
+      volumes: [
+        { mountPath: '/cases', configMap: 'cases' },
+        { mountPath: '/tls', secret: 'tls' },
+        { mountPath: '/scratch', emptyDir: { sizeLimit: '1Gi' } },
+      ],
+    });
+    await plane
+      .admin()
+      .patch(
+        { apiVersion: 'v1', plural: 'namespaces' },
+        step.context.config.namespace,
+        {
+          metadata: {
+            labels: { 'pod-security.kubernetes.io/enforce': 'restricted' },
+          },
+        },
+      );
+    expect(await step.start()).toMatchObject({
+      spec: {
+        nodeSelector: { 'example.com/spot': 'true' },
+        tolerations: expect.arrayContaining([toleration]),
+        volumes: [
+          { name: 'volume-0', configMap: { name: 'cases' } },
+          { name: 'volume-1', secret: { secretName: 'tls' } },
+          { name: 'volume-2', emptyDir: { sizeLimit: '1Gi' } },
+        ],
+        containers: [
+          {
+            volumeMounts: [
+              { name: 'volume-0', mountPath: '/cases' },
+              { name: 'volume-1', mountPath: '/tls' },
+              { name: 'volume-2', mountPath: '/scratch' },
+            ],
+          },
+        ],
+      },
+    });
+  });
+
+  it('says that a volume cannot be mounted', async () => {
+    const step = await stepWith({
+      volumes: [{ mountPath: '/cases', configMap: 'cases' }],
+    });
+    const pod = await step.start();
+    const { name, namespace, uid } = pod.metadata;
+    await kubelet.container(pod, 'Pending', {
+      waiting: { reason: 'ContainerCreating' },
+    });
+    await step.cluster.create(
+      { apiVersion: 'v1', plural: 'events' },
+      {
+        metadata: { name },
+        involvedObject: { kind: 'Pod', name, namespace, uid },
+        reason: 'FailedMount',
+        message: 'configmap "cases" not found',
+      },
+    );
+    expect((await step.run()).message).toContain('"cases" not found');
+  });
+
+  it('copies each line of the log once, and keeps a Job that failed', async () => {
+    const step = await stepWith();
+    const pod = await step.start();
+    await kubelet.run(pod, 'same', 'same');
+    await step.run();
+    kubelet.print(pod, 'last');
+    await kubelet.exit(pod, 137, { reason: 'OOMKilled' });
+    expect(await step.says('failed')).toMatchObject({
+      status: 'Failed',
+      terminal: true,
+      message: expect.stringContaining('exit code 137 (OOMKilled)'),
+    });
+    expect(step.logger.info.mock.calls.flat().slice(1)).toEqual([
+      'same',
+      'same',
+      'last',
+    ]);
+    await step.withdraw();
+    expect(await step.jobs()).toHaveLength(1);
+  });
+
+  it.each([
+    [0, 'cannot be read'],
+    [1500, 'Only the last 1000'],
+  ])(
+    'warns once, and goes on, with a log of %i lines',
+    async (count, warning) => {
+      const step = await stepWith();
+      await kubelet.run(await step.start(), ...Array(count).fill('line'));
+      await step.run();
+      expect((await step.run()).message).toMatch(/runs\.$/);
+      expect(step.logger.warn.mock.calls).toEqual([
+        [expect.stringContaining(warning)],
+      ]);
+    },
+  );
+
+  it('leaves out a line that is cut off, and says so', async () => {
+    const step = await stepWith();
+    await kubelet.run(await step.start(), 'first', 'x'.repeat(2 ** 20));
+    await step.run();
+    expect(step.logger.info).toHaveBeenLastCalledWith('first');
+    expect(step.logger.warn).toHaveBeenCalledWith(
+      expect.stringContaining('1 MiB'),
+    );
+  });
+
+  it.each([
+    ['ImagePullBackOff', 'Running'],
+    ['InvalidImageName', 'Failed'],
+  ])('says %s, and is %s', async (reason, status) => {
+    const step = await stepWith();
+    await kubelet.container(await step.start(), 'Pending', {
+      waiting: { reason, message: 'no' },
+    });
+    expect(await step.run()).toMatchObject({
+      status,
+      message: expect.stringContaining(`cannot pull the image (${reason}: no)`),
+    });
+  });
+
+  it('says that a pod finds no node', async () => {
+    const step = await stepWith();
+    await kubelet.status(await step.start(), {
+      conditions: [
+        {
+          type: 'PodScheduled',
+          status: 'False',
+          reason: 'Unschedulable',
+          message: 'Insufficient cpu',
+        },
+      ],
+    });
+    expect((await step.run()).message).toContain(
+      'finds no node (Unschedulable: Insufficient cpu)',
+    );
+  });
+
+  it('says why the cluster refuses the pod', async () => {
+    const step = await stepWith({ serviceAccount: 'tester' });
+    expect((await step.says('FailedCreate')).message).toContain(
+      'serviceaccount "tester" not found',
+    );
+  });
+
+  it('does not start a Job again that somebody has deleted', async () => {
+    const step = await stepWith();
+    await step.cluster.delete(JOBS, String((await step.run()).output?.job));
+    await expect(step.run()).rejects.toThrow('was deleted before');
+    expect(await step.jobs()).toEqual([]);
+  });
+
+  it.each([
+    [{ serviceAccount: 'default' }, 'may not use default'],
+    [{ envFromSecrets: ['database'] }, 'may not use database'],
+    [{ volumes: [{ mountPath: '/a', secret: 'cases' }] }, 'to `secrets`'],
+    [{ volumes: [{ mountPath: '/a', configMap: 'tls' }] }, 'to `configMaps`'],
+    [{ tolerations: [{ key: 'gpu' }] }, 'to `tolerations`'],
+    [{ nodeSelector: { pool: 'hunter22' } }, 'Put it into `env`'],
+    [{ args: ['--token=hunter22'] }, 'Put it into `env`'],
+    [{ cluster: 'wrong-token' }, 'does not accept the credentials'],
+  ])('starts nothing with %j', async (config, message) => {
+    const step = await stepWith(config);
+    await expect(step.run()).rejects.toMatchObject({
+      terminal: true,
+      message: expect.stringContaining(message),
+    });
+    expect(await step.jobs()).toEqual([]);
+  });
+});

@@ -1,0 +1,96 @@
+import { Board } from '@promotions/backstage-plugin-promotions-common';
+import { until } from '@promotions/testkit/engine';
+import { git } from '@promotions/testkit/git';
+import { createWorld } from './__testUtils__/World';
+
+const world = createWorld();
+
+async function commit(repository: string, subject: string, at: string) {
+  await world.git.repositories.create(repository);
+  world.directory.addContent({
+    [repository]: { 'values.yaml': `tag: ''\ndigest: ''\n` },
+  });
+  const run = (...args: string[]) =>
+    git(['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', ...args], {
+      cwd: world.directory.resolve(repository),
+      env: { GIT_COMMITTER_DATE: at },
+    });
+  await run('init');
+  await run('add', '.');
+  await run('commit', '--allow-empty', '-m', subject);
+  await run('push', world.git.cloneUrl(repository), 'HEAD:refs/heads/main');
+  return (await run('rev-parse', 'HEAD')).trim();
+}
+
+it('the example of the manual: a push becomes a version with its commits and a lead time', async () => {
+  const { items } = await world.call(
+    '/pipelines?entityRef=component:default/shop',
+  );
+  const pipeline = `/pipelines/${items[0].id}`;
+  async function push(tag: string, revision: string) {
+    const { digest } = await world.repository('acme/shop').image(tag, {
+      labels: {
+        'org.opencontainers.image.source': world.git.cloneUrl('shop'),
+        'org.opencontainers.image.revision': revision,
+      },
+    });
+    return until(async () => {
+      const {
+        freight: [newest],
+      }: Board = await world.call(`${pipeline}/board`);
+      return (
+        JSON.stringify(newest ?? '').includes(digest) && { ...newest, digest }
+      );
+    });
+  }
+  const at = '2020-01-01T00:00:00.000Z';
+  await commit('deploy', 'Begin', at);
+  const first = await push('1.0.0', await commit('shop', 'Begin', at));
+  expect(first.artifacts).toMatchObject([
+    { kind: 'image', name: 'shop', tag: '1.0.0' },
+    {
+      kind: 'commit',
+      name: 'shop',
+      subject: 'Begin',
+      author: 'Ada',
+      createdAt: at,
+    },
+  ]);
+
+  await world.call(`${pipeline}/promotions`, {
+    stage: 'prod',
+    freight: first.id,
+  });
+  const leadTimeMs = await until(
+    async () =>
+      (
+        await world.call('/fleet/deployments?final=true')
+      ).items[0]?.leadTimeMs,
+  );
+  expect(leadTimeMs).toBeGreaterThanOrEqual(
+    Date.parse(first.createdAt) - Date.parse(at),
+  );
+  const values = await fetch(
+    `${world.git.baseUrl}/raw/deploy/main/values.yaml`,
+  );
+  expect(await values.text()).toContain(first.digest);
+
+  await commit('shop', 'Add a basket', at);
+  const second = await push('1.1.0', await commit('shop', 'Empty it', at));
+  const { repositories } = await until(async () => {
+    const changes = await world.call(
+      `${pipeline}/changes?stage=prod&freight=${second.id}`,
+    );
+    return !changes.unfinished && changes;
+  });
+  expect(repositories[1].commits).toMatchObject([
+    { subject: 'Empty it' },
+    { subject: 'Add a basket' },
+  ]);
+
+  const moved = await push('1.1.0', 'a'.repeat(40));
+  expect(moved.id).not.toBe(second.id);
+  const timeline = JSON.stringify(await world.call(`${pipeline}/timeline`));
+  expect(timeline).toContain('The tag 1.1.0 was moved');
+  expect(timeline).toContain('The commit aaaaaaaa could not be read');
+});

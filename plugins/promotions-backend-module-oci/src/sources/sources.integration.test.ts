@@ -1,0 +1,216 @@
+import { createWorld } from '../__testUtils__/World';
+
+const world = createWorld();
+const { front } = world;
+const day = (n: number) => `2024-01-0${n}T00:00:00.000Z`;
+
+async function push(path: string, days: Record<string, number>) {
+  for (const [tag, n] of Object.entries(days)) {
+    await world.repository(path).image(tag, { created: day(n) });
+  }
+}
+
+it('takes the highest version at first, and then each higher one, in order', async () => {
+  await push('acme/a', {
+    '1.9.0': 1,
+    '1.10.0': 3,
+    '2.0.0': 1,
+    '1.20': 1,
+    '1.21.0-rc.1': 1,
+    '1.99.0': 1,
+  });
+  const look = world.subscribe('image', 'acme/a', {
+    constraint: '^1',
+    ignore: ['*.99.*'],
+    limit: 2,
+  });
+  expect((await look()).tags).toEqual(['1.10.0']);
+  await push('acme/a', { '1.9.1': 9 });
+  expect((await look()).tags).toEqual(['1.10.0']);
+  await push('acme/a', { '1.11.0': 4, '1.12.0': 5, 'v1.13.0': 2 });
+  expect(await look()).toMatchObject({
+    artifacts: [{ tag: '1.12.0' }, { tag: 'v1.13.0', createdAt: day(5) }],
+    notes: [expect.stringContaining('At most 2')],
+  });
+});
+
+it('goes on when a version that was too high is deleted', async () => {
+  const repository = world.repository('acme/deleted');
+  const { digest } = await repository.image('99.0.0');
+  const look = world.subscribe('image', 'acme/deleted');
+  await look();
+  await fetch(`${repository.api}/manifests/${digest}`, { method: 'DELETE' });
+  expect((await look()).message).toBe('The repository has no tags yet.');
+  await push('acme/deleted', { '1.0.0': 1 });
+  expect((await look()).tags).toEqual(['1.0.0']);
+});
+
+it('selects by name or by time, and never a signature or an alias', async () => {
+  await push('acme/b', {
+    'b-one': 1,
+    'a-two': 2,
+    a: 2,
+    latest: 3,
+    [`sha256-${'a'.repeat(64)}.sig`]: 4,
+  });
+  expect((await world.subscribe('image', 'acme/b')()).message).toMatch(
+    /No tag counts.*like 1.2.3/,
+  );
+  expect(
+    (await world.subscribe('image', 'acme/b', { select: 'lexical' })()).tags,
+  ).toEqual(['b-one']);
+  expect(
+    (
+      await world.subscribe('image', 'acme/b', {
+        select: 'lexical',
+        allow: ['a*'],
+      })()
+    ).tags,
+  ).toEqual(['a-two']);
+  const look = world.subscribe('image', 'acme/b', { select: 'newest-build' });
+  expect((await look()).tags).toEqual(['a-two']);
+  await push('acme/b', { x: 6, y: 5, z: 1 });
+  expect((await look()).tags).toEqual(['y', 'x']);
+  front.reset();
+  expect((await look()).tags).toEqual([]);
+  expect(front.asked).toHaveLength(2);
+});
+
+it('reads many builds over several looks, and keeps its progress when one fails', async () => {
+  const { digest } = await world
+    .repository('acme/many')
+    .image('old', { created: day(1) });
+  await push('acme/many', { z: 2 });
+  const tags = ['z', ...Array.from({ length: 299 }, (_, n) => `t${100 + n}`)];
+  let broken = '/t350';
+  front.plays = ({ url: { pathname } }) =>
+    (pathname.endsWith('/list') && { body: { tags } }) ||
+    (pathname.endsWith(broken) && { status: 502 }) ||
+    (/\/t\d+$/.test(pathname) && {
+      headers: { 'docker-content-digest': digest },
+    });
+  const look = world.subscribe('image', 'acme/many', {
+    select: 'newest-build',
+  });
+  expect(await look()).toMatchObject({
+    tags: [],
+    message: expect.stringMatching(/249 more.*502/),
+  });
+  broken = 'nothing';
+  expect((await look()).message).toContain(' 49 more');
+  expect((await look()).tags).toEqual(['z']);
+});
+
+it.each(['semver', 'newest-build'])(
+  'finds the fix of an image that is withheld, by %s',
+  async select => {
+    const path = `acme/withheld-${select}`;
+    await push(path, { '1.0.0': 1 });
+    const look = world.subscribe('image', path, { select });
+    await look();
+    front.plays = ({ url }) =>
+      url.pathname.endsWith('/1.0.0') && { status: 412 };
+    expect((await look()).message).toContain('withholds it');
+    await push(path, { '1.0.1': 2 });
+    expect((await look()).tags).toEqual(['1.0.1']);
+  },
+);
+
+it('waits for a new build, however many old ones are withheld', async () => {
+  await push('acme/scanned', { new: 1 });
+  const tags = Array.from({ length: 60 }, (_, n) => `old${n}`);
+  let withheld = /\/(old\d+|new)$/;
+  front.plays = ({ url: { pathname } }) =>
+    (pathname.endsWith('/list') && { body: { tags } }) ||
+    (withheld.test(pathname) && { status: 412 });
+  const look = world.subscribe('image', 'acme/scanned', {
+    select: 'newest-build',
+  });
+  await look();
+  tags.push('new');
+  expect((await look()).tags).toEqual([]);
+  withheld = /\/old\d+$/;
+  expect((await look()).tags).toEqual(['new']);
+});
+
+it('follows one tag, with the version that the image names', async () => {
+  const look = world.subscribe('image', 'acme/c', {
+    select: 'digest',
+    tag: 'latest',
+  });
+  expect((await look()).message).toContain('does not have the tag latest');
+  for (const version of ['1.0', '1.1']) {
+    const { digest } = await world.repository('acme/c').image('latest', {
+      annotations: { 'org.opencontainers.image.version': version },
+    });
+    expect(await look()).toMatchObject({
+      artifacts: [{ digest, version }],
+      notes: [],
+    });
+  }
+});
+
+it.each(['semver', 'newest-build'])(
+  'waits for all platforms, by %s',
+  async select => {
+    const repository = world.repository(`acme/${select}`);
+    const commit = 'c'.repeat(40);
+    const source = world.git.cloneUrl('shop');
+    const amd = await repository.image('1.0.0', {
+      labels: { 'org.opencontainers.image.revision': commit },
+    });
+    const look = world.subscribe('image', `acme/${select}`, {
+      select,
+      source,
+      platforms: ['linux/amd64', 'linux/arm64'],
+    });
+    expect(await look()).toMatchObject({
+      tags: [],
+      message: 'The tag 1.0.0 has no image for linux/arm64.',
+    });
+    const { digest } = await repository.manifest('1.0.0', {
+      manifests: [
+        await repository.image(undefined, { platform: 'unknown/unknown' }),
+        amd,
+        await repository.image(undefined, { platform: 'linux/arm64/v8' }),
+      ],
+    });
+    expect((await look()).artifacts).toMatchObject([
+      { digest, builtFrom: { repository: source, commit } },
+    ]);
+  },
+);
+
+it('finds a chart in a registry, and tells when it is overwritten', async () => {
+  const repository = world.repository('acme/chart');
+  const publish = async (content: string) =>
+    repository.manifest('1.0.0_b7', {
+      config: await repository.blob(
+        'application/vnd.cncf.helm.config.v1+json',
+        '{"name":"chart","version":"1.0.0+b7"}',
+      ),
+      layers: [
+        await repository.blob(
+          'application/vnd.cncf.helm.chart.content.v1.tar+gzip',
+          content,
+        ),
+      ],
+      annotations: { 'org.opencontainers.image.created': day(1) },
+    });
+  await publish('one');
+  await repository.image('2.0.0');
+  const look = world.subscribe('chart', 'acme/chart');
+  expect((await look()).artifacts).toEqual([
+    {
+      kind: 'chart',
+      name: 'chart',
+      repository: `${front.url.replace('http', 'oci')}/acme/chart`,
+      version: '1.0.0+b7',
+      createdAt: day(1),
+    },
+  ]);
+  await publish('two');
+  expect((await look()).notes).toEqual([
+    expect.stringContaining('was overwritten'),
+  ]);
+});
