@@ -1,17 +1,25 @@
 import { IncomingMessage, request, ServerResponse } from 'node:http';
-import { pipeline } from 'node:stream';
 
-/** Lets the server at `origin` answer a request. */
+/**
+ * Proxies a request to the server at `origin`. If either side hangs up, the
+ * connection to the other side is closed.
+ */
 export function forward(
   req: IncomingMessage,
   res: ServerResponse,
   origin: string,
 ): void {
+  if (res.destroyed) {
+    return;
+  }
   const { method, headers, url: path } = req;
-  const outgoing = request(origin, { method, headers, path }, answer => {
-    res.writeHead(answer.statusCode ?? 502, answer.headers);
-    pipeline(answer, res, () => {});
+  const upstream = request(origin, { method, headers, path }, response => {
+    res.writeHead(response.statusCode ?? 502, response.headers);
+    response.on('error', () => res.destroy());
+    // Unlike pipe(), pipeline() throws if the client is already gone.
+    response.pipe(res);
   });
-  outgoing.on('error', () => res.destroy());
-  req.pipe(outgoing);
+  upstream.on('error', () => res.destroy());
+  res.once('close', () => upstream.destroy());
+  req.pipe(upstream);
 }
