@@ -44,7 +44,6 @@ permission:
   enabled: true
 
 catalog:
-  processingInterval: { minutes: 5 }
   rules:
     - allow: [API, Component, Domain, Group, Location, Resource, System, User]
   locations:
