@@ -32,7 +32,11 @@ async function main(): Promise<void> {
   // Nothing waits for it, and all other components work without it.
   const registry = startRegistry(join(dataDir, 'registry'));
   registry.catch(error => say(`Receipts gets no versions: ${error.message}`));
-  const github = new SimulatedGithub(repositories, git);
+  const github = new SimulatedGithub({
+    repositories,
+    webUrl: git,
+    persist: true,
+  });
   const gitServer = new GitServer({
     root,
     host,

@@ -11,10 +11,7 @@ export interface Described {
 
 const TIMEOUT_MS = 5_000;
 
-/**
- * Looks at the deployment repositories over git's own protocol, and reads the
- * files of those that have moved.
- */
+/** Polls the deployment repositories, and reads the files of those that changed. */
 export class GitPoller {
   private readonly heads = new Map<string, string>();
 
@@ -39,11 +36,8 @@ export class GitPoller {
   }
 
   private async headOf(repository: string): Promise<string | undefined> {
-    const response = await this.get(
-      `/git/${repository}.git/info/refs?service=git-upload-pack`,
-    );
-    const text = await response.text();
-    return /([0-9a-f]{40}) refs\/heads\/main\n/.exec(text)?.[1];
+    const response = await this.get(`/git/${repository}.git/refs/heads/main`);
+    return response.ok ? response.text() : undefined;
   }
 
   private async read(

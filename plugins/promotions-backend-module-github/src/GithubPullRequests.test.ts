@@ -1,14 +1,20 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { pullRequestContract } from '@promotions/testkit/forges';
-import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
+import {
+  pullRequestContract,
+  SimulatedForge,
+} from '@promotions/testkit/forges';
+import {
+  SimulatedRepository,
+  TestGithub,
+  TOKEN,
+} from '@promotions/testkit/github';
 import { forgeCall } from './__testUtils__/forgeCall';
 import { GithubPullRequests } from './GithubPullRequests';
 
-jest.setTimeout(60_000);
-
 const NOW = new Date('2026-01-02T03:04:05.000Z');
-let github: FakeGithub;
+let github: TestGithub;
+let repo: SimulatedRepository;
 let provider: GithubPullRequests;
 
 function providerFor(...hosts: object[]) {
@@ -21,9 +27,10 @@ function providerFor(...hosts: object[]) {
 }
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
-  await github.commit({ 'a.txt': 'a: 1\n' });
-  await github.commit(
+  github = await TestGithub.start();
+  repo = github.repo;
+  await repo.commit({ 'a.txt': 'a: 1\n' });
+  await repo.commit(
     { 'a.txt': 'a: 2\n' },
     { branch: 'change/one', from: 'main', message: 'Two' },
   );
@@ -44,17 +51,28 @@ const merge = async (method: 'merge' | 'squash' | 'rebase' = 'merge') => {
   return provider.merge(forgeCall(github), { number, head, method });
 };
 
-pullRequestContract(() => ({
-  forge: github,
-  provider,
-  call: forgeCall(github),
-  commentsOf: number =>
-    github.pulls[number - 1].comments.map(({ body }) => body),
-}));
+pullRequestContract(() => {
+  const forge: SimulatedForge = {
+    commit: files => repo.commit(files),
+    head: branch => repo.head(branch),
+    file: path => repo.file(path),
+    close: number => repo.close(number),
+    merge: number => repo.merge(number),
+    intercept: () => undefined,
+  };
+  github.intercept = (moment, request) => forge.intercept(moment, request);
+  return {
+    forge,
+    provider,
+    call: forgeCall(github),
+    commentsOf: number =>
+      repo.pulls[number - 1].comments.map(({ body }) => body),
+  };
+});
 
 describe('pull requests on GitHub', () => {
   it('are for the hosts that administrators have configured', () => {
-    expect(provider.handles(github.git.cloneUrl('deploy'))).toBe(true);
+    expect(provider.handles(github.cloneUrl)).toBe(true);
     // That one is known to every Backstage.
     expect(provider.handles('https://github.com/acme/deploy')).toBe(true);
     expect(provider.handles('https://git.example.com/a/b.git')).toBe(false);
@@ -78,17 +96,17 @@ describe('pull requests on GitHub', () => {
     'are merged by %s, and the commit is told',
     async method => {
       await open();
-      await github.commit({ 'b.txt': 'other\n' });
+      await repo.commit({ 'b.txt': 'other\n' });
       const answer = await merge(method);
-      const head = await github.head('main');
+      const head = await repo.head('main');
       expect(answer).toEqual({ state: 'merged', mergeCommit: head });
-      expect(await github.file('a.txt')).toContain('a: 2');
-      expect(await github.file('b.txt')).toContain('other');
+      expect(await repo.file('a.txt')).toContain('a: 2');
+      expect(await repo.file('b.txt')).toContain('other');
       const merged = await provider.get(forgeCall(github), 1);
       expect(merged).toMatchObject({ state: 'merged', mergeCommit: head });
       // Once more, as after a crash.
       expect(await merge(method)).toEqual(answer);
-      expect(await github.head('main')).toBe(head);
+      expect(await repo.head('main')).toBe(head);
     },
   );
 });
@@ -97,7 +115,7 @@ describe('a pull request is not merged', () => {
   beforeEach(() => open());
 
   it('where the repository does not allow the method', async () => {
-    github.allowed = ['squash'];
+    repo.mergeMethods = ['squash'];
     expect(await merge('rebase')).toMatchObject({
       state: 'impossible',
       message: expect.stringContaining('rebase merges are not allowed'),
@@ -107,7 +125,7 @@ describe('a pull request is not merged', () => {
 
   it('while GitHub does not know yet whether it can be', async () => {
     const { head } = await provider.get(forgeCall(github), 1);
-    github.unknownMergeability = 1;
+    repo.unknownMergeability = 1;
     const request = { number: 1, head, method: 'merge' as const };
     expect(await provider.merge(forgeCall(github), request)).toMatchObject({
       state: 'waiting',
@@ -123,7 +141,7 @@ describe('a pull request is not merged', () => {
     ['draft', /is a draft/],
     ['blocked', /rules of branch "main" require, such as a review/],
   ])('while it is %s', async (state, message) => {
-    github.mergeableState = state;
+    repo.mergeableState = state;
     expect(await merge()).toEqual({
       state: 'waiting',
       message: expect.stringMatching(message),
@@ -133,12 +151,12 @@ describe('a pull request is not merged', () => {
   it.each(['blocked', 'unstable'])(
     'while checks are pending, where it is %s',
     async state => {
-      github.mergeableState = state;
-      github.checkRuns = [
+      repo.mergeableState = state;
+      repo.checkRuns = [
         { name: 'build', status: 'in_progress', conclusion: null },
         { name: 'lint', status: 'completed', conclusion: 'success' },
       ];
-      github.statuses = [{ context: 'ci/deploy', state: 'pending' }];
+      repo.statuses = [{ context: 'ci/deploy', state: 'pending' }];
       expect(await merge()).toEqual({
         state: 'waiting',
         message: 'Pull request #1 waits for build, ci/deploy.',
@@ -148,28 +166,28 @@ describe('a pull request is not merged', () => {
   );
 
   const failed = () => {
-    github.checkRuns = [
+    repo.checkRuns = [
       { name: 'build', status: 'completed', conclusion: 'failure' },
     ];
-    github.statuses = [{ context: 'ci/deploy', state: 'error' }];
+    repo.statuses = [{ context: 'ci/deploy', state: 'error' }];
   };
 
   it('where checks failed that the rules ask for, but where they do not ask', async () => {
     failed();
-    github.mergeableState = 'blocked';
-    github.required = { protection: ['build'], ruleset: ['ci/deploy'] };
+    repo.mergeableState = 'blocked';
+    repo.requiredChecks = { protection: ['build'], ruleset: ['ci/deploy'] };
     expect(await merge()).toEqual({
       state: 'impossible',
       message: 'Pull request #1 cannot be merged: build, ci/deploy failed.',
     });
-    github.mergeableState = 'unstable';
+    repo.mergeableState = 'unstable';
     expect(await merge()).toMatchObject({ state: 'merged' });
   });
 
   it('for want of a review, whatever has become of checks that nobody asks for', async () => {
     failed();
-    github.mergeableState = 'blocked';
-    github.required = { protection: ['lint'], ruleset: [] };
+    repo.mergeableState = 'blocked';
+    repo.requiredChecks = { protection: ['lint'], ruleset: [] };
     expect(await merge()).toEqual({
       state: 'waiting',
       message:
@@ -179,7 +197,7 @@ describe('a pull request is not merged', () => {
 
   it('for one reason or the other, where the rules cannot be read', async () => {
     failed();
-    github.mergeableState = 'blocked';
+    repo.mergeableState = 'blocked';
     github.intercept = (_moment, asked) =>
       asked.includes('/branches/') ? { status: 403 } : undefined;
     expect(await merge()).toMatchObject({
@@ -191,7 +209,7 @@ describe('a pull request is not merged', () => {
   });
 
   it('where the branch has a merge queue, until people have added it there', async () => {
-    github.mergeQueue = true;
+    repo.mergeQueue = true;
     expect(await merge()).toEqual({
       state: 'waiting',
       message:
@@ -206,13 +224,13 @@ describe('a pull request is not merged', () => {
     });
 
     it('while it is blocked, or a status is pending', async () => {
-      github.mergeableState = 'blocked';
+      repo.mergeableState = 'blocked';
       expect(await merge()).toMatchObject({
         state: 'waiting',
         message: expect.stringContaining('such as a review'),
       });
-      github.mergeableState = 'unstable';
-      github.statuses = [{ context: 'ci/deploy', state: 'pending' }];
+      repo.mergeableState = 'unstable';
+      repo.statuses = [{ context: 'ci/deploy', state: 'pending' }];
       expect(await merge()).toMatchObject({
         state: 'waiting',
         message: expect.stringContaining('ci/deploy'),
@@ -220,7 +238,7 @@ describe('a pull request is not merged', () => {
     });
 
     it('but not for what GitHub does not ask for', async () => {
-      github.mergeableState = 'unstable';
+      repo.mergeableState = 'unstable';
       expect(await merge()).toMatchObject({ state: 'merged' });
     });
   });
@@ -230,11 +248,11 @@ describe('superseding', () => {
   beforeEach(() => open());
 
   it('finds what is open, on as many pages as there are', async () => {
-    const [first] = github.pulls;
+    const [first] = repo.pulls;
     for (let number = 2; number <= 60; number++) {
-      github.pulls.push({ ...first, number, comments: [] });
+      repo.pulls.push({ ...first, number, comments: [] });
     }
-    await github.close(59);
+    await repo.close(59);
     const found = await provider.findOpen(forgeCall(github), 'main');
     expect(found.map(({ number }) => number)).toEqual([
       60,
@@ -295,7 +313,7 @@ describe('a repository is not asked', () => {
 
   it('whose address is not one of GitHub', async () => {
     await expect(
-      find({ url: `${github.git.baseUrl}/git/group/deploy.git` }),
+      find({ url: `${github.server.baseUrl}/git/group/deploy.git` }),
     ).rejects.toThrow('is not the address of a repository on GitHub');
   });
 

@@ -2,22 +2,25 @@ import {
   createBackendModule,
   resolvePackagePath,
 } from '@backstage/backend-plugin-api';
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { EventsService, eventsServiceRef } from '@backstage/plugin-events-node';
+import { until } from '@promotions/testkit/engine';
+import {
+  refuse,
+  SimulatedRepository,
+  TestGithub,
+  TOKEN,
+} from '@promotions/testkit/github';
 import { readFile } from 'node:fs/promises';
-import { refuse } from '@promotions/testkit/github';
-import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
-import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
-jest.setTimeout(120_000);
-
-const directory = createMockDirectory();
-let github: FakeGithub;
-let backend: RunningBackend;
+let github: TestGithub;
+let repo: SimulatedRepository;
+let backend: GithubBackend;
 let events: EventsService;
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
+  github = await TestGithub.start();
+  repo = github.repo;
 });
 afterEach(async () => {
   await backend?.stop();
@@ -30,7 +33,7 @@ const webhook = (event: string, body: object = {}) =>
     topic: `github.${event}`,
     eventPayload: {
       ...body,
-      repository: { html_url: `${github.git.baseUrl}/Git/Deploy` },
+      repository: { html_url: `${github.server.baseUrl}/Git/Deploy` },
     },
   });
 
@@ -45,16 +48,13 @@ async function open(change = (text: string) => text) {
   );
   const example = /```yaml\n(apiVersion.*?)```/s
     .exec(manual)![1]
-    .replace(
-      /https:\/\/github.com\/acme\/orders.git/g,
-      github.git.cloneUrl('deploy'),
-    )
+    .replace(/https:\/\/github.com\/acme\/orders.git/g, github.cloneUrl)
     .replace(/: 1m$/gm, ': 1h');
-  await github.commit({
+  await repo.commit({
     'promotions.yaml': change(example),
     'values.yaml': 'commit: none\n',
   });
-  await github.commit({}, { branch: 'prod', from: 'main' });
+  await repo.commit({}, { branch: 'prod', from: 'main' });
   const publisher = createBackendModule({
     pluginId: 'promotions',
     moduleId: 'publisher',
@@ -66,10 +66,7 @@ async function open(change = (text: string) => text) {
         },
       }),
   });
-  backend = await startBackend({
-    github,
-    documentUrl: github.rawUrl('promotions.yaml'),
-    workingDirectory: directory.path,
+  backend = await startGithubBackend(github, {
     deployments: '{entity}/{stage}',
     features: [publisher],
     promotions: {
@@ -77,7 +74,7 @@ async function open(change = (text: string) => text) {
       git: { pullRequests: { interval: '1h' } },
     },
   });
-  const id = await backend.pipelineId();
+  const id = (await backend.pipeline()).id;
   const { client } = backend;
   const freightOf = (commit?: string) =>
     until(async () =>
@@ -86,7 +83,7 @@ async function open(change = (text: string) => text) {
           one.kind === 'commit' && one.commit === commit,
       ),
     );
-  const first = await freightOf(await github.head('main'));
+  const first = await freightOf(await repo.head('main'));
   return {
     id,
     first,
@@ -115,16 +112,12 @@ const succeeded = (promotion: string) =>
   );
 
 const reported = (state: string) =>
-  until(
-    async () => github.deployments.all[0]?.statuses.at(-1)?.state === state,
-  );
+  until(async () => repo.deployments[0]?.statuses.at(-1)?.state === state);
 
 it('takes a push through its checks and a pull request by webhooks alone, and shows the deployment', async () => {
-  github.checkRuns = [
-    { name: 'build', status: 'in_progress', conclusion: null },
-  ];
+  repo.checkRuns = [{ name: 'build', status: 'in_progress', conclusion: null }];
   const { id, freightOf, request, condition } = await open();
-  const commit = await github.commit({ 'app.js': '2' });
+  const commit = await repo.commit({ 'app.js': '2' });
   await webhook('push');
   const { id: freight } = await freightOf(commit);
   const promotion = await request(freight);
@@ -138,13 +131,13 @@ it('takes a push through its checks and a pull request by webhooks alone, and sh
     );
   });
   expect(gate.status).toBe('Waiting');
-  expect(github.asked).toContain(
+  expect(github.requests).toContain(
     `GET /repos/git/deploy/commits/${commit}/check-runs`,
   );
-  expect(github.deployments.all).toEqual([]);
+  expect(repo.deployments).toEqual([]);
   await condition('MainIsGreen', 'build did not finish');
 
-  github.checkRuns = [
+  repo.checkRuns = [
     { name: 'build', status: 'completed', conclusion: 'success' },
   ];
   await webhook('check_run', { check_run: { head_sha: commit } });
@@ -156,10 +149,10 @@ it('takes a push through its checks and a pull request by webhooks alone, and sh
     ).steps.some(step => step.message?.includes('waits to be merged')),
   );
 
-  await github.merge(1);
+  await repo.merge(1);
   await webhook('pull_request', { pull_request: { number: 1 } });
   await reported('success');
-  expect(github.deployments.all).toMatchObject([
+  expect(repo.deployments).toMatchObject([
     {
       ref: commit,
       environment: 'podinfo/prod',
@@ -177,22 +170,22 @@ it('asks again when a check ends while the first answer is on its way', async ()
     const sha = /commits\/(\w{40})\/status$/.exec(asked)?.[1];
     if (sha) {
       github.delay = undefined;
-      github.statuses = [{ context: 'build', state: 'success' }];
+      repo.statuses = [{ context: 'build', state: 'success' }];
       await webhook('status', { sha });
     }
   };
   const { first, request } = await open();
   await request(first.id);
-  await until(async () => github.pulls[0]);
+  await until(async () => repo.pulls[0]);
   expect(github.delay).toBeUndefined();
 });
 
 it('merges when a status comes while deployments get no answer, and reports one later', async () => {
-  github.statuses = [
+  repo.statuses = [
     { context: 'build', state: 'success' },
     { context: 'lint', state: 'pending' },
   ];
-  github.mergeableState = 'unstable';
+  repo.mergeableState = 'unstable';
   github.intercept = (moment, asked) =>
     moment === 'after' && asked.includes('/deployments')
       ? { ...refuse(429, TOKEN), headers: { 'retry-after': '1' } }
@@ -202,8 +195,8 @@ it('merges when a status comes while deployments get no answer, and reports one 
   );
   const promotion = await request(first.id);
   await condition('PullRequestOpen', 'waits for lint');
-  github.mergeableState = 'clean';
-  await webhook('status', { sha: github.pulls[0].sha });
+  repo.mergeableState = 'clean';
+  await webhook('status', { sha: repo.pulls[0].sha });
   await succeeded(promotion);
   const note = await until(async () =>
     (
@@ -217,5 +210,5 @@ it('merges when a status comes while deployments get no answer, and reports one 
 
   github.intercept = () => undefined;
   await reported('success');
-  expect(github.deployments.all).toHaveLength(1);
+  expect(repo.deployments).toHaveLength(1);
 });

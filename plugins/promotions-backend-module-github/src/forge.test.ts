@@ -4,8 +4,11 @@ import {
   ForgeCall,
   ForgeDeployment,
 } from '@promotions/backstage-plugin-promotions-node';
-import { refuse } from '@promotions/testkit/github';
-import { FakeGithub } from './__testUtils__/FakeGithub';
+import {
+  refuse,
+  SimulatedRepository,
+  TestGithub,
+} from '@promotions/testkit/github';
 import { forgeCall } from './__testUtils__/forgeCall';
 import { githubDeployments } from './deployments';
 import { GithubApi } from './GithubApi';
@@ -13,19 +16,19 @@ import { DEPLOYMENTS } from './refusals';
 import { readStatuses } from './statuses';
 import { webhooks } from './webhooks';
 
-jest.setTimeout(60_000);
-
 const commit = 'a'.repeat(40);
-let github: FakeGithub;
+let github: TestGithub;
+let repo: SimulatedRepository;
 
 beforeAll(async () => {
-  github = await FakeGithub.start();
+  github = await TestGithub.start();
+  repo = github.repo;
 });
 beforeEach(() => {
   github.intercept = () => undefined;
-  github.checkRuns = [];
-  github.statuses = [];
-  github.deployments.all.length = 0;
+  repo.checkRuns = [];
+  repo.statuses = [];
+  repo.deployments.length = 0;
 });
 afterAll(() => github.stop());
 
@@ -59,7 +62,7 @@ describe('the statuses of a commit', () => {
   ] as const)(
     'count a check that is %s with %s as %s',
     async (status, conclusion, state) => {
-      github.checkRuns = [{ name: 'build', status, conclusion }];
+      repo.checkRuns = [{ name: 'build', status, conclusion }];
       expect(await read()).toEqual({ statuses: [{ name: 'build', state }] });
     },
   );
@@ -67,12 +70,12 @@ describe('the statuses of a commit', () => {
   it('are read from all pages, up to a limit that is told', async () => {
     const many = (length: number) =>
       Array.from({ length }, (_, n) => ({ context: `s${n}`, state: 'error' }));
-    github.statuses = many(250);
+    repo.statuses = many(250);
     expect((await read()).statuses.at(-1)).toEqual({
       name: 's249',
       state: 'failed',
     });
-    github.statuses = many(1_001);
+    repo.statuses = many(1_001);
     expect((await read()).incomplete).toContain('first 1000');
   });
 
@@ -134,7 +137,7 @@ describe('a deployment', () => {
     for (const state of ['running', 'canceled', 'canceled'] as const) {
       await forge.update(call, id, { ...deployment, state });
     }
-    expect(github.deployments.all).toMatchObject([
+    expect(repo.deployments).toMatchObject([
       {
         ref: commit,
         auto_merge: false,

@@ -1,27 +1,25 @@
-import {
-  createMockDirectory,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { DatabaseService } from '@backstage/backend-plugin-api';
 import {
   BoardStage,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
+import {
+  SimulatedRepository,
+  TestGithub,
+  TOKEN,
+} from '@promotions/testkit/github';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
-import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
-/** The machine may have other things to do. */
-jest.setTimeout(120_000);
-
-const directory = createMockDirectory();
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
-type Database = Awaited<ReturnType<typeof databases.init>>;
-let github: FakeGithub;
-let backend: RunningBackend;
+let github: TestGithub;
+let repo: SimulatedRepository;
+let backend: GithubBackend;
 
 beforeEach(async () => {
-  directory.clear();
-  github = await FakeGithub.start();
+  github = await TestGithub.start();
+  repo = github.repo;
 });
 afterEach(async () => {
   await backend?.stop();
@@ -31,7 +29,7 @@ afterEach(async () => {
 /** A document of one stage with the promotion. */
 async function write(promotion: string): Promise<void> {
   const values = 'image:\n  tag: 1.0.0\n';
-  await github.commit({
+  await repo.commit({
     'dev/values.yaml': values,
     'eu/values.yaml': values,
     'us/values.yaml': values,
@@ -47,11 +45,8 @@ spec:
   });
 }
 
-const start = (promotions = {}, database?: Database) =>
-  startBackend({
-    github,
-    documentUrl: github.rawUrl('promotions.yaml'),
-    workingDirectory: directory.resolve('work'),
+const start = (promotions = {}, database?: DatabaseService) =>
+  startGithubBackend(github, {
     promotions,
     database,
   });
@@ -60,11 +55,11 @@ const start = (promotions = {}, database?: Database) =>
 async function open(
   promotion: string,
   promotions = {},
-  database?: Database,
+  database?: DatabaseService,
 ): Promise<string> {
   await write(promotion);
   backend = await start(promotions, database);
-  return backend.pipelineId();
+  return (await backend.pipeline()).id;
 }
 
 const automatic = {
@@ -72,9 +67,7 @@ const automatic = {
 };
 
 const strategy = (more = '') =>
-  `{ strategy: pull-request, repository: '${github.git.cloneUrl(
-    'deploy',
-  )}', update: { path: dev/values.yaml, set: { image.tag: '\${{ freight.version }}' } }${more} }`;
+  `{ strategy: pull-request, repository: '${github.cloneUrl}', update: { path: dev/values.yaml, set: { image.tag: '\${{ freight.version }}' } }${more} }`;
 
 const freight = (id: string, version: string) =>
   backend.client.createFreight(id, {
@@ -109,11 +102,11 @@ async function stage(id: string) {
   return board.stages[0];
 }
 
-describe('the strategy pull-request', () => {
+describeSqlite('the strategy pull-request', databases => {
   it('proposes a change, waits until a person has merged it, and the freight is current', async () => {
     const id = await open(strategy());
     const promotionId = await promote(id, '2.0.0');
-    const pull = await until(async () => github.pulls[0]);
+    const pull = await until(async () => repo.pulls[0]);
     const { alias } = (await backend.client.getPromotion(promotionId))
       .freightDetails[0];
     expect(pull).toMatchObject({
@@ -131,11 +124,11 @@ describe('the strategy pull-request', () => {
     expect(proposed).toMatchObject({
       status: 'True',
       reason: 'Open',
-      url: `${github.git.baseUrl}/git/deploy/pull/1`,
+      url: `${github.server.baseUrl}/git/deploy/pull/1`,
     });
     expect((await stage(id)).current).toEqual([]);
 
-    const merged = await github.merge(1);
+    const merged = await repo.merge(1);
     const details = await ended(promotionId);
     expect(details.phase).toBe('Succeeded');
     expect(outputOf(details, 'wait-for-pr')).toMatchObject({ commit: merged });
@@ -147,7 +140,7 @@ describe('the strategy pull-request', () => {
     expect(after.current).toMatchObject([
       { freight: details.freightDetails[0].id },
     ]);
-    expect(github.pulls).toHaveLength(1);
+    expect(repo.pulls).toHaveLength(1);
 
     const told = JSON.stringify([
       details,
@@ -163,16 +156,16 @@ describe('the strategy pull-request', () => {
     const details = await ended(await promote(id, '3.0.0'));
     expect(details.phase).toBe('Succeeded');
     expect(outputOf(details, 'merge-pr')).toMatchObject({
-      commit: await github.head('main'),
+      commit: await repo.head('main'),
     });
-    expect(await github.file('dev/values.yaml')).toContain('tag: 3.0.0');
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 3.0.0');
   });
 
   it('fails when the request is closed, and a later promotion proposes anew', async () => {
     const id = await open(strategy());
     const first = await promote(id, '2.0.0');
-    await until(async () => github.pulls[0]);
-    await github.close(1);
+    await until(async () => repo.pulls[0]);
+    await repo.close(1);
     const failed = await ended(first);
     expect(failed).toMatchObject({ phase: 'Failed' });
     expect(failed.message).toContain('closed without being merged');
@@ -183,11 +176,11 @@ describe('the strategy pull-request', () => {
 
     const [{ alias }] = failed.freightDetails;
     const second = await request(id, alias);
-    await until(async () => github.pulls[1]);
-    await github.merge(2);
+    await until(async () => repo.pulls[1]);
+    await repo.merge(2);
     const last = await ended(second);
     expect(`${last.phase} ${last.message ?? ''}`).toBe('Succeeded ');
-    expect(await github.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
   });
 
   it('goes back to what was merged before by a request of its own', async () => {
@@ -196,8 +189,8 @@ describe('the strategy pull-request', () => {
     await ended(await promote(id, '3.0.0'));
     const back = await ended(await request(id, freightDetails[0].alias));
     expect(back.phase).toBe('Succeeded');
-    expect(github.pulls).toHaveLength(3);
-    expect(await github.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    expect(repo.pulls).toHaveLength(3);
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
   });
 
   it('is started by a policy as by a person', async () => {
@@ -205,26 +198,26 @@ describe('the strategy pull-request', () => {
     const made = await freight(id, '2.0.0');
     await until(async () => (await stage(id)).current[0]);
     expect((await stage(id)).current).toMatchObject([{ freight: made.id }]);
-    expect(github.pulls).toHaveLength(1);
+    expect(repo.pulls).toHaveLength(1);
   });
 
   it('opens one request when the backend ends before it has written down that it did', async () => {
-    const database = await databases.init('SQLITE_3');
+    const { database } = await databases.create();
     github.intercept = (moment, asked) =>
       moment === 'after' && asked.startsWith('POST') ? 'hang' : undefined;
     const id = await open(strategy(), {}, database);
     const promotionId = await promote(id, '2.0.0');
-    await until(async () => github.pulls[0]);
+    await until(async () => repo.pulls[0]);
     await backend.stop();
 
     github.intercept = () => undefined;
     backend = await start({}, database);
     await until(async () => conditionIn(await stage(id)));
-    await github.merge(1);
+    await repo.merge(1);
     const details = await ended(promotionId);
     expect(details.phase).toBe('Succeeded');
     expect(outputOf(details, 'open-pr')).toMatchObject({ number: 1 });
-    expect(github.pulls).toHaveLength(1);
+    expect(repo.pulls).toHaveLength(1);
   });
 
   it('goes on when GitHub takes requests again', async () => {
@@ -236,14 +229,12 @@ describe('the strategy pull-request', () => {
     const id = await open(strategy(', merge: true'));
     const details = await ended(await promote(id, '2.0.0'));
     expect(details.phase).toBe('Succeeded');
-    expect(github.pulls).toHaveLength(1);
+    expect(repo.pulls).toHaveLength(1);
   });
 
   it('is refused for a repository whose forge nobody speaks for', async () => {
-    const elsewhere = github.git
-      .cloneUrl('deploy')
-      .replace('localhost', '127.0.0.1');
-    await write(strategy().replace(github.git.cloneUrl('deploy'), elsewhere));
+    const elsewhere = github.cloneUrl.replace('localhost', '127.0.0.1');
+    await write(strategy().replace(github.cloneUrl, elsewhere));
     backend = await start();
     const { items } = await backend.client.listPipelines({});
     expect(
@@ -266,7 +257,7 @@ describe('a newer version', () => {
       phase: 'Aborted',
       message: 'Superseded by 3.0.0.',
     });
-    expect(github.pulls[0]).toMatchObject({
+    expect(repo.pulls[0]).toMatchObject({
       state: 'closed',
       comments: [
         {
@@ -274,11 +265,11 @@ describe('a newer version', () => {
         },
       ],
     });
-    await until(async () => github.pulls[1]);
-    await github.merge(2);
+    await until(async () => repo.pulls[1]);
+    await repo.merge(2);
     const last = await ended(second);
     expect(`${last.phase} ${last.message ?? ''}`).toBe('Succeeded ');
-    expect(await github.file('dev/values.yaml')).toContain('tag: 3.0.0');
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 3.0.0');
   });
 
   it('is promoted by a policy although a request waits', async () => {
@@ -286,8 +277,8 @@ describe('a newer version', () => {
     await freight(id, '2.0.0');
     await until(async () => conditionIn(await stage(id)));
     await freight(id, '3.0.0');
-    await until(async () => github.pulls[1]);
-    expect(github.pulls.map(({ state }) => state)).toEqual(['closed', 'open']);
+    await until(async () => repo.pulls[1]);
+    expect(repo.pulls.map(({ state }) => state)).toEqual(['closed', 'open']);
   });
 });
 
@@ -298,7 +289,7 @@ describe('a promotion that is aborted', () => {
     await until(async () => conditionIn(await stage(id)));
     await backend.client.abortPromotion(promotionId);
     expect(await ended(promotionId)).toMatchObject({ phase: 'Aborted' });
-    expect(github.pulls[0]).toMatchObject({
+    expect(repo.pulls[0]).toMatchObject({
       state: 'closed',
       comments: [{ body: expect.stringMatching(/^Aborted by ada\. See /) }],
     });
@@ -311,7 +302,7 @@ describe('a promotion that is aborted', () => {
 
 describe('a promotion that does not wait for its request', () => {
   const steps = () => {
-    const url = github.git.cloneUrl('deploy');
+    const url = github.cloneUrl;
     return `
         steps:
           - { uses: git-clone, with: { url: '${url}', branch: main } }
@@ -332,32 +323,32 @@ describe('a promotion that does not wait for its request', () => {
     const promotionId = await promote(id, '2.0.0');
     expect(await ended(promotionId)).toMatchObject({ phase: 'Succeeded' });
     expect(await told(id, 'True')).toMatchObject({ reason: 'Open' });
-    const commit = await github.merge(1, 'squash');
+    const commit = await repo.merge(1, 'squash');
     expect(await told(id, 'False')).toMatchObject({ reason: 'Merged' });
     // By which whoever deploys it will report it.
     const details = await backend.client.getPromotion(promotionId);
     expect(details.steps.at(-1)?.left).toEqual([
       {
         revision: commit,
-        repository: github.git.cloneUrl('deploy'),
+        repository: github.cloneUrl,
         branch: 'main',
       },
     ]);
-    const asked = github.asked.length;
+    const asked = github.requests.length;
     await sleep(6_000);
-    expect(github.asked).toHaveLength(asked);
+    expect(github.requests).toHaveLength(asked);
   });
 
   it('has its request closed by the next one, which is followed then', async () => {
     const id = await open(steps());
     await ended(await promote(id, '2.0.0'));
     await ended(await promote(id, '3.0.0'));
-    expect(github.pulls.map(({ state }) => state)).toEqual(['closed', 'open']);
+    expect(repo.pulls.map(({ state }) => state)).toEqual(['closed', 'open']);
     await sleep(6_000);
     expect(await told(id, 'True')).toMatchObject({
       url: expect.stringMatching(/\/2$/),
     });
-    await github.close(2);
+    await repo.close(2);
     expect(await told(id, 'False')).toMatchObject({ reason: 'Closed' });
   });
 });
@@ -371,13 +362,13 @@ describe('one request a target', () => {
   it('are all open at once, and each counts for itself', async () => {
     const id = await open(byTarget());
     const promotionId = await promote(id, '2.0.0');
-    await until(async () => github.pulls[1]);
-    expect(github.pulls.map(({ title }) => title)).toEqual([
+    await until(async () => repo.pulls[1]);
+    expect(repo.pulls.map(({ title }) => title)).toEqual([
       expect.stringContaining('dev eu'),
       expect.stringContaining('dev us'),
     ]);
-    await github.close(2);
-    await github.merge(1);
+    await repo.close(2);
+    await repo.merge(1);
     const details = await ended(promotionId);
     expect(details).toMatchObject({
       phase: 'Succeeded',
@@ -403,9 +394,9 @@ describe('the strategy commit', () => {
     const details = await ended(await promote(id, '2.0.0'));
     expect(details.phase).toBe('Succeeded');
     expect(outputOf(details, 'push')).toMatchObject({
-      commit: await github.head('main'),
+      commit: await repo.head('main'),
     });
-    expect(await github.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
   });
 
   it('and for a policy', async () => {
@@ -413,7 +404,7 @@ describe('the strategy commit', () => {
     const made = await freight(id, '2.0.0');
     await until(async () => (await stage(id)).current[0]);
     expect((await stage(id)).current).toMatchObject([{ freight: made.id }]);
-    expect(await github.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
   });
 
   it('but a policy leaves it to people where it is manual', async () => {

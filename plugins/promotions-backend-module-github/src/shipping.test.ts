@@ -1,16 +1,15 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { readdirSync } from 'node:fs';
-import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
-import { FakeGithub, TOKEN } from './__testUtils__/FakeGithub';
+import { until } from '@promotions/testkit/engine';
 import { mergeIn } from '@promotions/testkit/forges';
-
-/** The machine may have other things to do. */
-jest.setTimeout(120_000);
+import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
+import { readdirSync } from 'node:fs';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
 const SECRET = 'a-password-of-the-shop';
 const directory = createMockDirectory();
-let github: FakeGithub;
-let backend: RunningBackend;
+let github: TestGithub;
+let repo: SimulatedRepository;
+let backend: GithubBackend;
 let id: string;
 
 /** The pipeline deploys commits of the repository in which it stands. */
@@ -39,35 +38,28 @@ spec:
 `;
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
-  const url = github.git.cloneUrl('deploy');
-  await github.commit({ 'promotions.yaml': documentOf(url) });
-  await github.commit(
+  github = await TestGithub.start();
+  repo = github.repo;
+  const url = github.cloneUrl;
+  await repo.commit({ 'promotions.yaml': documentOf(url) });
+  await repo.commit(
     { VERSION: 'none\n' },
     { branch: 'env/prod', from: 'main' },
   );
-  backend = await startBackend({
-    github,
-    documentUrl: github.rawUrl('promotions.yaml'),
-    workingDirectory: directory.path,
+  backend = await startGithubBackend(github, {
     promotions: {
+      workingDirectory: directory.path,
       secrets: { shop: SECRET },
       grants: [
         {
           name: 'deployments',
           secrets: ['shop'],
-          repositories: [
-            {
-              url: `${github.git.baseUrl}/git/*`,
-              allowLoopback: true,
-              credentials: { username: 'x-access-token', password: TOKEN },
-            },
-          ],
+          repositories: [github.grant],
         },
       ],
     },
   });
-  id = await backend.pipelineId();
+  id = (await backend.pipeline()).id;
 });
 afterEach(async () => {
   await backend?.stop();
@@ -75,7 +67,7 @@ afterEach(async () => {
 });
 
 const freightOf = async (commit: string) => {
-  const repository = github.git.cloneUrl('deploy');
+  const repository = github.cloneUrl;
   const artifact = { kind: 'commit' as const, name: 'app', repository, commit };
   const { id: freight } = await backend.client.createFreight(id, {
     artifacts: [artifact],
@@ -98,13 +90,13 @@ const promote = async (freight: string) => {
 };
 
 it('tells which commits and pull requests come, and which a rollback takes back', async () => {
-  const first = await github.commit({ a: '1' }, { message: 'One' });
-  const proposed = await github.commit(
+  const first = await repo.commit({ a: '1' }, { message: 'One' });
+  const proposed = await repo.commit(
     { b: '1' },
     { branch: 'cart', from: 'main', message: 'Add a cart' },
   );
   const merge = (await mergeIn(
-    github.bare(),
+    repo.directory,
     {
       method: 'merge',
       base: 'main',
@@ -114,7 +106,7 @@ it('tells which commits and pull requests come, and which a rollback takes back'
     true,
   ))!;
   const [old, young] = [await freightOf(first), await freightOf(merge)];
-  const repository = github.git.cloneUrl('deploy');
+  const repository = github.cloneUrl;
   const page = repository.replace(/\.git$/, '');
   const changes = (freight: string) =>
     backend.client.getChanges(id, { stage: 'prod', freight });
@@ -188,9 +180,9 @@ it('tells which commits and pull requests come, and which a rollback takes back'
 });
 
 it('shows how a promotion will change files, and leaves nothing behind', async () => {
-  const commit = await github.commit({ a: '1' });
+  const commit = await repo.commit({ a: '1' });
   const freight = await freightOf(commit);
-  const before = await github.head('env/prod');
+  const before = await repo.head('env/prod');
   const left = readdirSync(directory.path);
 
   const preview = await backend.client.previewPromotion(id, {
@@ -198,7 +190,7 @@ it('shows how a promotion will change files, and leaves nothing behind', async (
     freight,
   });
 
-  const repository = github.git.cloneUrl('deploy');
+  const repository = github.cloneUrl;
   expect(preview).toEqual({
     files: [
       {
@@ -215,7 +207,7 @@ it('shows how a promotion will change files, and leaves nothing behind', async (
     stoppedBefore: 'publish',
   });
   expect(JSON.stringify(preview)).not.toContain(SECRET);
-  expect(await github.head('env/prod')).toBe(before);
+  expect(await repo.head('env/prod')).toBe(before);
   expect(
     readdirSync(directory.path).filter(
       name => name !== 'git-cache' && !left.includes(name),
@@ -224,13 +216,13 @@ it('shows how a promotion will change files, and leaves nothing behind', async (
   expect((await backend.client.listPromotions(id)).items).toEqual([]);
 
   await promote(freight);
-  expect(await github.file('VERSION', 'env/prod')).toBe(commit);
+  expect(await repo.file('VERSION', 'env/prod')).toBe(commit);
 });
 
 it('says why nothing can be shown', async () => {
   const missing = await freightOf('e'.repeat(40));
   await promote(missing);
-  const next = await freightOf(await github.commit({ a: '2' }));
+  const next = await freightOf(await repo.commit({ a: '2' }));
 
   const { repositories } = await backend.client.getChanges(id, {
     stage: 'prod',

@@ -1,18 +1,15 @@
-import { FakeGithub } from './__testUtils__/FakeGithub';
+import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
 import { Registered } from './__testUtils__/Registered';
 
-jest.setTimeout(60_000);
-
-let github: FakeGithub;
+let github: TestGithub;
+let repo: SimulatedRepository;
 let steps: Registered;
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
-  await github.commit({ 'a.txt': 'a: 1\n' });
-  await github.commit(
-    { 'a.txt': 'a: 2\n' },
-    { branch: 'change', from: 'main' },
-  );
+  github = await TestGithub.start();
+  repo = github.repo;
+  await repo.commit({ 'a.txt': 'a: 1\n' });
+  await repo.commit({ 'a.txt': 'a: 2\n' }, { branch: 'change', from: 'main' });
   steps = await Registered.on(github);
 });
 afterEach(() => github.stop());
@@ -27,7 +24,7 @@ const open = (config = {}, parts = {}) =>
     parts,
   );
 const posts = () =>
-  github.asked.filter(asked => asked === 'POST /repos/git/deploy/pulls');
+  github.requests.filter(asked => asked === 'POST /repos/git/deploy/pulls');
 
 describe('git-open-pr', () => {
   it('opens one request, however often it is run', async () => {
@@ -44,7 +41,7 @@ describe('git-open-pr', () => {
 
   it('finds its own again when it was merged, or closed, in the meantime', async () => {
     await open();
-    await github.merge(1);
+    await repo.merge(1);
     expect(await open()).toMatchObject({
       output: { number: 1 },
       conditions: [{ status: 'False', reason: 'Merged' }],
@@ -56,20 +53,20 @@ describe('git-open-pr', () => {
     github.intercept = (moment, asked) =>
       moment === 'after' && asked.startsWith('POST') ? 'cut' : undefined;
     expect(await open()).toMatchObject({ output: { number: 1 } });
-    expect(github.pulls).toHaveLength(1);
+    expect(repo.pulls).toHaveLength(1);
   });
 
   it('takes an open one that a person opened for the branches, but none that is over', async () => {
     await open();
-    github.pulls[0].body = 'By hand';
+    repo.pulls[0].body = 'By hand';
     expect(await open()).toMatchObject({ output: { number: 1 } });
-    await github.close(1);
+    await repo.close(1);
     expect(await open()).toMatchObject({ output: { number: 2 } });
   });
 
   it('says what the document says', async () => {
     await open({ body: 'Why it is.' }, { idempotencyKey: 'p1/step' });
-    expect(github.pulls[0].body).toMatch(
+    expect(repo.pulls[0].body).toMatch(
       /^Why it is\.\n\n<!-- Promotion-Step: p1\/step -->\n<!-- Promotion-Place: \w+ -->\n$/,
     );
   });
@@ -116,15 +113,15 @@ describe('git-wait-for-pr', () => {
   });
 
   it('gives the commit that the branch got', async () => {
-    await github.merge(1, 'squash');
+    await repo.merge(1, 'squash');
     expect(await wait()).toMatchObject({
       status: 'Succeeded',
-      output: { number: 1, commit: await github.head('main') },
+      output: { number: 1, commit: await repo.head('main') },
       conditions: [{ status: 'False', reason: 'Merged' }],
       left: [
         {
-          revision: await github.head('main'),
-          repository: github.git.cloneUrl('deploy'),
+          revision: await repo.head('main'),
+          repository: github.cloneUrl,
           branch: 'main',
         },
       ],
@@ -132,7 +129,7 @@ describe('git-wait-for-pr', () => {
   });
 
   it('fails for good when it is closed', async () => {
-    await github.close(1);
+    await repo.close(1);
     expect(await wait()).toMatchObject({
       status: 'Failed',
       terminal: true,
@@ -159,11 +156,11 @@ describe('the condition source git-pull-request', () => {
 
   it('says whether it is open, and what its merge has left', async () => {
     expect(await look()).toMatchObject({ status: 'True', reason: 'Open' });
-    await github.merge(1);
+    await repo.merge(1);
     expect(await look()).toMatchObject({
       status: 'False',
       reason: 'Merged',
-      left: [{ revision: await github.head('main'), branch: 'main' }],
+      left: [{ revision: await repo.head('main'), branch: 'main' }],
     });
   });
 });
@@ -175,13 +172,13 @@ describe('git-merge-pr', () => {
   beforeEach(() => open());
 
   it('merges, and finds that it has merged', async () => {
-    const commit = await github.head('change');
+    const commit = await repo.head('change');
     const merged = await merge({ commit, method: 'squash' });
     expect(merged).toMatchObject({
       status: 'Succeeded',
-      output: { commit: await github.head('main') },
+      output: { commit: await repo.head('main') },
       conditions: [{ status: 'False', reason: 'Merged' }],
-      left: [{ revision: await github.head('main'), branch: 'main' }],
+      left: [{ revision: await repo.head('main'), branch: 'main' }],
     });
     expect(await merge({ commit })).toEqual(merged);
   });
@@ -192,13 +189,13 @@ describe('git-merge-pr', () => {
     await expect(merge()).rejects.toThrow();
     expect(await merge()).toMatchObject({
       status: 'Succeeded',
-      output: { commit: await github.head('main') },
+      output: { commit: await repo.head('main') },
     });
   });
 
   it('merges nothing that was pushed by others', async () => {
-    const commit = await github.head('change');
-    await github.commit({ 'b.txt': 'mine\n' }, { branch: 'change' });
+    const commit = await repo.head('change');
+    await repo.commit({ 'b.txt': 'mine\n' }, { branch: 'change' });
     expect(await merge({ commit })).toMatchObject({
       status: 'Failed',
       terminal: true,
@@ -207,7 +204,7 @@ describe('git-merge-pr', () => {
   });
 
   it('waits, and says what for', async () => {
-    github.mergeableState = 'blocked';
+    repo.mergeableState = 'blocked';
     expect(await merge({ interval: '1m' })).toMatchObject({
       status: 'Running',
       retryAfterMs: 60_000,
@@ -219,9 +216,9 @@ describe('git-merge-pr', () => {
   });
 
   it('fails for good where it cannot be merged', async () => {
-    await github.commit({ 'a.txt': 'a: 3\n' });
+    await repo.commit({ 'a.txt': 'a: 3\n' });
     expect(await merge()).toMatchObject({ status: 'Failed', terminal: true });
-    await github.close(1);
+    await repo.close(1);
     expect(await merge()).toMatchObject({ status: 'Failed', terminal: true });
   });
 
@@ -230,6 +227,6 @@ describe('git-merge-pr', () => {
       throw new Error('It is the work of somebody else.');
     };
     await expect(merge({}, { beforeEffect })).rejects.toThrow('somebody else');
-    expect(github.pulls[0].state).toBe('open');
+    expect(repo.pulls[0].state).toBe('open');
   });
 });

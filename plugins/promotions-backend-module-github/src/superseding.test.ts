@@ -1,14 +1,14 @@
-import { FakeGithub } from './__testUtils__/FakeGithub';
+import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
 import { Registered } from './__testUtils__/Registered';
 
-jest.setTimeout(60_000);
-
-let github: FakeGithub;
+let github: TestGithub;
+let repo: SimulatedRepository;
 let steps: Registered;
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
-  await github.commit({ 'a.txt': 'a: 1\n' });
+  github = await TestGithub.start();
+  repo = github.repo;
+  await repo.commit({ 'a.txt': 'a: 1\n' });
   steps = await Registered.on(github);
 });
 afterEach(() => github.stop());
@@ -35,8 +35,8 @@ async function propose(
   const { target, origin = 'app', stage = 'prod', body } = change;
   const { promotion = `p-${version}`, alias = 'open' } = change;
   const { branch = `${promotion}-${alias}-${target}` } = change;
-  const from = (await github.head(branch)) ? branch : 'main';
-  await github.commit({ 'a.txt': `a: ${version}\n` }, { branch, from });
+  const from = (await repo.head(branch)) ? branch : 'main';
+  await repo.commit({ 'a.txt': `a: ${version}\n` }, { branch, from });
   return steps.run(
     'git-open-pr',
     { sourceBranch: branch, targetBranch: 'main', title: version, body },
@@ -57,15 +57,15 @@ async function propose(
   );
 }
 
-const states = () => github.pulls.map(({ state }) => state).join(' ');
+const states = () => repo.pulls.map(({ state }) => state).join(' ');
 
 describe('a newer version', () => {
   it('closes the request of the older one, which says what came after it', async () => {
     await propose('1.0.0');
     await propose('2.0.0');
     expect(states()).toBe('closed open');
-    expect(github.pulls[0].comments.map(({ body }) => body)).toEqual([
-      `Superseded by [#2](${github.git.baseUrl}/git/deploy/pull/2), which promotes 2.0.0 (v2.0.0) to prod.`,
+    expect(repo.pulls[0].comments.map(({ body }) => body)).toEqual([
+      `Superseded by [#2](${github.server.baseUrl}/git/deploy/pull/2), which promotes 2.0.0 (v2.0.0) to prod.`,
     ]);
   });
 
@@ -77,7 +77,7 @@ describe('a newer version', () => {
     github.intercept = () => undefined;
     await propose('2.0.0');
     expect(states()).toBe('closed open');
-    expect(github.pulls[0].comments).toHaveLength(1);
+    expect(repo.pulls[0].comments).toHaveLength(1);
   });
 
   it('leaves alone what is for other stages, targets and origins', async () => {
@@ -97,9 +97,9 @@ describe('a newer version', () => {
 
   it('never closes what a person has opened, also with a copied text', async () => {
     await propose('1.0.0');
-    await github.commit({ 'b.txt': 'b' }, { branch: 'mine', from: 'main' });
-    github.pulls.push({
-      ...github.pulls[0],
+    await repo.commit({ 'b.txt': 'b' }, { branch: 'mine', from: 'main' });
+    repo.pulls.push({
+      ...repo.pulls[0],
       number: 2,
       head: 'mine',
       comments: [],
@@ -120,7 +120,7 @@ describe('a newer version', () => {
     await propose('1.0.0', { branch: 'release' });
     const second = await propose('2.0.0', { branch: 'release' });
     expect(second).toMatchObject({ output: { number: 1 } });
-    expect(github.pulls).toMatchObject([
+    expect(repo.pulls).toMatchObject([
       {
         title: '2.0.0',
         state: 'open',

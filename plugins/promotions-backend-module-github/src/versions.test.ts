@@ -1,18 +1,15 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { RunningBackend, startBackend, until } from './__testUtils__/Backend';
-import { FakeGithub } from './__testUtils__/FakeGithub';
-import { git } from '@promotions/testkit/forges';
+import { until } from '@promotions/testkit/engine';
+import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
-/** The machine may have other things to do. */
-jest.setTimeout(120_000);
-
-const directory = createMockDirectory();
-let github: FakeGithub;
-let backend: RunningBackend;
+let github: TestGithub;
+let repo: SimulatedRepository;
+let backend: GithubBackend;
 
 beforeEach(async () => {
-  github = await FakeGithub.start();
+  github = await TestGithub.start();
+  repo = github.repo;
 });
 afterEach(async () => {
   await backend?.stop();
@@ -21,8 +18,7 @@ afterEach(async () => {
 
 /** Tags commits of the repository at once, as one push does. */
 async function tag(commits: Record<string, string>): Promise<void> {
-  await git(
-    github.git.repositories.directory('deploy'),
+  await repo.git(
     'push',
     '--quiet',
     '.',
@@ -37,12 +33,12 @@ const versions = ({ freight }: Board) =>
   );
 
 it('tags of a repository become freight, a policy takes the newest, and the page says why there is none', async () => {
-  const url = github.git.cloneUrl('deploy');
+  const url = github.cloneUrl;
   const commits = [];
   for (const version of ['1', '2', '3', '4']) {
-    commits.push(await github.commit({ 'values.yaml': `tag: '${version}'\n` }));
+    commits.push(await repo.commit({ 'values.yaml': `tag: '${version}'\n` }));
   }
-  await github.commit({
+  await repo.commit({
     'promotions.yaml': `
 apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -61,17 +57,14 @@ spec:
         update: { path: values.yaml, set: { tag: '\${{ freight.version }}' } }
 `,
   });
-  await github.commit({}, { branch: 'env/dev', from: 'main' });
-  backend = await startBackend({
-    github,
-    documentUrl: github.rawUrl('promotions.yaml'),
-    workingDirectory: directory.path,
+  await repo.commit({}, { branch: 'env/dev', from: 'main' });
+  backend = await startGithubBackend(github, {
     promotions: {
       discovery: { interval: '1s' },
       policies: [{ name: 'all', stages: ['dev'], autoPromotion: true }],
     },
   });
-  const id = await backend.pipelineId();
+  const id = (await backend.pipeline()).id;
   const board = (is: (board: Board) => boolean) =>
     until(async () => {
       const found = await backend.client.getBoard(id);
@@ -79,7 +72,7 @@ spec:
     });
   const deployed = async (version: string) =>
     until(async () =>
-      (await github.file('values.yaml', 'env/dev')).includes(version),
+      (await repo.file('values.yaml', 'env/dev')).includes(version),
     );
 
   const { originNotes } = await board(found => Boolean(found.originNotes));

@@ -2,30 +2,20 @@ import {
   actionsRegistryServiceFactory,
   actionsServiceFactory,
 } from '@backstage/backend-defaults/alpha';
-import {
-  coreServices,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
-import {
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import scaffolderPlugin from '@backstage/plugin-scaffolder-backend';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import { GitServer } from '@promotions/testkit/git';
-import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { RunningBackend, startBackend } from '@promotions/testkit/backend';
+import {
+  SimulatedRepository,
+  TestGithub,
+  TOKEN,
+} from '@promotions/testkit/github';
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import scaffolderModulePromotions from '.';
-import { Git } from './__testUtils__/Git';
-import { GithubServer } from './__testUtils__/GithubServer';
 import { Scaffolder } from './__testUtils__/Scaffolder';
 import { pipelineDocument } from './pipeline/document';
 
@@ -113,34 +103,26 @@ function component(name: string, ref: string): Entity {
   };
 }
 
-const signals = createServiceFactory({
-  service: signalsServiceRef,
-  deps: {},
-  factory: () => ({ publish: async () => {} }),
-});
-
 describe('templates and promotions', () => {
-  let directory: string;
-  let repository: string;
-  let deployments: GitServer;
-  let git: Git;
-  let github: GithubServer;
-  let backend: TestBackend;
+  let github: TestGithub;
+  let repo: SimulatedRepository;
+  let backend: RunningBackend;
   let scaffolder: Scaffolder;
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'promotions-actions-'));
-    deployments = new GitServer({ root: join(directory, 'served') });
-    await deployments.start();
-    await deployments.repositories.create('deploy');
-    repository = `${deployments.baseUrl}/git/deploy.git`;
+    github = await TestGithub.start({
+      host: 'github.example.com',
+      owner: 'acme',
+      name: 'shop',
+    });
+    repo = github.repo;
     const stages = [{ name: 'dev' }, { name: 'prod', approval: true }];
     const own = { url: 'https://github.example.com/acme/shop', branch: 'main' };
     const schema = 'https://backstage.example.com/schema.json';
-    git = await Git.create({
+    await repo.commit({
       'promotions.yaml': pipelineDocument(
         { stages, deployment: 'commit' },
-        { name: 'shop', repository: { ...own, url: repository }, schema },
+        { name: 'shop', repository: { ...own, url: github.cloneUrl }, schema },
       ),
       'others.yaml': [
         pipelineDocument(
@@ -160,64 +142,40 @@ describe('templates and promotions', () => {
       'deploy/dev/values.yaml': '# Promotions write the version here.\n',
       'deploy/prod/values.yaml': 'image: { tag: 1.0.0 }\n',
     });
-    await git.run(['push', '--quiet', repository, 'main']);
-    github = new GithubServer('acme/shop', git);
-    await github.start();
-    const scheduler = mockServices.scheduler();
-    backend = await startTestBackend({
+    backend = await startBackend({
       features: [
         scaffolderPlugin,
         scaffolderModulePromotions,
-        promotionsPlugin,
         gitModule,
         githubModule,
-        signals,
         actionsRegistryServiceFactory,
         actionsServiceFactory,
-        createServiceFactory({
-          service: coreServices.scheduler,
-          deps: {},
-          factory: () => scheduler,
-        }),
-        catalogServiceMock.factory({
-          entities: [
-            await documentedTemplate(),
-            ...templates,
-            component('shop', 'dir:.'),
-            component('others', 'dir:./others.yaml'),
-          ],
-        }),
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            backend: {
-              baseUrl: 'http://localhost:7007',
-              actions: { pluginSources: ['promotions'] },
-            },
-            integrations: { github: [github.integration] },
-            promotions: {
-              workingDirectory: directory,
-              grants: [
-                {
-                  name: 'deployments',
-                  entities: { kind: 'Component' },
-                  repositories: [{ url: repository, allowLoopback: true }],
-                },
-              ],
-            },
-          },
-        }),
       ],
+      entities: [
+        await documentedTemplate(),
+        ...templates,
+        component('shop', 'dir:.'),
+        component('others', 'dir:./others.yaml'),
+      ],
+      config: {
+        backend: { actions: { pluginSources: ['promotions'] } },
+        integrations: { github: [{ ...github.integration, token: TOKEN }] },
+        promotions: {
+          grants: [
+            {
+              name: 'deployments',
+              entities: { kind: 'Component' },
+              repositories: [github.grant],
+            },
+          ],
+        },
+      },
     });
-    await scheduler.triggerTask('read-documents');
     scaffolder = new Scaffolder(backend);
   });
   afterEach(async () => {
     await backend?.stop();
     await github?.stop();
-    await git?.remove();
-    await deployments?.stop();
-    await rm(directory, { recursive: true, force: true });
   });
 
   it('the scaffolder has the actions of the plugin and of the module, each once', async () => {
@@ -242,8 +200,7 @@ describe('templates and promotions', () => {
 
     expect(task.status).toBe('completed');
     expect(task.log).toContain('Set image.tag in deploy/dev/values.yaml.');
-    await git.run(['fetch', '--quiet', repository, 'main']);
-    expect(await git.file('FETCH_HEAD', 'deploy/dev/values.yaml')).toBe(
+    expect(String(await repo.content('deploy/dev/values.yaml'))).toBe(
       '# Promotions write the version here.\nimage:\n  tag: 1.4.2\n',
     );
   });
@@ -271,9 +228,7 @@ describe('templates and promotions', () => {
   });
 
   it('a promotion that fails fails the template', async () => {
-    await git.run(['rm', '--quiet', 'deploy/dev/values.yaml']);
-    await git.run(['commit', '--quiet', '--message=Remove it']);
-    await git.run(['push', '--quiet', repository, 'main']);
+    await repo.commit({ 'deploy/dev/values.yaml': null });
 
     const task = await scaffolder.run('release', {
       component: SHOP,

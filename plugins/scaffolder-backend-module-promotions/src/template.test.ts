@@ -1,19 +1,17 @@
-import {
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import scaffolderPlugin from '@backstage/plugin-scaffolder-backend';
 import githubActions from '@backstage/plugin-scaffolder-backend-module-github';
 import { templateEntityV1beta3Validator } from '@backstage/plugin-scaffolder-common';
+import { RunningBackend, startBackend } from '@promotions/testkit/backend';
+import {
+  SimulatedRepository,
+  TestGithub,
+  TOKEN,
+} from '@promotions/testkit/github';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import scaffolderModulePromotions from '.';
-import { Git } from './__testUtils__/Git';
-import { GithubServer } from './__testUtils__/GithubServer';
 import { Scaffolder } from './__testUtils__/Scaffolder';
 
 const template: Entity = parse(
@@ -67,45 +65,45 @@ lost.metadata.annotations = {
 };
 
 describe('the template that adds a pipeline', () => {
-  let git: Git;
-  let github: GithubServer;
-  let backend: TestBackend;
+  let github: TestGithub;
+  let repo: SimulatedRepository;
+  let backend: RunningBackend;
   let scaffolder: Scaffolder;
 
   const documentIn = async (
     branch: string,
     path = 'services/shop/promotions.yaml',
-  ) => parse((await git.file(branch, path))!);
+  ) => parse(await repo.file(path, branch));
+  const changedIn = async (branch: string) =>
+    (await repo.git('diff', '--name-only', 'main', branch)).split('\n');
 
   const start = async (options = {}) => {
-    backend = await startTestBackend({
-      features: [
-        scaffolderPlugin,
-        githubActions,
-        scaffolderModulePromotions,
-        catalogServiceMock.factory({
-          entities: [
-            template,
-            declared('shop', 'services/shop/catalog-info.yaml'),
-            declared('done', 'api/catalog-info.yaml'),
-            declared('My_API.v2', 'api/catalog-info.yaml', 'src/'),
-            lost,
-          ],
-        }),
-        mockServices.rootConfig.factory({
-          data: {
-            backend: { baseUrl: 'https://backstage.example.com' },
-            integrations: { github: [github.integration] },
-            scaffolder: options,
-          },
-        }),
+    backend = await startBackend({
+      features: [scaffolderPlugin, githubActions, scaffolderModulePromotions],
+      entities: [
+        template,
+        declared('shop', 'services/shop/catalog-info.yaml'),
+        declared('done', 'api/catalog-info.yaml'),
+        declared('My_API.v2', 'api/catalog-info.yaml', 'src/'),
+        lost,
       ],
+      config: {
+        backend: { baseUrl: 'https://backstage.example.com' },
+        integrations: { github: [{ ...github.integration, token: TOKEN }] },
+        scaffolder: options,
+      },
     });
     scaffolder = new Scaffolder(backend);
   };
 
   beforeEach(async () => {
-    git = await Git.create({
+    github = await TestGithub.start({
+      host: 'github.example.com',
+      owner: 'acme',
+      name: 'shop',
+    });
+    repo = github.repo;
+    await repo.commit({
       'services/shop/catalog-info.yaml': declaration,
       'services/shop/README.md': 'A shop\n',
       'api/catalog-info.yaml': `kind: Component
@@ -118,14 +116,11 @@ metadata:
       'api/promotions.yaml': 'kind: Pipeline\n',
       'deploy/prod/values.yaml': 'image: { tag: 1.0.0 }\n',
     });
-    github = new GithubServer('acme/shop', git);
-    await github.start();
     await start();
   });
   afterEach(async () => {
     await backend?.stop();
     await github?.stop();
-    await git?.remove();
   });
 
   it('is one that the catalog takes', async () => {
@@ -146,23 +141,27 @@ metadata:
       title: 'Pull request',
       url: 'https://github.example.com/acme/shop/pull/1',
     });
-    const [{ head, base, title }] = github.pulls;
-    expect([title, base.ref]).toEqual([
+    const [{ head, base, title }] = repo.pulls;
+    expect([title, base]).toEqual([
       'Add a promotion pipeline for shop',
       'main',
     ]);
-    expect(await git.changed('main', head)).toEqual([
+    expect(await changedIn(head)).toEqual([
       'deploy/dev/values.yaml',
       'services/shop/catalog-info.yaml',
       'services/shop/promotions.yaml',
     ]);
-    expect(await git.file(head, 'services/shop/catalog-info.yaml')).toBe(
+    expect(
+      String(await repo.content('services/shop/catalog-info.yaml', head)),
+    ).toBe(
       declaration.replace(
         'spec:',
         '    promotions/pipeline-ref: dir:./promotions.yaml\nspec:',
       ),
     );
-    expect(await git.file(head, 'services/shop/promotions.yaml')).toMatch(
+    expect(
+      String(await repo.content('services/shop/promotions.yaml', head)),
+    ).toMatch(
       /^# yaml-language-server: \$schema=http.*\/api\/promotions\/schemas\/pipeline.json\n/,
     );
     expect(await documentIn(head)).toMatchObject({
@@ -206,8 +205,8 @@ metadata:
     });
 
     expect(again).toMatchObject({ status: 'completed' });
-    expect(github.pulls).toHaveLength(1);
-    expect(await documentIn(github.pulls[0].head)).toMatchObject({
+    expect(repo.pulls).toHaveLength(1);
+    expect(await documentIn(repo.pulls[0].head)).toMatchObject({
       metadata: { description: text },
       spec: {
         stages: [
@@ -234,13 +233,13 @@ metadata:
     });
 
     expect(task).toMatchObject({ status: 'completed' });
-    const [{ head }] = github.pulls;
-    expect(await git.changed('main', head)).toEqual([
+    const [{ head }] = repo.pulls;
+    expect(await changedIn(head)).toEqual([
       'api/catalog-info.yaml',
       'api/my-api-v2.promotions.yaml',
     ]);
     // It says that its source lies elsewhere, where `dir:` would lead.
-    expect(await git.file(head, 'api/catalog-info.yaml')).toContain(
+    expect(String(await repo.content('api/catalog-info.yaml', head))).toContain(
       'promotions/pipeline-ref: url:https://github.example.com/acme/shop/tree/main/api/my-api-v2.promotions.yaml',
     );
     expect(await documentIn(head, 'api/my-api-v2.promotions.yaml')).toEqual({
@@ -282,7 +281,7 @@ metadata:
 
     expect(task.status).toBe('failed');
     expect(task.log).toContain(message);
-    expect(github.pulls).toEqual([]);
+    expect(repo.pulls).toEqual([]);
   });
 
   it('reads nothing with credentials of Backstage where those of people are required', async () => {

@@ -1,3 +1,3 @@
 export * from './grantedCall';
 export * from './pullRequestContract';
-export * from './scratch';
+export * from './bareRepository';

@@ -7,6 +7,8 @@ import { PushLog } from './pushLog';
 import { Repositories } from './Repositories';
 import { viewCommit, viewIndex, viewRepository } from './view';
 
+const BRANCH_REF = 'refs/heads/';
+
 /** How a git server is set up. */
 export interface GitServerOptions {
   /** Folder of the bare repositories and of the log; made when missing. */
@@ -137,6 +139,10 @@ export class GitServer {
       notFound(res);
       return;
     }
+    if (rest.startsWith(BRANCH_REF)) {
+      await this.serveRef(res, repo, rest.slice(BRANCH_REF.length));
+      return;
+    }
     const isPush = rest === 'git-receive-pack';
     if (isPush) {
       await this.options.onPush?.('before', repo);
@@ -153,6 +159,20 @@ export class GitServer {
         }
       },
     });
+  }
+
+  /** Serves the commit of a branch without a git process, for frequent polling. */
+  private async serveRef(
+    res: ServerResponse,
+    repo: string,
+    branch: string,
+  ): Promise<void> {
+    const commit = await this.repositories.resolve(repo, branch);
+    if (commit) {
+      sendText(res, 200, commit);
+    } else {
+      notFound(res);
+    }
   }
 
   private async serveContent(

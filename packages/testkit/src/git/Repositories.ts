@@ -85,9 +85,19 @@ export class Repositories {
     await mkdir(this.root, { recursive: true });
     const draft = join(this.root, `.new-${name}`);
     await rm(draft, { recursive: true, force: true });
-    await git(['init', '--quiet', '--bare', '--initial-branch=main', draft], {
-      cwd: this.root,
-    });
+    await git(
+      [
+        'init',
+        '--quiet',
+        '--bare',
+        '--template=',
+        '--initial-branch=main',
+        draft,
+      ],
+      {
+        cwd: this.root,
+      },
+    );
     await appendFile(join(draft, 'config'), REPOSITORY_CONFIG);
     await fill(draft);
     await rename(draft, this.directory(name));

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 export interface GitCall {
   cwd: string;
   env?: Record<string, string>;
-  input?: string;
+  input?: string | Buffer;
 }
 
 /**

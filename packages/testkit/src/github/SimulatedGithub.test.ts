@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GitServer } from '../git';
-import { commitIn, git } from '../forges/scratch';
+import { commitIn, git } from '../forges/bareRepository';
 import { SimulatedGithub } from './SimulatedGithub';
 
 const API = '/api/v3/repos/git/deploy/pulls';
@@ -20,7 +20,11 @@ describe('a pull request of the simulated GitHub', () => {
       forge: (req, res) => github.serve(req, res),
     });
     await server.start();
-    github = new SimulatedGithub(server.repositories, server.baseUrl);
+    github = new SimulatedGithub({
+      repositories: server.repositories,
+      webUrl: server.baseUrl,
+      persist: true,
+    });
   }
 
   async function ask(path: string, method = 'GET', body?: object) {

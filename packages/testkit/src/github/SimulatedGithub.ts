@@ -1,109 +1,181 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import { Repositories } from '../git';
-import { answerAdmin, isForeign, readBody, sendJson, sendText } from '../http';
 import { writeJson } from '../files';
-import { refuse } from './answers';
-import { viewPull } from './page';
-import { OWNER, SimulatedPulls } from './SimulatedPulls';
+import type { Answer } from '../forges/pullRequestContract';
+import { Repositories } from '../git/Repositories';
+import { isForeign, readBody, sendJson, sendText } from '../http';
+import { findRoute } from './api';
+import { notFound, refuse } from './api/responses';
+import { servePullPage } from './page';
+import { SimulatedRepository } from './SimulatedRepository';
 import { readPulls } from './storedPulls';
 
-const API = new RegExp(`^/api/v3/repos/${OWNER}/([^/]+)/([^?]+)(.*)$`);
-const PAGE = new RegExp(`^/${OWNER}/([^/]+)/pull/(\\d+)(\\?.*)?$`);
-/** Where Backstage links to, for a repository on GitHub and its commits. */
-const LINK = new RegExp(`^/${OWNER}/([\\w-]+(/commit/\\w+)?)$`);
+const API = /^\/api(?:\/v3)?(\/.*)$/;
+const PULL_PAGE = /^\/([^/]+)\/([^/]+)\/pull\/(\d+)$/;
+/** Backstage's links to a repository on GitHub and to its commits. */
+const LINK = /^\/([^/]+)\/([\w-]+(?:\/commit\/\w+)?)$/;
 
-/** Serves the API and the pages of pull requests, and keeps them in their repository's folder. */
+export interface SimulatedGithubOptions {
+  repositories: Repositories;
+  /** Origin of the URLs of web pages. */
+  webUrl: string;
+  /** Owner of all repositories. Defaults to `git`, as in the git server's URLs. */
+  owner?: string;
+  /** The only valid API token. By default, no token is required. */
+  token?: string;
+  /** Whether to store pull requests in their repository's folder. */
+  persist?: boolean;
+}
+
+/**
+ * GitHub's API and pull request pages, for the repositories of a `GitServer`.
+ * Pass `serve` as its `forge` option.
+ */
 export class SimulatedGithub {
+  /** Each API request, such as `GET /repos/git/deploy/pulls`. Empty if persistent. */
+  readonly requests: string[] = [];
+  /**
+   * Called before and after each API request is handled. A result replaces the
+   * response: `cut` closes the connection, and `hang` never responds.
+   */
+  intercept: (
+    moment: 'before' | 'after',
+    request: string,
+  ) => Answer | 'cut' | 'hang' | undefined = () => undefined;
+  /** Awaited before an API response is sent. */
+  delay?: (request: string) => Promise<void>;
+
+  readonly #owner: string;
+  readonly #repositories = new Map<string, SimulatedRepository>();
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    private readonly repositories: Repositories,
-    private readonly baseUrl: string,
-  ) {}
+  constructor(private readonly options: SimulatedGithubOptions) {
+    this.#owner = options.owner ?? 'git';
+  }
 
-  /** Says whether the address was one of its own. */
-  async serve(req: IncomingMessage, res: ServerResponse): Promise<boolean> {
-    const { url = '' } = req;
-    if (LINK.test(url)) {
-      res.writeHead(302, { Location: url.replace(LINK, '/view/$1') }).end();
-      return true;
-    }
-    const api = API.exec(url);
-    const [, name, rest, query] = api ?? PAGE.exec(url) ?? [];
-    if (!name || !this.repositories.has(name)) {
-      return false;
-    }
-    if (api) {
-      const { status, body } = await this.#api(req, name, rest, query).catch(
-        error => refuse(422, error.message),
+  repository(name: string): SimulatedRepository {
+    const { repositories, webUrl } = this.options;
+    const repository =
+      this.#repositories.get(name) ??
+      new SimulatedRepository(
+        this.#owner,
+        repositories.directory(name),
+        `${webUrl}/${this.#owner}/${name}`,
       );
-      sendJson(res, status, body);
-    } else if (req.method === 'POST') {
-      await answerAdmin(req, res, 'merge', {
-        administer: () => this.#with(name, all => merge(all, Number(rest))),
-        pageOf: () => url,
+    this.#repositories.set(name, repository);
+    return repository;
+  }
+
+  /** Handles a request if the URL is one of GitHub's, and returns whether it did. */
+  async serve(req: IncomingMessage, res: ServerResponse): Promise<boolean> {
+    const [path, search] = (req.url ?? '').split(/\?(.*)/s);
+    const api = API.exec(path);
+    const link = LINK.exec(path);
+    const [, owner, name, number] = PULL_PAGE.exec(path) ?? [];
+    if (api) {
+      await this.#serveApi(req, res, `${req.method} ${api[1]}`, search);
+    } else if (link?.[1] === this.#owner) {
+      res.writeHead(302, { Location: `/view/${link[2]}` }).end();
+    } else if (this.#exists(owner, name)) {
+      await servePullPage(req, res, {
+        name,
+        number: Number(number),
+        transaction: work => this.#transaction(name, work),
       });
     } else {
-      await this.#with(name, async all => {
-        const pull = find(all, Number(rest));
-        viewPull(res, name, { ...pull, sha: await all.headOf(pull) });
-      }).catch(error => sendText(res, 404, `${error.message}\n`));
+      return false;
     }
     return true;
   }
 
-  async #api(req: IncomingMessage, name: string, path: string, query: string) {
+  async #serveApi(
+    req: IncomingMessage,
+    res: ServerResponse,
+    request: string,
+    search?: string,
+  ): Promise<void> {
+    // A persistent instance runs for days.
+    if (!this.options.persist) {
+      this.requests.push(request);
+    }
+    const handled =
+      this.intercept('before', request) ??
+      (await this.#handle(req, request, search).catch(error =>
+        refuse(422, error.message),
+      ));
+    const answer = this.intercept('after', request) ?? handled;
+    await this.delay?.(request);
+    if (answer === 'cut') {
+      res.destroy();
+    } else if (answer !== 'hang') {
+      send(res, answer);
+    }
+  }
+
+  async #handle(
+    req: IncomingMessage,
+    request: string,
+    search?: string,
+  ): Promise<Answer> {
+    const { token } = this.options;
+    const { authorization = '' } = req.headers;
     if (isForeign(req)) {
       return refuse(403, 'Pages of other sites cannot do this.');
     }
-    const asked = Object.fromEntries(new URLSearchParams(query));
-    const body = await readBody(req);
-    return this.#with(name, all =>
-      all.answer(req.method, path.split('/'), asked, body),
+    if (token && /^(?:Bearer|token) (.*)/.exec(authorization)?.[1] !== token) {
+      return refuse(401, 'Bad credentials');
+    }
+    const body: unknown = JSON.parse((await readBody(req)) || '{}');
+    const route = findRoute(request, body);
+    if (!route || !this.#exists(route.params.owner, route.params.repo)) {
+      return notFound();
+    }
+    const { handler, params } = route;
+    const query = Object.fromEntries(new URLSearchParams(search));
+    return this.#transaction(params.repo, async repository =>
+      handler({ repository, params, query, body }),
     );
   }
 
-  /** One after the other, so that nothing is closed while it is merged. */
-  #with<T>(
+  #exists(owner: string, name: string): boolean {
+    return owner === this.#owner && this.options.repositories.has(name);
+  }
+
+  /** Runs one at a time, so that no pull request is closed during its merge. */
+  #transaction<T>(
     name: string,
-    work: (all: SimulatedPulls) => Promise<T>,
+    work: (repository: SimulatedRepository) => Promise<T>,
   ): Promise<T> {
-    const directory = this.repositories.directory(name);
-    const pageUrl = `${this.baseUrl}/${OWNER}/${name}`;
-    const file = join(directory, 'pulls.json');
-    const done = this.#queue.then(async () => {
-      const pulls = await readPulls(file);
-      const before = JSON.stringify(pulls);
-      const result = await work(
-        new SimulatedPulls({ directory, pageUrl }, pulls),
-      );
-      if (JSON.stringify(pulls) !== before) {
-        await writeJson(file, pulls);
-      }
-      return result;
-    });
+    const repository = this.repository(name);
+    const done = this.#queue.then(() =>
+      this.options.persist
+        ? withStoredPulls(repository, work)
+        : work(repository),
+    );
     this.#queue = done.catch(() => {});
     return done;
   }
 }
 
-function find({ pulls }: SimulatedPulls, number: number) {
-  if (!pulls[number - 1]) {
-    throw new Error(`There is no pull request #${number}.`);
+async function withStoredPulls<T>(
+  repository: SimulatedRepository,
+  work: (repository: SimulatedRepository) => Promise<T>,
+): Promise<T> {
+  const file = join(repository.directory, 'pulls.json');
+  repository.pulls = await readPulls(file);
+  const before = JSON.stringify(repository.pulls);
+  const result = await work(repository);
+  if (JSON.stringify(repository.pulls) !== before) {
+    await writeJson(file, repository.pulls);
   }
-  return pulls[number - 1];
+  return result;
 }
 
-async function merge(all: SimulatedPulls, number: number): Promise<string> {
-  const { state, merged, base } = find(all, number);
-  if (!merged && state === 'closed') {
-    throw new Error(`Pull request #${number} is closed. Promote again.`);
+function send(res: ServerResponse, { status, body, headers = {} }: Answer) {
+  Object.entries(headers).forEach(([key, value]) => res.setHeader(key, value));
+  if (Buffer.isBuffer(body)) {
+    sendText(res, status, body);
+  } else {
+    sendJson(res, status, body ?? '');
   }
-  if (!merged && !(await all.merge(number))) {
-    throw new Error(
-      `Pull request #${number} conflicts with "${base}". Promote again.`,
-    );
-  }
-  return `Pull request #${number} is merged.`;
 }

@@ -1,5 +1,4 @@
-export * from './answers';
-export * from './github';
-export * from './requests';
-export * from './SimulatedPulls';
+export { refuse } from './api/responses';
 export * from './SimulatedGithub';
+export type { SimulatedRepository } from './SimulatedRepository';
+export * from './TestGithub';

@@ -1,9 +1,60 @@
-import { ServerResponse } from 'node:http';
-import { html, Html, sendPage } from '../http';
+import { IncomingMessage, ServerResponse } from 'node:http';
+import { answerAdmin, html, Html, sendPage, sendText } from '../http';
+import { SimulatedRepository } from './SimulatedRepository';
 import { StoredPull } from './storedPulls';
 
-/** Shows one pull request. */
-export function viewPull(
+interface PullPage {
+  /** Name of the repository. */
+  name: string;
+  number: number;
+  transaction<T>(
+    work: (repository: SimulatedRepository) => Promise<T>,
+  ): Promise<T>;
+}
+
+/** Shows a pull request, or merges it on a POST. */
+export async function servePullPage(
+  req: IncomingMessage,
+  res: ServerResponse,
+  { name, number, transaction }: PullPage,
+): Promise<void> {
+  if (req.method === 'POST') {
+    await answerAdmin(req, res, 'merge', {
+      administer: () => transaction(repository => merge(repository, number)),
+      pageOf: () => req.url ?? '/',
+    });
+  } else {
+    await transaction(async repository => {
+      const pull = find(repository, number);
+      viewPull(res, name, { ...pull, sha: await repository.headOf(pull) });
+    }).catch(error => sendText(res, 404, `${error.message}\n`));
+  }
+}
+
+function find({ pulls }: SimulatedRepository, number: number): StoredPull {
+  if (!pulls[number - 1]) {
+    throw new Error(`There is no pull request #${number}.`);
+  }
+  return pulls[number - 1];
+}
+
+async function merge(
+  repository: SimulatedRepository,
+  number: number,
+): Promise<string> {
+  const { state, merged, base } = find(repository, number);
+  if (!merged && state === 'closed') {
+    throw new Error(`Pull request #${number} is closed. Promote again.`);
+  }
+  if (!merged && !(await repository.merge(number))) {
+    throw new Error(
+      `Pull request #${number} conflicts with "${base}". Promote again.`,
+    );
+  }
+  return `Pull request #${number} is merged.`;
+}
+
+function viewPull(
   res: ServerResponse,
   repository: string,
   pull: StoredPull,

@@ -11,14 +11,15 @@ const pullSchema = z.object({
   state: z.enum(['open', 'closed']),
   draft: z.boolean(),
   comments: z.array(z.object({ id: z.number(), body: z.string().optional() })),
-  /** Of its branch, as long as it is open. */
+  /** The head commit when it was opened or closed. */
   sha: z.string(),
+  /** The merge commit. */
   merged: z.string().optional(),
 });
 
 export type StoredPull = z.infer<typeof pullSchema>;
 
-/** @throws Error for a damaged file: beginning anew would give out numbers twice */
+/** @throws Error if the file is damaged, because an empty list would reuse numbers */
 export async function readPulls(file: string): Promise<StoredPull[]> {
   if (!existsSync(file)) {
     return [];

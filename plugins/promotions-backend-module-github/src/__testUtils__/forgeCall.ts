@@ -1,11 +1,11 @@
 import { grantedCall } from '@promotions/testkit/forges';
-import { FakeGithub, TOKEN } from './FakeGithub';
+import { TestGithub, TOKEN } from '@promotions/testkit/github';
 
-/** The way to the fake, as it is where everything is granted. */
+/** A call to the simulated GitHub with everything granted. */
 export function forgeCall(
-  github: FakeGithub,
+  github: TestGithub,
   change: { url?: string; token?: string | null } = {},
 ) {
-  const { url = github.git.cloneUrl('deploy'), token = TOKEN } = change;
+  const { url = github.cloneUrl, token = TOKEN } = change;
   return grantedCall(url, token);
 }

@@ -1,4 +1,5 @@
-import { mockCredentials, TestBackend } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
+import { RunningBackend } from '@promotions/testkit/backend';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export interface Task {
@@ -15,8 +16,8 @@ export interface Task {
 export class Scaffolder {
   readonly #url: string;
 
-  constructor({ server }: TestBackend) {
-    this.#url = `http://localhost:${server.port()}/api/scaffolder`;
+  constructor({ baseUrl }: RunningBackend) {
+    this.#url = `${baseUrl}/api/scaffolder`;
   }
 
   /** Runs a template to its end, as a person. */

@@ -1,0 +1,151 @@
+import {
+  branchHead,
+  commitIn,
+  git,
+  mergeIn,
+  Merging,
+} from '../forges/bareRepository';
+import { gitBytes } from '../git/git';
+import type { Deployment } from './api/deployments';
+import { StoredPull } from './storedPulls';
+import { Schemas } from './types';
+
+type CheckRun = Pick<Schemas['check-run'], 'name' | 'status' | 'conclusion'>;
+type Status = Pick<Schemas['simple-commit-status'], 'context' | 'state'>;
+
+/** A real bare repository, and the data that GitHub stores about it. */
+export class SimulatedRepository {
+  /** In the order of their numbers. */
+  pulls: StoredPull[] = [];
+  /** Oldest first. */
+  deployments: Deployment[] = [];
+  /** Reported for every commit. */
+  checkRuns: CheckRun[] = [];
+  /** Reported for every commit. */
+  statuses: Status[] = [];
+  /** Check names that branch protection and a ruleset require on every branch. */
+  requiredChecks = { protection: [] as string[], ruleset: [] as string[] };
+  mergeMethods: Array<Merging['method']> = ['merge', 'squash', 'rebase'];
+  /** Whether branches accept merges only through a merge queue. */
+  mergeQueue = false;
+  /** The `mergeable_state` of pull requests without conflicts. */
+  mergeableState = 'clean';
+  /** Number of upcoming responses in which mergeability is still unknown. */
+  unknownMergeability = 0;
+
+  readonly #mergeBases = new Map<string, string>();
+  #lastId = 0;
+
+  constructor(
+    readonly owner: string,
+    readonly directory: string,
+    readonly htmlUrl: string,
+  ) {}
+
+  nextId(): number {
+    return ++this.#lastId;
+  }
+
+  git(...args: string[]): Promise<string> {
+    return git(this.directory, ...args);
+  }
+
+  head(branch: string): Promise<string | undefined> {
+    return branchHead(this.directory, branch);
+  }
+
+  /** The exact bytes of a file. Rejects if it does not exist. */
+  content(path: string, ref = 'main'): Promise<Buffer> {
+    return gitBytes(['cat-file', 'blob', '--', `${ref}:${path}`], {
+      cwd: this.directory,
+    });
+  }
+
+  /** The text of a file, trimmed. */
+  async file(path: string, ref = 'main'): Promise<string> {
+    return String(await this.content(path, ref)).trim();
+  }
+
+  /** Commits files, or deletes those that are `null`, and returns the hash. */
+  async commit(
+    files: Record<string, string | null>,
+    options: { branch?: string; from?: string; message?: string } = {},
+  ): Promise<string> {
+    const { branch = 'main', from = branch, message = 'Change' } = options;
+    const base = await this.head(from);
+    return commitIn(this.directory, { base, branch, files, message });
+  }
+
+  /** The common ancestor of two commit hashes. Cached, because polling repeats it. */
+  async mergeBase(a: string, b: string): Promise<string> {
+    const key = `${a} ${b}`;
+    const base =
+      this.#mergeBases.get(key) ?? (await this.git('merge-base', a, b));
+    this.#mergeBases.set(key, base);
+    return base;
+  }
+
+  pullUrl(number: number): string {
+    return `${this.htmlUrl}/pull/${number}`;
+  }
+
+  openPulls(branch: string): StoredPull[] {
+    return this.pulls.filter(
+      ({ state, head }) => state === 'open' && head === branch,
+    );
+  }
+
+  /** The head commit. It follows the branch while the pull request is open. */
+  async headOf({ state, head, sha }: StoredPull): Promise<string> {
+    return (state === 'open' && (await this.head(head))) || sha;
+  }
+
+  /** Computes the `mergeable_state`. */
+  async mergeability(pull: StoredPull): Promise<string> {
+    if (pull.state === 'closed') {
+      return 'unknown';
+    }
+    if (this.unknownMergeability > 0) {
+      this.unknownMergeability -= 1;
+      return 'unknown';
+    }
+    if (await this.#conflicts(pull)) {
+      return 'dirty';
+    }
+    return pull.draft ? 'draft' : this.mergeableState;
+  }
+
+  /** Merges regardless of rules. Returns the commit, or nothing on a conflict. */
+  async merge(
+    number: number,
+    method: Merging['method'] = 'merge',
+  ): Promise<string | undefined> {
+    const pull = this.pulls[number - 1];
+    const head = await this.headOf(pull);
+    const merged = await mergeIn(
+      this.directory,
+      { ...pull, method, head },
+      true,
+    );
+    if (merged) {
+      Object.assign(pull, { merged, sha: head, state: 'closed' });
+    }
+    return merged;
+  }
+
+  async close(number: number): Promise<void> {
+    const pull = this.pulls[number - 1];
+    pull.sha = await this.headOf(pull);
+    pull.state = 'closed';
+  }
+
+  async #conflicts(pull: StoredPull): Promise<boolean> {
+    const head = await this.headOf(pull);
+    const base = await this.head(pull.base);
+    if (base && (await this.mergeBase(base, head)) === base) {
+      return false;
+    }
+    const merging: Merging = { ...pull, method: 'merge', head };
+    return !(await mergeIn(this.directory, merging, false));
+  }
+}

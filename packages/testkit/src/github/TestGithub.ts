@@ -1,0 +1,77 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { GitServer } from '../git/GitServer';
+import { SimulatedGithub } from './SimulatedGithub';
+import { SimulatedRepository } from './SimulatedRepository';
+
+export const TOKEN = 'ghs_a-token-that-nobody-may-see';
+const CREDENTIALS = { username: 'x-access-token', password: TOKEN };
+
+export interface TestGithubOptions {
+  /** Name of the repository. Defaults to `deploy`. */
+  name?: string;
+  owner?: string;
+  /** Host of the integration and of page URLs. Defaults to the git server's. */
+  host?: string;
+}
+
+/** A running simulated GitHub with one empty repository. Git and the API require `TOKEN`. */
+export class TestGithub extends SimulatedGithub {
+  readonly repo: SimulatedRepository;
+  readonly cloneUrl: string;
+  readonly apiBaseUrl: string;
+  /** An entry of `integrations.github`, without a token. */
+  readonly integration: { host: string; apiBaseUrl: string };
+  /** An entry of a grant's `repositories` that allows all repositories. */
+  readonly grant;
+  readonly #rawBaseUrl: string;
+
+  private constructor(
+    readonly server: GitServer,
+    name: string,
+    { owner, host }: TestGithubOptions,
+  ) {
+    const { repositories, baseUrl } = server;
+    const webUrl = host ? `https://${host}` : baseUrl;
+    super({ repositories, webUrl, owner, token: TOKEN });
+    // A second name of the machine, which no integration claims.
+    const otherOrigin = baseUrl.replace('localhost', '127.0.0.1');
+    this.repo = this.repository(name);
+    this.cloneUrl = server.cloneUrl(name);
+    this.apiBaseUrl = `${otherOrigin}/api/v3`;
+    this.integration = {
+      host: new URL(webUrl).host,
+      apiBaseUrl: this.apiBaseUrl,
+    };
+    this.grant = {
+      url: `${baseUrl}/git/*`,
+      allowLoopback: true,
+      credentials: CREDENTIALS,
+    };
+    this.#rawBaseUrl = `${otherOrigin}/raw/${name}/main`;
+  }
+
+  static async start(options: TestGithubOptions = {}): Promise<TestGithub> {
+    const { name = 'deploy' } = options;
+    const server = new GitServer({
+      root: await mkdtemp(join(tmpdir(), 'promotions-github-')),
+      credentials: CREDENTIALS,
+      forge: (req, res) => github.serve(req, res),
+    });
+    await server.repositories.create(name);
+    await server.start();
+    const github: TestGithub = new TestGithub(server, name, options);
+    return github;
+  }
+
+  async stop(): Promise<void> {
+    await this.server.stop();
+    await rm(this.server.repositories.root, { recursive: true, force: true });
+  }
+
+  /** URL of a file on `main` that is read without the GitHub integration. */
+  rawUrl(path: string): string {
+    return `${this.#rawBaseUrl}/${path}`;
+  }
+}
