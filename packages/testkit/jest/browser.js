@@ -1,4 +1,5 @@
 // @ts-check
+const { speedUpComputedStyle } = require('./computedStyle');
 
 /** Node.js has these too, but jsdom's elements accept only jsdom's. */
 const REPLACED = [
@@ -24,6 +25,7 @@ function installBrowserGlobals() {
     url: 'http://localhost/',
     pretendToBeVisual: true,
   });
+  speedUpComputedStyle(window);
   for (const name of FROM_NODE) {
     window[name] = Reflect.get(globalThis, name);
   }
@@ -40,7 +42,10 @@ function installBrowserGlobals() {
     }
   }
   return () => {
-    window.document.body.replaceWith(window.document.createElement('body'));
+    // Testing Library's `screen` is bound to this element, so it has to stay.
+    const { body } = window.document;
+    body.replaceChildren();
+    body.getAttributeNames().forEach(name => body.removeAttribute(name));
     window.localStorage.clear();
     window.sessionStorage.clear();
     window.history.replaceState(null, '', '/');
