@@ -6,14 +6,13 @@ import {
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import express from 'express';
-import knexFactory from 'knex';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
-import { aPolicy, rulesOf } from '@promotions/testkit/engine';
+import { createSqlite } from '@promotions/testkit/databases';
+import { aPolicy, createTestEngine } from '@promotions/testkit/engine';
 import {
-  createEngine,
   createEventRouter,
   DatabaseStore,
   Engine,
@@ -36,7 +35,6 @@ const CLUSTER: KnownSender = {
   maySpeakFor: () => true,
 };
 
-/** Says nothing. */
 export const silent: LoggerService = {
   error: () => {},
   warn: () => {},
@@ -76,48 +74,39 @@ export async function openBackend(options: {
   /** Since when. */
   since: string;
 }): Promise<TestBackend> {
-  const knex = knexFactory({
-    client: 'better-sqlite3',
-    connection: ':memory:',
-    useNullAsDefault: true,
-    pool: { min: 1, max: 1 },
-  });
-  let now = new Date(options.since);
-  const store = await DatabaseStore.create({
-    database: { getClient: async () => knex },
-  });
-  const { id: pipelineId } = await store.savePipelineDocument(
+  const knex = (await createSqlite(true)).connect();
+  const database = { getClient: async () => knex };
+  const {
+    id: pipelineId,
+    store,
+    access,
+    engine,
+    clock,
+  } = await createTestEngine(
+    { knex, database },
     {
-      entityRef: ENTITY,
-      ref: REF,
-      status: { ref: REF, state: 'Good', errors: [] },
       pipeline: options.pipeline,
-      entity: {},
+      document: {
+        entityRef: ENTITY,
+        ref: REF,
+        status: { ref: REF, state: 'Good', errors: [] },
+        entity: {},
+      },
+      policies: [aPolicy('vectors', { autoPromotion: true })],
+      startTime: options.since,
     },
-    now,
   );
   await fill(store, pipelineId, options);
-  const access: PipelineAccess = {
-    store: withSoak(store, options.freight),
-    now: () => now,
-    ...rulesOf({
-      policies: [aPolicy('vectors', { autoPromotion: true })],
-    }),
-    written: () => {},
-  };
-  const engine = createEngine(access, {
-    stageTouched: () => {},
-    refreshDocument: async () => {},
-  });
-  const route = await serve(engine, () => now);
+  access.store = withSoak(store, options.freight);
+  const route = await serve(engine, access.now);
   return {
     access,
     pipelineId,
     setNow: instant => {
-      now = new Date(instant);
+      clock.now = new Date(instant);
     },
     send: async (event, at) => {
-      now = new Date(at);
+      clock.now = new Date(at);
       const status = await route.send({ ...event, pipeline: pipelineId });
       await engine.reconcile(pipelineId);
       return status;

@@ -1,54 +1,33 @@
 import {
   ApprovalGate,
   Gate,
-  Stage,
+  Pipeline,
+  Policy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stage } from '../fixtures/records';
+import { approvalGate, linearPipeline } from '../engine/pipelines';
+import { aPolicy } from '../engine/rules';
 
-/** A stage of tests, with one step; from no upstreams, directly. */
-export function declared(
+export { stageAfter as declared } from '../engine/pipelines';
+
+/** An approval gate that any permitted user may approve, even the requester. */
+export function asking(
   name: string,
-  upstreams: string[],
-  gates: Gate[] = [],
-  more: Partial<Stage> = {},
-): Stage {
-  const base = stage(name);
-  return {
-    ...base,
-    freight: base.freight.map(wanted => ({
-      ...wanted,
-      sources: {
-        ...wanted.sources,
-        direct: upstreams.length === 0,
-        stages: upstreams,
-      },
-    })),
-    gates,
-    promotion: {
-      ...base.promotion,
-      steps: [
-        {
-          id: 'notice',
-          uses: 'compose-output',
-          with: {},
-          continueOnError: false,
-          retry: {},
-        },
-      ],
-    },
-    ...more,
-  };
+  overrides: Partial<ApprovalGate> = {},
+): Gate {
+  return approvalGate(name, { preventSelfApproval: false, ...overrides });
 }
 
-/** An approval gate that whoever has the permission may meet. */
-export const asking = (
+/** A configured policy that promotes to every stage automatically. */
+export function automatic(
   name: string,
-  more: Partial<ApprovalGate> = {},
-): Gate => ({
-  kind: 'approval',
-  name,
-  count: 1,
-  from: [],
-  preventSelfApproval: false,
-  ...more,
-});
+  overrides: Partial<Policy> = {},
+): Policy {
+  return aPolicy(name, { autoPromotion: true, ...overrides });
+}
+
+/** dev → staging → prod, where prod has the label `risk: high`. */
+export function withSteps(): Pipeline {
+  const pipeline = linearPipeline();
+  pipeline.stages[2].labels = { risk: 'high' };
+  return pipeline;
+}

@@ -6,12 +6,12 @@ import {
   readConfig,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 
-/** The real thing, with a grant for some hosts on loopback. */
+/** The real outbound client, with a grant for the given loopback hosts. */
 export function outboundTo(...hosts: string[]): Outbound {
   return fencedOutboundTo(hosts);
 }
 
-/** The same, for somebody who has to hold something to change anything. */
+/** Like `outboundTo`, but calls `beforeEffect` before each modifying request. */
 export function fencedOutboundTo(
   hosts: string[],
   beforeEffect?: () => Promise<void>,

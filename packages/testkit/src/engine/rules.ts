@@ -3,14 +3,11 @@ import {
   PeopleDirectory,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  builtInConditionSources,
-  RulesAccess,
-} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { RulesAccess } from '@promotions/backstage-plugin-promotions-backend/internal';
 
 const DAY = 86_400_000;
 
-/** A policy of the configuration that says nothing unless told otherwise. */
+/** A configured policy for all stages, without gates by default. */
 export function aPolicy(name: string, options: Partial<Policy> = {}): Policy {
   return {
     id: `config:${name}`,
@@ -24,7 +21,7 @@ export function aPolicy(name: string, options: Partial<Policy> = {}): Policy {
   };
 }
 
-/** A freeze of the configuration that never ends unless told otherwise. */
+/** A configured freeze of all stages, without an end by default. */
 export function aFreeze(name: string, options: Partial<Freeze> = {}): Freeze {
   return {
     id: `config:${name}`,
@@ -38,16 +35,18 @@ export function aFreeze(name: string, options: Partial<Freeze> = {}): Freeze {
   };
 }
 
-/** What an engine is told of configuration and catalog. */
-export function rulesOf(
-  options: {
-    /** Stages that a policy called `ours` promotes into. */
-    automatic?: string[];
-    policies?: Policy[];
-    freezes?: Freeze[];
-    people?: Partial<PeopleDirectory>;
-  } = {},
-): RulesAccess {
+export interface RulesOptions {
+  /** Stages that a policy named `ours` promotes to automatically. */
+  automatic?: string[];
+  policies?: Policy[];
+  freezes?: Freeze[];
+  people?: Partial<PeopleDirectory>;
+}
+
+/** Stands in for the app configuration and the catalog's users and groups. */
+export function createRules(
+  options: RulesOptions,
+): Pick<RulesAccess, 'configured' | 'people'> {
   const { automatic = [], policies = [], freezes = [], people } = options;
   return {
     configured: {
@@ -67,11 +66,6 @@ export function rulesOf(
         unknownUsers: [],
         ...people,
       }),
-    },
-    registry: {
-      conditionSources: new Map(
-        builtInConditionSources.map(source => [source.uses, source]),
-      ),
     },
   };
 }

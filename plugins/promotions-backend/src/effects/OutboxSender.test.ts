@@ -4,6 +4,7 @@ import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import {
   at,
   goodDocument,
@@ -80,22 +81,16 @@ function sender(
 
 /** A store with one pipeline and an empty outbox. */
 async function quiet(databases: TestDatabases) {
-  const world = await storeWithPipeline(databases);
-  await empty(world.store);
+  const setup = await storeWithPipeline(databases);
+  await empty(setup.store);
   const rows = async (): Promise<Array<{ kind: string; attempts: number }>> =>
-    world.database.knex('outbox').orderBy('id').select('*');
-  return { ...world, rows };
+    setup.database.knex('outbox').orderBy('id').select('*');
+  return { ...setup, rows };
 }
 
 async function empty(store: DatabaseStore) {
   const claimed = await store.claimOutbox('test', new Date(), 1_000, 1_000);
   await store.settleOutbox(claimed.map(({ id }) => id));
-}
-
-async function until(check: () => Promise<boolean> | boolean) {
-  while (!(await check())) {
-    await new Promise(resolve => setTimeout(resolve, 5));
-  }
 }
 
 describeEachDatabase('what follows from a change', databases => {

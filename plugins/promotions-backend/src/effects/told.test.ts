@@ -1,36 +1,38 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { ADA, EngineWorld, RITA, until } from '@promotions/testkit/engine';
-import { Outside } from './__testUtils__/Outside';
+import {
+  ADA,
+  RITA,
+  startStage,
+  TestEngine,
+  until,
+} from '@promotions/testkit/engine';
+import { OutboxRecorder } from './__testUtils__/OutboxRecorder';
 
 jest.setTimeout(60_000);
 
 const OWNERS = 'component:default/podinfo';
-const directory = createMockDirectory();
 
-let world: EngineWorld | undefined;
-let outside: Outside | undefined;
+let setup: TestEngine | undefined;
+let recorder: OutboxRecorder | undefined;
 afterEach(async () => {
-  await outside?.stop();
-  await world?.stop();
-  world = undefined;
+  await recorder?.stop();
+  await setup?.stop();
+  setup = undefined;
 });
 
 describeEachDatabase('what happens is told', databases => {
   async function setUp(stage: Omit<StageDocument, 'name'>) {
-    directory.clear();
-    const here = await EngineWorld.create(databases, {
+    const here = await startStage(databases, {
       stage,
-      workDirBase: directory.resolve('work'),
       people: {
         owners: ['group:default/team'],
         members: { 'group:default/team': [RITA.ref, ADA.ref] },
       },
     });
-    world = here;
-    const told = new Outside(here.access);
-    outside = told;
+    setup = here;
+    const told = new OutboxRecorder(here.access);
+    recorder = told;
     return { here, told };
   }
 
@@ -63,7 +65,7 @@ describeEachDatabase('what happens is told', databases => {
       { stage: 'dev', freight, gate: 'team', decision: 'approve' },
       RITA,
     );
-    await here.ended(promotion!);
+    await here.waitForEnd(promotion!);
     await until(async () => told.of('promotion-ended').length > 0);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -85,12 +87,12 @@ describeEachDatabase('what happens is told', databases => {
         ],
       },
     });
-    await here.ended(await here.promote('1.0.0'));
+    await here.waitForEnd(await here.promote('1.0.0'));
     await until(async () => told.of('promotion-ended').length > 0);
     const promotion = await here.promote('2.0.0');
-    await here.saying(promotion, /./);
+    await here.waitForMessage(promotion, /./);
     await here.engine.abortPromotion(promotion.id, RITA);
-    await here.ended(promotion);
+    await here.waitForEnd(promotion);
     await until(async () => told.of('promotion-ended').length > 1);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -123,7 +125,7 @@ describeEachDatabase('what happens is told', databases => {
       phase: 'Aborted',
       message: 'Aborted by rita.',
     });
-    expect(await here.timeline('promotion.aborted')).toMatchObject([
+    expect(await here.timelineEntries('promotion.aborted')).toMatchObject([
       {
         actor: RITA.ref,
         promotionId: promotion!.id,
@@ -150,8 +152,8 @@ describeEachDatabase('what happens is told', databases => {
       },
     });
     await here.freight('0.9.0');
-    await here.ended(await here.promote('1.0.0'));
-    await here.report('eu', '1.0.0', 'Succeeded');
+    await here.waitForEnd(await here.promote('1.0.0'));
+    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
     await until(async () => told.of('stage-failed').length > 0);
     expect(told.of('stage-failed')).toMatchObject([
       {
@@ -159,7 +161,7 @@ describeEachDatabase('what happens is told', databases => {
         payload: { description: expect.stringContaining('It smokes') },
       },
     ]);
-    await here.report('eu', '0.9.0', 'Succeeded');
+    await here.reportDeployment('eu', '0.9.0', 'Succeeded');
     await until(async () => told.of('drift').length > 0);
     expect(told.of('drift')).toMatchObject([
       { recipients: { entityRef: [OWNERS] } },
@@ -173,7 +175,7 @@ describeEachDatabase('what happens is told', databases => {
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
     const promotion = await here.promote('1.0.0');
-    await here.ended(promotion);
+    await here.waitForEnd(promotion);
     await until(async () =>
       told.events.some(
         ({ eventPayload }) =>
@@ -181,7 +183,7 @@ describeEachDatabase('what happens is told', databases => {
       ),
     );
     expect(told.of('promotion-ended')).toEqual([]);
-    await here.report('eu', '1.0.0', 'Succeeded');
+    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
     await until(async () => told.of('promotion-ended').length > 0);
     expect(told.of('promotion-ended')).toMatchObject([
       {
@@ -198,7 +200,7 @@ describeEachDatabase('what happens is told', databases => {
     const { here, told } = await setUp({
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
-    await here.ended(await here.promote('1.0.0'));
+    await here.waitForEnd(await here.promote('1.0.0'));
     const entries = async () => {
       const { items } = await here.store.listTimeline(here.id, { limit: 100 });
       return items.reverse();

@@ -8,18 +8,18 @@ import {
   ADA,
   aFreeze,
   aPolicy,
-  EngineFixture,
-  line,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
+  TestEngine,
 } from '@promotions/testkit/engine';
 
 const HOUR = 3_600_000;
 
 /** Shuts the stages of all pipelines from now on, for an hour. */
 function freezeNow(
-  setup: EngineFixture,
+  setup: TestEngine,
   options: Partial<FreezeRequest> = {},
 ): FreezeRequest {
   const now = setup.clock.now.getTime();
@@ -36,7 +36,7 @@ function freezeNow(
   };
 }
 
-const promote = (setup: EngineFixture, freight: string, request = true) =>
+const promote = (setup: TestEngine, freight: string, request = true) =>
   setup.engine.createPromotion(
     setup.id,
     { stage: 'dev', freight, request },
@@ -45,37 +45,37 @@ const promote = (setup: EngineFixture, freight: string, request = true) =>
 
 describeEachDatabase('a freeze', databases => {
   it('that is made while a promotion waits keeps it out, and lets it in when it is deleted', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const first = await setup.freight('1.0.0');
     const second = await setup.freight('2.0.0');
     await promote(setup, first);
-    setup.pass(1);
+    setup.advanceSeconds(1);
     await promote(setup, second);
     const freeze = await setup.engine.createFreeze(freezeNow(setup), RITA);
     await setup.finish('dev');
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.promotions())[0]).toMatchObject({
       phase: 'Pending',
       message: expect.stringContaining('The database is on fire.'),
     });
     await setup.engine.deleteFreeze(freeze.id, RITA);
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.promotions())[0]).toMatchObject({ phase: 'Running' });
   });
 
   it('lets in what waits when its window shuts, without anybody doing anything', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await setup.engine.createFreeze(freezeNow(setup), RITA);
     const freight = await setup.freight('1.0.0');
     await promote(setup, freight);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    setup.pass(HOUR / 1000);
-    await setup.runDue();
+    setup.advanceSeconds(HOUR / 1000);
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('lets in what waits when it is changed so that it means something else', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freeze = await setup.engine.createFreeze(freezeNow(setup), RITA);
     const freight = await setup.freight('1.0.0');
     await promote(setup, freight);
@@ -91,13 +91,15 @@ describeEachDatabase('a freeze', databases => {
       updatedBy: ADA.ref,
     });
     expect(await setup.store.getFreeze(freeze.id)).toEqual(changed);
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('is meant for entities that its predicate selects', async () => {
-    const setup = await setUp(databases, {
-      entity: { kind: 'Component', metadata: { name: 'podinfo' } },
+    const setup = await createTestEngine(databases, {
+      document: {
+        entity: { kind: 'Component', metadata: { name: 'podinfo' } },
+      },
     });
     await setup.engine.createFreeze(
       freezeNow(setup, { entities: { 'metadata.name': 'ledger' } }),
@@ -109,9 +111,9 @@ describeEachDatabase('a freeze', databases => {
   });
 
   it('wakes the pipelines that it is meant for, and no others', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { store, clock } = setup;
-    const other = line();
+    const other = linearPipeline();
     other.stages.forEach(stage => {
       stage.name = `other-${stage.name}`;
       stage.freight[0].sources.stages = [];
@@ -125,7 +127,7 @@ describeEachDatabase('a freeze', databases => {
       }),
       clock.now,
     );
-    await setup.runDue();
+    await setup.settle();
     await setup.engine.createFreeze(
       freezeNow(setup, { stages: ['other-*'] }),
       RITA,
@@ -142,7 +144,7 @@ describeEachDatabase('policies', databases => {
   };
 
   it('promote as soon as they are made, and no more when they are deleted', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await setup.freight('1.0.0');
     const policy = await setup.engine.createPolicy(AUTOMATIC, RITA);
     expect(policy).toMatchObject({
@@ -151,19 +153,19 @@ describeEachDatabase('policies', databases => {
       position: 0,
       gates: [],
     });
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([
       { phase: 'Running', requestedBy: 'policy:dev-follows' },
     ]);
     await setup.finish('dev');
     await setup.engine.deletePolicy(policy.id, RITA);
     await setup.freight('2.0.0');
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toHaveLength(1);
   });
 
   it('that overlap: the first that matches decides and is named, configuration first, then position, then age', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('never-prod', { stages: ['prod'], autoPromotion: false }),
       ],
@@ -173,18 +175,18 @@ describeEachDatabase('policies', databases => {
       { name: 'late', autoPromotion: false, position: 1 },
       RITA,
     );
-    setup.pass(1);
+    setup.advanceSeconds(1);
     await engine.createPolicy(
       { name: 'younger', stages: ['dev'], autoPromotion: false },
       RITA,
     );
-    setup.pass(1);
+    setup.advanceSeconds(1);
     const early = await engine.createPolicy(
       { name: 'early', autoPromotion: true, position: -1 },
       RITA,
     );
     const views = async () => {
-      const stages = await stagesOf(setup);
+      const stages = await boardStages(setup);
       return stages.map(({ name, autoPromotion }) => [
         name,
         autoPromotion.policy,
@@ -205,7 +207,7 @@ describeEachDatabase('policies', databases => {
   });
 
   it('all add their gates, also where another one decides about promotion', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('first', {
           autoPromotion: false,
@@ -238,7 +240,7 @@ describeEachDatabase('policies', databases => {
   });
 
   it('are listed in the order in which they are asked, those of the configuration on the first page', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [aPolicy('configured', { autoPromotion: true })],
     });
     for (const position of [2, 1]) {
@@ -259,7 +261,7 @@ describeEachDatabase('policies', databases => {
 
 describeEachDatabase('rules of administrators', databases => {
   it('of the configuration are changed there alone', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [aPolicy('ours', { autoPromotion: true })],
       freezes: [aFreeze('winter', { stages: ['nowhere'] })],
     });
@@ -283,7 +285,7 @@ describeEachDatabase('rules of administrators', databases => {
   });
 
   it('have names of their own', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine } = setup;
     await engine.createFreeze(freezeNow(setup), RITA);
     const other = await engine.createFreeze(
@@ -304,7 +306,7 @@ describeEachDatabase('rules of administrators', databases => {
   });
 
   it('that there are not are told so', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine } = setup;
     const gone = { name: 'NotFoundError' };
     await expect(engine.deletePolicy('gone', RITA)).rejects.toMatchObject(gone);
@@ -315,7 +317,7 @@ describeEachDatabase('rules of administrators', databases => {
   });
 
   it('that somebody has just deleted are neither changed nor deleted', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, store } = setup;
     const gone = { name: 'NotFoundError' };
     const freeze = await engine.createFreeze(freezeNow(setup), RITA);
@@ -355,7 +357,7 @@ describeEachDatabase('rules of administrators', databases => {
     [{ stages: [] }, 'stages: must name at least one stage'],
     [{ position: 0.5 }, 'position: must be a whole number'],
   ])('are refused with the field that is wrong: %j', async (wrong, message) => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await expect(
       setup.engine.createPolicy(
         { name: 'careful', autoPromotion: true, ...wrong },
@@ -377,7 +379,7 @@ describeEachDatabase('rules of administrators', databases => {
     ],
     [{ reason: ' ' }, 'reason: must not be blank'],
   ])('say which field of a freeze is wrong: %j', async (wrong, message) => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await expect(
       setup.engine.createFreeze(freezeNow(setup, wrong), RITA),
     ).rejects.toMatchObject({

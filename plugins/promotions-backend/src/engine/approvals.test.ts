@@ -11,19 +11,19 @@ import {
 import {
   ADA,
   aPolicy,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
+  TestEngine,
   UMA,
 } from '@promotions/testkit/engine';
 import { CatalogPeople } from '../catalog/people';
 import { Actor } from './callers';
 
 /** Asks for freight in dev, and lets it wait. */
-async function request(setup: EngineFixture, freight: string, actor = ADA) {
+async function request(setup: TestEngine, freight: string, actor = ADA) {
   const { promotion } = await setup.engine.createPromotion(
     setup.id,
     { stage: 'dev', freight, request: true },
@@ -33,7 +33,7 @@ async function request(setup: EngineFixture, freight: string, actor = ADA) {
 }
 
 const say = (
-  setup: EngineFixture,
+  setup: TestEngine,
   freight: string,
   actor: Actor,
   options: { gate?: string; decision?: 'approve' | 'reject' } = {},
@@ -49,13 +49,15 @@ const say = (
     actor,
   );
 
-const withGates = (...gates: Gate[]) => ({ pipeline: line({ dev: gates }) });
+const withGates = (...gates: Gate[]) => ({
+  pipeline: linearPipeline({ dev: gates }),
+});
 
 describeEachDatabase('a request for a promotion', databases => {
   it('waits for people, and starts with the approval that was missing', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { count: 2 })),
+      withGates(approvalGate('release', { count: 2 })),
     );
     const freight = await setup.freight('1.0.0');
     await expect(
@@ -77,7 +79,7 @@ describeEachDatabase('a request for a promotion', databases => {
     expect(await setup.promotions()).toMatchObject([
       { phase: 'Running', decision: { verdict: 'Eligible' } },
     ]);
-    expect(await setup.timeline()).toEqual(
+    expect(await setup.timelineKinds()).toEqual(
       expect.arrayContaining([
         'promotion.created',
         'gate.approved',
@@ -88,7 +90,10 @@ describeEachDatabase('a request for a promotion', databases => {
   });
 
   it('is refused while something else has to change, and the refusal names it', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await setup.engine.rejectFreight(
       setup.id,
@@ -103,7 +108,10 @@ describeEachDatabase('a request for a promotion', databases => {
   });
 
   it('stays pending when something comes to be unmet, and says so', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     await say(setup, freight, RITA, { decision: 'reject' });
@@ -113,7 +121,7 @@ describeEachDatabase('a request for a promotion', databases => {
   });
 
   it('starts at once where nothing keeps it', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
@@ -130,8 +138,8 @@ describeEachDatabase('approving', databases => {
   };
 
   it('is for those whom the gate names, nested groups included; others learn who may', async () => {
-    const setup = await setUp(databases, {
-      ...withGates(asking('release', { ...RELEASE, count: 2 })),
+    const setup = await createTestEngine(databases, {
+      ...withGates(approvalGate('release', { ...RELEASE, count: 2 })),
       people,
     });
     const freight = await setup.freight('1.0.0');
@@ -149,7 +157,10 @@ describeEachDatabase('approving', databases => {
   it.each(['approve', 'reject'] as const)(
     'is for people: a service that would %s is told so, also where the gate names nobody',
     async decision => {
-      const setup = await setUp(databases, withGates(asking('release')));
+      const setup = await createTestEngine(
+        databases,
+        withGates(approvalGate('release')),
+      );
       const freight = await setup.freight('1.0.0');
       const ci: Actor = { ref: 'service:ci', kind: 'service' };
       await expect(say(setup, freight, ci, { decision })).rejects.toMatchObject(
@@ -164,7 +175,10 @@ describeEachDatabase('approving', databases => {
   );
 
   it('what one asked for oneself is refused, however the reference is written', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, { ref: 'user:default/Ada', kind: 'person' });
     await expect(say(setup, freight, ADA)).rejects.toMatchObject({
@@ -174,7 +188,10 @@ describeEachDatabase('approving', databases => {
   });
 
   it('what one asked for oneself is refused, whoever else may', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
     await expect(say(setup, freight, ADA)).rejects.toMatchObject({
@@ -186,9 +203,9 @@ describeEachDatabase('approving', databases => {
   });
 
   it('what one asked for oneself counts where the gate allows it', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { preventSelfApproval: false })),
+      withGates(approvalGate('release', { preventSelfApproval: false })),
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
@@ -197,7 +214,10 @@ describeEachDatabase('approving', databases => {
   });
 
   it('one may reject what one asked for oneself', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight, ADA);
     expect(
@@ -206,15 +226,18 @@ describeEachDatabase('approving', databases => {
   });
 
   it('is possible before anybody asks, and does not count for those who ask then', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await say(setup, freight, ADA);
     expect(await request(setup, freight, ADA)).toMatchObject({
       phase: 'Pending',
     });
     await setup.engine.abortPromotion((await setup.promotions())[0].id, ADA);
-    await setup.runDue();
-    setup.pass(1);
+    await setup.settle();
+    setup.advanceSeconds(1);
     await request(setup, freight, RITA);
     expect((await setup.promotions())[0]).toMatchObject({
       phase: 'Running',
@@ -223,28 +246,28 @@ describeEachDatabase('approving', databases => {
   });
 
   it('again changes nothing', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { count: 2 })),
+      withGates(approvalGate('release', { count: 2 })),
     );
     const freight = await setup.freight('1.0.0');
     const first = await say(setup, freight, RITA);
-    await setup.runDue();
+    await setup.settle();
     const before = await setup.store.readSnapshot(setup.id);
-    setup.pass(60);
+    setup.advanceSeconds(60);
     const again = await say(setup, freight, RITA);
     expect(again.requirements).toEqual(first.requirements);
     expect(await setup.store.readSnapshot(setup.id)).toEqual(before);
   });
 
   it('again counts anew once the first has expired', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { count: 2, expiresAfter: 60_000 })),
+      withGates(approvalGate('release', { count: 2, expiresAfter: 60_000 })),
     );
     const freight = await setup.freight('1.0.0');
     await say(setup, freight, RITA);
-    setup.pass(60);
+    setup.advanceSeconds(60);
     await say(setup, freight, RITA);
     expect(await say(setup, freight, UMA)).toMatchObject({
       verdict: 'Eligible',
@@ -252,18 +275,18 @@ describeEachDatabase('approving', databases => {
   });
 
   it('expires while the promotion waits for something else', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
       withGates(
-        asking('release', { expiresAfter: 60_000 }),
-        asking('security'),
+        approvalGate('release', { expiresAfter: 60_000 }),
+        approvalGate('security'),
       ),
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     await say(setup, freight, RITA);
-    setup.pass(60);
-    await setup.runDue();
+    setup.advanceSeconds(60);
+    await setup.settle();
     expect(await say(setup, freight, RITA, { gate: 'security' })).toMatchObject(
       { verdict: 'Waiting' },
     );
@@ -271,13 +294,16 @@ describeEachDatabase('approving', databases => {
   });
 
   it('and rejecting replace each other: the latest decision of a person counts', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await say(setup, freight, RITA, { decision: 'reject' });
     expect(await say(setup, freight, UMA)).toMatchObject({
       verdict: 'Blocked',
     });
-    setup.pass(1);
+    setup.advanceSeconds(1);
     expect(await say(setup, freight, RITA)).toMatchObject({
       verdict: 'Eligible',
     });
@@ -291,9 +317,9 @@ describeEachDatabase('approving', databases => {
   });
 
   it('at one gate says nothing about another', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release'), asking('security')),
+      withGates(approvalGate('release'), approvalGate('security')),
     );
     const freight = await setup.freight('1.0.0');
     const { requirements } = await say(setup, freight, RITA);
@@ -308,7 +334,10 @@ describeEachDatabase('approving', databases => {
   });
 
   it('is kept with the decision as it was then', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await setup.engine.approve(
       setup.id,
@@ -332,9 +361,12 @@ describeEachDatabase('approving', databases => {
   });
 
   it('a gate that a policy adds goes by the name of both', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [
-        aPolicy('careful', { stages: ['dev'], gates: [asking('release')] }),
+        aPolicy('careful', {
+          stages: ['dev'],
+          gates: [approvalGate('release')],
+        }),
       ],
     });
     const freight = await setup.freight('1.0.0');
@@ -352,9 +384,9 @@ describeEachDatabase('approving', databases => {
     ['gate', { gate: 'nothing' }, 'InputError'],
     ['gate that asks nobody', { gate: 'slow' }, 'InputError'],
   ])('an unknown %s is refused', async (_, wrong, name) => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release'), {
+      withGates(approvalGate('release'), {
         kind: 'wait',
         name: 'slow',
         duration: 1000,
@@ -377,13 +409,13 @@ describeEachDatabase('approving', databases => {
   });
 
   it('freight that the stage takes no more is refused, as in an archived pipeline', async () => {
-    const pipeline = line({ dev: [asking('release')] });
+    const pipeline = linearPipeline({ dev: [approvalGate('release')] });
     pipeline.origins.push({
       name: 'other',
       subscriptions: [],
       creation: 'Automatic',
     });
-    const setup = await setUp(databases, { pipeline });
+    const setup = await createTestEngine(databases, { pipeline });
     const { freight } = await setup.engine.createFreight(
       setup.id,
       {
@@ -407,7 +439,7 @@ describeEachDatabase('approving', databases => {
 });
 
 describeEachDatabase('withdrawing', databases => {
-  const withdraw = (setup: EngineFixture, freight: string, actor: Actor) =>
+  const withdraw = (setup: TestEngine, freight: string, actor: Actor) =>
     setup.engine.withdrawApproval(
       setup.id,
       { stage: 'dev', freight, gate: 'release' },
@@ -415,9 +447,9 @@ describeEachDatabase('withdrawing', databases => {
     );
 
   it('takes one’s own approval back, and nobody else’s', async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { count: 2 })),
+      withGates(approvalGate('release', { count: 2 })),
     );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
@@ -430,11 +462,14 @@ describeEachDatabase('withdrawing', databases => {
     });
     await say(setup, freight, UMA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    expect(await setup.timeline()).toContain('gate.approvalWithdrawn');
+    expect(await setup.timelineKinds()).toContain('gate.approvalWithdrawn');
   });
 
   it('a rejection lets the request start', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     await say(setup, freight, RITA, { decision: 'reject' });
@@ -445,19 +480,25 @@ describeEachDatabase('withdrawing', databases => {
   });
 
   it('stops nothing that has started', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     await say(setup, freight, RITA);
     await withdraw(setup, freight, RITA);
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 });
 
 describeEachDatabase('freight that is too old to be looked at', databases => {
   it('is decided about with all that was said about it', async () => {
-    const setup = await setUp(databases, withGates(asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
     const { store } = setup;
     const old = await setup.freight('1.0.0');
     await say(setup, old, RITA);
@@ -485,9 +526,9 @@ describeEachDatabase('freight that is too old to be looked at', databases => {
 
 describeSqlite('while the catalog does not answer', databases => {
   const withCatalog = async () => {
-    const setup = await setUp(
+    const setup = await createTestEngine(
       databases,
-      withGates(asking('release', { from: ['group:default/release'] })),
+      withGates(approvalGate('release', { from: ['group:default/release'] })),
     );
     const catalog = catalogServiceMock({
       entities: [
@@ -539,8 +580,8 @@ describeSqlite('while the catalog does not answer', databases => {
     );
 
     setup.state.down = false;
-    setup.pass(30);
-    await setup.runDue();
+    setup.advanceSeconds(30);
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([
       { phase: 'Pending', message: expect.stringContaining('from release') },
     ]);
@@ -550,10 +591,10 @@ describeSqlite('while the catalog does not answer', databases => {
   });
 
   it('what is decided is decided for when it has answered, not for when it was asked', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({
         dev: [
-          asking('release', { from: ['user:default/rita'] }),
+          approvalGate('release', { from: ['user:default/rita'] }),
           {
             kind: 'window',
             name: 'evening',
@@ -569,7 +610,7 @@ describeSqlite('while the catalog does not answer', databases => {
     setup.access.people = {
       directoryFor: async (...args) => {
         const directory = await people.directoryFor(...args);
-        setup.pass(20);
+        setup.advanceSeconds(20);
         return directory;
       },
     };
@@ -584,7 +625,7 @@ describeSqlite('while the catalog does not answer', databases => {
     await request(setup, freight);
     await say(setup, freight, RITA);
     setup.state.down = true;
-    setup.pass(3600);
+    setup.advanceSeconds(3600);
     await setup.finish('dev');
     expect(await setup.promotions('dev')).toMatchObject([
       { phase: 'Succeeded' },
@@ -592,7 +633,7 @@ describeSqlite('while the catalog does not answer', databases => {
     expect(await setup.event('e1', 'dev', '1.0.0')).toMatchObject({
       status: 202,
     });
-    const [dev] = await stagesOf(setup);
+    const [dev] = await boardStages(setup);
     expect(dev.current).toMatchObject([{ freight }]);
     const [decision] = (
       await setup.engine.decisions(setup.id, { stage: 'dev', freight }, UMA)

@@ -1,5 +1,11 @@
 import { describeSqlite } from '@promotions/testkit/databases';
-import { ADA, asking, line, RITA, setUp } from '@promotions/testkit/engine';
+import {
+  ADA,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
+  RITA,
+} from '@promotions/testkit/engine';
 import { askedApproval } from './askedApproval';
 
 const SAM = { ref: 'user:default/sam', kind: 'person' as const };
@@ -14,11 +20,11 @@ describeSqlite('who is wanted', databases => {
     unknownUsers: [],
   };
 
-  async function asked(options: Parameters<typeof asking>[1] = {}) {
-    const fixture = await setUp(databases, {
-      pipeline: line({
+  async function asked(options: Parameters<typeof approvalGate>[1] = {}) {
+    const fixture = await createTestEngine(databases, {
+      pipeline: linearPipeline({
         dev: [
-          asking('release', {
+          approvalGate('release', {
             from: ['owner', 'group:default/release'],
             ...options,
           }),
@@ -74,7 +80,7 @@ describeSqlite('who is wanted', databases => {
     const over = await asked();
     const [pending] = await over.promotions();
     await over.engine.abortPromotion(pending.id, ADA);
-    await over.runDue();
+    await over.settle();
     expect(await over.wanted()).toBeUndefined();
   });
 

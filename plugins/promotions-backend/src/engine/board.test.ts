@@ -3,17 +3,9 @@ import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
-import {
-  freight,
-  goodDocument,
-  pipeline,
-  stage,
-  write,
-} from '@promotions/testkit/fixtures';
-import { ADA, rulesOf, setUp } from '@promotions/testkit/engine';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { freight, pipeline, stage, write } from '@promotions/testkit/fixtures';
+import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { queriesOf } from '../store/__testUtils__/queries';
-import { createEngine } from './createEngine';
 
 const EVERYTHING = {
   stage: () => ({
@@ -42,17 +34,14 @@ async function countQueries(
   named: string[];
   total: number;
 }> {
-  const { database, knex } = await databases.create();
-  const store = await DatabaseStore.create({ database });
-  const now = new Date('2026-11-21T12:00:00.000Z');
-  const { id } = await store.savePipelineDocument(
-    goodDocument({
-      pipeline: pipeline({
-        stages: Array.from({ length: size.stages }, (_, n) => stage(`s${n}`)),
-      }),
+  const { id, store, engine, knex, clock } = await createTestEngine(databases, {
+    pipeline: pipeline({
+      stages: Array.from({ length: size.stages }, (_, n) => stage(`s${n}`)),
     }),
-    now,
-  );
+    automatic: ['*'],
+    startTime: '2026-11-21T12:00:00.000Z',
+  });
+  const { now } = clock;
   const all = Array.from({ length: size.freight }, (_, n) => freight(n));
   const snapshot = await store.readSnapshot(id);
   await write(
@@ -74,18 +63,6 @@ async function countQueries(
       })),
     },
     now,
-  );
-  const engine = createEngine(
-    {
-      store,
-      now: () => now,
-      ...rulesOf({ automatic: ['*'] }),
-      written: () => {},
-    },
-    {
-      stageTouched: () => {},
-      refreshDocument: async () => {},
-    },
   );
   const look = () => engine.board(id, { freightLimit: 50 }, EVERYTHING, ADA);
   const queries = (await queriesOf(knex, look)).length;
@@ -116,7 +93,7 @@ describeEachDatabase('the board', databases => {
   });
 
   it('shows freight page by page, also what is too old to be decided about', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { store, engine, id } = setup;
     for (let n = 0; n < 5; n++) {
       await setup.freight(`1.0.${n}`);

@@ -3,28 +3,28 @@ import {
   ADA,
   aFreeze,
   aPolicy,
-  asking,
-  line,
+  approvalGate,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
 } from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
 describeEachDatabase('a stage of the board', databases => {
   it('shows gates and freezes with where they come from', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [asking('release')] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [approvalGate('release')] }),
       policies: [
         aPolicy('careful', {
           stages: ['dev'],
           autoRollback: true,
-          gates: [asking('release')],
+          gates: [approvalGate('release')],
         }),
       ],
       freezes: [aFreeze('winter', { stages: ['prod'] })],
     });
-    const [dev, staging, prod] = await stagesOf(setup);
+    const [dev, staging, prod] = await boardStages(setup);
     expect(dev.gates.map(({ id, policy }) => [id, policy])).toEqual([
       ['release', undefined],
       ['careful/release', 'careful'],
@@ -47,7 +47,7 @@ describeEachDatabase('a stage of the board', databases => {
       '2026-01-10T11:00:00.000Z',
       '2026-01-10T12:01:00.000Z',
     ];
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       freezes: [
         aFreeze('past', { windows: [{ from: start, to: end }] }),
         aFreeze('nightly', {
@@ -66,20 +66,20 @@ describeEachDatabase('a stage of the board', databases => {
         await setup.engine.decisions(setup.id, { stage: 'dev', freight }, ADA)
       ).items;
       return [
-        (await stagesOf(setup))[0].freezes.map(({ name }) => name),
+        (await boardStages(setup))[0].freezes.map(({ name }) => name),
         requirements.flatMap(({ id, kind }) => (kind === 'freeze' ? id : [])),
       ];
     };
     const names = ['past', 'nightly', 'coming', 'unreadable'];
     expect(await told()).toEqual([names, names.map(name => `freeze/${name}`)]);
-    setup.pass(60);
+    setup.advanceSeconds(60);
     const left = names.slice(1);
     expect(await told()).toEqual([left, left.map(name => `freeze/${name}`)]);
   });
 
   it('decides for who looks at it: their own approval does not count for what they ask for', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [asking('release')] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [approvalGate('release')] }),
     });
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
@@ -88,7 +88,7 @@ describeEachDatabase('a stage of the board', databases => {
       { stage: 'dev', freight, gate: 'release', decision: 'approve' },
       ADA,
     );
-    expect((await stagesOf(setup))[0].suggestion?.verdict).toBe('Waiting');
+    expect((await boardStages(setup))[0].suggestion?.verdict).toBe('Waiting');
     const of = async (actor: Actor) =>
       (await engine.decisions(id, { stage: 'dev', freight }, actor)).items[0]
         .verdict;
@@ -96,19 +96,19 @@ describeEachDatabase('a stage of the board', databases => {
   });
 
   it('says why nothing passes a control-flow stage, and until when', async () => {
-    const pipeline = line();
+    const pipeline = linearPipeline();
     pipeline.stages[0] = {
       ...pipeline.stages[0],
       targets: [],
       promotion: { ...pipeline.stages[0].promotion, steps: [] },
       gates: [{ kind: 'wait', name: 'slow', duration: 3_600_000 }],
     };
-    const setup = await setUp(databases, { pipeline });
-    expect((await stagesOf(setup))[0].autoPromotion.message).toBe(
+    const setup = await createTestEngine(databases, { pipeline });
+    expect((await boardStages(setup))[0].autoPromotion.message).toBe(
       'Versions pass through as soon as their requirements are met.',
     );
     const freight = await setup.freight('1.0.0');
-    const [gate] = await stagesOf(setup);
+    const [gate] = await boardStages(setup);
     expect(gate.autoPromotion).toMatchObject({
       enabled: false,
       candidate: freight,

@@ -2,10 +2,10 @@ import { ReportConditionRequest } from '@promotions/backstage-plugin-promotions-
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
-  EngineFixture,
-  line,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
 } from '@promotions/testkit/engine';
 import { write } from '@promotions/testkit/fixtures';
 
@@ -20,7 +20,7 @@ describeEachDatabase('a condition that is reported', databases => {
     sameFreight: false,
   };
   const report = (
-    setup: EngineFixture,
+    setup: TestEngine,
     request: Partial<ReportConditionRequest> = {},
     { stage = 'dev', type = 'Healthy' } = {},
   ) =>
@@ -33,8 +33,8 @@ describeEachDatabase('a condition that is reported', databases => {
     );
 
   it('starts what waited for it, in the same change', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [HEALTHY] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [HEALTHY] }),
       automatic: ['dev'],
     });
     const freight = await setup.freight('1.0.0');
@@ -50,25 +50,25 @@ describeEachDatabase('a condition that is reported', databases => {
     });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
     expect(
-      (await setup.timeline()).filter(k => k === 'condition.reported'),
+      (await setup.timelineKinds()).filter(k => k === 'condition.reported'),
     ).toHaveLength(2);
   });
 
   it('keeps the instant at which its status changed while it is said again', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const first = await report(setup);
-    setup.pass(60);
+    setup.advanceSeconds(60);
     const second = await report(setup);
     expect(second.lastTransitionAt).toBe(first.lastTransitionAt);
     expect(second.observedAt).not.toBe(first.observedAt);
     expect(
-      (await setup.timeline()).filter(k => k === 'condition.reported'),
+      (await setup.timelineKinds()).filter(k => k === 'condition.reported'),
     ).toHaveLength(1);
   });
 
   it('counts for its time to live and not longer', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [HEALTHY] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [HEALTHY] }),
     });
     const freight = await setup.freight('1.0.0');
     await report(setup, { ttl: '1m' });
@@ -76,9 +76,9 @@ describeEachDatabase('a condition that is reported', databases => {
       (await setup.engine.decisions(setup.id, { stage: 'dev', freight }, ADA))
         .items[0].verdict;
     expect(await verdict()).toBe('Eligible');
-    setup.pass(60);
+    setup.advanceSeconds(60);
     expect(await verdict()).toBe('Blocked');
-    await setup.runDue();
+    await setup.settle();
     const { conditions } = (await setup.store.readSnapshot(setup.id))!;
     expect(conditions).toMatchObject([{ type: 'Healthy', status: 'Unknown' }]);
     expect((await report(setup)).lastTransitionAt).toBe(
@@ -87,12 +87,12 @@ describeEachDatabase('a condition that is reported', databases => {
   });
 
   it('has not held since before it expired, also where no pass was there to write it', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await report(setup, { ttl: '1m' });
     const expiresAt = new Date(
       setup.clock.now.getTime() + 60_000,
     ).toISOString();
-    setup.pass(3600);
+    setup.advanceSeconds(3600);
     await report(setup);
     const [condition] = (await setup.store.readSnapshot(setup.id))!.conditions;
     expect(condition.lastTransitionAt).toBe(setup.clock.now.toISOString());
@@ -109,7 +109,7 @@ describeEachDatabase('a condition that is reported', databases => {
   });
 
   it('is refused where a stage has more than anybody can mean, unless it has it already', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await report(setup, {}, { type: 'Type0' });
     const before = (await setup.store.readSnapshot(setup.id))!;
     await write(
@@ -132,7 +132,7 @@ describeEachDatabase('a condition that is reported', databases => {
   });
 
   it('may be about one target', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await report(setup, { target: 'dev' });
     await report(setup, { status: 'False' });
     const { conditions } = (await setup.store.readSnapshot(setup.id))!;
@@ -153,7 +153,7 @@ describeEachDatabase('a condition that is reported', databases => {
     ['what promotions report', {}, { type: 'Verified' }, 'InputError'],
     ['what promotions report', {}, { type: 'RolledBack' }, 'InputError'],
   ])('with %s is refused', async (_, request, where, name) => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await expect(report(setup, request, where)).rejects.toMatchObject({ name });
   });
 });

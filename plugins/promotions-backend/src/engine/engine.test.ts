@@ -9,10 +9,10 @@ import {
 import {
   ADA,
   CLUSTER,
-  EngineFixture,
-  line,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
 } from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
@@ -27,13 +27,13 @@ const ALLOWED = {
   reportCondition: true,
 };
 
-async function promotionsOf(setup: EngineFixture, stage?: string) {
+async function promotionsOf(setup: TestEngine, stage?: string) {
   return setup.promotions(stage);
 }
 
 describeEachDatabase('the engine', databases => {
   it('moves freight through the stages: promoted, deployed, verified, available downstream', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
 
@@ -84,7 +84,9 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('promotes on its own where a policy says so, as soon as the upstream has verified', async () => {
-    const setup = await setUp(databases, { automatic: ['dev', 'staging'] });
+    const setup = await createTestEngine(databases, {
+      automatic: ['dev', 'staging'],
+    });
     const freight = await setup.freight('1.0.0');
     expect(await promotionsOf(setup)).toEqual([
       expect.objectContaining({
@@ -102,7 +104,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('gives back the promotion that is there when the same freight is asked for again', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const ask = (actor: Actor) =>
       setup.engine.createPromotion(setup.id, { stage: 'dev', freight }, actor);
@@ -114,7 +116,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('makes one promotion of two requests with one idempotency key, and refuses the key for another', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
     const ask = (freight: string) =>
@@ -133,7 +135,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('decides and answers without creating anything on a dry run', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const eligible = await setup.engine.createPromotion(
       setup.id,
@@ -155,7 +157,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('queues one promotion a stage and starts the next when the first has ended', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
     const { engine, id } = setup;
@@ -176,7 +178,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('does not let rejected freight start, and lets it once the rejection is lifted', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
     const { engine, id } = setup;
@@ -201,7 +203,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('lets cleared freight past its upstreams', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const { engine, id } = setup;
     await engine.clearFreight(id, { stage: 'prod', freight }, RITA);
@@ -214,10 +216,10 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('lets cleared freight pass a control-flow stage, where nobody can promote to it', async () => {
-    const document = line();
+    const document = linearPipeline();
     document.stages[1].targets = [];
     document.stages[1].promotion.steps = [];
-    const setup = await setUp(databases, { pipeline: document });
+    const setup = await createTestEngine(databases, { pipeline: document });
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
     await expect(
@@ -230,9 +232,9 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('counts earlier stays as soak as soon as freight is verified', async () => {
-    const document = line();
+    const document = linearPipeline();
     document.stages[1].freight[0].sources.requiredSoakTime = 3_600_000;
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       pipeline: document,
       automatic: ['staging'],
     });
@@ -261,7 +263,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('promotes nothing in a pipeline that is archived', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, id, store, clock } = setup;
     const freight = await setup.freight('1.0.0');
     const { entityRef } = (await store.getPipeline(id))!;
@@ -273,7 +275,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('holds a stage where a person promoted something else than the policy would', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const f1 = await setup.freight('1.0.0');
     await setup.finish('dev');
@@ -294,7 +296,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('does not promote again on its own what failed', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     await setup.freight('1.0.0');
     await setup.finish('dev', 'Failed');
     await setup.engine.reconcile(setup.id);
@@ -304,7 +306,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('ends a pending promotion at once when it is aborted, and asks the worker to end a running one', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
     const { engine, id } = setup;
@@ -330,7 +332,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('takes an event once, however often it is sent', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     await setup.engine.createPromotion(
       setup.id,
@@ -350,7 +352,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('refuses an event that is impossible, and remembers nothing of it', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     expect((await setup.event('e1', 'nowhere', '1.0.0')).status).toBe(422);
     expect(
       await setup.store.knownEvents([{ sender: 'cluster', id: 'e1' }]),
@@ -358,7 +360,9 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('makes freight of a version that nobody knows where the first stage reports it', async () => {
-    const setup = await setUp(databases, { automatic: ['dev', 'staging'] });
+    const setup = await createTestEngine(databases, {
+      automatic: ['dev', 'staging'],
+    });
     await setup.event('e1', 'dev', '7.0.0');
     const snapshot = await setup.store.readSnapshot(setup.id);
     expect(snapshot?.freight).toEqual([
@@ -370,7 +374,9 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('shows a version that was not promoted as drift, and promotes nothing of it', async () => {
-    const setup = await setUp(databases, { automatic: ['dev', 'staging'] });
+    const setup = await createTestEngine(databases, {
+      automatic: ['dev', 'staging'],
+    });
     await setup.event('e1', 'prod', '9.9.9');
     const snapshot = await setup.store.readSnapshot(setup.id);
     expect(snapshot?.targets).toEqual([
@@ -383,7 +389,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('makes freight once, and names it so that no two are called the same', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const request = {
       artifacts: [{ kind: 'generic' as const, name: 'app', version: '1.0.0' }],
     };
@@ -404,7 +410,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('writes nothing when a pass finds nothing to do', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     await setup.freight('1.0.0');
     const before = await setup.store.readSnapshot(setup.id);
     await setup.engine.reconcile(setup.id);
@@ -415,7 +421,7 @@ describeEachDatabase('the engine', databases => {
   });
 
   it('says on the board what may be promoted, and why not', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     await setup.freight('1.0.0');
     const board = await setup.engine.board(
       setup.id,
@@ -444,7 +450,7 @@ describeEachDatabase('the engine', databases => {
 
 describePostgres('two replicas', databases => {
   it('make one promotion when two people promote the same freight at the same moment', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const ask = (actor: Actor): Promise<CreatePromotionResponse> =>
       setup.engine.createPromotion(setup.id, { stage: 'dev', freight }, actor);
@@ -457,7 +463,7 @@ describePostgres('two replicas', databases => {
   });
 
   it('lose none of many events that come at once', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const outcomes = await Promise.all(
       Array.from({ length: 20 }, (_, n) =>
         setup.engine.acceptEvent(
@@ -478,7 +484,7 @@ describePostgres('two replicas', databases => {
     );
     expect(outcomes.every(o => o.status === 202)).toBe(true);
     expect((await setup.store.readSnapshot(setup.id))?.events).toHaveLength(10);
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.store.readSnapshot(setup.id))?.targets).toEqual([
       expect.objectContaining({ revision: '9.9.9' }),
     ]);

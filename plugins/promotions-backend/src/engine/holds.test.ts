@@ -2,17 +2,17 @@ import { InputError, NotFoundError } from '@backstage/errors';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
-  asking,
-  line,
+  approvalGate,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
   UMA,
 } from '@promotions/testkit/engine';
 
 describeEachDatabase('a hold', databases => {
   it('keeps policies out until it is lifted, and says why', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const hold = await engine.setHold(
       id,
@@ -21,19 +21,19 @@ describeEachDatabase('a hold', databases => {
     );
     expect(hold).toMatchObject({ by: RITA.ref, reason: 'Load test.' });
     await setup.freight('1.0.0');
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toEqual([]);
-    expect((await stagesOf(setup))[0].autoPromotion).toMatchObject({
+    expect((await boardStages(setup))[0].autoPromotion).toMatchObject({
       reason: 'hold',
       message: expect.stringContaining('Load test'),
     });
     await engine.liftHold(id, { stage: 'dev', origin: 'app' }, UMA);
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('that a promotion by hand sets, or lifts, is in the timeline', async () => {
-    const setup = await setUp(databases, { automatic: ['dev'] });
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const older = await setup.freight('1.0.0');
     await setup.finish('dev');
@@ -50,13 +50,16 @@ describeEachDatabase('a hold', databases => {
       ),
     });
     await engine.createPromotion(id, { stage: 'dev', freight: newer }, UMA);
-    expect(await setup.timeline()).toContain('hold.lifted');
+    expect(await setup.timelineKinds()).toContain('hold.lifted');
   });
 
   it('is not set by hand where the pipeline lets nobody else promote', async () => {
-    const pipeline = line();
+    const pipeline = linearPipeline();
     pipeline.stages[0].promotion.manual = true;
-    const setup = await setUp(databases, { pipeline, automatic: ['dev'] });
+    const setup = await createTestEngine(databases, {
+      pipeline,
+      automatic: ['dev'],
+    });
     const freight = await setup.freight('1.0.0');
     await setup.engine.createPromotion(
       setup.id,
@@ -70,7 +73,7 @@ describeEachDatabase('a hold', databases => {
     { stage: 'nowhere', origin: 'app' },
     { stage: 'dev', origin: 'nothing' },
   ])('of what there is not is refused: %j', async request => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     await expect(setup.engine.setHold(setup.id, request, RITA)).rejects.toThrow(
       InputError,
     );
@@ -79,7 +82,7 @@ describeEachDatabase('a hold', databases => {
 
 describeEachDatabase('clearing and rejecting', databases => {
   it('a clearing that is withdrawn lets nothing in any more', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
     const request = { stage: 'prod', freight };
@@ -92,12 +95,12 @@ describeEachDatabase('clearing and rejecting', databases => {
     await expect(engine.withdrawClearing(id, request, RITA)).rejects.toThrow(
       NotFoundError,
     );
-    expect(await setup.timeline()).toContain('freight.clearingWithdrawn');
+    expect(await setup.timelineKinds()).toContain('freight.clearingWithdrawn');
   });
 
   it('clearing passes no gate', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ prod: [asking('release')] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ prod: [approvalGate('release')] }),
     });
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
@@ -111,8 +114,8 @@ describeEachDatabase('clearing and rejecting', databases => {
   });
 
   it('approving at a gate clears nothing', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ prod: [asking('release')] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ prod: [approvalGate('release')] }),
     });
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
@@ -126,15 +129,15 @@ describeEachDatabase('clearing and rejecting', databases => {
   });
 
   it('a rejection that is lifted says by whom and when, and starts waits anew', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({
         dev: [{ kind: 'wait', name: 'slow', duration: 60_000 }],
       }),
     });
     const { engine, id, store } = setup;
     const freight = await setup.freight('1.0.0');
     await engine.rejectFreight(id, { freight, reason: 'CVE.' }, RITA);
-    setup.pass(120);
+    setup.advanceSeconds(120);
     await engine.liftRejection(id, { freight }, UMA);
     const at = setup.clock.now.toISOString();
     expect((await store.getFreight(id, freight))?.status).toMatchObject({

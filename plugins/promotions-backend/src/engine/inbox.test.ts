@@ -1,24 +1,24 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
   UMA,
 } from '@promotions/testkit/engine';
 import { Actor } from './callers';
 
 describeEachDatabase('the inbox', databases => {
-  const RELEASE = asking('release', { from: ['user:default/rita'] });
-  const SECURITY = asking('security', { from: ['user:default/uma'] });
-  const inbox = (setup: EngineFixture, actor: Actor, stages = ['dev']) =>
+  const RELEASE = approvalGate('release', { from: ['user:default/rita'] });
+  const SECURITY = approvalGate('security', { from: ['user:default/uma'] });
+  const inbox = (setup: TestEngine, actor: Actor, stages = ['dev']) =>
     setup.engine.inboxOf(setup.id, stages, actor);
 
   it('has what one may decide about now, and loses it once one has', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [RELEASE, SECURITY] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [RELEASE, SECURITY] }),
     });
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
@@ -51,8 +51,8 @@ describeEachDatabase('the inbox', databases => {
   });
 
   it('has nothing that one asked for oneself', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [asking('anyone')] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [approvalGate('anyone')] }),
     });
     const freight = await setup.freight('1.0.0');
     await setup.engine.createPromotion(
@@ -65,8 +65,8 @@ describeEachDatabase('the inbox', databases => {
   });
 
   it('has what a policy would promote', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [RELEASE] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [RELEASE] }),
       automatic: ['dev'],
     });
     const old = await setup.freight('1.0.0');
@@ -77,7 +77,7 @@ describeEachDatabase('the inbox', databases => {
     );
     await setup.finish('dev');
     const freight = await setup.freight('2.0.0');
-    await setup.runDue();
+    await setup.settle();
     const [item, ...others] = await inbox(setup, RITA);
     expect(others).toEqual([]);
     expect(item).toMatchObject({
@@ -89,8 +89,8 @@ describeEachDatabase('the inbox', databases => {
   });
 
   it('has what people may decide meanwhile, with what else is missing', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({
         dev: [{ kind: 'wait', name: 'slow', duration: 60_000 }, RELEASE],
       }),
     });
@@ -115,8 +115,8 @@ describeEachDatabase('the inbox', databases => {
       RITA,
     );
     expect(await inbox(setup, RITA)).toEqual([]);
-    setup.pass(60);
-    await setup.runDue();
+    setup.advanceSeconds(60);
+    await setup.settle();
     const { items } = await setup.store.listPromotions({
       pipelineId: setup.id,
       limit: 1,

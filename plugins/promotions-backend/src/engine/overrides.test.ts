@@ -7,23 +7,23 @@ import {
   ADA,
   aFreeze,
   aPolicy,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
+  TestEngine,
   UMA,
 } from '@promotions/testkit/engine';
 
 const MINUTE = 60_000;
 const SLOW: Gate = { kind: 'wait', name: 'slow', duration: 3_600_000 };
 
-const after = (setup: EngineFixture, ms: number) =>
+const after = (setup: TestEngine, ms: number) =>
   new Date(setup.clock.now.getTime() + ms).toISOString();
 
-function pass(
-  setup: EngineFixture,
+function overrideSlowGate(
+  setup: TestEngine,
   freight: string,
   options: Partial<OverrideRequest> = {},
 ) {
@@ -41,22 +41,24 @@ function pass(
   );
 }
 
-const promote = (setup: EngineFixture, freight: string) =>
+const promote = (setup: TestEngine, freight: string) =>
   setup.engine.createPromotion(
     setup.id,
     { stage: 'dev', freight, request: true },
     ADA,
   );
 
-const withGates = (...gates: Gate[]) => ({ pipeline: line({ dev: gates }) });
+const withGates = (...gates: Gate[]) => ({
+  pipeline: linearPipeline({ dev: gates }),
+});
 
 describeEachDatabase('an override', databases => {
   it('lets freight past the gate at once, and says who, why and until when', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await promote(setup, freight);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    const [override] = await pass(setup, freight);
+    const [override] = await overrideSlowGate(setup, freight);
     expect(override).toMatchObject({
       stage: 'dev',
       freight,
@@ -81,7 +83,10 @@ describeEachDatabase('an override', databases => {
   });
 
   it('of all that is in the way comes with the promotion in one go, or not at all', async () => {
-    const setup = await setUp(databases, withGates(SLOW, asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(SLOW, approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     const breakGlass = (override: string[], reason?: string) =>
       setup.engine.createPromotion(
@@ -125,9 +130,9 @@ describeEachDatabase('an override', databases => {
     const VERY_SLOW: Gate = { ...SLOW, duration: 6 * days * 1000 };
 
     async function requested() {
-      const setup = await setUp(
+      const setup = await createTestEngine(
         databases,
-        withGates(VERY_SLOW, asking('release')),
+        withGates(VERY_SLOW, approvalGate('release')),
       );
       const freight = await setup.freight('1.0.0');
       const ask = () =>
@@ -152,8 +157,8 @@ describeEachDatabase('an override', databases => {
       const { setup, freight, ask, overrides } = await requested();
       const { promotion } = await ask();
       expect(await overrides()).toMatchObject([{ promotionId: promotion!.id }]);
-      setup.pass(2 * days);
-      await setup.runDue();
+      setup.advanceSeconds(2 * days);
+      await setup.settle();
       await setup.engine.approve(
         setup.id,
         { stage: 'dev', freight, gate: 'release', decision: 'approve' },
@@ -189,7 +194,7 @@ describeEachDatabase('an override', databases => {
       const { setup, ask, overrides } = await requested();
       const { promotion } = await ask();
       const before = await overrides();
-      setup.pass(60);
+      setup.advanceSeconds(60);
       expect(await ask()).toMatchObject({
         outcome: 'existing',
         promotion: { id: promotion!.id },
@@ -203,7 +208,7 @@ describeEachDatabase('an override', databases => {
   });
 
   it('starts what was requested before', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     const { promotion } = await promote(setup, freight);
     expect(
@@ -219,9 +224,9 @@ describeEachDatabase('an override', databases => {
   });
 
   it('is kept with the decision as it was before', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
-    await pass(setup, freight);
+    await overrideSlowGate(setup, freight);
     const { items } = await setup.store.listTimeline(setup.id, { limit: 10 });
     expect(items.find(({ kind }) => kind === 'gate.overridden')).toMatchObject({
       actor: RITA.ref,
@@ -234,12 +239,12 @@ describeEachDatabase('an override', databases => {
   });
 
   it('counts for one freight and one stage only', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [SLOW], staging: [SLOW] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [SLOW], staging: [SLOW] }),
     });
     const first = await setup.freight('1.0.0');
     const second = await setup.freight('2.0.0');
-    await pass(setup, first);
+    await overrideSlowGate(setup, first);
     const { items } = await setup.engine.decisions(
       setup.id,
       { stage: 'dev' },
@@ -252,12 +257,15 @@ describeEachDatabase('an override', databases => {
   });
 
   it('that expires while the promotion waits for something else lets nothing in', async () => {
-    const setup = await setUp(databases, withGates(SLOW, asking('release')));
+    const setup = await createTestEngine(
+      databases,
+      withGates(SLOW, approvalGate('release')),
+    );
     const freight = await setup.freight('1.0.0');
     await promote(setup, freight);
-    await pass(setup, freight, { expiresAt: after(setup, MINUTE) });
-    setup.pass(60);
-    await setup.runDue();
+    await overrideSlowGate(setup, freight, { expiresAt: after(setup, MINUTE) });
+    setup.advanceSeconds(60);
+    await setup.settle();
     expect(
       await setup.engine.approve(
         setup.id,
@@ -266,15 +274,15 @@ describeEachDatabase('an override', databases => {
       ),
     ).toMatchObject({ verdict: 'Waiting' });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    setup.pass(3600);
-    await setup.runDue();
+    setup.advanceSeconds(3600);
+    await setup.settle();
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('does not count for a gate that has changed since', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
-    await pass(setup, freight);
+    await overrideSlowGate(setup, freight);
     const { document } = (await setup.store.getPipeline(setup.id))!;
     const { entityRef } = (await setup.store.getPipeline(setup.id))!;
     await setup.store.savePipelineDocument(
@@ -282,7 +290,9 @@ describeEachDatabase('an override', databases => {
         entityRef,
         ref: document.ref,
         status: { ref: document.ref, state: 'Good', errors: [] },
-        pipeline: line({ dev: [{ ...SLOW, duration: 7_200_000 } as Gate] }),
+        pipeline: linearPipeline({
+          dev: [{ ...SLOW, duration: 7_200_000 } as Gate],
+        }),
         source: 'changed',
         entity: {},
       },
@@ -294,9 +304,9 @@ describeEachDatabase('an override', databases => {
   });
 
   it('is over when it is revoked', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
-    const [{ id }] = await pass(setup, freight);
+    const [{ id }] = await overrideSlowGate(setup, freight);
     await setup.engine.revokeOverride(setup.id, id, UMA);
     await expect(
       setup.engine.revokeOverride(setup.id, id, UMA),
@@ -304,14 +314,14 @@ describeEachDatabase('an override', databases => {
     expect(await promote(setup, freight)).toMatchObject({
       decision: { verdict: 'Waiting' },
     });
-    expect(await setup.timeline()).toContain('gate.overrideRevoked');
+    expect(await setup.timelineKinds()).toContain('gate.overrideRevoked');
   });
 
   it('is revoked also where its freight is too old to be looked at', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const { store } = setup;
     const old = await setup.freight('1.0.0');
-    const [{ id }] = await pass(setup, old);
+    const [{ id }] = await overrideSlowGate(setup, old);
     await setup.freight('2.0.0');
     const readSnapshot = store.readSnapshot.bind(store);
     jest
@@ -331,8 +341,8 @@ describeEachDatabase('an override', databases => {
   });
 
   it('passes over freezes and over gates of policies', async () => {
-    const setup = await setUp(databases, {
-      policies: [aPolicy('careful', { gates: [asking('release')] })],
+    const setup = await createTestEngine(databases, {
+      policies: [aPolicy('careful', { gates: [approvalGate('release')] })],
       freezes: [
         aFreeze('winter', {
           stages: ['dev'],
@@ -344,19 +354,22 @@ describeEachDatabase('an override', databases => {
     await expect(promote(setup, freight)).resolves.toMatchObject({
       promotion: { phase: 'Pending' },
     });
-    await pass(setup, freight, { gates: ['freeze/winter'] });
+    await overrideSlowGate(setup, freight, { gates: ['freeze/winter'] });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    await pass(setup, freight, { gates: ['careful/release'] });
+    await overrideSlowGate(setup, freight, { gates: ['careful/release'] });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
   it('asked for again is the same one', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     const expiresAt = after(setup, MINUTE);
-    const first = await pass(setup, freight, { expiresAt });
+    const first = await overrideSlowGate(setup, freight, { expiresAt });
     expect(
-      await pass(setup, freight, { expiresAt, gates: ['slow', 'slow'] }),
+      await overrideSlowGate(setup, freight, {
+        expiresAt,
+        gates: ['slow', 'slow'],
+      }),
     ).toEqual(first);
     expect((await setup.store.readSnapshot(setup.id))?.overrides).toEqual(
       first,
@@ -366,10 +379,10 @@ describeEachDatabase('an override', databases => {
   it.each(['origin', 'rejected', 'upstream', 'soak'])(
     'never passes %s',
     async gate => {
-      const setup = await setUp(databases, withGates(SLOW));
+      const setup = await createTestEngine(databases, withGates(SLOW));
       const freight = await setup.freight('1.0.0');
       await expect(
-        pass(setup, freight, { gates: ['slow', gate] }),
+        overrideSlowGate(setup, freight, { gates: ['slow', gate] }),
       ).rejects.toMatchObject({
         name: 'InputError',
         message: expect.stringContaining(
@@ -380,50 +393,50 @@ describeEachDatabase('an override', databases => {
     },
   );
 
-  it.each<[string, (setup: EngineFixture) => Partial<OverrideRequest>, string]>(
+  it.each<[string, (setup: TestEngine) => Partial<OverrideRequest>, string]>([
+    ['without a reason', () => ({ reason: ' ' }), 'reason: say why'],
     [
-      ['without a reason', () => ({ reason: ' ' }), 'reason: say why'],
-      [
-        'that has expired',
-        setup => ({ expiresAt: after(setup, 0) }),
-        'expiresAt: must be a time in the future',
-      ],
-      [
-        'until nobody knows when',
-        () => ({ expiresAt: 'soon' }),
-        'expiresAt: must be a time in the future',
-      ],
-      [
-        'for longer than is allowed',
-        setup => ({ expiresAt: after(setup, 7 * 86_400_000 + 1) }),
-        'An override lasts at most 7d',
-      ],
-      ['of nothing', () => ({ gates: [] }), 'gates: name at least one'],
-      [
-        'of a gate that there is not',
-        () => ({ gates: ['fast'] }),
-        'gates[0]: dev has no gate or freeze fast; it has slow.',
-      ],
+      'that has expired',
+      setup => ({ expiresAt: after(setup, 0) }),
+      'expiresAt: must be a time in the future',
     ],
-  )('%s is refused', async (_, wrong, message) => {
-    const setup = await setUp(databases, withGates(SLOW));
+    [
+      'until nobody knows when',
+      () => ({ expiresAt: 'soon' }),
+      'expiresAt: must be a time in the future',
+    ],
+    [
+      'for longer than is allowed',
+      setup => ({ expiresAt: after(setup, 7 * 86_400_000 + 1) }),
+      'An override lasts at most 7d',
+    ],
+    ['of nothing', () => ({ gates: [] }), 'gates: name at least one'],
+    [
+      'of a gate that there is not',
+      () => ({ gates: ['fast'] }),
+      'gates[0]: dev has no gate or freeze fast; it has slow.',
+    ],
+  ])('%s is refused', async (_, wrong, message) => {
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
-    await expect(pass(setup, freight, wrong(setup))).rejects.toMatchObject({
+    await expect(
+      overrideSlowGate(setup, freight, wrong(setup)),
+    ).rejects.toMatchObject({
       name: 'InputError',
       message: expect.stringContaining(message),
     });
   });
 
   it('shows on the board as long as it counts', async () => {
-    const setup = await setUp(databases, withGates(SLOW));
+    const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
-    await pass(setup, freight, { expiresAt: after(setup, MINUTE) });
+    await overrideSlowGate(setup, freight, { expiresAt: after(setup, MINUTE) });
     const shown = async () => {
-      const stages = await stagesOf(setup);
+      const stages = await boardStages(setup);
       return stages[0].overrides.map(({ gate }) => gate);
     };
     expect(await shown()).toEqual(['slow']);
-    setup.pass(60);
+    setup.advanceSeconds(60);
     expect(await shown()).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import {
   describeEachDatabase,
   TestDatabase,
 } from '@promotions/testkit/databases';
-import { ADA, setUp } from '@promotions/testkit/engine';
+import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { queriesOf } from '../store/__testUtils__/queries';
 
 /**
@@ -19,7 +19,7 @@ describeEachDatabase('what the database is asked for', databases => {
 
   async function counting() {
     const opened: TestDatabase[] = [];
-    const setup = await setUp({
+    const setup = await createTestEngine({
       ...databases,
       create: async () => {
         opened.push(await databases.create());
@@ -30,7 +30,7 @@ describeEachDatabase('what the database is asked for', databases => {
       (await queriesOf(opened[0].knex, work)).length;
     let events = 0;
     const take = async (revision: string, howMany: number) => {
-      setup.pass(1);
+      setup.advanceSeconds(1);
       const at = setup.clock.now.toISOString();
       await setup.store.takeEvents(
         Array.from({ length: howMany }, () => ({

@@ -5,11 +5,16 @@ import {
 import fc from 'fast-check';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
-import { ADA, EngineFixture, line, setUp } from '@promotions/testkit/engine';
+import {
+  ADA,
+  createTestEngine,
+  linearPipeline,
+  TestEngine,
+} from '@promotions/testkit/engine';
 
 /** dev → staging → choice → prod, where `choice` only lets pass. */
 function withChoice(targets: string[] = []): Pipeline {
-  const pipeline = line();
+  const pipeline = linearPipeline();
   const [dev, staging, prod] = pipeline.stages;
   const choice = {
     ...staging,
@@ -31,9 +36,9 @@ const STAGES = ['dev', 'staging', 'choice', 'prod'];
 const stage = fc.constantFrom(...STAGES);
 const version = fc.constantFrom('1.0.0', '2.0.0', '3.0.0');
 
-type Do = (setup: EngineFixture, count: number) => Promise<unknown>;
+type Do = (setup: TestEngine, count: number) => Promise<unknown>;
 
-const freightOf = async ({ store, id }: EngineFixture, name: string) =>
+const freightOf = async ({ store, id }: TestEngine, name: string) =>
   (await store.readSnapshot(id))!.freight.find(({ artifacts: [artifact] }) =>
     JSON.stringify(artifact).includes(name),
   )?.id ?? 'none';
@@ -103,7 +108,7 @@ const deeds = fc.oneof(
     .integer({ min: 1, max: 600 })
     .map((seconds): [string, Do] => [
       `${seconds} s`,
-      async setup => setup.pass(seconds),
+      async setup => setup.advanceSeconds(seconds),
     ]),
 );
 
@@ -157,7 +162,7 @@ describeEachDatabase('what was planned', databases => {
       fc.asyncProperty(
         fc.array(deeds, { minLength: 10, maxLength: 40 }),
         async history => {
-          const setup = await setUp(databases, {
+          const setup = await createTestEngine(databases, {
             pipeline: withChoice(),
             automatic: ['dev', 'staging'],
           });
@@ -165,7 +170,7 @@ describeEachDatabase('what was planned', databases => {
           const all: Array<PipelineSnapshot | undefined> = [];
           setup.access.written = (_id, { snapshot }) => all.push(snapshot);
           for (const [count, [name, deed]] of history.entries()) {
-            setup.pass(1);
+            setup.advanceSeconds(1);
             all.length = 0;
             await deed(setup, count).then(
               () => done.push(name),

@@ -2,21 +2,21 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aPolicy,
-  EngineFixture,
-  line,
-  setUp,
-  stagesOf,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
+  TestEngine,
 } from '@promotions/testkit/engine';
 import { withOutcomes } from './outcomes';
 
 /** Promotes to dev, whose target then reports what became of it. */
 async function release(
-  setup: EngineFixture,
+  setup: TestEngine,
   freight: string,
   version: string,
   phase: 'Succeeded' | 'Failed' = 'Succeeded',
 ) {
-  setup.pass(1);
+  setup.advanceSeconds(1);
   const { promotion } = await setup.engine.createPromotion(
     setup.id,
     { stage: 'dev', freight },
@@ -28,17 +28,17 @@ async function release(
 }
 
 /** As the list of promotions tells it. */
-async function outcomes({ store, id, promotions }: EngineFixture) {
+async function outcomes({ store, id, promotions }: TestEngine) {
   const told = await withOutcomes(store, id, await promotions('dev'));
   return Object.fromEntries(told.map(one => [one.id, one.outcome?.state]));
 }
 
-const boardOf = async (setup: EngineFixture) =>
-  (await stagesOf(setup)).find(({ name }) => name === 'dev');
+const boardOf = async (setup: TestEngine) =>
+  (await boardStages(setup)).find(({ name }) => name === 'dev');
 
 describeEachDatabase('a release', databases => {
   it('that failed after its steps had succeeded says so, is not offered again, and leads back to the last good version', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const good = await setup.freight('1.0.0');
     const first = await release(setup, good, '1.0.0');
     const bad = await setup.freight('2.0.0');
@@ -68,7 +68,7 @@ describeEachDatabase('a release', databases => {
   });
 
   it('that was taken back says so, and no earlier release of the same version does', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [aPolicy('safe', { stages: ['dev'], autoRollback: true })],
     });
     const bad = await setup.freight('2.0.0');
@@ -76,7 +76,7 @@ describeEachDatabase('a release', databases => {
     const first = await release(setup, bad, '2.0.0');
     const second = await release(setup, good, '3.0.0');
     const third = await release(setup, bad, '2.0.0', 'Failed');
-    await setup.runDue();
+    await setup.settle();
     const [{ id: back }] = await setup.promotions('dev');
     expect(await outcomes(setup)).toMatchObject({
       [third]: 'Failed',
@@ -103,7 +103,7 @@ describeEachDatabase('a release', databases => {
   ] as const)(
     'that a person took back after it had %s says so, once the older version is promoted',
     async (phase, message) => {
-      const setup = await setUp(databases);
+      const setup = await createTestEngine(databases);
       const good = await setup.freight('1.0.0');
       const bad = await setup.freight('2.0.0');
       const first = await release(setup, good, '1.0.0');
@@ -130,13 +130,13 @@ describeEachDatabase('a release', databases => {
   );
 
   it('is taken back only by older freight of its own origin', async () => {
-    const pipeline = line();
+    const pipeline = linearPipeline();
     const [dev] = pipeline.stages;
     pipeline.origins.push({ ...pipeline.origins[0], name: 'config' });
     dev.freight.push({ ...dev.freight[0], origin: 'config' });
-    const setup = await setUp(databases, { pipeline });
+    const setup = await createTestEngine(databases, { pipeline });
     const make = async (origin: string, version: string) => {
-      setup.pass(1);
+      setup.advanceSeconds(1);
       const { freight } = await setup.engine.createFreight(
         setup.id,
         { origin, artifacts: [{ kind: 'generic', name: origin, version }] },

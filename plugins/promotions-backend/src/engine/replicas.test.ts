@@ -2,11 +2,11 @@ import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import { describePostgres } from '@promotions/testkit/databases';
 import {
   ADA,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
   UMA,
 } from '@promotions/testkit/engine';
 import { Actor } from './callers';
@@ -21,7 +21,7 @@ const person = (n: number): Actor => ({
 
 /** A request that waits for approvals in dev. */
 async function requested(
-  setup: EngineFixture,
+  setup: TestEngine,
   version = '1.0.0',
 ): Promise<string> {
   const freight = await setup.freight(version);
@@ -34,7 +34,7 @@ async function requested(
 }
 
 function say(
-  setup: EngineFixture,
+  setup: TestEngine,
   engine: Engine,
   freight: string,
   actor: Actor,
@@ -48,12 +48,12 @@ function say(
 }
 
 const asksFor = (count: number) => ({
-  pipeline: line({ dev: [asking('release', { count })] }),
+  pipeline: linearPipeline({ dev: [approvalGate('release', { count })] }),
 });
 
 describePostgres('at one moment, on two replicas', databases => {
   it('two people approve, and the promotion starts once', async () => {
-    const setup = await setUp(databases, asksFor(2));
+    const setup = await createTestEngine(databases, asksFor(2));
     const other = await setup.replica();
     const freight = await requested(setup);
     const decisions = await Promise.all([
@@ -66,12 +66,14 @@ describePostgres('at one moment, on two replicas', databases => {
     ]);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
     expect(
-      (await setup.timeline()).filter(kind => kind === 'promotion.started'),
+      (await setup.timelineKinds()).filter(
+        kind => kind === 'promotion.started',
+      ),
     ).toHaveLength(1);
   });
 
   it('ten people approve, and none of their approvals is lost', async () => {
-    const setup = await setUp(databases, asksFor(10));
+    const setup = await createTestEngine(databases, asksFor(10));
     const other = await setup.replica();
     const freight = await requested(setup);
     await Promise.all(
@@ -83,7 +85,7 @@ describePostgres('at one moment, on two replicas', databases => {
   });
 
   it('one person approves many times, and counts once', async () => {
-    const setup = await setUp(databases, asksFor(2));
+    const setup = await createTestEngine(databases, asksFor(2));
     const other = await setup.replica();
     const freight = await requested(setup);
     const decisions = await Promise.all(
@@ -93,14 +95,14 @@ describePostgres('at one moment, on two replicas', databases => {
     );
     expect(decisions.every(({ verdict }) => verdict === 'Waiting')).toBe(true);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
-    expect((await setup.timeline()).filter(k => k === 'gate.approved')).toEqual(
-      ['gate.approved'],
-    );
+    expect(
+      (await setup.timelineKinds()).filter(k => k === 'gate.approved'),
+    ).toEqual(['gate.approved']);
   });
 
   it('one person withdraws while another approves: it starts only where both approvals stood', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await setUp(databases, asksFor(2));
+      const setup = await createTestEngine(databases, asksFor(2));
       const other = await setup.replica();
       const freight = await requested(setup);
       await say(setup, setup.engine, freight, RITA);
@@ -112,7 +114,7 @@ describePostgres('at one moment, on two replicas', databases => {
         ),
         say(setup, other, freight, UMA),
       ]);
-      const kinds = await setup.timeline();
+      const kinds = await setup.timelineKinds();
       const [promotion] = await setup.promotions();
       const second = kinds.lastIndexOf('gate.approved');
       const withdrawn = kinds.indexOf('gate.approvalWithdrawn');
@@ -127,14 +129,14 @@ describePostgres('at one moment, on two replicas', databases => {
 
   it('one person approves and another rejects: what has started had no rejection', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await setUp(databases, asksFor(1));
+      const setup = await createTestEngine(databases, asksFor(1));
       const other = await setup.replica();
       const freight = await requested(setup);
       await Promise.all([
         say(setup, setup.engine, freight, RITA),
         say(setup, other, freight, UMA, 'reject'),
       ]);
-      const kinds = await setup.timeline();
+      const kinds = await setup.timelineKinds();
       const [promotion] = await setup.promotions();
       expect(promotion.phase).toBe(
         kinds.indexOf('gate.approved') < kinds.indexOf('gate.rejected')
@@ -146,7 +148,7 @@ describePostgres('at one moment, on two replicas', databases => {
 
   it('a freeze is made while an approval would start the promotion: it starts before or not at all', async () => {
     for (let round = 0; round < 5; round++) {
-      const setup = await setUp(databases, asksFor(1));
+      const setup = await createTestEngine(databases, asksFor(1));
       const other = await setup.replica();
       const freight = await requested(setup);
       await Promise.all([
@@ -160,7 +162,7 @@ describePostgres('at one moment, on two replicas', databases => {
           UMA,
         ),
       ]);
-      await setup.runDue();
+      await setup.settle();
       const [promotion] = await setup.promotions();
       const frozen = promotion.decision.requirements.some(
         ({ kind, status }) => kind === 'freeze' && status !== 'Met',
@@ -172,23 +174,23 @@ describePostgres('at one moment, on two replicas', databases => {
 
 describePostgres('two replicas whose clocks differ by a minute', databases => {
   const waits = {
-    pipeline: line({
+    pipeline: linearPipeline({
       dev: [
         { kind: 'wait' as const, name: 'slow', duration: 10 * MINUTE },
-        asking('release', { expiresAfter: 30 * MINUTE }),
+        approvalGate('release', { expiresAfter: 30 * MINUTE }),
       ],
     }),
   };
 
   it('start nothing before its gates are met by the clock of the one that starts it, and lose nothing', async () => {
-    const setup = await setUp(databases, waits);
+    const setup = await createTestEngine(databases, waits);
     const ahead = await setup.replica(MINUTE);
     const freight = await requested(setup);
     await say(setup, ahead, freight, RITA);
     const [{ createdAt }] = await setup.promotions();
     const from = Date.parse(createdAt) - 1000;
     for (let minute = 1; minute <= 12; minute++) {
-      setup.pass(60);
+      setup.advanceSeconds(60);
       const due = await setup.store.duePipelines(
         new Date(setup.clock.now.getTime() + MINUTE),
         10,
@@ -206,12 +208,14 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
       true,
     );
     expect(
-      (await setup.timeline()).filter(kind => kind === 'promotion.started'),
+      (await setup.timelineKinds()).filter(
+        kind => kind === 'promotion.started',
+      ),
     ).toHaveLength(1);
   });
 
   it('take the decision that was written last for a person’s latest, whatever their clocks say', async () => {
-    const setup = await setUp(databases, asksFor(1));
+    const setup = await createTestEngine(databases, asksFor(1));
     const ahead = await setup.replica(MINUTE);
     const freight = await setup.freight('1.0.0');
     await say(setup, ahead, freight, RITA, 'approve');
@@ -227,7 +231,7 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
   });
 
   it('override for as long as each of their clocks says', async () => {
-    const setup = await setUp(databases, waits);
+    const setup = await createTestEngine(databases, waits);
     const ahead = await setup.replica(MINUTE);
     const freight = await requested(setup);
     const now = setup.clock.now.getTime();

@@ -2,19 +2,19 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aPolicy,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
+  TestEngine,
 } from '@promotions/testkit/engine';
 
 const rollback = aPolicy('safe', { stages: ['dev'], autoRollback: true });
 
 /** Freight of that version is promoted to dev and reported there. */
 async function deploy(
-  setup: EngineFixture,
+  setup: TestEngine,
   version: string,
   phase: 'Succeeded' | 'Failed' = 'Succeeded',
 ) {
@@ -29,16 +29,16 @@ async function deploy(
   }
   await setup.finish('dev');
   await setup.event(`e-${version}`, 'dev', version, phase);
-  await setup.runDue();
+  await setup.settle();
   return freight;
 }
 
-const holdsOf = async ({ store, id }: EngineFixture) =>
+const holdsOf = async ({ store, id }: TestEngine) =>
   (await store.readSnapshot(id))?.holds;
 
 describeEachDatabase('automatic rollback', databases => {
   it('takes a stage back from freight that failed, holds it, and is over with that', async () => {
-    const setup = await setUp(databases, {
+    const setup = await createTestEngine(databases, {
       policies: [rollback],
       automatic: ['dev'],
     });
@@ -60,7 +60,7 @@ describeEachDatabase('automatic rollback', databases => {
     ]);
     await setup.finish('dev');
     await setup.event('back', 'dev', '1.0.0');
-    await setup.runDue();
+    await setup.settle();
     const snapshot = await setup.store.readSnapshot(setup.id);
     expect(snapshot?.current).toMatchObject([{ stage: 'dev', freight: good }]);
     expect(await setup.promotions('dev')).toHaveLength(3);
@@ -76,7 +76,7 @@ describeEachDatabase('automatic rollback', databases => {
       { stage: 'dev', origin: 'app' },
       RITA,
     );
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.promotions('dev'))[0]).toMatchObject({
       freight: [fixed],
       requestedBy: 'policy:ours',
@@ -84,11 +84,14 @@ describeEachDatabase('automatic rollback', databases => {
   });
 
   it('takes a stage back from freight that was healthy and is no more', async () => {
-    const pipeline = line();
+    const pipeline = linearPipeline();
     pipeline.stages[0].healthy = ['Healthy'];
-    const setup = await setUp(databases, { policies: [rollback], pipeline });
+    const setup = await createTestEngine(databases, {
+      policies: [rollback],
+      pipeline,
+    });
     const healthy = async (status: string) => {
-      setup.pass(1);
+      setup.advanceSeconds(1);
       await setup.engine.reportCondition(
         setup.id,
         'dev',
@@ -96,7 +99,7 @@ describeEachDatabase('automatic rollback', databases => {
         { status },
         ADA,
       );
-      await setup.runDue();
+      await setup.settle();
     };
     const good = await deploy(setup, '1.0.0');
     await healthy('True');
@@ -113,7 +116,7 @@ describeEachDatabase('automatic rollback', databases => {
 
     // It was verified there, and is offered again only where nothing else is.
     const board = async () =>
-      (await stagesOf(setup)).find(({ name }) => name === 'dev');
+      (await boardStages(setup)).find(({ name }) => name === 'dev');
     await setup.finish('dev');
     await setup.event('back', 'dev', '1.0.0');
     await healthy('True');
@@ -130,14 +133,16 @@ describeEachDatabase('automatic rollback', databases => {
   });
 
   it('waits for the people of the stage, who are asked', async () => {
-    const setup = await setUp(databases, { pipeline: line() });
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline(),
+    });
     const good = await deploy(setup, '1.0.0');
     await deploy(setup, '2.0.0', 'Failed');
     // The gate and the policy came after both.
     const { configured } = setup.access;
     setup.access.configured = {
       ...configured,
-      policies: [{ ...rollback, gates: [asking('release')] }],
+      policies: [{ ...rollback, gates: [approvalGate('release')] }],
     };
     await setup.engine.reconcile(setup.id);
     expect((await setup.promotions('dev'))[0]).toMatchObject({
@@ -154,15 +159,15 @@ describeEachDatabase('automatic rollback', databases => {
       },
       RITA,
     );
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.promotions('dev'))[0].phase).toBe('Running');
   });
 
   it('tells once that there is nothing to go back to', async () => {
-    const setup = await setUp(databases, { policies: [rollback] });
+    const setup = await createTestEngine(databases, { policies: [rollback] });
     await deploy(setup, '1.0.0', 'Failed');
     await setup.engine.reconcile(setup.id);
-    const kinds = await setup.timeline();
+    const kinds = await setup.timelineKinds();
     expect(kinds.filter(kind => kind === 'rollback.refused')).toHaveLength(1);
     expect(await holdsOf(setup)).toEqual([]);
   });

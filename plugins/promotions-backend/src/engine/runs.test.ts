@@ -11,11 +11,11 @@ import {
 } from '@promotions/testkit/databases';
 import {
   ADA,
-  EngineFixture,
-  line,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
-  stagesOf,
+  TestEngine,
 } from '@promotions/testkit/engine';
 import { LeaseLostError } from '../store/Store';
 
@@ -39,7 +39,7 @@ const aTask = (
 
 /** dev is verified by two tasks, and followed by one. */
 function pipeline(failFast: boolean): Pipeline {
-  const made = line();
+  const made = linearPipeline();
   const [dev] = made.stages;
   dev.targets = [];
   dev.requiredTargets = 0;
@@ -54,8 +54,10 @@ function pipeline(failFast: boolean): Pipeline {
 
 /** Freight is in dev; its verification has begun. */
 async function verifying(databases: TestDatabases, failFast = true) {
-  const setup = await setUp(databases, { pipeline: pipeline(failFast) });
-  const { engine, id, store, finish, pass, clock, runDue } = setup;
+  const setup = await createTestEngine(databases, {
+    pipeline: pipeline(failFast),
+  });
+  const { engine, id, store, finish, advanceSeconds, clock, settle } = setup;
   const enter = async (version: string) => {
     const made = await setup.freight(version);
     const { promotion } = await engine.createPromotion(
@@ -64,7 +66,7 @@ async function verifying(databases: TestDatabases, failFast = true) {
       ADA,
     );
     await finish('dev');
-    await runDue();
+    await settle();
     return { entered: made, promotion: promotion!.id };
   };
   const run = async (): Promise<StageRun> => {
@@ -77,7 +79,7 @@ async function verifying(databases: TestDatabases, failFast = true) {
     return tasks.find(each => each.name === name)!;
   };
   const claim = async (name: string) => {
-    pass(1);
+    advanceSeconds(1);
     const { id: taskId } = await task(name);
     const lease = await store.claimWork(
       { kind: 'task', id: taskId },
@@ -96,7 +98,7 @@ async function verifying(databases: TestDatabases, failFast = true) {
     message?: string,
   ) => {
     const lease = await claim(name);
-    pass(1);
+    advanceSeconds(1);
     await engine.finishTask(lease, phase, message);
   };
   const first = await enter('1.0.0');
@@ -104,7 +106,8 @@ async function verifying(databases: TestDatabases, failFast = true) {
     ...setup,
     ...first,
     /** What the queue was told, and forgets with that. */
-    woken: () => setup.due.splice(0).filter(({ kind }) => kind !== 'pipeline'),
+    woken: () =>
+      setup.enqueued.splice(0).filter(({ kind }) => kind !== 'pipeline'),
     enter,
     run,
     task,
@@ -121,7 +124,7 @@ const statesOf = (run: StageRun) => [
 ];
 
 const isVerified = async (
-  { store, id }: Pick<EngineFixture, 'store' | 'id'>,
+  { store, id }: Pick<TestEngine, 'store' | 'id'>,
   freight: string,
 ) => 'dev' in (await store.getFreight(id, freight))!.status.verifiedIn;
 
@@ -158,7 +161,7 @@ describeEachDatabase('a stage run', databases => {
 
   it('goes from verification to promotion tasks in the transaction that ends the last one', async () => {
     const setup = await verifying(databases);
-    const { end, run, task, entered, timeline } = setup;
+    const { end, run, task, entered, timelineKinds } = setup;
 
     await end('smoke');
     expect(await isVerified(setup, entered)).toBe(false);
@@ -177,14 +180,14 @@ describeEachDatabase('a stage run', databases => {
       state: 'Failed',
       message: 'Nobody listens.',
     });
-    expect(await timeline()).toEqual(
+    expect(await timelineKinds()).toEqual(
       expect.arrayContaining(['stage.verified', 'task.failed', 'stage.warned']),
     );
   });
 
   it('lets what is under way end when a task that blocks has failed, and fails then', async () => {
     const setup = await verifying(databases, false);
-    const { claim, end, engine, run, woken, entered, timeline } = setup;
+    const { claim, end, engine, run, woken, entered, timelineKinds } = setup;
     const late = await claim('load');
     woken();
 
@@ -196,7 +199,7 @@ describeEachDatabase('a stage run', databases => {
       message:
         'The verification task Smoke tests (Nothing answers) failed; waiting for load.',
     });
-    expect(await timeline()).not.toContain('stage.failed');
+    expect(await timelineKinds()).not.toContain('stage.failed');
     await engine.finishTask(late, 'Failed', 'Too slow.');
     expect(await run()).toMatchObject({
       state: 'Failed',
@@ -238,7 +241,7 @@ describeEachDatabase('a stage run', databases => {
     const details = await engine.getPromotion(promotion);
     expect(details.run).toMatchObject({ id: runId, promotionId: promotion });
     expect(details.tasks.map(each => each.name)).toEqual(['smoke', 'load']);
-    const [dev] = await stagesOf(setup);
+    const [dev] = await boardStages(setup);
     expect(dev.run).toEqual(details.run);
     expect(dev.tasks).toEqual(details.tasks);
 
@@ -270,7 +273,7 @@ describeEachDatabase('a stage run', databases => {
   it.each(['getRun', 'getTask'] as const)(
     'is not found by %s where there is none',
     async method => {
-      const { engine } = await setUp(databases);
+      const { engine } = await createTestEngine(databases);
       await expect(engine[method]('unknown')).rejects.toThrow(
         /There is no (stage run|task) unknown/,
       );
@@ -281,14 +284,15 @@ describeEachDatabase('a stage run', databases => {
 describeEachDatabase('running a stage run again', databases => {
   it('makes its tasks anew, as the document declares them, with all phases after it', async () => {
     const setup = await verifying(databases);
-    const { engine, end, run, task, pass, entered, timeline } = setup;
+    const { engine, end, run, task, advanceSeconds, entered, timelineKinds } =
+      setup;
     await end('smoke', 'Failed', 'It smokes.');
     const before = await run();
     expect((await engine.getRun(before.id)).permissions).toEqual({
       rerun: ['verification'],
       abort: false,
     });
-    pass(60);
+    advanceSeconds(60);
 
     const again = await engine.rerun(before.id, {}, RITA);
 
@@ -312,7 +316,7 @@ describeEachDatabase('running a stage run again', databases => {
       'Succeeded',
     ]);
     expect(await isVerified(setup, entered)).toBe(true);
-    expect(await timeline()).toContain('run.rerun');
+    expect(await timelineKinds()).toContain('run.rerun');
   });
 
   it('tells once that the version was promoted, when it first succeeds', async () => {
@@ -415,7 +419,8 @@ describeEachDatabase('running a stage run again', databases => {
 describeEachDatabase('aborting a stage run', databases => {
   it('ends the tasks under way and the run, and says who did', async () => {
     const setup = await verifying(databases);
-    const { engine, claim, end, run, task, woken, entered, timeline } = setup;
+    const { engine, claim, end, run, task, woken, entered, timelineKinds } =
+      setup;
     await end('load');
     const held = await claim('smoke');
     const { id } = await run();
@@ -440,7 +445,7 @@ describeEachDatabase('aborting a stage run', databases => {
       LeaseLostError,
     );
     expect(await isVerified(setup, entered)).toBe(false);
-    expect(await timeline()).toContain('run.aborted');
+    expect(await timelineKinds()).toContain('run.aborted');
     // It can be run again.
     expect((await engine.getRun(id)).permissions.rerun).toEqual([
       'verification',

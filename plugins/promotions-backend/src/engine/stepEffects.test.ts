@@ -1,11 +1,13 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { setUp } from '@promotions/testkit/engine';
+import { createTestEngine } from '@promotions/testkit/engine';
 import { write } from '@promotions/testkit/fixtures';
 import { changeFreightByStep, tellByStep } from './commands/stepEffects';
 
 describeEachDatabase('what a step tells', databases => {
   it('is written down once, however much has happened since', async () => {
-    const { access, clock, id, pass, store } = await setUp(databases);
+    const { access, clock, id, advanceSeconds, store } = await createTestEngine(
+      databases,
+    );
     const step = {
       pipelineId: id,
       stage: 'dev',
@@ -24,7 +26,7 @@ describeEachDatabase('what a step tells', databases => {
       return items.filter(({ kind }) => kind === 'step.published').length;
     };
     await tell();
-    pass(60);
+    advanceSeconds(60);
     const snapshot = await store.readSnapshot(id);
     await write(
       store,
@@ -52,7 +54,9 @@ describeEachDatabase('what a step tells', databases => {
   });
 
   it('is not written down any more once the step was told to stop', async () => {
-    const { access, clock, id, freight, store } = await setUp(databases);
+    const { access, clock, id, freight, store } = await createTestEngine(
+      databases,
+    );
     const made = await freight('1.0.0');
     const stopped = new AbortController();
     stopped.abort(new Error('The step timed out.'));

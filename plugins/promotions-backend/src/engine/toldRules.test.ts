@@ -2,14 +2,14 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
-  EngineFixture,
-  line,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
 } from '@promotions/testkit/engine';
 
 /** What the timeline of the pipeline was told of rules, oldest first. */
-async function toldOf(what: string, { store, id }: EngineFixture) {
+async function toldOf(what: string, { store, id }: TestEngine) {
   const { items } = await store.listTimeline(id, { limit: 100 });
   return items
     .filter(({ kind }) => kind.startsWith(`${what}.`))
@@ -25,21 +25,21 @@ const CLOSING = {
 
 describeEachDatabase('the timeline of a pipeline', databases => {
   it('has who froze its stages, for which ones and why, and who ended that', async () => {
-    const setup = await setUp(databases);
-    const { engine, pass } = setup;
+    const setup = await createTestEngine(databases);
+    const { engine, advanceSeconds } = setup;
     const { id } = await engine.createFreeze(
       { ...CLOSING, stages: ['staging', 'elsewhere'] },
       RITA,
     );
-    pass(1);
+    advanceSeconds(1);
     await engine.updateFreeze(id, { ...CLOSING, stages: ['prod'] }, ADA);
-    pass(1);
+    advanceSeconds(1);
     await engine.updateFreeze(
       id,
       { ...CLOSING, stages: ['prod'], reason: 'Until Monday' },
       ADA,
     );
-    pass(1);
+    advanceSeconds(1);
     await engine.deleteFreeze(id, RITA);
     const told = await toldOf('freeze', setup);
     const moved = told.splice(1, 2);
@@ -84,8 +84,8 @@ describeEachDatabase('the timeline of a pipeline', databases => {
   });
 
   it('has what policies do to its stages', async () => {
-    const setup = await setUp(databases);
-    const { engine, pass } = setup;
+    const setup = await createTestEngine(databases);
+    const { engine, advanceSeconds } = setup;
     const policy = await engine.createPolicy(
       {
         name: 'careful',
@@ -99,13 +99,13 @@ describeEachDatabase('the timeline of a pipeline', databases => {
       },
       RITA,
     );
-    pass(1);
+    advanceSeconds(1);
     await engine.updatePolicy(
       policy.id,
       { name: 'careful', stages: ['prod'], autoPromotion: true },
       ADA,
     );
-    pass(1);
+    advanceSeconds(1);
     await engine.deletePolicy(policy.id, RITA);
     expect(await toldOf('policy', setup)).toEqual([
       [
@@ -130,13 +130,13 @@ describeEachDatabase('the timeline of a pipeline', databases => {
   });
 
   it('has nothing of what is meant for others, or was refused', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, store, clock } = setup;
     const { id: other } = await store.savePipelineDocument(
       goodDocument({
         entityRef: 'component:default/other',
         ref: 'url:https://git.example.com/other.yaml',
-        pipeline: line(),
+        pipeline: linearPipeline(),
         entity: { kind: 'Component', metadata: { name: 'other' } },
       }),
       clock.now,
@@ -155,7 +155,7 @@ describeEachDatabase('the timeline of a pipeline', databases => {
   });
 
   it('is sent on, as all that happens, and pages hear of it at once', async () => {
-    const setup = await setUp(databases);
+    const setup = await createTestEngine(databases);
     const { engine, store, clock, id } = setup;
     const earlier = await store.claimOutbox('w', clock.now, 1000, 100);
     await store.settleOutbox(earlier.map(row => row.id));

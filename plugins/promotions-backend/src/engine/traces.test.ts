@@ -1,6 +1,10 @@
 import { TraceContext } from '@promotions/backstage-plugin-promotions-common';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { ADA, line, setUp } from '@promotions/testkit/engine';
+import {
+  ADA,
+  createTestEngine,
+  linearPipeline,
+} from '@promotions/testkit/engine';
 
 /** Traces that can be told apart. */
 function numbered() {
@@ -22,8 +26,8 @@ function numbered() {
 }
 
 describeSqlite('the trace of a promotion', databases => {
-  async function world(automatic: string[] = []) {
-    const pipeline = line();
+  async function setUp(automatic: string[] = []) {
+    const pipeline = linearPipeline();
     for (const stage of pipeline.stages) {
       stage.verification = {
         tasks: [
@@ -35,7 +39,7 @@ describeSqlite('the trace of a promotion', databases => {
         ],
       };
     }
-    const fixture = await setUp(databases, { pipeline, automatic });
+    const fixture = await createTestEngine(databases, { pipeline, automatic });
     const telemetry = numbered();
     Object.assign(fixture.access, { telemetry });
     const traceOf = async (id: string) =>
@@ -45,7 +49,7 @@ describeSqlite('the trace of a promotion', databases => {
 
   it('is kept with it, and is that of all tasks that follow', async () => {
     const { engine, store, id, telemetry, traceOf, freight, event } =
-      await world();
+      await setUp();
     const version = await freight('1.0.0');
     const { promotion } = await engine.createPromotion(
       id,
@@ -73,7 +77,7 @@ describeSqlite('the trace of a promotion', databases => {
   });
 
   it('is one of its own where a policy promotes', async () => {
-    const { engine, id, telemetry, traceOf, promotions, freight } = await world(
+    const { engine, id, telemetry, traceOf, promotions, freight } = await setUp(
       ['dev'],
     );
     await freight('1.0.0');
@@ -86,7 +90,7 @@ describeSqlite('the trace of a promotion', databases => {
   });
 
   it('is one of its own for tasks of freight that came without a promotion', async () => {
-    const { engine, store, id, telemetry, clock } = await world();
+    const { engine, store, id, telemetry, clock } = await setUp();
     await engine.acceptEvent(
       {
         id: 'e1',

@@ -6,11 +6,11 @@ import {
 import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
   RITA,
-  setUp,
+  TestEngine,
 } from '@promotions/testkit/engine';
 
 const lock: Gate = { kind: 'lock', name: 'database', lock: 'shared-database' };
@@ -24,23 +24,23 @@ const dependsOnCheckout: Gate = {
 const CHECKOUT = 'component:default/checkout';
 
 /** A second pipeline, of checkout, in the same Backstage. */
-async function besides(setup: EngineFixture, gates: Record<string, Gate[]>) {
+async function besides(setup: TestEngine, gates: Record<string, Gate[]>) {
   const { id } = await setup.store.savePipelineDocument(
     goodDocument({
       entityRef: CHECKOUT,
       ref: 'url:https://git.example.com/checkout/promotions.yaml',
-      pipeline: { ...line(gates), name: 'checkout' },
+      pipeline: { ...linearPipeline(gates), name: 'checkout' },
       entity: { kind: 'Component', metadata: { name: 'checkout' } },
     }),
     setup.clock.now,
   );
-  await setup.runDue();
+  await setup.settle();
   return id;
 }
 
 /** Asks for freight of that version to be promoted into dev. */
 async function promote(
-  { engine }: EngineFixture,
+  { engine }: TestEngine,
   pipelineId: string,
   version: string,
 ) {
@@ -58,7 +58,7 @@ async function promote(
 }
 
 async function end(
-  { engine, store, clock }: EngineFixture,
+  { engine, store, clock }: TestEngine,
   promotionId: string,
   phase: 'Succeeded' | 'Failed' = 'Succeeded',
 ) {
@@ -71,16 +71,17 @@ async function end(
   await engine.finishPromotion(lease!.promotion!, lease!.fence, phase);
 }
 
-const phaseOf = async ({ store }: EngineFixture, promotionId: string) =>
+const phaseOf = async ({ store }: TestEngine, promotionId: string) =>
   (await store.getPromotion(promotionId))!.promotion.phase;
 
-const due = ({ store, clock }: EngineFixture) =>
-  store.duePipelines(clock.now, 10);
+const due = ({ store, clock }: TestEngine) => store.duePipelines(clock.now, 10);
 
 describeEachDatabase('what a pipeline waits for', databases => {
   it('are people: a request starts when they have approved it, and they are asked until then', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [asking('release', { count: 2 })] }),
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({
+        dev: [approvalGate('release', { count: 2 })],
+      }),
     });
     const { engine, id, store } = setup;
     const { id: promotionId } = await promote(setup, id, '1.0.0');
@@ -99,7 +100,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
     await approve(RITA);
     expect(await phaseOf(setup, promotionId)).toBe('Pending');
     await approve({ ref: 'user:default/uma', kind: 'person' });
-    await setup.runDue();
+    await setup.settle();
     expect(await phaseOf(setup, promotionId)).toBe('Running');
     expect((await waits()).items).toEqual([]);
     const { items } = await store.listTimeline(id, { limit: 50 });
@@ -114,12 +115,14 @@ describeEachDatabase('what a pipeline waits for', databases => {
   });
 
   it('is a lock of another pipeline, whose release wakes it once', async () => {
-    const setup = await setUp(databases, { pipeline: line({ dev: [lock] }) });
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [lock] }),
+    });
     const other = await besides(setup, { dev: [lock] });
     const first = await promote(setup, setup.id, '1.0.0');
     expect(first.phase).toBe('Running');
     const second = await promote(setup, other, '2.0.0');
-    await setup.runDue();
+    await setup.settle();
     expect(await setup.store.getPromotion(second.id)).toMatchObject({
       promotion: {
         phase: 'Pending',
@@ -130,7 +133,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
 
     const told: unknown[] = [];
     setup.access.written = (id, { wakeAt }) => told.push([id, wakeAt]);
-    setup.pass(1);
+    setup.advanceSeconds(1);
     await end(setup, first.id);
     expect(told).toEqual([[setup.id, null]]);
     expect(await due(setup)).toEqual([other]);
@@ -139,23 +142,27 @@ describeEachDatabase('what a pipeline waits for', databases => {
     expect((await setup.store.readSnapshot(other))?.locks).toMatchObject([
       { lock: 'shared-database', promotionId: second.id, pipelineId: other },
     ]);
-    await setup.runDue();
+    await setup.settle();
     expect((await setup.store.readSnapshot(other))?.waits).toEqual([]);
   });
 
   it('is released however the promotion ends', async () => {
-    const setup = await setUp(databases, { pipeline: line({ dev: [lock] }) });
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [lock] }),
+    });
     const other = await besides(setup, { dev: [lock] });
     const first = await promote(setup, setup.id, '1.0.0');
     const second = await promote(setup, other, '2.0.0');
-    await setup.runDue();
+    await setup.settle();
     await end(setup, first.id, 'Failed');
-    await setup.runDue();
+    await setup.settle();
     expect(await phaseOf(setup, second.id)).toBe('Running');
   });
 
   it('is looked at once more when it is new, so that no release is missed', async () => {
-    const setup = await setUp(databases, { pipeline: line({ dev: [lock] }) });
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [lock] }),
+    });
     const other = await besides(setup, { dev: [lock] });
     await promote(setup, setup.id, '1.0.0');
     await promote(setup, other, '2.0.0');
@@ -165,37 +172,41 @@ describeEachDatabase('what a pipeline waits for', databases => {
   });
 
   it('is the stage of an entity that it depends on', async () => {
-    const setup = await setUp(databases, {
-      pipeline: line({ dev: [dependsOnCheckout] }),
-      entity: {
-        kind: 'Component',
-        metadata: { name: 'podinfo' },
-        relations: [{ type: 'dependsOn', targetRef: CHECKOUT }],
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [dependsOnCheckout] }),
+      document: {
+        entity: {
+          kind: 'Component',
+          metadata: { name: 'podinfo' },
+          relations: [{ type: 'dependsOn', targetRef: CHECKOUT }],
+        },
       },
     });
     const other = await besides(setup, {});
     const theirs = await promote(setup, other, '2.0.0');
     const ours = await promote(setup, setup.id, '1.0.0');
-    await setup.runDue();
+    await setup.settle();
     expect(await phaseOf(setup, ours.id)).toBe('Pending');
-    setup.pass(1);
+    setup.advanceSeconds(1);
     await end(setup, theirs.id);
     expect(await due(setup)).toContain(setup.id);
-    await setup.runDue();
+    await setup.settle();
     expect(await phaseOf(setup, ours.id)).toBe('Running');
   });
 });
 
 describePostgres('two replicas', databases => {
   it('start one of two promotions that want the same lock at the same moment', async () => {
-    const setup = await setUp(databases, { pipeline: line({ dev: [lock] }) });
+    const setup = await createTestEngine(databases, {
+      pipeline: linearPipeline({ dev: [lock] }),
+    });
     const other = await besides(setup, { dev: [lock] });
     const replica = { ...setup, engine: await setup.replica() };
     const [ours, theirs] = await Promise.all([
       promote(setup, setup.id, '1.0.0'),
       promote(replica, other, '2.0.0'),
     ]);
-    await setup.runDue();
+    await setup.settle();
     const phases = [
       await phaseOf(setup, ours.id),
       await phaseOf(setup, theirs.id),

@@ -133,18 +133,17 @@ describeSqlite('a deployment of a forge', databases => {
   });
 
   it('waits as long as the forge asks, and is given up after a week', async () => {
-    const { forge, start, deploy, report, pass, notes } = await reporting(
-      databases,
-    );
+    const { forge, start, deploy, report, advanceSeconds, notes } =
+      await reporting(databases);
     forge.before = throwing(new ForgeBusyError('Later.', 3_600_000));
     await start(1);
     await report();
     await deploy(1);
-    pass(3_000);
+    advanceSeconds(3_000);
     expect(await report()).toBe(false);
     const rounds = [];
     for (let week = 0; week < 3; week++) {
-      pass(7 * 86_400);
+      advanceSeconds(7 * 86_400);
       rounds.push(await report());
     }
     expect(rounds).toEqual([true, true, false]);

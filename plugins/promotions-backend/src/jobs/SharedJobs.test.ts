@@ -16,10 +16,12 @@ type Moment = 'reserved' | 'done';
 const LOOK_MS = 1000;
 
 describeEachDatabase('a job that one of several replicas runs', databases => {
-  const stops: Array<() => void> = [];
-  afterEach(() => stops.splice(0).forEach(stop => stop()));
+  const cleanups: Array<() => void> = [];
 
   async function setUp(frequency: HumanDuration) {
+    const stops: Array<() => void> = [];
+    const stopAll = () => stops.splice(0).forEach(stop => stop());
+    cleanups.push(stopAll);
     const { database } = await databases.create();
     const store = await DatabaseStore.create({ database });
     const knex = await database.getClient();
@@ -87,56 +89,67 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
       });
       return Object.assign(replica, { watch: () => jobs.watch() });
     }
-    return start;
+    return { start, stopAll };
   }
 
-  it('is started again when its process is gone, long before its timeout', async () => {
-    const start = await setUp({ hours: 1 });
-    const first = await start({ runsOn: true });
-    await until(async () => first.runs > 0);
-    const other = await start();
-    await other.watch();
-    await sleep(3 * LOOK_MS);
-    expect(other.warn).not.toHaveBeenCalled();
+  // Concurrent, because Backstage's scheduler polls only every five seconds.
+  describe('on the real scheduler', () => {
+    afterAll(() => cleanups.forEach(cleanup => cleanup()));
 
-    first.isGone = true;
+    it.concurrent(
+      'is started again when its process is gone, long before its timeout',
+      async () => {
+        const { start } = await setUp({ hours: 1 });
+        const first = await start({ runsOn: true });
+        await until(async () => first.runs > 0);
+        const other = await start();
+        await other.watch();
+        await sleep(3 * LOOK_MS);
+        expect(other.warn).not.toHaveBeenCalled();
 
-    expect(await until(async () => other.runs > 0)).toBe(true);
-  });
+        first.isGone = true;
 
-  it('is started again when its process stopped before it gave the job back', async () => {
-    const start = await setUp({ hours: 1 });
-    const first = await start({ runsOn: true, goesAt: 'done' });
-    await until(async () => first.runs > 0);
-    stops.splice(0).forEach(stop => stop());
-    const other = await start();
-    await other.watch();
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
 
-    expect(await until(async () => other.runs > 0)).toBe(true);
-  });
+    it.concurrent(
+      'is started again when its process stopped before it gave the job back',
+      async () => {
+        const { start, stopAll } = await setUp({ hours: 1 });
+        const first = await start({ runsOn: true, goesAt: 'done' });
+        await until(async () => first.runs > 0);
+        stopAll();
+        const other = await start();
+        await other.watch();
 
-  it.each<Moment>(['reserved', 'done'])(
-    'has its next run when its process was killed as soon as it was %s',
-    async goesAt => {
-      const start = await setUp({ seconds: 1 });
-      const first = await start({ goesAt });
-      await until(async () => first.isGone);
-      const other = await start();
-      await other.watch();
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
 
-      expect(await until(async () => other.runs > 0)).toBe(true);
-    },
-  );
+    it.concurrent.each<Moment>(['reserved', 'done'])(
+      'has its next run when its process was killed as soon as it was %s',
+      async goesAt => {
+        const { start } = await setUp({ seconds: 1 });
+        const first = await start({ goesAt });
+        await until(async () => first.isGone);
+        const other = await start();
+        await other.watch();
 
-  it('is left alone between two runs', async () => {
-    const start = await setUp({ hours: 1 });
-    const only = await start();
-    await only.watch();
-    await until(async () => only.runs > 0);
-    await sleep(3 * LOOK_MS);
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
 
-    expect(only.runs).toBe(1);
-    expect(only.warn).not.toHaveBeenCalled();
+    it.concurrent('is left alone between two runs', async () => {
+      const { start } = await setUp({ hours: 1 });
+      const only = await start();
+      await only.watch();
+      await until(async () => only.runs > 0);
+      await sleep(3 * LOOK_MS);
+
+      expect(only.runs).toBe(1);
+      expect(only.warn).not.toHaveBeenCalled();
+    });
   });
 });
 

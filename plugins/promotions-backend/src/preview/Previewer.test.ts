@@ -9,7 +9,12 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { ADA, EngineWorld, outboundTo } from '@promotions/testkit/engine';
+import {
+  ADA,
+  outboundTo,
+  startStage,
+  TestEngine,
+} from '@promotions/testkit/engine';
 import { createRegistry } from '../engine/registry';
 import { builtInSteps } from '../steps';
 import { Previewer } from './Previewer';
@@ -46,8 +51,8 @@ const hangRunner = createStepRunner({
 });
 
 describeSqlite('a preview', databases => {
-  let world: EngineWorld;
-  afterEach(() => world.stop());
+  let setup: TestEngine;
+  afterEach(() => setup.stop());
 
   const previewOf = async (
     promotion: StageDocument['promotion'],
@@ -55,16 +60,15 @@ describeSqlite('a preview', databases => {
     others: string[] = [],
     longestMs?: number,
   ) => {
-    world = await EngineWorld.create(databases, {
-      workDirBase: directory.resolve('work'),
+    setup = await startStage(databases, {
       origins: ['app', ...others],
       stage: { ...more, promotion },
     });
     const registry = createRegistry();
     registry.addStepRunner(...builtInSteps, openRunner, hangRunner);
     const previewer = new Previewer({
-      access: world.access,
-      store: world.store,
+      access: setup.access,
+      store: setup.store,
       registry,
       outboundFor: () => outboundTo(),
       secretsFor: async () => ({
@@ -78,8 +82,8 @@ describeSqlite('a preview', databases => {
       longestMs,
     });
     for (const origin of ['app', ...others]) {
-      await world.engine.createFreight(
-        world.id,
+      await setup.engine.createFreight(
+        setup.id,
         {
           origin,
           alias: origin,
@@ -89,7 +93,7 @@ describeSqlite('a preview', databases => {
       );
     }
     const answer = await previewer.preview(
-      world.id,
+      setup.id,
       { stage: 'dev', freight: 'app', with: others },
       ADA,
     );

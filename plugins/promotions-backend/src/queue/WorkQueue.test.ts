@@ -1,5 +1,7 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { A_WHILE, QueueBench, sleep, until } from './__testUtils__/queueBench';
+import { until } from '@promotions/testkit/engine';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { A_WHILE, QueueBench } from './__testUtils__/queueBench';
 
 const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });
 const promotion = (id: string) => ({ kind: 'promotion' as const, id });
@@ -103,7 +105,9 @@ describeEachDatabase('the work queue', databases => {
 
   it('tells work that runs that something happened to it', async () => {
     const queue = await bench.started();
-    bench.look = async () => until(() => bench.woken.length > 0);
+    bench.look = async () => {
+      await until(() => bench.woken.length > 0);
+    };
     await bench.enqueue(queue, promotion('p'));
     await until(() => bench.runs.length >= 1);
     await bench.enqueue(queue, promotion('p'));

@@ -6,13 +6,12 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { rulesOf } from '@promotions/testkit/engine';
+import { createTestEngine, until } from '@promotions/testkit/engine';
 import {
   describeEachDatabase,
   TestDatabase,
 } from '@promotions/testkit/databases';
-import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { Gathering } from './Gathering';
 import { SharedLooks } from './SharedLooks';
 import { Watcher } from './Watcher';
@@ -47,14 +46,12 @@ async function setUp(first: TestDatabase) {
     stages: [{ ...stage('dev'), conditions: [WATCH] }],
   });
   const logger = mockServices.logger.mock();
-  const replica = async (number: number, { database }: TestDatabase) => {
-    const store = await DatabaseStore.create({ database });
-    const access = {
-      store,
+  const replica = async (number: number, database: TestDatabase) => {
+    // Both replicas store the same document, which gives one pipeline.
+    const { id, store, access } = await createTestEngine(database, {
+      pipeline: document,
       now: () => new Date(),
-      ...rulesOf(),
-      written: () => {},
-    };
+    });
     const source: ConditionSource = {
       uses: 'answer',
       description: 'Says that all is well.',
@@ -80,29 +77,23 @@ async function setUp(first: TestDatabase) {
       discoveryIntervalMs: 60_000,
       concurrency: 4,
     });
-    return { store, watcher };
+    return { id, store, watcher };
   };
   const one = await replica(1, first);
   const other = await replica(
     2,
     first.client === 'pg' ? await first.replica() : first,
   );
-  const { id } = await one.store.savePipelineDocument(
-    goodDocument({ pipeline: document }),
-    new Date(),
-  );
   return {
-    id,
+    id: one.id,
     asked,
     looked,
     document,
     store: one.store,
     watchers: [one.watcher, other.watcher],
     until: async (holds: () => boolean) => {
-      while (!holds()) {
-        await sleep(5);
-      }
-      // Who else would do the same would have done it by then.
+      await until(holds);
+      // Time for the other replica to send a duplicate request.
       await sleep(300);
     },
   };

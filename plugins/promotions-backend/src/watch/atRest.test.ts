@@ -1,6 +1,10 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { outboundTo, rulesOf } from '@promotions/testkit/engine';
+import {
+  createTestEngine,
+  outboundTo,
+  until,
+} from '@promotions/testkit/engine';
+import timers from 'node:timers/promises';
 import {
   describeEachDatabase,
   TestDatabases,
@@ -8,7 +12,6 @@ import {
 import { TestServer } from '@promotions/testkit/net';
 import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import { httpConditionSource } from '../sources/http/http';
-import { DatabaseStore } from '../store/DatabaseStore';
 import { queriesOf } from '../store/__testUtils__/queries';
 import { SharedLooks } from './SharedLooks';
 import { Watcher } from './Watcher';
@@ -28,8 +31,10 @@ afterEach(() => {
 });
 
 async function setUp(databases: TestDatabases) {
-  const { database, knex } = await databases.create();
-  const store = await DatabaseStore.create({ database });
+  const { store, access, knex } = await createTestEngine(databases, {
+    pipeline: null,
+    now: () => new Date(),
+  });
   const document = pipeline({
     stages: [
       {
@@ -46,16 +51,12 @@ async function setUp(databases: TestDatabases) {
     ],
   });
   const shared = {
-    access: {
-      store,
-      now: () => new Date(),
-      ...rulesOf(),
-      written: () => {},
-    },
+    access,
     logger: mockServices.logger.mock(),
     outboundFor: () => outboundTo(server.host),
   };
-  // How much is taken together depends on how long answers take: here, no time.
+  const realSleep = timers.setTimeout;
+  // The batch size depends on how long probes take, so make them take no time.
   jest.useFakeTimers({
     doNotFake: [
       'Date',
@@ -67,6 +68,8 @@ async function setUp(databases: TestDatabases) {
       'clearInterval',
     ],
   });
+  // A write that loses a race sleeps before its retry.
+  Object.assign(timers, { setTimeout: realSleep });
   const looks = jest.spyOn(SharedLooks.prototype, 'look');
   const watcher = new Watcher({
     probes: { ...shared, source: () => httpConditionSource },
@@ -84,9 +87,7 @@ async function setUp(databases: TestDatabases) {
     watcher.watch(id, document, []);
   }
   const settled = async (count: number) => {
-    while (server.asked.length < count) {
-      await sleep(20);
-    }
+    await until(() => server.asked.length >= count);
     // What comes of the last answers is written.
     await Promise.all(looks.mock.results.map(({ value }) => value));
   };

@@ -7,12 +7,12 @@ import {
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   ADA,
-  asking,
-  EngineFixture,
-  line,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
   outboundTo,
   RITA,
-  setUp,
+  TestEngine,
 } from '@promotions/testkit/engine';
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import { Answer, TestServer } from '@promotions/testkit/net';
@@ -54,7 +54,7 @@ const check = (options: Partial<CheckGate> = {}): CheckGate => ({
   ...options,
 });
 
-interface Checked extends EngineFixture {
+interface Checked extends TestEngine {
   /** Questions that passes have put down and nobody has asked yet. */
   asks: CheckAsk[];
   /** Asks all of them, as the watcher does. */
@@ -66,7 +66,9 @@ async function checked(
   databases: TestDatabases,
   gates: Gate[] = [check()],
 ): Promise<Checked> {
-  const setup = await setUp(databases, { pipeline: line({ dev: gates }) });
+  const setup = await createTestEngine(databases, {
+    pipeline: linearPipeline({ dev: gates }),
+  });
   const asks: CheckAsk[] = [];
   setup.access.written = (_id, planned) => asks.push(...planned.asks);
   const context = {
@@ -84,7 +86,7 @@ async function checked(
       for (const ask of asks.splice(0)) {
         await askCheck(context, setup.id, ask);
       }
-      await setup.runDue();
+      await setup.settle();
     },
   };
 }
@@ -144,12 +146,12 @@ describeSqlite('a check gate', databases => {
     expect(await decisionOf(setup, freight)).toMatchObject({
       status: 'Unmet',
     });
-    setup.pass(59);
-    await setup.runDue();
+    setup.advanceSeconds(59);
+    await setup.settle();
     expect(setup.asks).toEqual([]);
-    setup.pass(1);
+    setup.advanceSeconds(1);
     answer = () => calendar(true);
-    await setup.runDue();
+    await setup.settle();
     expect(setup.asks).toHaveLength(1);
     await setup.askAll();
     expect(await decisionOf(setup, freight)).toMatchObject({ status: 'Met' });
@@ -165,7 +167,7 @@ describeSqlite('a check gate', databases => {
   });
 
   it('is not asked before the people have spoken', async () => {
-    const setup = await checked(databases, [asking('release'), check()]);
+    const setup = await checked(databases, [approvalGate('release'), check()]);
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     expect(setup.asks).toEqual([]);
@@ -174,7 +176,7 @@ describeSqlite('a check gate', databases => {
       { stage: 'dev', freight, gate: 'release', decision: 'approve' },
       RITA,
     );
-    await setup.runDue();
+    await setup.settle();
     expect(setup.asks).toHaveLength(1);
   });
 
@@ -225,8 +227,8 @@ describeSqlite('a check gate', databases => {
         message: expect.stringMatching(error),
       });
       expect(setup.asks).toEqual([]);
-      setup.pass(5);
-      await setup.runDue();
+      setup.advanceSeconds(5);
+      await setup.settle();
       expect(setup.asks).toHaveLength(1);
     },
   );
@@ -235,11 +237,11 @@ describeSqlite('a check gate', databases => {
     const setup = await checked(databases);
     const freight = await setup.freight('1.0.0');
     setup.asks.length = 0;
-    setup.pass(39);
-    await setup.runDue();
+    setup.advanceSeconds(39);
+    await setup.settle();
     expect(setup.asks).toEqual([]);
-    setup.pass(1);
-    await setup.runDue();
+    setup.advanceSeconds(1);
+    await setup.settle();
     await setup.askAll();
     expect(await decisionOf(setup, freight)).toMatchObject({ status: 'Met' });
   });
@@ -256,7 +258,7 @@ describeSqlite('a check gate', databases => {
   it('is not asked when it comes too late to be answered before others ask', async () => {
     const setup = await checked(databases);
     await setup.freight('1.0.0');
-    setup.pass(31);
+    setup.advanceSeconds(31);
     await setup.askAll();
     expect(server.asked).toEqual([]);
   });
@@ -267,7 +269,7 @@ describeSqlite('a check gate', databases => {
     const { store, id, clock } = setup;
     const { entityRef } = (await store.getPipeline(id))!;
     const document = (await store.getPipelineDocument(id))!;
-    const changed = line({ dev: [check({ expect: 'false' })] });
+    const changed = linearPipeline({ dev: [check({ expect: 'false' })] });
     let saved: Promise<unknown> | undefined;
     answer = () => {
       saved = store.savePipelineDocument(

@@ -6,16 +6,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { z } from 'zod';
-import { rulesOf } from '@promotions/testkit/engine';
+import { createTestEngine } from '@promotions/testkit/engine';
 import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
-import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { readOriginNotes } from '../engine/board';
-import { PipelineAccess, readSnapshot } from '../engine/changePipeline';
+import { readSnapshot } from '../engine/changePipeline';
 import { createFreight } from '../engine/commands/createFreight';
-import { DatabaseStore } from '../store/DatabaseStore';
 import { discoverOnce, DiscoveryContext } from './subscriptions';
 
 const REPOSITORY = 'https://git.example.com/app';
@@ -39,11 +38,11 @@ const chart = (version: string, createdAt?: string): Artifact => ({
 });
 
 async function setUp(databases: TestDatabases, subscriptions = ['images']) {
-  const { database } = await databases.create();
-  const store = await DatabaseStore.create({ database });
-  const clock = { now: new Date('2026-11-21T12:00:00.000Z') };
-  const { id } = await store.savePipelineDocument(
-    goodDocument({
+  const { id, store, access, advanceSeconds } = await createTestEngine(
+    databases,
+    {
+      startTime: '2026-11-21T12:00:00.000Z',
+      automatic: ['dev'],
       pipeline: pipeline({
         origins: [
           {
@@ -57,15 +56,8 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
         ],
         stages: [stage('dev')],
       }),
-    }),
-    clock.now,
+    },
   );
-  const access: PipelineAccess = {
-    store,
-    now: () => new Date(clock.now),
-    ...rulesOf({ automatic: ['dev'] }),
-    written: () => {},
-  };
   const found: Record<string, Discovery | Error> = {};
   const list: FreightSource = {
     uses: 'list',
@@ -98,7 +90,7 @@ async function setUp(databases: TestDatabases, subscriptions = ['images']) {
     store,
     /** One minute later, with what is found then. */
     look: async (next: Record<string, Discovery | Error>) => {
-      clock.now = new Date(clock.now.getTime() + 60_000);
+      advanceSeconds(60);
       Object.assign(found, next);
       const snapshot = await readSnapshot(access, id);
       await discoverOnce(context, snapshot, snapshot.pipeline.origins[0]);

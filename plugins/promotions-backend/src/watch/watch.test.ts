@@ -10,7 +10,7 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { rulesOf } from '@promotions/testkit/engine';
+import { createTestEngine } from '@promotions/testkit/engine';
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import {
   freight as aFreight,
@@ -19,12 +19,7 @@ import {
   stage,
   write,
 } from '@promotions/testkit/fixtures';
-import {
-  changePipeline,
-  PipelineAccess,
-  readSnapshot,
-} from '../engine/changePipeline';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { changePipeline, readSnapshot } from '../engine/changePipeline';
 import { askerOf } from './askSource';
 import { nextProbeIn, probeOnce } from './probes';
 import { discoverOnce } from './subscriptions';
@@ -49,9 +44,6 @@ const nothing: Outbound = {
 };
 
 async function setUp(databases: TestDatabases) {
-  const { database } = await databases.create();
-  const store = await DatabaseStore.create({ database });
-  const clock = { now: new Date('2026-11-21T12:00:00.000Z') };
   const document = pipeline({
     origins: [
       {
@@ -65,16 +57,10 @@ async function setUp(databases: TestDatabases) {
     ],
     stages: [{ ...stage('dev'), conditions: [WATCH] }],
   });
-  const { id } = await store.savePipelineDocument(
-    goodDocument({ pipeline: document }),
-    clock.now,
-  );
-  const access: PipelineAccess = {
-    store,
-    now: () => new Date(clock.now),
-    ...rulesOf(),
-    written: () => {},
-  };
+  const { id, store, access, clock } = await createTestEngine(databases, {
+    pipeline: document,
+    startTime: '2026-11-21T12:00:00.000Z',
+  });
   let answer: () => Promise<ConditionReport> = async () => ({ status: 'True' });
   const source: ConditionSource = {
     uses: 'answer',

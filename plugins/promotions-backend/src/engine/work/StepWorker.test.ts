@@ -1,7 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import {
   Promotion,
-  StepDefinition,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -14,93 +13,49 @@ import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
-import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
-import { rulesOf } from '@promotions/testkit/engine';
-import { DatabaseStore } from '../../store/DatabaseStore';
-import { runnerOf, stageWith } from './__testUtils__/work';
-import { PipelineAccess } from '../changePipeline';
-import { Actor } from '../callers';
-import { createEngine } from '../createEngine';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
 import {
-  RunningWorker,
-  RunningWorkerOptions,
-  wakes,
+  ADA,
+  createTestEngine,
+  TestWorkerOptions,
+  until,
 } from '@promotions/testkit/engine';
+import { runnerOf, stageWith } from './__testUtils__/work';
 import { StepWorkerOptions } from './StepWorker';
-import { createRegistry } from '../registry';
 
-const ADA: Actor = { ref: 'user:default/ada', kind: 'person' };
 const STAGES = ['one', 'two', 'three', 'four', 'five'];
 /** Short enough to wait for; long enough to be kept on a busy machine. */
 const SHORT_LEASE_MS = 3_000;
 
 const directory = createMockDirectory();
 
-/** A real store and engine, with stages that all take freight directly. */
-async function setUp(
-  databases: TestDatabases,
-  runners: StepRunner[],
-  steps: Array<Partial<StepDefinition>> = runners.map(({ uses }) => ({ uses })),
-) {
-  directory.clear();
-  const { database } = await databases.create();
-  const workers: RunningWorker[] = [];
-  const store = await DatabaseStore.create({
-    database,
-    enqueue: wakes(() => workers),
-  });
-  const now = () => new Date();
-  const { promotion } = stageWith(steps.map(s => ({ uses: 'x', ...s })));
-  const { id } = await store.savePipelineDocument(
-    goodDocument({
+/** An engine without workers, whose stages all take freight directly. */
+async function setUp(databases: TestDatabases, runners: StepRunner[]) {
+  const { promotion } = stageWith(runners.map(({ uses }) => ({ uses })));
+  const { id, store, engine, startWorker, snapshot, stop, ...setup } =
+    await createTestEngine(databases, {
       pipeline: pipeline({
         stages: STAGES.map(name => ({ ...stage(name), promotion })),
       }),
-    }),
-    now(),
-  );
-  const access: PipelineAccess = {
-    store,
-    now,
-    ...rulesOf(),
-    written: () => {},
-  };
-  const engine = createEngine(access, {
-    stageTouched: () => {},
-    refreshDocument: async () => {},
-  });
-  const registry = createRegistry();
-  registry.addStepRunner(...runners);
-  const { freight } = await engine.createFreight(
-    id,
-    { artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }] },
-    ADA,
-  );
+      now: () => new Date(),
+    });
+  const freight = await setup.freight('1.0.0');
   return {
     store,
     engine,
-    worker: (options: Partial<RunningWorkerOptions> = {}) => {
-      const worker = new RunningWorker({
-        queued: store,
-        engine,
-        registry,
-        workDirBase: directory.resolve('work'),
-        ...options,
-      });
-      workers.push(worker);
-      return worker;
-    },
+    worker: (options?: TestWorkerOptions) =>
+      startWorker({ runners, ...options }),
     promote: async (name = 'one'): Promise<Promotion> => {
       const { promotion: created } = await engine.createPromotion(
         id,
-        { stage: name, freight: freight.id },
+        { stage: name, freight },
         ADA,
       );
       expect(created?.phase).toBe('Running');
       return created!;
     },
-    current: async () => (await store.readSnapshot(id))?.current ?? [],
-    stop: () => Promise.all(workers.map(worker => worker.stop())),
+    current: async () => (await snapshot()).current,
+    stop,
   };
 }
 
@@ -114,17 +69,6 @@ async function ended(
     const found = await store.getPromotion(id);
     return found?.promotion.finishedAt ? found : undefined;
   });
-}
-
-async function until<T>(look: () => Promise<T | undefined>): Promise<T> {
-  for (let i = 0; i < 1000; i++) {
-    const result = await look();
-    if (result !== undefined) {
-      return result;
-    }
-    await sleep(10);
-  }
-  throw new Error('It did not happen.');
 }
 
 /** A step that goes on until it is told to stop; later attempts succeed. */
@@ -176,39 +120,6 @@ describeEachDatabase('a worker', databases => {
     const promotion = await setup.promote();
     setup.worker();
     expect((await ended(setup, promotion)).promotion.phase).toBe('Succeeded');
-  });
-
-  it('looks again when a step wants it, and holds nothing meanwhile', async () => {
-    const asked: number[] = [];
-    setup = await setUp(databases, [
-      runnerOf('ask', ({ attempt }) => {
-        asked.push(Date.now());
-        return attempt === 1
-          ? { status: 'Running', retryAfterMs: 1_000 }
-          : { status: 'Succeeded' };
-      }),
-    ]);
-    // Not by looking often.
-    setup.worker({ scanIntervalMs: 60_000 });
-    await ended(setup, await setup.promote());
-    expect(asked[1] - asked[0]).toBeGreaterThanOrEqual(1_000);
-    expect(asked[1] - asked[0]).toBeLessThan(30_000);
-  });
-
-  it('keeps its lease while a step takes longer than that', async () => {
-    let attempts = 0;
-    setup = await setUp(databases, [
-      runnerOf('long', async () => {
-        attempts += 1;
-        await sleep(SHORT_LEASE_MS + 500);
-        return { status: 'Succeeded' };
-      }),
-    ]);
-    setup.worker({ leaseMs: SHORT_LEASE_MS });
-    setup.worker({ leaseMs: SHORT_LEASE_MS });
-    const { promotion } = await ended(setup, await setup.promote());
-    expect(promotion.phase).toBe('Succeeded');
-    expect(attempts).toBe(1);
   });
 
   it('is one of several that share the work', async () => {
@@ -370,40 +281,6 @@ describeEachDatabase('a worker', databases => {
     ).rejects.toThrow('lease');
   });
 
-  it('stops before anything else happens when the store does not answer', async () => {
-    const events: string[] = [];
-    setup = await setUp(databases, [
-      runnerOf('slow', async ({ signal, attempt }) => {
-        events.push(`start ${attempt}`);
-        if (attempt === 1) {
-          await sleep(60_000, undefined, { signal }).catch(() =>
-            events.push('told to stop'),
-          );
-        }
-        return { status: 'Succeeded' };
-      }),
-      runnerOf('next', ({ attempt }) => {
-        events.push(`next ${attempt}`);
-        return { status: 'Succeeded' };
-      }),
-    ]);
-    const { store } = setup;
-    const cutOff: StepWorkerOptions['store'] = Object.create(store, {
-      extendLease: { value: () => new Promise(() => {}) },
-    });
-    // Once only: who is woken in between asks the store before it goes on.
-    setup.worker({
-      store: cutOff,
-      leaseMs: SHORT_LEASE_MS,
-      scanIntervalMs: 60_000,
-    });
-    const promotion = await setup.promote();
-    await until(async () => events.includes('told to stop') || undefined);
-    setup.worker();
-    expect((await ended(setup, promotion)).promotion.phase).toBe('Succeeded');
-    expect(events).toEqual(['start 1', 'told to stop', 'start 2', 'next 1']);
-  });
-
   it('writes steps that change nothing all at once', async () => {
     const pure = (uses: string) =>
       runnerOf(uses, () => ({ status: 'Succeeded' }), { pure: true });
@@ -420,83 +297,185 @@ describeEachDatabase('a worker', databases => {
     expect(saveSteps).toHaveBeenCalledTimes(1);
   });
 
-  it('tries again when the store has failed', async () => {
-    setup = await setUp(databases, [succeed]);
-    let failures = 2;
-    const { store } = setup;
-    setup.worker({
-      leaseMs: 600,
-      store: Object.create(store, {
-        saveSteps: {
-          value: async (...args: Parameters<typeof store.saveSteps>) => {
-            failures -= 1;
-            if (failures >= 0) {
-              throw new Error('The database is away.');
-            }
-            return store.saveSteps(...args);
-          },
-        },
-      }),
-    });
-    expect((await ended(setup, await setup.promote())).promotion.phase).toBe(
-      'Succeeded',
-    );
-  });
-
-  it('does nothing twice because the store was away when it was done', async () => {
-    let done = 0;
-    setup = await setUp(databases, [
-      runnerOf('act', () => {
-        done += 1;
-        return {
-          status: 'Succeeded',
-          conditions: [{ type: 'Asked', status: 'True' }],
-        };
-      }),
-    ]);
-    const { store, engine } = setup;
-    const awayOnce = () => {
-      let away = true;
-      return () => {
-        if (away) {
-          away = false;
-          throw new Error('The database is away.');
-        }
-      };
-    };
-    const [whenSaved, whenReported] = [awayOnce(), awayOnce()];
-    setup.worker({
-      store: Object.create(store, {
-        saveSteps: {
-          value: async (...args: Parameters<typeof store.saveSteps>) => {
-            const [, , steps] = args;
-            if (steps.some(({ state }) => state === 'Succeeded')) {
-              whenSaved();
-            }
-            return store.saveSteps(...args);
-          },
-        },
-      }),
-      engine: Object.create(engine, {
-        reportFromStep: {
-          value: async (...args: Parameters<typeof engine.reportFromStep>) => {
-            whenReported();
-            return engine.reportFromStep(...args);
-          },
-        },
-      }),
-    });
-    const { promotion, steps } = await ended(setup, await setup.promote());
-    expect(promotion.phase).toBe('Succeeded');
-    expect([done, steps[0].attempts]).toEqual([1, 1]);
-  });
-
   it('removes what promotions have left behind that ended elsewhere', async () => {
     setup = await setUp(databases, [succeed]);
     directory.setContent({ 'work/01JH8QZ000000000000000000A/file': '' });
-    setup.worker();
+    setup.worker({ workDirBase: directory.resolve('work') });
     const left = () => readdirSync(directory.resolve('work'));
-    await until(async () => (left().length === 0 ? true : undefined));
+    await until(() => left().length === 0);
     expect(left()).toEqual([]);
+  });
+});
+
+describeEachDatabase('a worker', databases => {
+  // Concurrent, because each test waits for a lease or a retry.
+  describe('in real time', () => {
+    const setups: Setup[] = [];
+    afterAll(() => Promise.all(setups.map(setup => setup.stop())));
+
+    async function start(runners: StepRunner[]) {
+      const setup = await setUp(databases, runners);
+      setups.push(setup);
+      return setup;
+    }
+
+    it.concurrent(
+      'looks again when a step wants it, and holds nothing meanwhile',
+      async () => {
+        const asked: number[] = [];
+        const setup = await start([
+          runnerOf('ask', ({ attempt }) => {
+            asked.push(Date.now());
+            return attempt === 1
+              ? { status: 'Running', retryAfterMs: 1_000 }
+              : { status: 'Succeeded' };
+          }),
+        ]);
+        // Not by looking often.
+        setup.worker({ scanIntervalMs: 60_000 });
+        await ended(setup, await setup.promote());
+        expect(asked[1] - asked[0]).toBeGreaterThanOrEqual(1_000);
+        expect(asked[1] - asked[0]).toBeLessThan(30_000);
+      },
+    );
+
+    it.concurrent(
+      'keeps its lease while a step takes longer than that',
+      async () => {
+        let attempts = 0;
+        const setup = await start([
+          runnerOf('long', async () => {
+            attempts += 1;
+            await sleep(SHORT_LEASE_MS + 500);
+            return { status: 'Succeeded' };
+          }),
+        ]);
+        setup.worker({ leaseMs: SHORT_LEASE_MS });
+        setup.worker({ leaseMs: SHORT_LEASE_MS });
+        const { promotion } = await ended(setup, await setup.promote());
+        expect(promotion.phase).toBe('Succeeded');
+        expect(attempts).toBe(1);
+      },
+    );
+
+    it.concurrent(
+      'stops before anything else happens when the store does not answer',
+      async () => {
+        const events: string[] = [];
+        const setup = await start([
+          runnerOf('slow', async ({ signal, attempt }) => {
+            events.push(`start ${attempt}`);
+            if (attempt === 1) {
+              await sleep(60_000, undefined, { signal }).catch(() =>
+                events.push('told to stop'),
+              );
+            }
+            return { status: 'Succeeded' };
+          }),
+          runnerOf('next', ({ attempt }) => {
+            events.push(`next ${attempt}`);
+            return { status: 'Succeeded' };
+          }),
+        ]);
+        const { store } = setup;
+        const cutOff: StepWorkerOptions['store'] = Object.create(store, {
+          extendLease: { value: () => new Promise(() => {}) },
+        });
+        // Once only: who is woken in between asks the store before it goes on.
+        setup.worker({
+          store: cutOff,
+          leaseMs: SHORT_LEASE_MS,
+          scanIntervalMs: 60_000,
+        });
+        const promotion = await setup.promote();
+        await until(() => events.includes('told to stop'));
+        setup.worker();
+        expect((await ended(setup, promotion)).promotion.phase).toBe(
+          'Succeeded',
+        );
+        expect(events).toEqual([
+          'start 1',
+          'told to stop',
+          'start 2',
+          'next 1',
+        ]);
+      },
+    );
+
+    it.concurrent('tries again when the store has failed', async () => {
+      const setup = await start([succeed]);
+      let failures = 2;
+      const { store } = setup;
+      setup.worker({
+        leaseMs: 600,
+        store: Object.create(store, {
+          saveSteps: {
+            value: async (...args: Parameters<typeof store.saveSteps>) => {
+              failures -= 1;
+              if (failures >= 0) {
+                throw new Error('The database is away.');
+              }
+              return store.saveSteps(...args);
+            },
+          },
+        }),
+      });
+      expect((await ended(setup, await setup.promote())).promotion.phase).toBe(
+        'Succeeded',
+      );
+    });
+
+    it.concurrent(
+      'does nothing twice because the store was away when it was done',
+      async () => {
+        let done = 0;
+        const setup = await start([
+          runnerOf('act', () => {
+            done += 1;
+            return {
+              status: 'Succeeded',
+              conditions: [{ type: 'Asked', status: 'True' }],
+            };
+          }),
+        ]);
+        const { store, engine } = setup;
+        const awayOnce = () => {
+          let away = true;
+          return () => {
+            if (away) {
+              away = false;
+              throw new Error('The database is away.');
+            }
+          };
+        };
+        const [whenSaved, whenReported] = [awayOnce(), awayOnce()];
+        setup.worker({
+          store: Object.create(store, {
+            saveSteps: {
+              value: async (...args: Parameters<typeof store.saveSteps>) => {
+                const [, , steps] = args;
+                if (steps.some(({ state }) => state === 'Succeeded')) {
+                  whenSaved();
+                }
+                return store.saveSteps(...args);
+              },
+            },
+          }),
+          engine: Object.create(engine, {
+            reportFromStep: {
+              value: async (
+                ...args: Parameters<typeof engine.reportFromStep>
+              ) => {
+                whenReported();
+                return engine.reportFromStep(...args);
+              },
+            },
+          }),
+        });
+        const { promotion, steps } = await ended(setup, await setup.promote());
+        expect(promotion.phase).toBe('Succeeded');
+        expect([done, steps[0].attempts]).toEqual([1, 1]);
+      },
+    );
   });
 });

@@ -2,7 +2,11 @@ import { FreightRequest } from '@promotions/backstage-plugin-promotions-common';
 import { moveFreight } from '@promotions/backstage-plugin-promotions-common/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { ADA, line, setUp } from '@promotions/testkit/engine';
+import {
+  ADA,
+  createTestEngine,
+  linearPipeline,
+} from '@promotions/testkit/engine';
 import { changePipeline, readSnapshot } from '../changePipeline';
 import { readFacts } from './facts';
 import { workOf } from './work';
@@ -20,17 +24,17 @@ const direct = (origin: string): FreightRequest => ({
 
 describeSqlite('what steps are told of other origins', databases => {
   it('stays as it was when the promotion started, also for who takes it over', async () => {
-    const pipeline = line();
+    const pipeline = linearPipeline();
     pipeline.origins = ['app', 'config'].map(name => ({
       name,
       subscriptions: [],
       creation: 'Automatic',
     }));
     pipeline.stages[0].freight = [direct('app'), direct('config')];
-    const setup = await setUp(databases, { pipeline });
-    const { access, engine, store, id, pass, finish, clock } = setup;
+    const setup = await createTestEngine(databases, { pipeline });
+    const { access, engine, store, id, advanceSeconds, finish, clock } = setup;
     const make = async (origin: string, version: string) => {
-      pass(1);
+      advanceSeconds(1);
       const { freight } = await engine.createFreight(
         id,
         { origin, artifacts: [{ kind: 'generic', name: origin, version }] },
@@ -45,7 +49,7 @@ describeSqlite('what steps are told of other origins', databases => {
     };
     const seenBy = async (promotionId: string) => {
       const ref = { kind: 'promotion' as const, id: promotionId };
-      pass(60);
+      advanceSeconds(60);
       const lease = await store.claimWork(ref, 'worker', clock.now, 20_000);
       const { freight } = await readFacts(store, workOf(lease!));
       return freight.map(({ artifacts: [artifact] }) => artifact);
@@ -72,7 +76,7 @@ describeSqlite('what steps are told of other origins', databases => {
     expect(await seenBy(running)).toEqual(seen);
 
     // The next one is of a document that does not ask for it any more.
-    pass(60);
+    advanceSeconds(60);
     await finish('dev');
     pipeline.stages[0].freight = [direct('app')];
     await store.savePipelineDocument(goodDocument({ pipeline }), clock.now);

@@ -1,20 +1,19 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { EngineWorld } from '@promotions/testkit/engine';
+import {
+  StageOptions,
+  startStage,
+  TestEngine,
+} from '@promotions/testkit/engine';
 import { WorkRef } from '../../store/Store';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
   jest.restoreAllMocks();
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
-
-type EngineWorldStage = Parameters<typeof EngineWorld.create>[1]['stage'];
 
 const STEPS = [
   { uses: 'set-metadata', with: { set: { scan: 'late' } } },
@@ -26,15 +25,13 @@ const STEPS = [
 describeEachDatabase(
   'what a step writes to its pipeline after its worker was overtaken',
   databases => {
-    /** A world whose worker stands still right before it writes for the step. */
-    async function stopped(stage: EngineWorldStage) {
-      directory.clear();
-      const here = await EngineWorld.create(databases, {
+    /** A stage whose worker pauses just before it writes for the step. */
+    async function stopped(stage: StageOptions['stage']) {
+      const here = await startStage(databases, {
         stage,
-        workDirBase: directory.resolve('work'),
         topics: ['late'],
       });
-      world = here;
+      setup = here;
       const applyChanges = here.store.applyChanges.bind(here.store);
       let arrive = () => {};
       const arrived = new Promise<void>(resolve => {
@@ -75,7 +72,7 @@ describeEachDatabase(
       };
     }
 
-    async function takeOver({ knex, store }: EngineWorld, work: WorkRef) {
+    async function takeOver({ knex, store }: TestEngine, work: WorkRef) {
       let taken: unknown;
       // Its worker may extend its lease in between.
       while (!taken) {
@@ -86,7 +83,7 @@ describeEachDatabase(
       }
     }
 
-    async function expectNothingWritten(here: EngineWorld, freight: string) {
+    async function expectNothingWritten(here: TestEngine, freight: string) {
       const stored = await here.store.getFreight(here.id, freight);
       expect(stored?.metadata).toEqual({});
       expect(stored?.alias).not.toBe('late');
@@ -95,7 +92,7 @@ describeEachDatabase(
         'step.notified',
         'step.published',
       ]) {
-        expect(await here.timeline(kind)).toEqual([]);
+        expect(await here.timelineEntries(kind)).toEqual([]);
       }
     }
 

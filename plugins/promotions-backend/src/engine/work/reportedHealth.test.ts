@@ -1,22 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ADA, until } from '@promotions/testkit/engine';
+import { ADA, TestEngine, until } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { WatchedPipelines } from '../../watch/WatchedPipelines';
-import { LiveStage, liveStage } from './__testUtils__/liveStage';
-import { otherSystem } from './__testUtils__/otherSystem';
+import { startWatchedStage } from './__testUtils__/watchedStage';
+import { statusServer } from './__testUtils__/statusServer';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);
 
-let setup: LiveStage;
+let setup: TestEngine;
 afterEach(() => setup.stop());
-const outside = otherSystem();
+const remote = statusServer();
 
 describeEachDatabase('what steps report about their stage', databases => {
   const checked = (path: string) => ({
     type: 'Healthy',
     uses: 'http',
-    with: { url: `${outside.server.url}${path}` },
+    with: { url: `${remote.server.url}${path}` },
     every: 1_000,
   });
 
@@ -32,9 +32,9 @@ describeEachDatabase('what steps report about their stage', databases => {
         healthChecks: version === '2.0.0' ? [] : [checked(`/${version}`)],
       };
     });
-    setup = await liveStage(
+    setup = await startWatchedStage(
       databases,
-      outside.server,
+      remote.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [deploy],
     );
@@ -57,7 +57,7 @@ describeEachDatabase('what steps report about their stage', databases => {
       source: 'promotion:deploy',
       freight: promotion.freight[0],
     });
-    outside.answers = { '/1.0.0': 503 };
+    remote.statuses = { '/1.0.0': 503 };
     await until(
       async () => (await setup.condition('Healthy'))?.status === 'False',
     );
@@ -73,9 +73,9 @@ describeEachDatabase('what steps report about their stage', databases => {
     );
     // What was under way ends; then nobody asks any more.
     await until(async () => {
-      const before = outside.server.asked.length;
+      const before = remote.server.asked.length;
       await sleep(1_500);
-      return outside.server.asked.length === before;
+      return remote.server.asked.length === before;
     });
   });
 
@@ -84,9 +84,9 @@ describeEachDatabase('what steps report about their stage', databases => {
       status: 'Succeeded',
       healthChecks: [checked('/healthz')],
     }));
-    setup = await liveStage(
+    setup = await startWatchedStage(
       databases,
-      outside.server,
+      remote.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [deploy],
     );
@@ -112,9 +112,9 @@ describeEachDatabase('what steps report about their stage', databases => {
 
   it('takes the place of what was watched when the same freight is promoted again', async () => {
     let path = '/first';
-    setup = await liveStage(
+    setup = await startWatchedStage(
       databases,
-      outside.server,
+      remote.server,
       { promotion: { steps: [{ uses: 'deploy' }] } },
       [
         runnerOf('deploy', () => ({
@@ -135,17 +135,17 @@ describeEachDatabase('what steps report about their stage', databases => {
       const [current] = (await setup.snapshot()).current;
       return (
         current.promotionId === first.id &&
-        current.healthChecks?.[0].config.url === `${outside.server.url}/second`
+        current.healthChecks?.[0].config.url === `${remote.server.url}/second`
       );
     });
     await until(async () =>
-      outside.server.asked.some(asked => asked.path === '/second'),
+      remote.server.asked.some(asked => asked.path === '/second'),
     );
     expect((await setup.snapshot()).current).toHaveLength(1);
   });
 
   it('is taken in only from who holds the work, and only about what there is', async () => {
-    setup = await liveStage(databases, outside.server, {
+    setup = await startWatchedStage(databases, remote.server, {
       promotion: { steps: [] },
     });
     const { freight } = await setup.engine.createFreight(

@@ -5,7 +5,6 @@ import { ScmIntegrations } from '@backstage/integration';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   describeEachDatabase,
   TestDatabase,
@@ -13,17 +12,11 @@ import {
 } from '@promotions/testkit/databases';
 import { TestServer } from '@promotions/testkit/net';
 import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
-import { rulesOf } from '@promotions/testkit/engine';
+import { createTestEngine, TestEngine } from '@promotions/testkit/engine';
 import { readConfig } from '../../config';
 import { createOutbounds } from '../../outbound';
-import { httpRunner } from '../../steps/http/http';
-import { DatabaseStore } from '../../store/DatabaseStore';
 import { tables } from '../../store/__testUtils__/migrations';
 import { runnerOf, stageWith, StepSpec } from './__testUtils__/work';
-import { Actor } from '../callers';
-import { createEngine } from '../createEngine';
-import { RunningWorker, wakes } from '@promotions/testkit/engine';
-import { createRegistry } from '../registry';
 
 const SECRET = 's3cr+t/"wörd"';
 const FORMS = [
@@ -34,12 +27,11 @@ const FORMS = [
   Buffer.from(SECRET).toString('base64'),
   's3cr',
 ];
-const ADA: Actor = { ref: 'user:default/ada', kind: 'person' };
 const OWNER = 'team-a';
 
 const directory = createMockDirectory();
 let server: TestServer;
-let worker: RunningWorker | undefined;
+let setup: TestEngine | undefined;
 
 beforeAll(async () => {
   // It tells in every way what it was told.
@@ -62,10 +54,9 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 beforeEach(() => {
-  directory.clear();
   server.asked.length = 0;
 });
-afterEach(() => worker?.stop());
+afterEach(() => setup?.stop());
 
 /** A step that answers with all that it is told by the server. */
 const http = (more: Partial<StepSpec> = {}, path = '/'): StepSpec => ({
@@ -88,26 +79,24 @@ async function promote(
   options: { runners?: StepRunner[]; attempt?(save: Save): StepRunner } = {},
 ) {
   const db = await databases.create();
-  const store = await DatabaseStore.create({
-    database: db.database,
-    enqueue: wakes(() => (worker ? [worker] : [])),
-  });
-  const now = () => new Date();
-  const save = (owner: string) =>
-    store.savePipelineDocument(
-      goodDocument({
-        entity: {
-          kind: 'Component',
-          metadata: { name: 'podinfo' },
-          spec: { owner },
-        },
-        pipeline: pipeline({
-          stages: [{ ...stage('dev'), promotion: stageWith(steps).promotion }],
-        }),
+  const documentOf = (owner: string) =>
+    goodDocument({
+      entity: {
+        kind: 'Component',
+        metadata: { name: 'podinfo' },
+        spec: { owner },
+      },
+      pipeline: pipeline({
+        stages: [{ ...stage('dev'), promotion: stageWith(steps).promotion }],
       }),
-      now(),
-    );
-  const { id } = await save(OWNER);
+    });
+  setup = await createTestEngine(db, {
+    document: documentOf(OWNER),
+    now: () => new Date(),
+  });
+  const { store } = setup;
+  const save = (owner: string) =>
+    store.savePipelineDocument(documentOf(owner), new Date());
   const logged: unknown[] = [];
   const outbounds = createOutbounds({
     config: readConfig(
@@ -130,53 +119,21 @@ async function promote(
     ),
     integrations: ScmIntegrations.fromConfig(new ConfigReader({})),
   });
-  const engine = createEngine(
-    {
-      store,
-      now,
-      ...rulesOf(),
-      written: () => {},
-    },
-    {
-      stageTouched: () => {},
-      refreshDocument: async () => {},
-    },
-  );
-  const registry = createRegistry();
-  registry.addStepRunner(
-    httpRunner,
-    ...(options.runners ?? []),
-    ...(options.attempt ? [options.attempt(save)] : []),
-  );
-  worker = new RunningWorker({
-    queued: store,
-    engine,
-    registry,
+  setup.startWorker({
+    runners: [
+      ...(options.runners ?? []),
+      ...(options.attempt ? [options.attempt(save)] : []),
+    ],
     outboundFor: outbounds.outboundFor,
     reachFor: outbounds.reachFor,
     secretsFor: outbounds.secretsFor,
     logger: noting(logged),
     workDirBase: directory.resolve('work'),
-    leaseMs: 20_000,
     concurrency: 1,
   });
-  const { freight } = await engine.createFreight(
-    id,
-    { artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }] },
-    ADA,
-  );
-  const { promotion } = await engine.createPromotion(
-    id,
-    { stage: 'dev', freight: freight.id },
-    ADA,
-  );
-  for (;;) {
-    const found = await store.getPromotion(promotion!.id);
-    if (found?.promotion.finishedAt) {
-      return { ...found, logged, stored: await everything(db) };
-    }
-    await sleep(10);
-  }
+  const { id } = await setup.waitForEnd(await setup.promote('1.0.0'));
+  const found = (await store.getPromotion(id))!;
+  return { ...found, logged, stored: await everything(db) };
 }
 
 type Save = (owner: string) => Promise<unknown>;

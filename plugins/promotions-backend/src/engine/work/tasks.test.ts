@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ADA, until } from '@promotions/testkit/engine';
+import { ADA, TestEngine, until } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { LiveStage, liveStage } from './__testUtils__/liveStage';
-import { otherSystem } from './__testUtils__/otherSystem';
+import { startWatchedStage } from './__testUtils__/watchedStage';
+import { statusServer } from './__testUtils__/statusServer';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);
 
-let setup: LiveStage;
+let setup: TestEngine;
 afterEach(() => setup.stop());
-const outside = otherSystem();
+const remote = statusServer();
 
 const post = (path: string) => ({
   uses: 'http',
-  with: { url: `${outside.server.url}${path}`, method: 'POST', expect: 200 },
+  with: { url: `${remote.server.url}${path}`, method: 'POST', expect: 200 },
 });
 
 describeEachDatabase('tasks that call another system', databases => {
@@ -25,7 +25,7 @@ describeEachDatabase('tasks that call another system', databases => {
     });
 
   it('verify the freight that was promoted, and what comes after is run', async () => {
-    setup = await liveStage(databases, outside.server, {
+    setup = await startWatchedStage(databases, remote.server, {
       promotion: { steps: [post('/promote')] },
       verification: { tasks: [{ id: 'smoke', ...post('/verify') }] },
       promotionTasks: [{ id: 'tell', ...post('/tell') }],
@@ -39,7 +39,7 @@ describeEachDatabase('tasks that call another system', databases => {
     });
     const { freight, tasks } = await setup.snapshot();
     expect(freight[0].status.verifiedIn).toHaveProperty('dev');
-    expect(outside.server.asked.map(({ path }) => path)).toEqual([
+    expect(remote.server.asked.map(({ path }) => path)).toEqual([
       '/promote',
       '/verify',
       '/tell',
@@ -51,7 +51,7 @@ describeEachDatabase('tasks that call another system', databases => {
       task: { state: 'Succeeded', promotionId: promotion.id },
       steps: [{ state: 'Succeeded', attempts: 1, output: { status: 200 } }],
     });
-    const keys = outside.server.asked.map(
+    const keys = remote.server.asked.map(
       ({ headers }) => headers['idempotency-key'],
     );
     expect(keys[1]).toBe(`${smoke.id}/${stored!.steps[0].id}`);
@@ -59,8 +59,8 @@ describeEachDatabase('tasks that call another system', databases => {
   });
 
   it('fail the run when it says no, and freight is not verified', async () => {
-    outside.answers = { '/verify': 500 };
-    setup = await liveStage(databases, outside.server, {
+    remote.statuses = { '/verify': 500 };
+    setup = await startWatchedStage(databases, remote.server, {
       promotion: { steps: [post('/promote')] },
       verification: { tasks: [{ id: 'smoke', ...post('/verify') }] },
       promotionTasks: [{ id: 'tell', ...post('/tell') }],
@@ -79,14 +79,14 @@ describeEachDatabase('tasks that call another system', databases => {
         'answered 500 (Internal Server Error) instead of',
       ),
     });
-    expect(outside.server.asked.map(({ path }) => path)).not.toContain('/tell');
+    expect(remote.server.asked.map(({ path }) => path)).not.toContain('/tell');
   });
 
   it('are told to stop when their run is aborted', async () => {
     let told = '';
-    setup = await liveStage(
+    setup = await startWatchedStage(
       databases,
-      outside.server,
+      remote.server,
       {
         promotion: { steps: [post('/promote')] },
         verification: { tasks: [{ id: 'slow', uses: 'slow' }] },
@@ -119,9 +119,9 @@ describeEachDatabase('tasks that call another system', databases => {
   ])(
     'clean up when their run is aborted while a step %s',
     async (_does, ms) => {
-      setup = await liveStage(
+      setup = await startWatchedStage(
         databases,
-        outside.server,
+        remote.server,
         {
           promotion: { steps: [post('/promote')] },
           verification: { tasks: [{ uses: 'open' }] },
@@ -135,7 +135,7 @@ describeEachDatabase('tasks that call another system', databases => {
             },
             {
               async withdraw({ outbound, promotion }) {
-                await outbound.fetch(`${outside.server.url}/${promotion?.id}`, {
+                await outbound.fetch(`${remote.server.url}/${promotion?.id}`, {
                   method: 'DELETE',
                 });
               },
@@ -152,16 +152,16 @@ describeEachDatabase('tasks that call another system', databases => {
       await setup.engine.abortRun(task.runId, ADA);
       expect(
         await until(async () =>
-          outside.server.asked.find(({ method }) => method === 'DELETE'),
+          remote.server.asked.find(({ method }) => method === 'DELETE'),
         ),
       ).toMatchObject({ path: `/${id}` });
     },
   );
 
   it('write what they do where it is read', async () => {
-    setup = await liveStage(
+    setup = await startWatchedStage(
       databases,
-      outside.server,
+      remote.server,
       {
         promotion: { steps: [post('/promote')] },
         verification: { tasks: [{ id: 'chat', uses: 'chat' }] },

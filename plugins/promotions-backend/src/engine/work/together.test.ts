@@ -1,16 +1,14 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { ADA, EngineWorld, until } from '@promotions/testkit/engine';
+import { ADA, startStage, TestEngine, until } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
 const COMMIT = 'c0ffee'.padEnd(40, '1');
 
-let world: EngineWorld;
-afterEach(() => world.stop());
+let setup: TestEngine;
+afterEach(() => setup.stop());
 
 describeEachDatabase('the steps of a set', databases => {
   it.each([false, true])(
@@ -38,7 +36,7 @@ describeEachDatabase('the steps of a set', databases => {
         },
       ];
       const origins = ['app', 'chart', 'config', 'infra'];
-      world = await EngineWorld.create(databases, {
+      setup = await startStage(databases, {
         origins,
         stage: {
           targets: [{ name: 'eu' }],
@@ -48,11 +46,10 @@ describeEachDatabase('the steps of a set', databases => {
           verification: { tasks: steps },
         },
         runners: [push],
-        workDirBase: directory.path,
       });
       for (const [n, origin] of origins.entries()) {
-        await world.engine.createFreight(
-          world.id,
+        await setup.engine.createFreight(
+          setup.id,
           {
             origin,
             alias: origin,
@@ -63,25 +60,25 @@ describeEachDatabase('the steps of a set', databases => {
           ADA,
         );
       }
-      const { promotion } = await world.engine.createPromotion(
-        world.id,
+      const { promotion } = await setup.engine.createPromotion(
+        setup.id,
         { stage: 'dev', freight: 'app', with: origins.slice(1) },
         ADA,
       );
-      await world.ended(promotion!);
+      await setup.waitForEnd(promotion!);
       if (!unchanged) {
-        await world.report('eu', COMMIT, 'Succeeded');
+        await setup.reportDeployment('eu', COMMIT, 'Succeeded');
       }
       await until(
         async () =>
-          (await world.details(promotion!)).run?.state === 'Succeeded',
+          (await setup.details(promotion!)).run?.state === 'Succeeded',
       );
       expect(
-        await world.store.getFreight(world.id, promotion!.freight[0]),
+        await setup.store.getFreight(setup.id, promotion!.freight[0]),
       ).toMatchObject({ origin: 'app', alias: 'spring' });
       expect(seen).toEqual(['1.0.0 2.0.0', '1.0.0 2.0.0']);
-      expect(await world.timeline('stage.verified')).toHaveLength(4);
-      const live = await world.knex('deployments').whereNotNull('live_at');
+      expect(await setup.timelineEntries('stage.verified')).toHaveLength(4);
+      const live = await setup.knex('deployments').whereNotNull('live_at');
       expect(live).toHaveLength(4);
       expect(live.filter(row => row.part_of === null)).toMatchObject([
         { origin: 'app', promotion_id: promotion!.id },

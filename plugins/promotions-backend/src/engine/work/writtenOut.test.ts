@@ -1,16 +1,13 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { EngineWorld } from '@promotions/testkit/engine';
+import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { runnerOf } from './__testUtils__/work';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
 
 const BUNDLES = {
@@ -60,7 +57,6 @@ const stepsOf = (more: object = {}, broken: string = 'false') => [
 
 describeEachDatabase('bundles that are run for each target', databases => {
   async function setUp(steps: ReturnType<typeof stepsOf>) {
-    directory.clear();
     const deployed: string[] = [];
     const deploy = runnerOf('deploy', ({ config, target }) => {
       if (config.broken) {
@@ -69,17 +65,16 @@ describeEachDatabase('bundles that are run for each target', databases => {
       deployed.push(`${config.place} in ${target?.name} by ${config.token}`);
       return { status: 'Succeeded', output: { place: config.place } };
     });
-    world = await EngineWorld.create(databases, {
+    setup = await startStage(databases, {
       stage: {
         targets: [{ name: 'eu' }, { name: 'us' }],
         promotion: { forEachTarget: true, steps },
       },
       bundles: BUNDLES,
       runners: [deploy],
-      workDirBase: directory.resolve('work'),
     });
-    const promotion = await world.promote('1.0.0');
-    return { deployed, here: world, ended: await world.ended(promotion) };
+    const promotion = await setup.promote('1.0.0');
+    return { deployed, here: setup, ended: await setup.waitForEnd(promotion) };
   }
 
   it('are handed their parameters, and kept step by step, with what each belongs to', async () => {

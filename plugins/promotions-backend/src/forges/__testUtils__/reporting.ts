@@ -7,7 +7,7 @@ import {
   ForgeDeployments,
 } from '@promotions/backstage-plugin-promotions-node';
 import { TestDatabases } from '@promotions/testkit/databases';
-import { ADA, setUp } from '@promotions/testkit/engine';
+import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { readConfig } from '../../config';
 import { createOutbounds } from '../../outbound';
 import { ReportStore } from '../../store/forges/ReportStore';
@@ -52,7 +52,7 @@ export async function reporting(
   databases: TestDatabases,
   grant: JsonObject = {},
 ) {
-  const setup = await setUp(databases);
+  const setup = await createTestEngine(databases);
   const { engine, id, access, store } = setup;
   const forge = new Forge();
   const grants = [
@@ -77,7 +77,7 @@ export async function reporting(
   });
   access.forges = reporter;
   const start = async (version: number) => {
-    setup.pass(1);
+    setup.advanceSeconds(1);
     const commit = String(version).repeat(40);
     const { freight } = await engine.createFreight(
       id,
@@ -121,6 +121,6 @@ export async function reporting(
         });
       }),
     notes: async () =>
-      (await setup.timeline()).filter(kind => kind.startsWith('forge.')),
+      (await setup.timelineKinds()).filter(kind => kind.startsWith('forge.')),
   };
 }

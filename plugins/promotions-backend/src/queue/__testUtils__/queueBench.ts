@@ -1,12 +1,12 @@
-/* Queues for tests, over work whose truth lies in a table; development only. */
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { TestDatabase } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import { WakeRef } from '../../store/Store';
 import { createQueue } from '../createQueue';
 import { DueWork, WorkHandlers, WorkQueue } from '../WorkQueue';
 
-/** One look at something. */
+/** One call of a handler. */
 export interface Run {
   replica: number;
   kind: WakeRef['kind'];
@@ -14,31 +14,21 @@ export interface Run {
   at: number;
 }
 
-/** What a handler of the bench does. */
+/** The body of the bench's handlers. */
 export type Look = (
   ref: WakeRef & { replica: number },
 ) => Promise<string | undefined | void>;
 
-/** Long enough for anything that is under way to come to its end. */
+/** How long to wait before asserting that nothing else happens. */
 export const A_WHILE = 300;
 
-export const sleep = (ms: number) =>
-  new Promise<void>(resolve => setTimeout(resolve, ms));
-
-/** Until it holds; the test's own time limit is the only one. */
-export async function until(holds: () => boolean | Promise<boolean>) {
-  while (!(await holds())) {
-    await sleep(5);
-  }
-}
-
-/** Any number of replicas on one database, and the work that they share. */
+/** Queue replicas on one database, with a table of due work. */
 export class QueueBench {
   readonly runs: Run[] = [];
   readonly woken: string[] = [];
   readonly queues: WorkQueue[] = [];
   readonly logger = mockServices.logger.mock();
-  /** What a look does; then what it looked at is not due any more. */
+  /** Runs for each item of work, which is then no longer due. */
   look: Look = async () => undefined;
   readonly #running = new Map<string, number>();
   /** How often something ran twice at once. */
@@ -63,7 +53,7 @@ export class QueueBench {
       listen?: boolean;
       scanIntervalMs?: number;
     } = {},
-  ): Promise<{ queue: WorkQueue; start(concurrency?: number): void }> {
+  ): Promise<{ queue: WorkQueue; start(concurrency?: number): Promise<void> }> {
     const { database: given, ...rest } = options;
     const database =
       given ??
@@ -82,25 +72,29 @@ export class QueueBench {
     const replica = this.queues.push(queue) - 1;
     return {
       queue,
-      start: (concurrency = 2) =>
+      start: async (concurrency = 2) => {
+        let scans = 0;
         queue.start({
-          due: dueOf(database.knex),
+          due: dueOf(database.knex, () => scans++),
           handlers: this.#handlers(replica, database.knex, concurrency),
-        }),
+        });
+        // On PostgreSQL, the queue scans a second time once it is listening.
+        const listens = database.client === 'pg' && options.listen !== false;
+        await until(() => scans >= (listens ? 2 : 1));
+      },
     };
   }
 
-  /** One replica that works, and has looked around. */
+  /** A running replica that has finished its first scan. */
   async started(
     options?: Parameters<QueueBench['replica']>[0] & { concurrency?: number },
   ): Promise<WorkQueue> {
     const { queue, start } = await this.replica(options);
-    start(options?.concurrency);
-    await sleep(A_WHILE);
+    await start(options?.concurrency);
     return queue;
   }
 
-  /** Writes that it is due at that instant. */
+  /** Stores the work as due at that time. */
   async due(
     { kind, id }: WakeRef,
     at: number = Date.now(),
@@ -122,7 +116,7 @@ export class QueueBench {
     });
   }
 
-  /** Looks wait before it, those at that kind alone, until it is opened. */
+  /** Blocks the handlers, or those of one kind, until the gate is opened. */
   gate(kind?: WakeRef['kind']): { open(): void } {
     let open = () => {};
     const opened = new Promise<void>(resolve => {
@@ -174,7 +168,7 @@ export class QueueBench {
   }
 }
 
-function dueOf(knex: Knex): DueWork {
+function dueOf(knex: Knex, onScanned: () => void): DueWork {
   return {
     due: async (now, limit) =>
       knex('due_things')
@@ -187,6 +181,7 @@ function dueOf(knex: Knex): DueWork {
         .where('at', '>', now.getTime())
         .orderBy('at')
         .first('at');
+      onScanned();
       return row && new Date(Number(row.at)).toISOString();
     },
   };

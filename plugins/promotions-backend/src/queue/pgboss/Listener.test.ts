@@ -1,4 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { until } from '@promotions/testkit/engine';
 import { ListenConnection, Listener } from './Listener';
 
 /** A connection that nobody answers on. */
@@ -10,12 +11,6 @@ class Silent implements ListenConnection {
     this.ended = true;
   }
 }
-
-const until = async (holds: () => boolean) => {
-  while (!holds()) {
-    await new Promise(resolve => setTimeout(resolve, 5));
-  }
-};
 
 describe('hearing of what other replicas do', () => {
   const logger = mockServices.logger.mock();

@@ -1,5 +1,7 @@
 import { describePostgres, TestDatabase } from '@promotions/testkit/databases';
-import { A_WHILE, QueueBench, sleep, until } from '../__testUtils__/queueBench';
+import { until } from '@promotions/testkit/engine';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { A_WHILE, QueueBench } from '../__testUtils__/queueBench';
 import { createQueue } from '../createQueue';
 import { QUEUES } from './boss';
 
@@ -171,7 +173,9 @@ describePostgres('the queue of several replicas', databases => {
   it('tells the replica that runs work what another one did to it', async () => {
     const { queue: another } = await bench.replica();
     await bench.started();
-    bench.look = async () => until(() => bench.woken.length > 0);
+    bench.look = async () => {
+      await until(() => bench.woken.length > 0);
+    };
     await bench.enqueue(another, promotion('p'));
     await until(() => bench.runs.length >= 1);
     await bench.enqueue(another, promotion('p'));

@@ -1,8 +1,14 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { ADA, EngineWorld, RITA, UMA, until } from '@promotions/testkit/engine';
-import { Outside } from '../../effects/__testUtils__/Outside';
+import {
+  ADA,
+  RITA,
+  startStage,
+  TestEngine,
+  UMA,
+  until,
+} from '@promotions/testkit/engine';
+import { OutboxRecorder } from '../../effects/__testUtils__/OutboxRecorder';
 import { readSnapshot } from '../../engine/changePipeline';
 import { tellByStep } from '../../engine/commands/stepEffects';
 import { toDecide } from '../../fleet/bulk/proposals';
@@ -10,14 +16,12 @@ import { notifyRunner } from './notify';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
-let outside: Outside | undefined;
+let setup: TestEngine | undefined;
+let recorder: OutboxRecorder | undefined;
 afterEach(async () => {
-  await outside?.stop();
-  await world?.stop();
-  world = undefined;
+  await recorder?.stop();
+  await setup?.stop();
+  setup = undefined;
 });
 
 describeEachDatabase('what steps tell', databases => {
@@ -25,8 +29,7 @@ describeEachDatabase('what steps tell', databases => {
     steps: Array<{ uses: string; with: Record<string, unknown> }>,
     gates: StageDocument['gates'] = [],
   ) {
-    directory.clear();
-    const here = await EngineWorld.create(databases, {
+    const here = await startStage(databases, {
       stage: {
         gates,
         promotion: {
@@ -37,12 +40,11 @@ describeEachDatabase('what steps tell', databases => {
         owners: ['group:default/team'],
         members: { 'group:default/team': [RITA.ref] },
       },
-      workDirBase: directory.resolve('work'),
       topics: ['deployments.podinfo'],
     });
-    world = here;
-    const told = new Outside(here.access);
-    outside = told;
+    setup = here;
+    const told = new OutboxRecorder(here.access);
+    recorder = told;
     return {
       here,
       messages: () => told.of('pipeline-message'),
@@ -63,7 +65,7 @@ describeEachDatabase('what steps tell', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    const { freightDetails } = await here.ended(promotion);
+    const { freightDetails } = await here.waitForEnd(promotion);
     await until(async () => messages().length > 0);
     const [message] = messages();
     expect(message).toMatchObject({
@@ -95,7 +97,7 @@ describeEachDatabase('what steps tell', databases => {
       },
       { kind: 'step.notified', message: 'Again.', data: {} },
     );
-    expect(await here.timeline('step.notified')).toHaveLength(1);
+    expect(await here.timelineEntries('step.notified')).toHaveLength(1);
   });
 
   it('reaches those whom the approval gates of the stage name, and nobody twice', async () => {
@@ -129,7 +131,9 @@ describeEachDatabase('what steps tell', databases => {
         who,
       );
     }
-    expect(await here.ended(promotion!)).toMatchObject({ phase: 'Succeeded' });
+    expect(await here.waitForEnd(promotion!)).toMatchObject({
+      phase: 'Succeeded',
+    });
     await until(async () => messages().length > 0);
     expect(messages().map(({ recipients }) => recipients)).toEqual([
       {
@@ -146,17 +150,16 @@ describeEachDatabase('what steps tell', databases => {
   it('names every member of a set: to approvers, in a step and in a task', async () => {
     const origins = ['app', 'chart'];
     const notify = { uses: 'notify', with: { message: 'Look.' } };
-    const here = await EngineWorld.create(databases, {
+    const here = await startStage(databases, {
       origins,
       stage: {
         promotion: { steps: [{ uses: 'wait-for-approval' }, notify] },
         verification: { tasks: [notify] },
       },
-      workDirBase: directory.resolve('work'),
     });
-    world = here;
-    const told = new Outside(here.access);
-    outside = told;
+    setup = here;
+    const told = new OutboxRecorder(here.access);
+    recorder = told;
     for (const origin of origins) {
       await here.engine.createFreight(
         here.id,
@@ -222,9 +225,11 @@ describeEachDatabase('what steps tell', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    expect(await here.ended(promotion)).toMatchObject({ phase: 'Succeeded' });
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
     await until(async () => events().length > 0);
-    const [entry] = await here.timeline('step.published');
+    const [entry] = await here.timelineEntries('step.published');
     expect(events()).toEqual([
       {
         topic: 'deployments.podinfo',
@@ -249,11 +254,11 @@ describeEachDatabase('what steps tell', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    expect(await here.ended(promotion)).toMatchObject({
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Errored',
       steps: [{ message: 'catalog.dev is not granted.', attempts: 1 }],
     });
-    expect(await here.timeline('step.published')).toEqual([]);
+    expect(await here.timelineEntries('step.published')).toEqual([]);
   });
 });
 

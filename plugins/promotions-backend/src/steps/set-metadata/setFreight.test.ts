@@ -1,31 +1,26 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { EngineWorld } from '@promotions/testkit/engine';
+import { startStage, TestEngine } from '@promotions/testkit/engine';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
 
 describeEachDatabase('steps that change freight', databases => {
   async function setUp(
     steps: Array<{ uses: string; with: Record<string, unknown> }>,
   ) {
-    directory.clear();
-    world = await EngineWorld.create(databases, {
+    setup = await startStage(databases, {
       stage: {
         promotion: {
           steps: steps.map((step, index) => ({ id: `s${index}`, ...step })),
         },
       },
-      workDirBase: directory.resolve('work'),
     });
-    return world;
+    return setup;
   }
 
   it('set metadata beside what is there, and later steps see it', async () => {
@@ -39,10 +34,12 @@ describeEachDatabase('steps that change freight', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    expect(await here.ended(promotion)).toMatchObject({ phase: 'Succeeded' });
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
     const freight = await here.store.getFreight(here.id, promotion.freight[0]);
     expect(freight?.metadata).toEqual({ risk: 3, twice: 6 });
-    expect(await here.timeline('freight.updated')).toMatchObject([
+    expect(await here.timelineEntries('freight.updated')).toMatchObject([
       { promotionId: promotion.id, data: { step: `${promotion.id}/s0` } },
       { promotionId: promotion.id },
     ]);
@@ -52,10 +49,10 @@ describeEachDatabase('steps that change freight', databases => {
     const set = { uses: 'set-metadata', with: { set: { risk: 3 } } };
     const here = await setUp([set, set]);
     const promotion = await here.promote('1.0.0');
-    expect(await here.ended(promotion)).toMatchObject({
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       steps: [{ output: { changed: true } }, { output: { changed: false } }],
     });
-    expect(await here.timeline('freight.updated')).toHaveLength(1);
+    expect(await here.timelineEntries('freight.updated')).toHaveLength(1);
   });
 
   it('keep no secret in metadata', async () => {
@@ -66,7 +63,7 @@ describeEachDatabase('steps that change freight', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    await here.ended(promotion);
+    await here.waitForEnd(promotion);
     const freight = await here.store.getFreight(here.id, promotion.freight[0]);
     expect(freight?.metadata).toEqual({ token: '***' });
   });
@@ -76,7 +73,7 @@ describeEachDatabase('steps that change freight', databases => {
       { uses: 'set-metadata', with: { set: { much: 'x'.repeat(20_000) } } },
     ]);
     const promotion = await here.promote('1.0.0');
-    expect(await here.ended(promotion)).toMatchObject({
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Errored',
       steps: [{ message: expect.stringContaining('more than 16 KiB') }],
     });
@@ -88,11 +85,11 @@ describeEachDatabase('steps that change freight', databases => {
       { uses: 'compose-output', with: { alias: '${{ freight.alias }}' } },
     ]);
     const first = await here.promote('1.0.0');
-    expect(await here.ended(first)).toMatchObject({
+    expect(await here.waitForEnd(first)).toMatchObject({
       steps: [{}, { output: { alias: 'spring-release' } }],
     });
     const second = await here.promote('2.0.0');
-    expect(await here.ended(second)).toMatchObject({
+    expect(await here.waitForEnd(second)).toMatchObject({
       phase: 'Failed',
       steps: [
         {

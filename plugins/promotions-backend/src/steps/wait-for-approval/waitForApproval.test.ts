@@ -1,17 +1,21 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { ADA, EngineWorld, RITA, UMA, until } from '@promotions/testkit/engine';
+import {
+  ADA,
+  RITA,
+  startStage,
+  TestEngine,
+  UMA,
+  until,
+} from '@promotions/testkit/engine';
 import { waitForApprovalRunner } from './waitForApproval';
-
-const directory = createMockDirectory();
 
 jest.setTimeout(60_000);
 
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
 
 const asking = (config: Record<string, unknown> = {}) => ({
@@ -22,16 +26,14 @@ const asking = (config: Record<string, unknown> = {}) => ({
 
 describeEachDatabase('wait-for-approval', databases => {
   async function setUp(stage: Omit<StageDocument, 'name'>) {
-    directory.clear();
-    world = await EngineWorld.create(databases, {
+    setup = await startStage(databases, {
       stage,
-      workDirBase: directory.resolve('work'),
       people: {
         owners: ['group:default/team'],
         members: { 'group:default/team': [RITA.ref, ADA.ref] },
       },
     });
-    return world;
+    return setup;
   }
 
   const promoting = (config?: Record<string, unknown>) =>
@@ -49,7 +51,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
 
   const say = (
-    { engine, id }: EngineWorld,
+    { engine, id }: TestEngine,
     freight: string,
     who = RITA,
     decision: 'approve' | 'reject' = 'approve',
@@ -63,7 +65,7 @@ describeEachDatabase('wait-for-approval', databases => {
 
   /** Once the pipeline has been looked at. */
   const inbox = (
-    { engine, id, store }: EngineWorld,
+    { engine, id, store }: TestEngine,
     who = RITA,
     gate = 'step:ask',
   ) =>
@@ -106,7 +108,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
     const decision = await say(here, promotion.freight[0]);
     expect(decision).toMatchObject({ verdict: 'Eligible' });
-    const ended = await here.ended(promotion);
+    const ended = await here.waitForEnd(promotion);
     expect(ended).toMatchObject({
       phase: 'Succeeded',
       steps: [
@@ -116,7 +118,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
     expect(ended).not.toHaveProperty('asks');
     expect(await here.engine.inboxOf(here.id, ['dev'], RITA)).toEqual([]);
-    expect(await here.timeline('gate.approved')).toMatchObject([
+    expect(await here.timelineEntries('gate.approved')).toMatchObject([
       {
         actor: RITA.ref,
         message: expect.stringMatching(/at the step ask\. Looked at it\.$/),
@@ -168,7 +170,7 @@ describeEachDatabase('wait-for-approval', databases => {
     await inbox(here);
     await say(here, promotion.freight[0], UMA);
     await say(here, promotion.freight[0], RITA, 'reject');
-    expect(await here.ended(promotion)).toMatchObject({
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [
         {
@@ -186,7 +188,7 @@ describeEachDatabase('wait-for-approval', databases => {
     const [freight] = promotion.freight;
     await inbox(here);
     await say(here, freight, RITA);
-    await here.saying(promotion, /rita has approved it/);
+    await here.waitForMessage(promotion, /rita has approved it/);
     const decision = await here.engine.withdrawApproval(
       here.id,
       { stage: 'dev', freight, gate: 'step:ask' },
@@ -194,9 +196,11 @@ describeEachDatabase('wait-for-approval', databases => {
     );
     expect(decision.requirements).toMatchObject([{ approval: { missing: 2 } }]);
     await say(here, freight, UMA);
-    await here.saying(promotion, /^uma has approved it/);
+    await here.waitForMessage(promotion, /^uma has approved it/);
     await say(here, freight, RITA);
-    expect(await here.ended(promotion)).toMatchObject({ phase: 'Succeeded' });
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
   });
 
   it('asks anew each time, whatever was said of the same freight before', async () => {
@@ -204,21 +208,21 @@ describeEachDatabase('wait-for-approval', databases => {
     const first = await here.promote('1.0.0');
     await inbox(here);
     await say(here, first.freight[0]);
-    await here.ended(first);
+    await here.waitForEnd(first);
     const other = await here.promote('2.0.0');
     await inbox(here);
     await say(here, other.freight[0]);
-    await here.ended(other);
+    await here.waitForEnd(other);
 
     const again = await here.promote('1.0.0');
     expect(again.id).not.toBe(first.id);
-    await here.saying(again, /Waits for the approval of 1 person/);
+    await here.waitForMessage(again, /Waits for the approval of 1 person/);
     expect(await here.details(again)).toMatchObject({
       phase: 'Running',
       asks: [{ requirements: [{ approval: { approvals: [] } }] }],
     });
     await say(here, again.freight[0]);
-    expect(await here.ended(again)).toMatchObject({ phase: 'Succeeded' });
+    expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
   });
 
   it('asks for a task under an id of its own', async () => {
@@ -227,7 +231,7 @@ describeEachDatabase('wait-for-approval', databases => {
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
     const promotion = await here.promote('1.0.0');
-    const ended = await here.ended(promotion);
+    const ended = await here.waitForEnd(promotion);
     const gate = await until(async () => {
       const { items } = await here.store.listWaits({
         kind: 'approval',
@@ -254,7 +258,9 @@ describeEachDatabase('wait-for-approval', databases => {
     const promotion = await here.promote('1.0.0');
     await inbox(here);
     await here.engine.abortPromotion(promotion.id, ADA);
-    expect(await here.ended(promotion)).toMatchObject({ phase: 'Aborted' });
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Aborted',
+    });
     const { items } = await here.store.listWaits({
       kind: 'approval',
       limit: 9,

@@ -1,41 +1,36 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { EngineWorld } from '@promotions/testkit/engine';
+import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { waitForConditionRunner } from './waitForCondition';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
 
 describeEachDatabase('wait-for-condition', databases => {
   async function waitingFor(config: Record<string, unknown>) {
-    directory.clear();
-    world = await EngineWorld.create(databases, {
+    setup = await startStage(databases, {
       stage: {
         targets: [{ name: 'eu' }, { name: 'us' }],
         promotion: {
           steps: [{ uses: 'wait-for-condition', id: 'wait', with: config }],
         },
       },
-      workDirBase: directory.resolve('work'),
     });
-    return world;
+    return setup;
   }
 
   it('goes on as soon as somebody reports it, long before it would look again', async () => {
     const here = await waitingFor({ type: 'Ready', equals: 'True' });
     const promotion = await here.promote('1.0.0');
-    await here.saying(promotion, /Nobody has reported Ready of dev/);
-    await here.condition('Ready', 'False');
-    await here.saying(promotion, /Ready of dev is False/);
-    await here.condition('Ready', 'True');
-    expect(await here.ended(promotion)).toMatchObject({
+    await here.waitForMessage(promotion, /Nobody has reported Ready of dev/);
+    await here.reportCondition('Ready', 'False');
+    await here.waitForMessage(promotion, /Ready of dev is False/);
+    await here.reportCondition('Ready', 'True');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
       steps: [{ message: 'Ready of dev is True.', output: { status: 'True' } }],
     });
@@ -48,15 +43,15 @@ describeEachDatabase('wait-for-condition', databases => {
       failWhen: { in: ['failed', 'cancelled'] },
     });
     const promotion = await here.promote('1.0.0');
-    await here.saying(promotion, /Nobody has reported Smoke/);
-    await here.condition('Smoke', 'failed', 'us');
-    expect(await here.ended(promotion)).toMatchObject({
+    await here.waitForMessage(promotion, /Nobody has reported Smoke/);
+    await here.reportCondition('Smoke', 'failed', 'us');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'Smoke of us in dev is failed.' }],
     });
-    await here.condition('Smoke', 'passed', 'eu');
+    await here.reportCondition('Smoke', 'passed', 'eu');
     const again = await here.promote('2.0.0');
-    expect(await here.ended(again)).toMatchObject({
+    expect(await here.waitForEnd(again)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'Smoke of us in dev is failed.' }],
     });
@@ -68,9 +63,9 @@ describeEachDatabase('wait-for-condition', databases => {
       matches: 'T.*',
       for: '2s',
     });
-    await here.condition('Ready', 'True');
+    await here.reportCondition('Ready', 'True');
     const promotion = await here.promote('1.0.0');
-    const ended = await here.ended(promotion);
+    const ended = await here.waitForEnd(promotion);
     const { conditions } = (await here.store.readSnapshot(here.id))!;
     const { lastTransitionAt } = conditions.find(c => c.type === 'Ready')!;
     expect(
@@ -87,11 +82,13 @@ describeEachDatabase('wait-for-condition', databases => {
       equals: 'True',
       fresh: true,
     });
-    await here.condition('Ready', 'True');
+    await here.reportCondition('Ready', 'True');
     const promotion = await here.promote('1.0.0');
-    await here.saying(promotion, /Nobody has reported/);
-    await here.condition('Ready', 'True');
-    expect(await here.ended(promotion)).toMatchObject({ phase: 'Succeeded' });
+    await here.waitForMessage(promotion, /Nobody has reported/);
+    await here.reportCondition('Ready', 'True');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
   });
 });
 

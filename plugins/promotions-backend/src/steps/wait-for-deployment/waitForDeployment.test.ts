@@ -1,16 +1,13 @@
-import { createMockDirectory } from '@backstage/backend-test-utils';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { EngineWorld, until } from '@promotions/testkit/engine';
+import { startStage, TestEngine, until } from '@promotions/testkit/engine';
 import { waitForDeploymentRunner } from './waitForDeployment';
 
 jest.setTimeout(60_000);
 
-const directory = createMockDirectory();
-
-let world: EngineWorld | undefined;
+let setup: TestEngine | undefined;
 afterEach(async () => {
-  await world?.stop();
-  world = undefined;
+  await setup?.stop();
+  setup = undefined;
 });
 
 describeEachDatabase('wait-for-deployment', databases => {
@@ -18,8 +15,7 @@ describeEachDatabase('wait-for-deployment', databases => {
     config: Record<string, unknown> = {},
     forEachTarget = false,
   ) {
-    directory.clear();
-    world = await EngineWorld.create(databases, {
+    setup = await startStage(databases, {
       stage: {
         targets: [{ name: 'eu' }, { name: 'us' }],
         requiredTargets: 'all',
@@ -28,20 +24,22 @@ describeEachDatabase('wait-for-deployment', databases => {
           steps: [{ uses: 'wait-for-deployment', id: 'wait', with: config }],
         },
       },
-      workDirBase: directory.resolve('work'),
     });
-    return world;
+    return setup;
   }
 
   it('goes on when as many targets as the stage requires report the freight', async () => {
     const here = await waiting();
     const promotion = await here.promote('1.0.0');
-    await here.saying(promotion, /Deployed to 0 of 2 targets; 2 must report/);
-    await here.report('eu', '1.0.0', 'Succeeded');
-    await here.saying(promotion, /Deployed to 1 of 2 targets/);
-    await here.report('us', '0.9.0', 'Succeeded');
-    await here.report('us', '1.0.0', 'Succeeded');
-    expect(await here.ended(promotion)).toMatchObject({
+    await here.waitForMessage(
+      promotion,
+      /Deployed to 0 of 2 targets; 2 must report/,
+    );
+    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
+    await here.waitForMessage(promotion, /Deployed to 1 of 2 targets/);
+    await here.reportDeployment('us', '0.9.0', 'Succeeded');
+    await here.reportDeployment('us', '1.0.0', 'Succeeded');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
       steps: [
         {
@@ -55,39 +53,41 @@ describeEachDatabase('wait-for-deployment', databases => {
   it('fails for good when enough cannot succeed any more, but not by what failed before', async () => {
     const here = await waiting();
     const promotion = await here.promote('1.0.0');
-    await here.saying(promotion, /0 of 2/);
-    await here.report('us', '1.0.0', 'Failed', 'image not found');
-    expect(await here.ended(promotion)).toMatchObject({
+    await here.waitForMessage(promotion, /0 of 2/);
+    await here.reportDeployment('us', '1.0.0', 'Failed', 'image not found');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
       steps: [{ message: 'The deployment failed in us (image not found).' }],
     });
     const again = await here.promote('1.0.0');
-    await here.saying(again, /0 of 2/);
-    await here.report('us', '1.0.0', 'Succeeded');
-    await here.report('eu', '1.0.0', 'Succeeded');
-    expect(await here.ended(again)).toMatchObject({ phase: 'Succeeded' });
+    await here.waitForMessage(again, /0 of 2/);
+    await here.reportDeployment('us', '1.0.0', 'Succeeded');
+    await here.reportDeployment('eu', '1.0.0', 'Succeeded');
+    expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
   });
 
   it('asks fewer, where that is said, and the target that it is run for', async () => {
     const any = await waiting({ required: 'any' });
     const promotion = await any.promote('1.0.0');
-    await any.saying(promotion, /0 of 2/);
-    await any.report('us', '1.0.0', 'Succeeded');
-    expect(await any.ended(promotion)).toMatchObject({ phase: 'Succeeded' });
+    await any.waitForMessage(promotion, /0 of 2/);
+    await any.reportDeployment('us', '1.0.0', 'Succeeded');
+    expect(await any.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
     await any.stop();
 
     const each = await waiting({}, true);
     const ofEach = await each.promote('1.0.0');
-    await each.saying(ofEach, /0 of 1/);
-    await each.report('eu', '1.0.0', 'Succeeded');
+    await each.waitForMessage(ofEach, /0 of 1/);
+    await each.reportDeployment('eu', '1.0.0', 'Succeeded');
     await until(async () => {
       const { steps } = await each.details(ofEach);
       return (
         steps[0].state === 'Succeeded' && /0 of 1/.test(steps[1].message ?? '')
       );
     });
-    await each.report('us', '1.0.0', 'Succeeded');
-    expect(await each.ended(ofEach)).toMatchObject({ phase: 'Succeeded' });
+    await each.reportDeployment('us', '1.0.0', 'Succeeded');
+    expect(await each.waitForEnd(ofEach)).toMatchObject({ phase: 'Succeeded' });
   });
 });
 

@@ -6,8 +6,8 @@ import { createOutboxSender } from '../createOutboxSender';
 import { NOTIFICATION_KINDS, NotificationKind } from '../notifications/kinds';
 import { OutboxSender } from '../OutboxSender';
 
-/** What is told to the world outside by an outbox, and in which order. */
-export class Outside {
+/** Runs the real outbox sender, and records what it sends. */
+export class OutboxRecorder {
   readonly notifications: NotificationSendOptions[] = [];
   readonly events: EventParams[] = [];
   /** Ids of pipelines. */
@@ -54,7 +54,7 @@ export class Outside {
     this.#sender.start();
   }
 
-  /** What people were told of that kind. */
+  /** The notifications of one kind. */
   of(kind: NotificationKind): NotificationSendOptions[] {
     return this.notifications.filter(({ payload }) => payload.topic === kind);
   }

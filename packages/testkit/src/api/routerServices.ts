@@ -1,0 +1,74 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { mockServices } from '@backstage/backend-test-utils';
+import { ConfigReader } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  Comparer,
+  createTemplates,
+  Fleet,
+  KnownEnvironments,
+  Previewer,
+  readHealth,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { outboundTo, TestEngine } from '../engine';
+
+/** The real services that the router needs beside the engine, without grants. */
+export function createRouterServices(
+  { store, access, registry }: TestEngine,
+  options: {
+    auth: AuthService;
+    catalog: CatalogService;
+    environments: KnownEnvironments;
+  },
+) {
+  const { auth, catalog, environments } = options;
+  const { now } = access;
+  const config = new ConfigReader({});
+  const logger = mockServices.logger.mock();
+  const outboundFor = () => outboundTo();
+  return {
+    fleet: new Fleet(store.database, environments),
+    health: () => readHealth(store, now()),
+    templates: createTemplates({
+      auth,
+      registry,
+      environments: environments.current,
+      now,
+      catalog,
+      config,
+      database: store.database,
+      logger,
+      reachFor: () => ({
+        repository: () => undefined,
+        url: () => undefined,
+        secret: () => undefined,
+      }),
+      saved: async () => {},
+    }),
+    changes: {
+      access,
+      comparer: new Comparer({
+        outboundFor,
+        logger,
+        known: () => registry.commitHistories,
+        timeoutMs: 10_000,
+      }),
+      forgeOf: (repository: string) =>
+        ScmIntegrations.fromConfig(config).byUrl(repository)?.type,
+    },
+    previewer: new Previewer({
+      outboundFor,
+      logger,
+      access,
+      store,
+      registry,
+      secretsFor: async () => ({ values: new Map(), refusal: () => undefined }),
+      now,
+      workDirBase: join(tmpdir(), 'promotions-previews'),
+      uiBaseUrl: 'http://localhost:3000',
+    }),
+  };
+}

@@ -1,0 +1,19 @@
+import {
+  Actor,
+  EventSender,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+
+const person = (name: string): Actor => ({
+  ref: `user:default/${name}`,
+  kind: 'person',
+});
+
+export const ADA = person('ada');
+export const RITA = person('rita');
+export const UMA = person('uma');
+
+/** A sender that may report deployments of every entity. */
+export const CLUSTER: EventSender = {
+  name: 'cluster',
+  maySpeakFor: () => true,
+};
