@@ -1,15 +1,18 @@
-import { GitServer, Repositories } from '@promotions/testkit/git';
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import {
+  commitIn,
+  git,
+  GitServer,
+  Repositories,
+} from '@promotions/testkit/git';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, Receiver } from '../__testUtils__/Receiver';
 import { seed } from '../seed/seed';
-import { commitAndPush } from '../shared/commit';
 import { SimulatedCluster } from './SimulatedCluster';
 
 const secret = 'a secret of this test';
 const revision = 'c'.repeat(40);
-const author = { name: 'Dev', email: 'dev@example.com' };
 
 describe('the simulated cluster', () => {
   let seeded: string;
@@ -63,19 +66,18 @@ describe('the simulated cluster', () => {
     target: string,
     changes: Record<string, string>,
   ) {
-    await commitAndPush(
-      gitServer.cloneUrl(`${component}-deploy`),
-      author,
-      async directory => {
-        const file = join(directory, target, 'values.yaml');
-        let text = await readFile(file, 'utf8');
-        for (const [key, value] of Object.entries(changes)) {
-          text = text.replace(new RegExp(`${key}:.*`), `${key}: ${value}`);
-        }
-        await writeFile(file, text);
-        return { message: 'Promote' };
-      },
-    );
+    const bare = gitServer.repositories.directory(`${component}-deploy`);
+    const path = `${target}/values.yaml`;
+    let text = await git(['show', `main:${path}`], { cwd: bare });
+    for (const [key, value] of Object.entries(changes)) {
+      text = text.replace(new RegExp(`${key}:.*`), `${key}: ${value}`);
+    }
+    await commitIn(bare, {
+      base: 'main',
+      branch: 'main',
+      files: { [path]: text },
+      message: 'Promote',
+    });
   }
 
   const release = { commit: `'${revision}'`, version: "'1.2.3'" };

@@ -1,16 +1,8 @@
-import { git, Repositories } from '@promotions/testkit/git';
-import {
-  cp,
-  mkdtemp,
-  readdir,
-  readFile,
-  rm,
-  writeFile,
-} from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { commitIn, git, Repositories } from '@promotions/testkit/git';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join, relative } from 'node:path';
 import { components, deployRepository, filesOf } from '../components';
-import { commitAll, commitAndPush } from '../shared/commit';
+import { commitAndPush } from '../shared/commit';
 
 /** Who set the demo up. */
 const author = { name: 'Pia Platform', email: 'pia@example.com' };
@@ -18,6 +10,7 @@ const author = { name: 'Pia Platform', email: 'pia@example.com' };
 // As the files say it; where something else is true they are changed.
 const PORTS = { git: 7008, cluster: 7009 };
 const PORTS_FILE = 'ports.json';
+const TEXT_FILE = /\.(yaml|md|txt)$/;
 
 type Ports = typeof PORTS;
 
@@ -57,63 +50,54 @@ export async function seed(
   await writeFile(join(repositories.root, PORTS_FILE), JSON.stringify(ports));
 }
 
-async function fill(bare: string, files: string, ports: Ports): Promise<void> {
-  const directory = await mkdtemp(join(tmpdir(), 'promotions-demo-'));
-  try {
-    await git(['init', '--quiet', '--initial-branch=main'], { cwd: directory });
-    await cp(files, directory, { recursive: true });
-    await replacePorts(directory, PORTS, ports);
-    await commitAll(directory, author, 'Begin');
-    await git(['push', '--quiet', bare, 'HEAD:refs/heads/main'], {
-      cwd: directory,
-    });
-    const version = await readFile(join(directory, 'src/version.txt'), 'utf8')
-      .then(text => text.trim())
-      .catch(() => undefined);
-    if (version) {
-      await git(['push', '--quiet', bare, `HEAD:refs/tags/v${version}`], {
-        cwd: directory,
-      });
-    }
-  } finally {
-    await rm(directory, { recursive: true, force: true });
+async function fill(bare: string, folder: string, ports: Ports): Promise<void> {
+  const files = await readWithPorts(folder, PORTS, ports);
+  const commit = await commitIn(bare, {
+    branch: 'main',
+    files,
+    message: 'Begin',
+    author,
+  });
+  const version = files['src/version.txt']?.trim();
+  if (version) {
+    await git(['tag', `v${version}`, commit], { cwd: bare });
   }
 }
 
 async function move(bare: string, from: Ports, to: Ports): Promise<void> {
   await commitAndPush(bare, author, async directory => {
-    await replacePorts(directory, from, to);
+    const files = await readWithPorts(directory, from, to);
+    for (const [path, text] of Object.entries(files)) {
+      await writeFile(join(directory, path), text);
+    }
     return { message: 'Follow the demo to its other ports' };
   });
 }
 
-async function replacePorts(
-  directory: string,
+/** Reads the text files of a folder by relative path, and replaces the demo's ports. */
+async function readWithPorts(
+  folder: string,
   from: Ports,
   to: Ports,
-): Promise<void> {
-  const entries = await readdir(directory, {
+): Promise<Record<string, string>> {
+  const ports = { [from.git]: to.git, [from.cluster]: to.cluster };
+  const entries = await readdir(folder, {
     recursive: true,
     withFileTypes: true,
   });
-  for (const entry of entries) {
+  const files: Record<string, string> = {};
+  for (const entry of entries.filter(
+    one => one.isFile() && TEXT_FILE.test(one.name),
+  )) {
     const path = join(entry.parentPath, entry.name);
-    if (entry.isFile() && /\.(yaml|md)$/.test(entry.name)) {
-      const text = await readFile(path, 'utf8');
-      // In one go: the one port may be the other's new one.
-      const changed = text.replace(
-        /\/\/(localhost|127\.0\.0\.1):(\d+)\b/g,
-        (address, host, port) =>
-          ({
-            [from.git]: `//${host}:${to.git}`,
-            [from.cluster]: `//${host}:${to.cluster}`,
-          }[Number(port)] ?? address),
-      );
-      if (changed !== text) {
-        await writeFile(path, changed);
-      }
-    }
+    const text = await readFile(path, 'utf8');
+    // A single pass, because the two ports may have been swapped.
+    files[relative(folder, path)] = text.replace(
+      /(?<=\/\/(?:localhost|127\.0\.0\.1):)\d+\b/g,
+      port => String(ports[Number(port)] ?? port),
+    );
   }
+  return files;
 }
 
 async function readPorts(

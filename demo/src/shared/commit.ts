@@ -55,7 +55,7 @@ export async function commitAndPush(
 }
 
 /** Commits all files of a folder; gives the hash, if there was a change. */
-export async function commitAll(
+async function commitAll(
   directory: string,
   author: Author,
   message: string,

@@ -3,7 +3,6 @@ import {
   resolvePackagePath,
 } from '@backstage/backend-plugin-api';
 import { EventsService, eventsServiceRef } from '@backstage/plugin-events-node';
-import { until } from '@promotions/testkit/engine';
 import {
   refuse,
   SimulatedRepository,
@@ -11,7 +10,11 @@ import {
   TOKEN,
 } from '@promotions/testkit/github';
 import { readFile } from 'node:fs/promises';
-import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
+import {
+  GithubBackend,
+  startGithubBackend,
+  until,
+} from './__testUtils__/Backend';
 
 let github: TestGithub;
 let repo: SimulatedRepository;

@@ -1,7 +1,10 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { until } from '@promotions/testkit/engine';
 import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
-import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
+import {
+  GithubBackend,
+  startGithubBackend,
+  until,
+} from './__testUtils__/Backend';
 
 let github: TestGithub;
 let repo: SimulatedRepository;

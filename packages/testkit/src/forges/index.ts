@@ -1,3 +1,3 @@
 export * from './grantedCall';
 export * from './pullRequestContract';
-export * from './bareRepository';
+export * from '../git/bareRepository';

@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { commitIn } from './bareRepository';
 import { git } from './git';
 import { GitServer } from './GitServer';
 
@@ -115,12 +116,18 @@ describe('the git server', () => {
     '/view/app/commit/abcdef',
     '/view/app/--help',
     '/git/app.git/config',
+    '/git/app.git/refs/heads/other',
+    '/git/app.git/refs/heads/..%2f..%2fconfig',
     '/git/app.git/../pushes.jsonl',
     '/git/nothing.git/info/refs?service=git-upload-pack',
     '/%ff',
     '/raw/app/main/%00',
   ])('has nothing at %s', async path => {
-    await push(await clone('one'), 'values.yaml', 'a: 1\n');
+    await commitIn(server.repositories.directory('app'), {
+      branch: 'main',
+      files: { 'values.yaml': 'a: 1\n' },
+      message: 'Add',
+    });
     expect((await get(path)).status).toBe(404);
   });
 

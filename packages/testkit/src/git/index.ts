@@ -1,3 +1,4 @@
+export { commitIn } from './bareRepository';
 export * from './Remote';
 export { git } from './git';
 export * from './GitServer';

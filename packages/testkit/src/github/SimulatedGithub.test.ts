@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GitServer } from '../git';
-import { commitIn, git } from '../forges/bareRepository';
+import { commitIn, git } from '../git/bareRepository';
 import { SimulatedGithub } from './SimulatedGithub';
 
 const API = '/api/v3/repos/git/deploy/pulls';

@@ -4,7 +4,7 @@ import {
   git,
   mergeIn,
   Merging,
-} from '../forges/bareRepository';
+} from '../git/bareRepository';
 import { gitBytes } from '../git/git';
 import type { Deployment } from './api/deployments';
 import { StoredPull } from './storedPulls';

@@ -1,8 +1,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { git as runGit } from '../git/git';
-import { untilPushed } from '../git/untilPushed';
+import { git as runGit } from './git';
+import { untilPushed } from './untilPushed';
 
 const NAME = 'Forge';
 const EMAIL = 'noreply@forge.example';
@@ -87,14 +87,16 @@ export async function commitIn(
     branch: string;
     files: Record<string, string | null>;
     message: string;
+    author?: { name: string; email: string };
   },
 ): Promise<string> {
-  const { base, branch, files, message } = options;
+  const { base, branch, files, message, author } = options;
+  const { name = NAME, email = EMAIL } = author ?? {};
   const data = (text: string) => `data ${Buffer.byteLength(text)}\n${text}`;
   const commands = [
     `commit refs/heads/${branch}`,
     'mark :1',
-    `committer ${NAME} <${EMAIL}> now`,
+    `committer ${name} <${email}> now`,
     data(`${message}\n`),
     ...(base ? [`from ${base}^0`] : []),
     ...Object.entries(files).map(([path, text]) =>
@@ -105,6 +107,12 @@ export async function commitIn(
   ];
   const commit = await runGit(['fast-import', '--quiet', '--date-format=now'], {
     cwd: bare,
+    // Unpacking the objects would start a second process.
+    env: {
+      GIT_CONFIG_COUNT: '1',
+      GIT_CONFIG_KEY_0: 'fastimport.unpackLimit',
+      GIT_CONFIG_VALUE_0: '0',
+    },
     input: `${commands.join('\n')}\n`,
   });
   return commit.trim();

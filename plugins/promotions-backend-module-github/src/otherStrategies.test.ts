@@ -1,0 +1,76 @@
+import { until } from './__testUtils__/Backend';
+import {
+  AUTOMATIC,
+  outputOf,
+  Scenario,
+  withScenario,
+} from './__testUtils__/Scenario';
+
+// Concurrent tests share the CPU.
+jest.setTimeout(120_000);
+
+describe('the strategy commit', () => {
+  const commit = (s: Scenario) =>
+    s.strategy().replace('pull-request', 'commit');
+
+  it.concurrent(
+    'changes the branch itself, for a person',
+    withScenario(async s => {
+      await s.open(commit(s));
+      const details = await s.ended(await s.promote('2.0.0'));
+      expect(details.phase).toBe('Succeeded');
+      expect(outputOf(details, 'push')).toMatchObject({
+        commit: await s.repo.head('main'),
+      });
+      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    }),
+  );
+
+  it.concurrent(
+    'and for a policy',
+    withScenario(async s => {
+      await s.open(commit(s), AUTOMATIC);
+      const made = await s.freight('2.0.0');
+      await until(async () => (await s.stage()).current[0]);
+      expect((await s.stage()).current).toMatchObject([{ freight: made.id }]);
+      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
+    }),
+  );
+
+  it.concurrent(
+    'but a policy leaves it to people where it is manual',
+    withScenario(async s => {
+      await s.open(commit(s).replace(/}$/, ', manual: true }'), AUTOMATIC);
+      await s.freight('2.0.0');
+      expect((await s.stage()).autoPromotion.enabled).toBe(false);
+    }),
+  );
+});
+
+describe('the strategy notification', () => {
+  it.concurrent.each([
+    ['a person', {}],
+    ['a policy', AUTOMATIC],
+  ])(
+    'tells people, and the freight is current, for %s',
+    withScenario(async (s, who: string, policies: object) => {
+      await s.open(
+        "{ strategy: notification, message: 'Deploy ${{ freight.alias }}', to: 'group:default/ops' }",
+        policies,
+      );
+      const made = await s.freight('2.0.0');
+      if (who === 'a person') {
+        await s.request(made.alias);
+      }
+      await until(async () => (await s.stage()).current[0]);
+      expect((await s.stage()).current).toMatchObject([{ freight: made.id }]);
+      const { items } = await s.timeline();
+      expect(items).toContainEqual(
+        expect.objectContaining({
+          kind: 'step.notified',
+          data: expect.objectContaining({ to: 'group:default/ops' }),
+        }),
+      );
+    }),
+  );
+});

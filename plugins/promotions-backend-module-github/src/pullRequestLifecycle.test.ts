@@ -1,0 +1,167 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from './__testUtils__/Backend';
+import { AUTOMATIC, Scenario, withScenario } from './__testUtils__/Scenario';
+
+// Concurrent tests share the CPU.
+jest.setTimeout(120_000);
+
+/** After a promotion has ended, its pull request is polled every 4 seconds. */
+const LONGER_THAN_POLL_MS = 6_000;
+
+// One block, because Jest overlaps the waits of tests only within a block.
+describe('the lifecycle of a pull request', () => {
+  const steps = (s: Scenario) => {
+    const url = s.github.cloneUrl;
+    return `
+        steps:
+          - { uses: git-clone, with: { url: '${url}', branch: main } }
+          - { uses: yaml-update, with: { path: dev/values.yaml, set: { image.tag: '\${{ freight.version }}' } } }
+          - { uses: git-commit, with: { message: Change } }
+          - { uses: git-push, with: { targetBranch: '\${{ promotion.id }}' } }
+          - uses: git-open-pr
+            with: { repository: '${url}', sourceBranch: '\${{ promotion.id }}', targetBranch: main, title: Change }`;
+  };
+
+  it.concurrent(
+    'a promotion that does not wait has the condition follow it until it is closed, and no longer',
+    withScenario(async s => {
+      await s.open(steps(s));
+      const promotionId = await s.promote('2.0.0');
+      expect(await s.ended(promotionId)).toMatchObject({ phase: 'Succeeded' });
+      expect(await s.untilCondition('True')).toMatchObject({ reason: 'Open' });
+      const commit = await s.repo.merge(1, 'squash');
+      expect(await s.untilCondition('False')).toMatchObject({
+        reason: 'Merged',
+      });
+      // The deployer reports this revision.
+      const details = await s.client.getPromotion(promotionId);
+      expect(details.steps.at(-1)?.left).toEqual([
+        {
+          revision: commit,
+          repository: s.github.cloneUrl,
+          branch: 'main',
+        },
+      ]);
+      const asked = s.github.requests.length;
+      await sleep(LONGER_THAN_POLL_MS);
+      expect(s.github.requests).toHaveLength(asked);
+    }),
+  );
+
+  it.concurrent(
+    'a promotion that does not wait has its request closed by the next one, which is followed then',
+    withScenario(async s => {
+      await s.open(steps(s));
+      await s.ended(await s.promote('2.0.0'));
+      await s.ended(await s.promote('3.0.0'));
+      expect(s.repo.pulls.map(({ state }) => state)).toEqual([
+        'closed',
+        'open',
+      ]);
+      await sleep(LONGER_THAN_POLL_MS);
+      expect(await s.untilCondition('True')).toMatchObject({
+        url: expect.stringMatching(/\/2$/),
+      });
+      await s.repo.close(2);
+      expect(await s.untilCondition('False')).toMatchObject({
+        reason: 'Closed',
+      });
+    }),
+  );
+
+  it.concurrent(
+    'a newer version takes the place of one that waits for people, whose request says so',
+    withScenario(async s => {
+      await s.open(s.strategy());
+      const first = await s.promote('2.0.0');
+      await until(() => s.condition());
+      const second = await s.promote('3.0.0');
+      expect(await s.ended(first)).toMatchObject({
+        phase: 'Aborted',
+        message: 'Superseded by 3.0.0.',
+      });
+      expect(s.repo.pulls[0]).toMatchObject({
+        state: 'closed',
+        comments: [
+          {
+            body: `Superseded by 3.0.0. See http://localhost:3000/promotions/runs/${second}.`,
+          },
+        ],
+      });
+      await until(async () => s.repo.pulls[1]);
+      await s.repo.merge(2);
+      const last = await s.ended(second);
+      expect(`${last.phase} ${last.message ?? ''}`).toBe('Succeeded ');
+      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 3.0.0');
+    }),
+  );
+
+  it.concurrent(
+    'a newer version is promoted by a policy although a request waits',
+    withScenario(async s => {
+      await s.open(s.strategy(), AUTOMATIC);
+      await s.freight('2.0.0');
+      await until(() => s.condition());
+      await s.freight('3.0.0');
+      await until(async () => s.repo.pulls[1]);
+      expect(s.repo.pulls.map(({ state }) => state)).toEqual([
+        'closed',
+        'open',
+      ]);
+    }),
+  );
+
+  it.concurrent(
+    'an aborted promotion closes its request, and says who ended it',
+    withScenario(async s => {
+      await s.open(s.strategy());
+      const promotionId = await s.promote('2.0.0');
+      await until(() => s.condition());
+      await s.client.abortPromotion(promotionId);
+      expect(await s.ended(promotionId)).toMatchObject({ phase: 'Aborted' });
+      expect(s.repo.pulls[0]).toMatchObject({
+        state: 'closed',
+        comments: [{ body: expect.stringMatching(/^Aborted by ada\. See /) }],
+      });
+      expect(await s.condition()).toMatchObject({
+        status: 'False',
+        reason: 'Closed',
+      });
+    }),
+  );
+
+  const byTarget = (s: Scenario) =>
+    s
+      .strategy(', forEachTarget: true')
+      .replace('dev/values.yaml', "'${{ target.name }}/values.yaml'")
+      .concat('\n      targets: [{ name: eu }, { name: us }]');
+
+  it.concurrent(
+    'requests per target are all open at once, and each counts for itself',
+    withScenario(async s => {
+      await s.open(byTarget(s));
+      const promotionId = await s.promote('2.0.0');
+      await until(async () => s.repo.pulls[1]);
+      expect(s.repo.pulls.map(({ title }) => title)).toEqual([
+        expect.stringContaining('dev eu'),
+        expect.stringContaining('dev us'),
+      ]);
+      await s.repo.close(2);
+      await s.repo.merge(1);
+      const details = await s.ended(promotionId);
+      expect(details).toMatchObject({
+        phase: 'Succeeded',
+        message:
+          "Step 'wait-for-pr@us': Pull request #2 was closed without being merged. eu succeeded.",
+      });
+      const { conditions, current } = await s.stage();
+      expect(current).toHaveLength(1);
+      expect(
+        conditions
+          .filter(({ type }) => type === 'PullRequestOpen')
+          .map(({ target, reason }) => `${target} ${reason}`)
+          .sort(),
+      ).toEqual(['eu Merged', 'us Closed']);
+    }),
+  );
+});
