@@ -11,14 +11,13 @@ import {
 } from '@backstage/backend-plugin-api';
 import { databaseServiceFactory } from '@backstage/backend-defaults/database';
 import { schedulerServiceFactory } from '@backstage/backend-defaults/scheduler';
-import { urlReaderServiceFactory } from '@backstage/backend-defaults/urlReader';
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
+import catalogPlugin from '@backstage/plugin-catalog-backend';
 import { catalogProcessingExtensionPoint } from '@backstage/plugin-catalog-node';
+import { startBackend } from '@promotions/testkit/backend';
+import { TestServer } from '@promotions/testkit/net';
 import { createHmac, randomUUID } from 'node:crypto';
 import fs from 'node:fs/promises';
-import http from 'node:http';
-import { AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
@@ -44,16 +43,6 @@ function pipelineDocument(): string {
       })),
     },
   });
-}
-
-async function serveDocument(): Promise<{ url: string; close(): void }> {
-  const server = http.createServer((_req, res) => res.end(pipelineDocument()));
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  return {
-    url: `http://localhost:${port}/promotions.yaml`,
-    close: () => server.close(),
-  };
 }
 
 function providing(entity: Entity) {
@@ -82,44 +71,36 @@ function providing(entity: Entity) {
 }
 
 async function main() {
-  const document = await serveDocument();
+  const document = await TestServer.start(() => ({ body: pipelineDocument() }));
+  const location = `url:${document.url}/promotions.yaml`;
   const directory = await fs.mkdtemp(
     path.join(os.tmpdir(), 'promotions-bench-'),
   );
-  const backend = await startTestBackend({
+  const backend = await startBackend({
+    entities: false,
+    config: {
+      backend: {
+        database: { client: 'better-sqlite3', connection: { directory } },
+        reading: { allow: [{ host: document.host }] },
+      },
+      promotions: {
+        documents: { refreshInterval: { seconds: 2 } },
+        senders: [{ name: 'bench', secrets: [SECRET] }],
+      },
+    },
     features: [
-      mockServices.rootConfig.factory({
-        data: {
-          backend: {
-            baseUrl: 'http://localhost',
-            listen: { port: 0, host: '127.0.0.1' },
-            database: {
-              client: 'better-sqlite3',
-              connection: { directory },
-            },
-            reading: { allow: [{ host: new URL(document.url).host }] },
-          },
-          app: { baseUrl: 'http://localhost' },
-          promotions: {
-            documents: { refreshInterval: { seconds: 2 } },
-            senders: [{ name: 'bench', secrets: [SECRET] }],
-          },
-        },
-      }),
       databaseServiceFactory,
       schedulerServiceFactory,
-      urlReaderServiceFactory,
-      import('@backstage/plugin-catalog-backend'),
-      import('@promotions/backstage-plugin-promotions-backend'),
+      catalogPlugin,
       providing({
         apiVersion: 'backstage.io/v1alpha1',
         kind: 'Component',
         metadata: {
           name: 'bench',
           annotations: {
-            'promotions/pipeline-ref': `url:${document.url}`,
-            'backstage.io/managed-by-location': `url:${document.url}`,
-            'backstage.io/managed-by-origin-location': `url:${document.url}`,
+            'promotions/pipeline-ref': location,
+            'backstage.io/managed-by-location': location,
+            'backstage.io/managed-by-origin-location': location,
           },
         },
         spec: { type: 'service', owner: 'team', lifecycle: 'production' },
@@ -151,7 +132,7 @@ async function main() {
     )}, of the work ${ratio('busy')}`,
   );
   await backend.stop();
-  document.close();
+  await document.stop();
   await fs.rm(directory, { recursive: true, force: true });
 }
 

@@ -49,7 +49,7 @@ export class Backend {
       process.execPath,
       [
         HEAP,
-        ...['--require', '@backstage/cli/config/nodeTransform.cjs'],
+        ...['--require', '@promotions/testkit/register'],
         entry,
         ...['--config', config],
       ],

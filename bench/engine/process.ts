@@ -2,8 +2,8 @@
  * The backend that is measured: the plugin alone, as it is shipped, and
  * somebody who listens to what it asks its database for.
  */
-import { createBackend } from '@backstage/backend-defaults';
-import { quickRootLogger } from '@promotions/testkit/logger';
+import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
+import { reply, runBackendProcess } from '../lib/productionBackend';
 import { Created, Recorded, Recorder } from './recorder';
 
 /** What the benchmark asks of it. */
@@ -35,10 +35,6 @@ export type Reply =
 const recorder = new Recorder();
 recorder.install();
 
-function reply(answer: Reply) {
-  process.send?.(answer);
-}
-
 process.on('message', (ask: Ask) => {
   if (ask === 'reset') {
     recorder.reset();
@@ -55,23 +51,7 @@ process.on('message', (ask: Ask) => {
     reply({ ask });
   } else if (ask === 'recorded') {
     reply({ ask, statements: recorder.stop() });
-  } else {
-    const { user, system } = process.cpuUsage();
-    const { rss } = process.memoryUsage();
-    reply({ ask, rss, cpuMs: (user + system) / 1e3 });
   }
 });
-process.on('disconnect', () => process.exit(1));
 
-async function start() {
-  const backend = createBackend();
-  backend.add(quickRootLogger);
-  backend.add(import('@promotions/backstage-plugin-promotions-backend'));
-  await backend.start();
-  reply({ ask: 'ready' });
-}
-
-start().catch(error => {
-  process.stderr.write(`${error.stack}\n`);
-  process.exit(1);
-});
+runBackendProcess([promotionsPlugin]);

@@ -3,8 +3,8 @@ import {
   coreServices,
   createBackendModule,
 } from '@backstage/backend-plugin-api';
-import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
-import { JsonObject } from '@backstage/types';
+import catalogPlugin from '@backstage/plugin-catalog-backend';
+import { startBackend } from '@promotions/testkit/backend';
 import { Knex } from 'knex';
 import { backstageConfig } from '../engine/Backend';
 import { BenchDatabase } from '../engine/databases';
@@ -12,16 +12,13 @@ import { BenchDatabase } from '../engine/databases';
 /** The real catalog and the plugin, with the catalog's connection. */
 export async function startBackstage(database: BenchDatabase) {
   const clients: Knex[] = [];
-  const backend = await startTestBackend({
+  // Seeded entities have no source, so no scheduled task may run: it would remove them.
+  const backend = await startBackend({
+    entities: false,
+    config: backstageConfig(database, 0),
     features: [
-      mockServices.rootConfig.factory({
-        data: backstageConfig(database, 0) as JsonObject,
-      }),
-      // Seeded entities have no source: tasks would remove them and their pipelines.
-      mockServices.scheduler.factory({ skipTaskRunOnStartup: true }),
       databaseServiceFactory,
-      import('@backstage/plugin-catalog-backend'),
-      import('@promotions/backstage-plugin-promotions-backend'),
+      catalogPlugin,
       createBackendModule({
         pluginId: 'catalog',
         moduleId: 'bench',

@@ -1,16 +1,9 @@
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import {
-  coreServices,
-  createServiceFactory,
-} from '@backstage/backend-plugin-api';
-import {
-  mockCredentials,
-  mockServices,
-  startTestBackend,
-  TestBackend,
-} from '@backstage/backend-test-utils';
-import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { signalsServiceRef } from '@backstage/plugin-signals-node';
-import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+  pipelineComponent,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Remote } from '@promotions/testkit/git';
 import { VALUES } from './repositories';
@@ -37,91 +30,39 @@ export class Promoter {
   private versions = 0;
 
   private constructor(
-    private readonly backend: TestBackend,
-    private readonly client: PromotionsClient,
+    private readonly backend: RunningBackend,
     private readonly pipeline: string,
   ) {}
 
   static async start(remote: Remote): Promise<Promoter> {
     const { baseUrl } = remote.server;
-    const scheduler = mockServices.scheduler();
-    const backend = await startTestBackend({
-      features: [
-        import('@promotions/backstage-plugin-promotions-backend'),
-        import('@promotions/backstage-plugin-promotions-backend-module-git'),
-        createServiceFactory({
-          service: signalsServiceRef,
-          deps: {},
-          factory: () => ({ publish: async () => {} }),
-        }),
-        createServiceFactory({
-          service: coreServices.scheduler,
-          deps: {},
-          factory: () => scheduler,
-        }),
-        catalogServiceMock.factory({
-          entities: [
-            {
-              apiVersion: 'backstage.io/v1alpha1',
-              kind: 'Component',
-              metadata: {
-                name: 'bench',
-                namespace: 'default',
-                annotations: {
-                  'promotions/pipeline-ref': `url:${baseUrl}/raw/${remote.repo}/document/promotions.yaml`,
-                },
-              },
-              spec: { owner: 'group:default/team' },
-            },
-          ],
-        }),
-        mockServices.rootConfig.factory({
-          data: {
-            app: { baseUrl: 'http://localhost:3000' },
-            backend: {
-              baseUrl: 'http://localhost:7007',
-              reading: { allow: [{ host: new URL(baseUrl).host }] },
-            },
-            promotions: {
-              workingDirectory: remote.workDir('backend'),
-              grants: [
-                {
-                  name: 'bench',
-                  entities: { kind: 'Component' },
-                  repositories: [
-                    { url: `${baseUrl}/git/*`, allowLoopback: true },
-                  ],
-                },
-              ],
-            },
-          },
-        }),
-      ],
+    const documentUrl = `${baseUrl}/raw/${remote.repo}/document/promotions.yaml`;
+    const repositories = [{ url: remote.url, allowLoopback: true }];
+    const backend = await startBackend({
+      features: [gitModule],
+      entities: [pipelineComponent('bench', documentUrl)],
+      config: { promotions: { grants: [{ name: 'bench', repositories }] } },
     });
-    await scheduler.triggerTask('read-documents');
-    const client = clientOf(backend);
-    const [{ id, document }] = (await client.listPipelines({})).items;
-    if (document.errors.length > 0) {
-      throw new Error(JSON.stringify(document.errors));
-    }
-    return new Promoter(backend, client, id);
+    return new Promoter(backend, (await backend.pipeline()).id);
   }
 
   /** @returns milliseconds from the request to the end */
   async promote(): Promise<number> {
+    const { client } = this.backend;
     this.versions += 1;
-    const { alias } = await this.client.createFreight(this.pipeline, {
+    const { alias } = await client.createFreight(this.pipeline, {
       artifacts: [
         { kind: 'generic', name: 'app', version: `1.0.${this.versions}` },
       ],
     });
-    const { promotion } = await this.client.createPromotion(this.pipeline, {
+    const { promotion } = await client.createPromotion(this.pipeline, {
       stage: 'dev',
       freight: alias,
     });
     for (;;) {
-      const { phase, createdAt, finishedAt, steps } =
-        await this.client.getPromotion(promotion!.id);
+      const { phase, createdAt, finishedAt, steps } = await client.getPromotion(
+        promotion!.id,
+      );
       if (finishedAt && phase !== 'Succeeded') {
         throw new Error(`The promotion ended as ${JSON.stringify(steps)}`);
       }
@@ -135,22 +76,4 @@ export class Promoter {
   stop(): Promise<void> {
     return this.backend.stop();
   }
-}
-
-function clientOf({ server }: TestBackend): PromotionsClient {
-  const baseUrl = `http://localhost:${server.port()}/api/promotions`;
-  const authorization = mockCredentials.user.header('user:default/ada');
-  return new PromotionsClient({
-    discoveryApi: { getBaseUrl: async () => baseUrl },
-    fetchApi: {
-      fetch: (input, init) =>
-        fetch(input, {
-          ...init,
-          headers: {
-            ...Object.fromEntries(new Headers(init?.headers)),
-            authorization,
-          },
-        }),
-    },
-  });
 }

@@ -2,12 +2,12 @@
  * Tasks a second of Backstage's scaffolder, as one number: each has three steps
  * that do nothing, as the promotions of `rate.ts`.
  */
-import { createBackend } from '@backstage/backend-defaults';
 import {
   coreServices,
   createBackendModule,
 } from '@backstage/backend-plugin-api';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import scaffolderPlugin from '@backstage/plugin-scaffolder-backend';
 import {
   createTemplateAction,
   scaffolderActionsExtensionPoint,
@@ -18,9 +18,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '@promotions/testkit/net';
-import { quickRootLogger } from '@promotions/testkit/logger';
 import { backstageConfig } from '../engine/Backend';
 import { postgres, sqlite } from '../engine/databases';
+import { startProductionBackend } from '../lib/productionBackend';
 import { run } from '../lib/run';
 
 const [kind, count = '200'] = process.argv.slice(2);
@@ -130,18 +130,13 @@ async function main() {
   const config = path.join(directory, 'config.json');
   fs.writeFileSync(config, JSON.stringify(backstageConfig(database, port)));
   process.argv.push('--config', config);
-  const backend = createBackend();
-  const rate = new Promise<number>(told => {
-    backend.add(quickRootLogger);
-    backend.add(
-      catalogServiceMock.factory({
-        entities: [template],
-      }),
-    );
-    backend.add(import('@backstage/plugin-scaffolder-backend'));
-    backend.add(benchModule(told));
+  const rate = new Promise<number>((resolve, reject) => {
+    startProductionBackend([
+      catalogServiceMock.factory({ entities: [template] }),
+      scaffolderPlugin,
+      benchModule(resolve),
+    ]).catch(reject);
   });
-  await backend.start();
   process.stdout.write(`${await rate}\n`);
   fs.rmSync(directory, { recursive: true, force: true });
   if (database.name === 'SQLite') {

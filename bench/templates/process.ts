@@ -1,11 +1,12 @@
 /* The plugin as it is shipped, beside a catalog that answers from memory. */
-import { createBackend } from '@backstage/backend-defaults';
 import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
+import eventsPlugin from '@backstage/plugin-events-backend';
+import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import express from 'express';
-import { quickRootLogger } from '@promotions/testkit/logger';
+import { runBackendProcess } from '../lib/productionBackend';
 import { entityOf, nameOf } from '../watch/pipelines';
 
 const entities = Array.from(
@@ -52,19 +53,4 @@ const catalog = createBackendPlugin({
   },
 });
 
-process.on('disconnect', () => process.exit(1));
-process.on('message', ask => {
-  const { user, system } = process.cpuUsage();
-  process.send?.({
-    ask,
-    rss: process.memoryUsage.rss(),
-    cpuMs: (user + system) / 1e3,
-  });
-});
-
-const backend = createBackend();
-backend.add(quickRootLogger);
-backend.add(catalog);
-backend.add(import('@backstage/plugin-events-backend'));
-backend.add(import('@promotions/backstage-plugin-promotions-backend'));
-backend.start().then(() => process.send?.({ ask: 'ready' }));
+runBackendProcess([catalog, eventsPlugin, promotionsPlugin]);

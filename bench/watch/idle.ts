@@ -2,13 +2,11 @@
  * The backend that others are compared with: a plugin with the same services
  * that does nothing.
  */
-import { createBackend } from '@backstage/backend-defaults';
 import {
   coreServices,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
-import { quickRootLogger } from '@promotions/testkit/logger';
-import type { Ask, Reply } from '../engine/process';
+import { runBackendProcess } from '../lib/productionBackend';
 
 const idle = createBackendPlugin({
   pluginId: 'promotions',
@@ -29,28 +27,4 @@ const idle = createBackendPlugin({
   },
 });
 
-function reply(answer: Reply) {
-  process.send?.(answer);
-}
-
-process.on('message', (ask: Ask) => {
-  if (ask === 'memory') {
-    const { user, system } = process.cpuUsage();
-    const { rss } = process.memoryUsage();
-    reply({ ask, rss, cpuMs: (user + system) / 1e3 });
-  }
-});
-process.on('disconnect', () => process.exit(1));
-
-async function start() {
-  const backend = createBackend();
-  backend.add(quickRootLogger);
-  backend.add(idle);
-  await backend.start();
-  reply({ ask: 'ready' });
-}
-
-start().catch(error => {
-  process.stderr.write(`${error.stack}\n`);
-  process.exit(1);
-});
+runBackendProcess([idle]);
