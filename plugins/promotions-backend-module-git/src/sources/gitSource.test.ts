@@ -6,19 +6,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Remote } from '@promotions/testkit/git';
+import { BareRemote } from '../__testUtils__/BareRemote';
 import { openOutbound } from '../__testUtils__/Flow';
 import { DEFAULT_GIT_LIMITS } from '../git/limits';
 import { createGitSource } from './gitSource';
 import { RepositoryCache } from './RepositoryCache';
 
 describe('the git freight source', () => {
-  let remote: Remote;
+  let remote: BareRemote;
   let cache: string;
   let source: FreightSource;
 
   beforeEach(async () => {
-    remote = await Remote.start();
+    remote = await BareRemote.start();
     cache = join(remote.dir, 'cache');
     source = createGitSource(new RepositoryCache(cache, DEFAULT_GIT_LIMITS));
   });
@@ -138,9 +138,9 @@ describe('the git freight source', () => {
 
     it('counts a merge as one commit, by what it brought', async () => {
       const first = await discover({ paths: ['src/'] });
-      await remote.commit('On the side', { 'src/a': '1' }, 'side');
+      const side = await remote.commit('On the side', { 'src/a': '1' }, 'side');
       await remote.commit('Docs', { 'docs/read.md': '1' });
-      await remote.git('merge', '--quiet', '--no-ff', '-m', 'Merge', 'side');
+      await remote.commit('Merge', { 'src/a': '1' }, 'merged', side);
       await remote.commit('After', { 'docs/read.md': '2' }, 'merged');
       const found = await discover(
         { paths: ['src/'], branch: 'merged' },
@@ -266,15 +266,9 @@ describe('the git freight source', () => {
   });
 
   describe('on tags', () => {
-    async function push(name: string, ...options: string[]) {
-      await remote.git('tag', ...options, name);
-      const bare = remote.server.repositories.directory('deploy');
-      await remote.git('push', '--quiet', '--force', bare, `refs/tags/${name}`);
-    }
-
     async function tag(name: string, ...options: string[]) {
       await remote.commit(`For ${name}`, { 'src/a': name });
-      await push(name, ...options);
+      await remote.tag(name, ...options);
     }
 
     const tags = ({ artifacts }: Discovery) =>
@@ -290,7 +284,7 @@ describe('the git freight source', () => {
         expect.objectContaining({
           kind: 'commit',
           tag: 'v1.10.0',
-          commit: await remote.git('rev-parse', 'v1.10.0^{commit}'),
+          commit: await remote.served('rev-parse', 'v1.10.0^{commit}'),
           subject: 'For v1.10.0',
         }),
       ]);
@@ -320,12 +314,12 @@ describe('the git freight source', () => {
       const config = { tags: { constraint } };
       const first = await discover(config);
       for (const name of names) {
-        await push(name);
+        await remote.tag(name);
       }
       const all = await discover(config, first.cursor);
       expect(tags(all)).toEqual(names);
       // One after the other, too.
-      await push('v3000.1.1');
+      await remote.tag('v3000.1.1');
       expect(tags(await discover(config, all.cursor))).toEqual(['v3000.1.1']);
     });
 
@@ -344,7 +338,7 @@ describe('the git freight source', () => {
       await tag('v1.0.0');
       const first = await discover({ tags: {} });
       const commit = await remote.commit('Mended', { 'src/a': '2' });
-      await push('v1.0.0', '--force');
+      await remote.tag('v1.0.0', '--force');
       const found = await discover({ tags: {} }, first.cursor);
       expect(found.artifacts).toEqual([
         expect.objectContaining({ tag: 'v1.0.0', commit }),
@@ -358,11 +352,11 @@ describe('the git freight source', () => {
 
     it('does not take v1 for a version where it moves on with each release', async () => {
       await tag('v1.0.0');
-      await push('v1');
+      await remote.tag('v1');
       const first = await discover({ tags: {} });
       expect(tags(first)).toEqual(['v1.0.0']);
       await tag('v1.1.0');
-      await push('v1', '--force');
+      await remote.tag('v1', '--force');
       expect(tags(await discover({ tags: {} }, first.cursor))).toEqual([
         'v1.1.0',
       ]);
@@ -372,7 +366,7 @@ describe('the git freight source', () => {
       await tag('v1.0.0');
       const first = await discover({ tags: {} });
       for (const name of ['v1.1.0', 'v1.2.0', 'v1.3.0', 'v1.4.0']) {
-        await push(name);
+        await remote.tag(name);
       }
       const found = await discover({ tags: {}, limit: 2 }, first.cursor);
       expect(tags(found)).toEqual(['v1.3.0', 'v1.4.0']);
@@ -389,7 +383,7 @@ describe('the git freight source', () => {
       await tag('v1.2.0');
       const cursor = {
         watched: JSON.stringify([remote.url, '*', '*']),
-        commit: await remote.git('rev-parse', 'v1.1.0'),
+        commit: await remote.served('rev-parse', 'v1.1.0'),
         version: '1.1.0',
       };
       expect(tags(await discover({ tags: {} }, cursor))).toEqual(['v1.2.0']);
@@ -429,12 +423,12 @@ describe('the git freight source', () => {
       'says why none of %j counts under %j',
       async (names, config, message) => {
         for (const name of names) {
-          await push(name);
+          await remote.tag(name);
         }
         const found = await discover({ tags: config });
         expect(found).toMatchObject({ artifacts: [], message });
-        await push('v2.0.0');
-        await push('api-v2.0.0');
+        await remote.tag('v2.0.0');
+        await remote.tag('api-v2.0.0');
         const next = await discover({ tags: config }, found.cursor);
         expect([next.artifacts.length > 0, next.message]).toEqual([
           true,

@@ -1,5 +1,6 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import timers from 'node:timers/promises';
 import { Remote } from '@promotions/testkit/git';
 import { Parts, pushInTheEnd, runStep, setValue } from '../__testUtils__/Flow';
 
@@ -22,7 +23,10 @@ describe('a push among others', () => {
     );
   });
 
-  afterEach(() => remote.stop());
+  afterEach(() => {
+    jest.restoreAllMocks();
+    return remote.stop();
+  });
 
   async function build(parts: Parts): Promise<void> {
     const target = basename(parts.workDir);
@@ -121,6 +125,8 @@ describe('a push among others', () => {
       'refs/heads/main.lock',
     );
     await writeFile(lock, '');
+    // The backoff between the attempts adds up to about 15 seconds.
+    jest.spyOn(timers, 'setTimeout').mockResolvedValue(undefined);
     await expect(runStep('git-push', {}, parts)).rejects.toThrow(
       /failed to update ref|cannot lock ref/,
     );

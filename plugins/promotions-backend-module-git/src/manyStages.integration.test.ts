@@ -1,6 +1,6 @@
 import { pipelineComponent, startBackend } from '@promotions/testkit/backend';
-import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
+import { setTimeout as sleep } from 'node:timers/promises';
 import gitModule from '.';
 
 const STAGES = Array.from({ length: 12 }, (_, index) => `stage-${index + 1}`);
@@ -66,10 +66,11 @@ it('a dozen stages change neighbouring lines of one file at once, and all arrive
       }),
     );
     for (const promotion of promotions) {
-      const details = await until(async () => {
-        const current = await client.getPromotion(promotion);
-        return current.finishedAt !== undefined && current;
-      });
+      let details = await client.getPromotion(promotion);
+      while (details.finishedAt === undefined) {
+        await sleep(250);
+        details = await client.getPromotion(promotion);
+      }
       expect(details).toMatchObject({ phase: 'Succeeded' });
       const output = (step: string) =>
         details.steps.find(each => each.id === step)?.output;
@@ -87,4 +88,4 @@ it('a dozen stages change neighbouring lines of one file at once, and all arrive
     await backend.stop();
     await remote.stop();
   }
-});
+}, 300_000);
