@@ -9,19 +9,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { describeSqlite } from '@promotions/testkit/databases';
+import { checkCommands, isCommands } from './lib/commands';
 import { Conversation, exchangesOf } from './lib/http';
 import { brokenLinks } from './lib/links';
 import { Block, nameOf, readPage, readPages } from './lib/pages';
 import { documentedRegistry } from './lib/registry';
-import { createDocumentedApi, serve } from './lib/server';
-import { checkCommands, isCommands, isRequest, runShell } from './lib/shell';
+import { createDocumentedApi } from './lib/server';
+import { describeShellExamples, isRequest } from './lib/shell';
 import { diagnose, writeFiles } from './lib/typescript';
-import {
-  checkYaml,
-  loadDocumentedConfigSchema,
-  pipelineOf,
-  YamlChecks,
-} from './lib/yaml';
+import { checkYaml, loadDocumentedConfigSchema, YamlChecks } from './lib/yaml';
 
 /** Every language that a block may have; each has its tests below. */
 const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
@@ -158,21 +154,6 @@ describe('the documentation', () => {
   });
 
   describeSqlite('talking to the API', databases => {
-    /** With the pipeline of which the page speaks. */
-    const documented = async (page: string) => {
-      const registry = await documentedRegistry();
-      const [podinfo] = ['docs/declare-a-pipeline.md', page]
-        .flatMap(name => readPage(name).blocks)
-        .filter(({ text }) =>
-          /^kind: Pipeline\nmetadata:\n {2}name: podinfo$/m.test(text),
-        )
-        .reverse();
-      return createDocumentedApi(
-        await databases.create(),
-        pipelineOf(podinfo.text, registry),
-      );
-    };
-
     const withHttp = pages
       .map(
         page =>
@@ -184,28 +165,17 @@ describe('the documentation', () => {
       .filter(([, inPage]) => inPage.length > 0);
 
     it.each(withHttp)('%s is answered as it says', async (name, inPage) => {
-      const conversation = new Conversation(await documented(name));
+      const conversation = new Conversation(
+        await createDocumentedApi(await databases.create(), name),
+      );
       for (const exchange of exchangesOf(inPage)) {
         const { told, real } = await conversation.exchange(exchange);
         expect(real).toMatchObject(told);
       }
     });
-
-    it.each(blocksIn('sh').filter(([, block]) => isRequest(block)))(
-      'works in a shell: %s',
-      async (_name, block) => {
-        const api = await documented(block.page);
-        api.setNow(new Date());
-        const { url, environment, close } = await serve(api);
-        try {
-          const printed = await runShell(block, url, environment);
-          expect(JSON.parse(printed)).toEqual(expect.any(Object));
-        } finally {
-          await close();
-        }
-      },
-    );
   });
+
+  describeShellExamples('stand-in');
 
   it('has no other commands than those of the installation, which has a test of its own', () => {
     const others = blocksIn('sh').filter(

@@ -14,7 +14,7 @@ function runVectors(
       process.execPath,
       [
         '--require',
-        '@backstage/cli/config/nodeTransform.cjs',
+        '@promotions/testkit/register',
         'tests/vectors/run.ts',
         folder,
       ],

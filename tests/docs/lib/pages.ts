@@ -29,8 +29,9 @@ export function readPages(): Page[] {
   const names = [
     ...namesIn('.'),
     ...namesIn('docs', { recursive: true }),
-    ...foldersIn('.').flatMap(readmeOf),
-    ...foldersIn('plugins').flatMap(readmeOf),
+    ...['.', 'packages', 'plugins', 'tests']
+      .flatMap(foldersIn)
+      .flatMap(readmeOf),
   ];
   return [...new Set(names)].map(readPage);
 }

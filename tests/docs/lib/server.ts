@@ -1,12 +1,14 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { Entity, RELATION_HAS_MEMBER } from '@backstage/catalog-model';
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import express, { Express } from 'express';
 import { once } from 'node:events';
 import { Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { ADA, component, createTestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
+import { readPage } from './pages';
+import { documentedRegistry } from './registry';
+import { pipelineOf } from './yaml';
 
 /** Secrets of the senders that the documentation speaks of. */
 export const SECRETS: Record<string, string> = {
@@ -20,16 +22,23 @@ export interface DocumentedApi {
   setNow(now: Date): void;
 }
 
+/** Uses the podinfo pipeline of the page, or else the documentation's main one. */
 export async function createDocumentedApi(
   database: TestDatabase,
-  pipeline: Pipeline,
+  page: string,
 ): Promise<DocumentedApi> {
+  const [podinfo] = ['docs/declare-a-pipeline.md', page]
+    .flatMap(name => readPage(name).blocks)
+    .filter(({ text }) =>
+      /^kind: Pipeline\nmetadata:\n {2}name: podinfo$/m.test(text),
+    )
+    .reverse();
   const api = await createTestApi(database, {
     entities: [
       component('podinfo', 'group:default/team-payments'),
       group('release', ['user:default/ben', 'user:default/cyd']),
     ],
-    pipeline,
+    pipeline: pipelineOf(podinfo.text, await documentedRegistry()),
     senders: Object.fromEntries(
       Object.entries(SECRETS).map(([name, secret]) => [name, [secret]]),
     ),

@@ -1,106 +1,68 @@
 import { execFile } from 'node:child_process';
-import fs from 'node:fs';
 import path from 'node:path';
-import { Block, ROOT } from './pages';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { Block, nameOf, readPages } from './pages';
+import { createDocumentedApi, serve } from './server';
 
-/** Where the documentation says that Backstage is. */
-const SOMEBODYS = 'https://backstage.example.com';
+/** The address of Backstage in the documentation. */
+const EXAMPLE_URL = 'https://backstage.example.com';
 
-/** Whether the block only starts commands of the repository. */
-export function isCommands({ text }: Block): boolean {
-  return commandsOf(text).every(line => /^(npm|yarn) /.test(line));
-}
+/** Shell functions that take the place of the programs. */
+const STAND_INS = ['curl', 'openssl']
+  .map(name => `${name}() { "$NODE" "$STAND_INS" ${name} "$@"; }\n`)
+  .join('');
 
-/** Whether the block asks somebody's Backstage. */
+/** Whether the block sends a request to Backstage. */
 export function isRequest({ text }: Block): boolean {
-  return text.includes(SOMEBODYS);
+  return text.includes(EXAMPLE_URL);
 }
 
-/** Of Yarn itself. */
-const BUILT_IN = ['config', 'install'];
+/** Runs each shell example that sends a request against a test backend. */
+export function describeShellExamples(programs: 'real' | 'stand-in') {
+  const examples = readPages()
+    .flatMap(page => page.blocks)
+    .filter(block => block.language === 'sh' && isRequest(block))
+    .map(block => [nameOf(block), block] as const);
 
-/**
- * Whether the commands are there: scripts of the root, packages of the
- * workspace, and packages that are installed.
- *
- * @throws Error that names what is not
- */
-export function checkCommands({ text }: Block) {
-  for (const line of commandsOf(text)) {
-    const [program, ...args] = line.split(/\s+/);
-    const rest = args[0] === '--cwd' ? args.slice(2) : args;
-    if (args[0] === '--cwd') {
-      assert(fs.existsSync(path.join(ROOT, args[1])), args[1]);
-    }
-    if (program === 'yarn' && rest[0] === 'add') {
-      rest.slice(1).forEach(name => assert(isInstalled(name), name));
-    } else if (program !== 'yarn' || !BUILT_IN.includes(rest[0])) {
-      const [script, ...more] = rest[0] === 'run' ? rest.slice(1) : rest;
-      assert(Object.hasOwn(rootScripts(), script), line);
-      if (script === 'test') {
-        more.slice(1).forEach(stage => assert(isStage(stage), stage));
+  describeSqlite(`shell examples with ${programs} programs`, databases => {
+    it.each(examples)('%s', async (_name, { page, text }) => {
+      const api = await createDocumentedApi(await databases.create(), page);
+      api.setNow(new Date());
+      const { url, environment, close } = await serve(api);
+      try {
+        const script = text.replaceAll(EXAMPLE_URL, url);
+        const stdout = await runShell(
+          programs === 'real' ? script : STAND_INS + script,
+          environment,
+        );
+        expect(JSON.parse(stdout)).toEqual(expect.any(Object));
+      } finally {
+        await close();
       }
-    }
-  }
-}
-
-/**
- * Runs the block as it stands, against the server in place of somebody's
- * Backstage.
- *
- * @returns what it printed
- * @throws Error with what it printed when it fails
- */
-export function runShell(
-  { text }: Block,
-  url: string,
-  environment: Record<string, string>,
-): Promise<string> {
-  return new Promise((resolve, reject) => {
-    execFile(
-      'sh',
-      ['-euc', text.replaceAll(SOMEBODYS, url)],
-      {
-        env: { PATH: process.env.PATH, NO_PROXY: '*', ...environment },
-        timeout: 30_000,
-      },
-      (error, stdout, stderr) =>
-        error
-          ? reject(new Error(`${error.message}\n${stdout}${stderr}`))
-          : resolve(stdout),
-    );
+    });
   });
 }
 
-function commandsOf(text: string): string[] {
-  return text
-    .replace(/\\\n\s*/g, ' ')
-    .split('\n')
-    .map(line => line.trim())
-    .filter(line => line !== '' && !line.startsWith('#'));
-}
-
-function rootScripts(): Record<string, string> {
-  const file = path.join(ROOT, 'package.json');
-  return JSON.parse(fs.readFileSync(file, 'utf8')).scripts;
-}
-
-/** @param wanted - maybe with a version */
-function isInstalled(wanted: string): boolean {
-  const name = wanted.replace(/(.)@.*$/, '$1');
-  return fs.existsSync(path.join(ROOT, 'node_modules', name, 'package.json'));
-}
-
-function isStage(name: string): boolean {
-  const stages = fs.readFileSync(
-    path.join(ROOT, 'scripts/lib/stages.mjs'),
-    'utf8',
-  );
-  return stages.includes(`name: '${name}'`);
-}
-
-function assert(holds: boolean, what: string) {
-  if (!holds) {
-    throw new Error(`There is no ${what}`);
-  }
+function runShell(
+  script: string,
+  environment: Record<string, string>,
+): Promise<string> {
+  const env = {
+    PATH: process.env.PATH,
+    NO_PROXY: '*',
+    NODE: process.execPath,
+    STAND_INS: path.join(__dirname, 'standIns.mjs'),
+    ...environment,
+  };
+  return new Promise((resolve, reject) => {
+    execFile(
+      'sh',
+      ['-euc', script],
+      { env, timeout: 25_000 },
+      (error, stdout) =>
+        error
+          ? reject(new Error(`${error.message}\n${stdout}`))
+          : resolve(stdout),
+    );
+  });
 }

@@ -7,6 +7,13 @@ import { Block, ROOT } from './pages';
 const FOLDER = path.join(ROOT, '.test-results/docs');
 
 /**
+ * Generated API clients that Backstage's declarations import. They are half of
+ * the text that the compiler would parse, and no example uses them.
+ */
+const UNUSED_DECLARATIONS =
+  /node_modules\/@(octokit|kubernetes|azure|aws-sdk)\//;
+
+/**
  * Writes blocks of TypeScript as files. The first line of a block may be a
  * comment with the name of its file, by which the others of the page import
  * it.
@@ -33,15 +40,11 @@ export function diagnose(files: string[]): string[] {
     ts.sys,
     ROOT,
   );
-  const program = ts.createProgram(files, {
-    ...options,
-    noEmit: true,
-    composite: false,
-    incremental: false,
-    declaration: false,
-    emitDeclarationOnly: false,
-    skipLibCheck: true,
-  });
+  const host = ts.createCompilerHost(options);
+  host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
+  host.fileExists = file =>
+    !UNUSED_DECLARATIONS.test(file) && ts.sys.fileExists(file);
+  const program = ts.createProgram(files, options, host);
   return files.flatMap(file => {
     const source = program.getSourceFile(file);
     return [

@@ -57,13 +57,16 @@ const ANY_BACKSTAGE = {
   },
 };
 
-/** Of the configuration, what has a schema; an unknown key is an error. */
+let configSchema: Promise<ConfigSchema> | undefined;
+
+/** Rejects unknown keys. Cached, because compiling the schemas takes seconds. */
 export function loadDocumentedConfigSchema(): Promise<ConfigSchema> {
-  return loadConfigSchema({
+  configSchema ??= loadConfigSchema({
     dependencies: [],
     packagePaths: CONFIGURED.map(name => path.join(ROOT, name, 'package.json')),
     noUndeclaredProperties: true,
   });
+  return configSchema;
 }
 
 /**

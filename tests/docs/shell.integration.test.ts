@@ -1,0 +1,3 @@
+import { describeShellExamples } from './lib/shell';
+
+describeShellExamples('real');
