@@ -1,27 +1,52 @@
 /*
- * yarn released <version>: writes what the project offers now, and what its
- * documentation and its demo have people write, into a folder of that name.
+ * yarn released <version>: records the current surface, the documents of the
+ * documentation and the demo, and the demo's data in a folder of that name.
  */
+import { fn } from 'jest-mock';
 import fs from 'node:fs';
 import path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { ROOT } from '../docs/lib/pages';
 import { documentedRegistry } from '../docs/lib/registry';
 import { readDocuments } from './lib/documents';
 import { inLines } from './lib/inLines';
 import { readSurface } from './lib/surface';
+import { recordStored } from './record/recordStored';
+
+// Backstage's mock services call jest.fn().
+Object.assign(globalThis, { jest: { fn } });
 
 async function add(version?: string) {
   if (!version || !/^\w[\w.-]*$/.test(version)) {
-    throw new Error('Name the version: yarn released 1.2.0');
+    throw new Error('Usage: yarn released <version>');
   }
   const folder = path.join(__dirname, version);
-  if (fs.existsSync(path.join(folder, 'surface.json'))) {
-    throw new Error(`${version} is there, and what was released stays.`);
+  if (fs.existsSync(folder)) {
+    throw new Error(`${version} already exists. Choose another name.`);
   }
-  fs.mkdirSync(folder, { recursive: true });
-  const write = (name: string, value: unknown) =>
-    fs.writeFileSync(path.join(folder, name), `${inLines(value)}\n`);
-  write('surface.json', await readSurface());
-  write('documents.json', readDocuments(await documentedRegistry()));
+  const dataDir = process.env.PROMOTIONS_DATA ?? path.join(ROOT, '.demo');
+  const database = path.resolve(dataDir, 'db/promotions.sqlite');
+  if (!fs.existsSync(database)) {
+    throw new Error(`${database} does not exist. Run npm start first.`);
+  }
+
+  const registry = await documentedRegistry();
+  const stored = await recordStored(database, registry);
+  const files = {
+    'surface.json': `${inLines(await readSurface())}\n`,
+    'documents.json': `${inLines(readDocuments(registry))}\n`,
+    'stored.json.gz': gzipSync(JSON.stringify(stored), { level: 9 }),
+  };
+  fs.mkdirSync(folder);
+  for (const [name, content] of Object.entries(files)) {
+    fs.writeFileSync(path.join(folder, name), content);
+  }
+  const empty = Object.keys(stored.rows).filter(
+    table => stored.rows[table].length === 0,
+  );
+  process.stdout.write(
+    `Recorded ${version}. Tables without rows: ${empty.join(', ') || 'none'}\n`,
+  );
 }
 
 add(process.argv[2]).then(

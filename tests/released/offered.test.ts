@@ -14,3 +14,15 @@ describe('the project', () => {
     expect(missing(then, now)).toEqual([]);
   });
 });
+
+describe.each(releases())('the surface of %s', release => {
+  it('has no entry point that makes no promise', () => {
+    const { exports }: Surface = JSON.parse(
+      readReleased(release, 'surface.json'),
+    );
+
+    expect(
+      Object.keys(exports).filter(name => /:(engine|internal)$/.test(name)),
+    ).toEqual([]);
+  });
+});

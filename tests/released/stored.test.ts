@@ -1,7 +1,6 @@
-import { createTestApi } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { lost } from './lib/lost';
-import { entitiesOf, readStored, releases, restore } from './lib/stored';
+import { openStored, readStored, releases } from './lib/stored';
 
 jest.setTimeout(60_000);
 
@@ -10,14 +9,8 @@ describe.each(releases())('what %s stored', release => {
 
   describeEachDatabase('today', databases => {
     it('is all there, and the API says the same of it', async () => {
-      const database = await databases.createEmpty();
-      await restore(database.knex, stored);
+      const api = await openStored(await databases.createEmpty(), stored);
 
-      const api = await createTestApi(database, {
-        pipeline: null,
-        entities: entitiesOf(stored),
-      });
-      api.state.now = new Date(stored.now);
       const missing: string[] = [];
       for (const { path, answer } of stored.said) {
         const { status, body } = await api.call('get', path);

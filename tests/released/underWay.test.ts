@@ -1,51 +1,45 @@
-import { automatic, createTestApi, TestApi } from '@promotions/testkit/api';
+import { automatic, TestApi } from '@promotions/testkit/api';
+import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
   RITA,
   TestEngine,
 } from '@promotions/testkit/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
-import { entitiesOf, readStored, restore } from './lib/stored';
-
-const stored = readStored('ec5b227');
-const { pipelines, promotions } = stored.rows;
-
-const idOf = (name: string) =>
-  String(pipelines.find(pipeline => pipeline.name === name)!.id);
-
-/** What had not ended in that stage. */
-const openIn = (name: string, stage: string) => {
-  const found = promotions.find(
-    row =>
-      row.pipeline_id === idOf(name) &&
-      row.stage === stage &&
-      row.finished_at === null,
-  )!;
-  return { id: String(found.id), freight: String(found.freight_key) };
-};
+import { openStored, readStored, releases, restore } from './lib/stored';
+import { PEOPLE } from './record/scenario';
 
 jest.setTimeout(60_000);
 
-describeEachDatabase('what ec5b227 had under way', databases => {
-  const restored = async () => {
-    const database = await databases.createEmpty();
-    await restore(database.knex, stored);
-    return database;
+describe.each(releases())('unfinished work of %s', release => {
+  const stored = readStored(release);
+  const { pipelines, promotions, holds, overrides, freezes } = stored.rows;
+
+  const idOf = (name: string) =>
+    String(pipelines.find(pipeline => pipeline.name === name)!.id);
+
+  /** The unfinished promotion in a stage of the pipeline `reports`. */
+  const openIn = (stage: string) => {
+    const found = promotions.find(
+      row =>
+        row.pipeline_id === idOf('reports') &&
+        row.stage === stage &&
+        row.finished_at === null,
+    )!;
+    return { id: String(found.id), freight: String(found.freight_key) };
   };
 
-  describe('goes on with the worker of today:', () => {
+  describeEachDatabase('continues with the current worker', databases => {
     let world: TestEngine;
     beforeEach(async () => {
+      const database = await databases.createEmpty();
+      await restore(database.knex, stored);
       const ahead = Date.parse(stored.now) - Date.now();
-      world = await createTestEngine(await restored(), {
+      world = await createTestEngine(database, {
         pipelineId: idOf('reports'),
         worker: { pollOnly: true },
         now: () => new Date(Date.now() + ahead),
-        people: {
-          owners: ['group:default/team-reports'],
-          members: { 'group:default/team-reports': [ADA.ref, RITA.ref] },
-        },
+        people: PEOPLE,
       });
     });
     afterEach(() => world.stop());
@@ -57,8 +51,8 @@ describeEachDatabase('what ec5b227 had under way', databases => {
         RITA,
       );
 
-    it('a step that asks people, with what the steps before it gave', async () => {
-      const promotion = openIn('reports', 'dev');
+    it('a step that waits for approval, with the outputs of earlier steps', async () => {
+      const promotion = openIn('dev');
 
       await approve('dev', promotion.freight, 'step:ask');
 
@@ -70,8 +64,8 @@ describeEachDatabase('what ec5b227 had under way', databases => {
       });
     });
 
-    it('a request that waits for its approval', async () => {
-      const promotion = openIn('reports', 'prod');
+    it('a request that waits for approval', async () => {
+      const promotion = openIn('prod');
 
       await approve('prod', promotion.freight, 'release');
 
@@ -83,53 +77,48 @@ describeEachDatabase('what ec5b227 had under way', databases => {
     });
   });
 
-  describe('still counts:', () => {
+  describeEachDatabase('still applies', databases => {
     let api: TestApi;
     beforeEach(async () => {
-      api = await createTestApi(await restored(), {
-        pipeline: null,
-        entities: entitiesOf(stored),
-      });
-      api.state.now = new Date(stored.now);
+      api = await openStored(await databases.createEmpty(), stored);
     });
 
-    const stageOf = async (name: string, stage: string) => {
-      const { body } = await api.call('get', `/pipelines/${idOf(name)}/board`);
-      return body.stages.find(
-        (found: { name: string }) => found.name === stage,
-      );
+    const stageOf = async (pipelineId: unknown, stage: unknown) => {
+      const { body } = await api.call('get', `/pipelines/${pipelineId}/board`);
+      return body.stages.find(({ name }: { name: string }) => name === stage);
     };
-    const currentIn = async (name: string, stage: string) =>
-      (await stageOf(name, stage)).current[0].freight;
 
     const requirement = async (
-      name: string,
-      stage: string,
-      freight: string,
-      id: string,
+      pipelineId: unknown,
+      query: { stage: unknown; freight: unknown },
+      id: unknown,
     ) => {
       const { body } = await api
-        .call('get', `/pipelines/${idOf(name)}/decisions`)
-        .query({ stage, freight });
+        .call('get', `/pipelines/${pipelineId}/decisions`)
+        .query(query);
       return body.items[0].requirements.find(
         (found: { id: string }) => found.id === id,
       );
     };
 
     it('a promotion whose worker is gone', async () => {
-      const { id, freight } = openIn('ledger', 'staging');
+      const row = promotions.find(
+        ({ lease_worker, finished_at }) => lease_worker && !finished_at,
+      )!;
 
-      await api.finish(idOf('ledger'), 'staging');
+      await api.finish(String(row.pipeline_id), String(row.stage));
 
-      const { body } = await api.call('get', `/promotions/${id}`);
+      const { body } = await api.call('get', `/promotions/${row.id}`);
       expect(body.phase).toBe('Succeeded');
-      expect(await currentIn('ledger', 'staging')).toBe(freight);
+      const { current } = await stageOf(row.pipeline_id, row.stage);
+      expect(current[0].freight).toBe(row.freight_key);
     });
 
     it('a hold', async () => {
+      const [hold] = holds;
       api.state.configured.policies.push(automatic('follow'));
 
-      const { autoPromotion } = await stageOf('search', 'staging');
+      const { autoPromotion } = await stageOf(hold.pipeline_id, hold.stage);
 
       expect(autoPromotion).toMatchObject({
         enabled: true,
@@ -139,20 +128,22 @@ describeEachDatabase('what ec5b227 had under way', databases => {
     });
 
     it('an override of a gate', async () => {
-      const freight = await currentIn('billing', 'prod');
+      const [{ pipeline_id: id, stage, freight_id: freight, gate }] = overrides;
 
-      expect(
-        await requirement('billing', 'prod', freight, 'release'),
-      ).toMatchObject({ status: 'Overridden' });
+      expect(await requirement(id, { stage, freight }, gate)).toMatchObject({
+        status: 'Overridden',
+      });
     });
 
     it('a freeze, once it begins', async () => {
-      const freight = await currentIn('podinfo', 'staging');
+      const { name, windows } = freezes.at(-1)!;
+      const id = idOf('podinfo');
+      const [{ freight }] = (await stageOf(id, 'dev')).current;
       const freeze = () =>
-        requirement('podinfo', 'prod', freight, 'freeze/year-end');
+        requirement(id, { stage: 'prod', freight }, `freeze/${name}`);
       expect(await freeze()).toMatchObject({ status: 'Met' });
 
-      api.state.now = new Date('2030-12-20T00:00:00.000Z');
+      api.state.now = new Date(JSON.parse(String(windows))[0].from);
 
       expect(await freeze()).toMatchObject({ status: 'Waiting' });
     });

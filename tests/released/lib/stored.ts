@@ -1,31 +1,33 @@
-import { Entity, parseEntityRef } from '@backstage/catalog-model';
+import { parseEntityRef } from '@backstage/catalog-model';
 import { Knex } from 'knex';
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { component } from '@promotions/testkit/api';
+import { component, createTestApi, TestApi } from '@promotions/testkit/api';
+import { TestDatabase } from '@promotions/testkit/databases';
 import { migrationsDirectory } from '@promotions/backstage-plugin-promotions-backend/internal';
 
 const FOLDER = path.resolve(__dirname, '..');
+const CODE_FOLDERS = ['lib', 'record'];
 
-/** What a release had stored, and what its API said of it. */
+/** The data of a release, and its API's answers about that data. */
 export interface Stored {
-  /** Files of the migrations that the release had, in their order. */
+  /** File names of the release's migrations, in order. */
   migrations: string[];
-  /** When it was asked. */
+  /** Time of the answers. */
   now: string;
-  /** Of each table, in the order in which tables were made. */
+  /** Rows by table, in the order in which the tables were created. */
   rows: Record<string, Array<Record<string, unknown>>>;
-  /** Answers, without what is found out anew for each of them. */
+  /** Answers, without the fields that are computed for each request. */
   said: Array<{ path: string; answer: unknown }>;
 }
 
-/** Names of all releases of which something is kept. */
+/** Names of the version folders. */
 export function releases(): string[] {
   return fs
-    .readdirSync(FOLDER, { withFileTypes: true })
-    .filter(entry => entry.isDirectory())
-    .map(({ name }) => name);
+    .readdirSync(FOLDER)
+    .filter(name => !CODE_FOLDERS.includes(name))
+    .filter(name => fs.statSync(path.join(FOLDER, name)).isDirectory());
 }
 
 export function readReleased(release: string, file: string): string {
@@ -37,8 +39,11 @@ export function readStored(release: string): Stored {
   return JSON.parse(readReleased(release, 'stored.json.gz'));
 }
 
-/** Brings an empty database to where the release had left it. */
-export async function restore(knex: Knex, stored: Stored): Promise<void> {
+/** Applies the migrations and rows of a release to an empty database. */
+export async function restore(
+  knex: Knex,
+  stored: Pick<Stored, 'migrations' | 'rows'>,
+): Promise<void> {
   for (const name of stored.migrations) {
     await knex.migrate.up({ directory: migrationsDirectory(), name });
   }
@@ -47,9 +52,19 @@ export async function restore(knex: Knex, stored: Stored): Promise<void> {
   }
 }
 
-/** What the catalog has to have for people to see the pipelines. */
-export function entitiesOf({ rows }: Stored): Entity[] {
-  return rows.pipelines.map(({ entity_ref: ref }) =>
-    component(parseEntityRef(String(ref)).name),
-  );
+/** Restores the data in an empty database, and serves it with the current code. */
+export async function openStored(
+  database: TestDatabase,
+  stored: Omit<Stored, 'said'>,
+): Promise<TestApi> {
+  await restore(database.knex, stored);
+  const api = await createTestApi(database, {
+    pipeline: null,
+    // Users see only the pipelines whose entities are in the catalog.
+    entities: stored.rows.pipelines.map(({ entity_ref: ref }) =>
+      component(parseEntityRef(String(ref)).name),
+    ),
+  });
+  api.state.now = new Date(stored.now);
+  return api;
 }

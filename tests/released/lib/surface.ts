@@ -104,6 +104,9 @@ export async function readSurface(): Promise<Surface> {
   });
 }
 
+/** Reports of entry points that make no compatibility promise. */
+const UNSTABLE_ENTRY = /report-(engine|internal)\.api\.md$/;
+
 const OWN_CONFIGURATION = /^(demo-sign-in|@promotions\/.*)$/;
 
 type Configurable = Pick<StepRunner, 'schema'> | { schema: z.ZodType };
@@ -130,8 +133,7 @@ async function configurations(): Promise<Record<string, Schema>> {
 function exportsOfPackages(): Record<string, Exports> {
   const reports = fs
     .globSync('plugins/*/report*.api.md', { cwd: ROOT })
-    // It promises nothing.
-    .filter(file => !file.endsWith('report-engine.api.md'))
+    .filter(file => !UNSTABLE_ENTRY.test(file))
     .map(file => {
       const text = fs.readFileSync(path.join(ROOT, file), 'utf8');
       const [, name] = /API Report File for "(.*)"/.exec(text)!;

@@ -1,0 +1,140 @@
+import { Entity } from '@backstage/catalog-model';
+import {
+  Registry,
+  toStoredEntity,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { component, TestApi } from '@promotions/testkit/api';
+import { TestDatabase } from '@promotions/testkit/databases';
+import { createTestEngine } from '@promotions/testkit/engine';
+import fs from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { ROOT } from '../../docs/lib/pages';
+import { pipelineOf } from '../../docs/lib/yaml';
+
+const TEAM = 'group:default/team-reports';
+const MEMBERS = ['user:default/ada', 'user:default/rita'];
+const REPORTS = component('reports', TEAM);
+
+/** The catalog that the scenario needs. */
+export const ENTITIES: Entity[] = [
+  REPORTS,
+  {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Group',
+    metadata: { name: 'team-reports', namespace: 'default' },
+    relations: MEMBERS.map(targetRef => ({ type: 'hasMember', targetRef })),
+  },
+];
+
+/** The same owners, for an engine without a catalog. */
+export const PEOPLE = { owners: [TEAM], members: { [TEAM]: MEMBERS } };
+
+const LEASE_MS = 20_000;
+const DAY_MS = 86_400_000;
+
+/**
+ * Stores the rules of the demo's configuration, which the test API does not
+ * read, and adds a roll-out and a freeze.
+ */
+export async function addRules(api: TestApi) {
+  const config = readDemoFile('app-config.demo.yaml');
+  const { environments, policies, templates } = parse(
+    config.replace(/\$\{\w+:-([^}]*)\}/g, '$1'),
+  ).promotions;
+  for (const [list, items] of Object.entries({ environments, policies })) {
+    for (const [index, item] of items.entries()) {
+      await send(api, 'post', `/${list}`, { ...item, position: index + 1 });
+    }
+  }
+  for (const { $file } of templates.documents) {
+    await send(api, 'post', '/templates', { document: readDemoFile($file) });
+  }
+  await send(api, 'put', '/templates/service/rollout', {
+    version: 1,
+    next: { version: 2, share: 50 },
+  });
+  await send(api, 'post', '/freezes', {
+    name: 'migration',
+    reason: 'The database moves.',
+    environments: ['production'],
+    windows: [{ from: inDays(api, 30), to: inDays(api, 31) }],
+  });
+}
+
+/** Adds the pipeline of `reports.yaml`, and runs a promotion until it waits. */
+export async function startPromotion(
+  database: TestDatabase,
+  registry: Registry,
+): Promise<Promotion> {
+  const source = fs.readFileSync(path.join(__dirname, 'reports.yaml'), 'utf8');
+  const engine = await createTestEngine(database, {
+    pipeline: pipelineOf(source, registry),
+    document: {
+      entityRef: 'component:default/reports',
+      ref: 'url:https://git.example.com/reports/promotions.yaml',
+      entity: toStoredEntity(REPORTS),
+      source,
+    },
+    people: PEOPLE,
+    worker: {},
+  });
+  const promotion = await engine.promote('1.4.2');
+  await engine.waitForMessage(promotion, /./);
+  await engine.stop();
+  return promotion;
+}
+
+/** Leaves unfinished work in the other stages of the promotion's pipeline. */
+export async function addUnfinishedWork(
+  api: TestApi,
+  { pipelineId: id, freight: [freight] }: Promotion,
+) {
+  const post = (resource: string, body: object) =>
+    send(api, 'post', `/pipelines/${id}/${resource}`, { freight, ...body });
+  const urgent = { stage: 'staging', reason: 'Fixes an outage.' };
+  await post('clearings', urgent);
+  await post('overrides', {
+    ...urgent,
+    gates: ['review'],
+    expiresAt: inDays(api, 1),
+  });
+  const { promotion } = await post('promotions', urgent);
+  await api.store.claimWork(
+    { kind: 'promotion', id: promotion.id },
+    'worker-1',
+    api.state.now,
+    LEASE_MS,
+  );
+  await post('promotions', {
+    stage: 'prod',
+    reason: 'The quarter ends.',
+    request: true,
+  });
+  await send(api, 'put', `/pipelines/${id}/stages/dev/holds/app`, {
+    reason: 'Waiting for the backup.',
+  });
+  api.pass(2 * LEASE_MS);
+}
+
+async function send(
+  api: TestApi,
+  method: 'post' | 'put',
+  resource: string,
+  body: object,
+) {
+  const response = await api.call(method, resource).send(body);
+  if (!response.ok) {
+    throw new Error(`${method} ${resource} failed: ${response.text}`);
+  }
+  return response.body;
+}
+
+function readDemoFile(name: string): string {
+  return fs.readFileSync(path.join(ROOT, 'demo', name), 'utf8');
+}
+
+function inDays(api: TestApi, days: number): string {
+  return new Date(api.state.now.getTime() + days * DAY_MS).toISOString();
+}
