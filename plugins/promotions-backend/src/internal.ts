@@ -89,7 +89,6 @@ export { editYaml } from './steps/yaml-update/editYaml';
 export { DatabaseStore } from './store/DatabaseStore';
 /** @internal */
 export type {
-  Enqueue,
   PipelineChanges,
   PipelineDocumentUpdate,
   Store,
