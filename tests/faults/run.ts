@@ -35,8 +35,8 @@ const SHORT =
   /^PostgreSQL killed|^connection of one.*silent|by 10 min|^SIGTERM 300/;
 
 const PIPELINES = { short: 4, whole: 8 };
-/** With more lanes than cores, cases run out of time waiting for each other. */
-const LANES = Math.min(4, availableParallelism());
+/** A case waits for about half of its time, so two lanes keep one core busy. */
+const LANES = Math.min(8, 2 * availableParallelism());
 
 const { values: options } = parseArgs({
   options: {
@@ -92,10 +92,11 @@ function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
   const whole = !options.short;
   return [
     ...eventCases,
-    ...jobCases,
     ...databaseCases.filter(({ name }) => whole || SHORT.test(name)),
-    ...shutdownCases.filter(({ name }) => whole || SHORT.test(name)),
     ...faultsAt(points, whole),
+    // These need other settings. Grouping them saves restarts.
+    ...jobCases,
+    ...shutdownCases.filter(({ name }) => whole || SHORT.test(name)),
     // Last, as they leave records from the future in their lanes.
     ...clockCases.filter(({ name }) => whole || SHORT.test(name)),
   ];

@@ -52,6 +52,13 @@ export interface Overrides {
 
 const REPOSITORY = 'deploy';
 
+/**
+ * Time after which pg-boss frees the jobs of a silent replica. In production it
+ * is shorter than the lease, so it is scaled down with the lease. It must exceed
+ * the plugin's heartbeat interval of 3 seconds.
+ */
+const JOB_TIMEOUT_SECONDS = 4;
+
 const guard = new Guard();
 
 /**
@@ -252,6 +259,10 @@ export class Lane {
     // One makes the tables, both of a new database at once would be another test.
     this.replicas[0].start();
     await this.replicas[0].ready();
+    // pg-boss's API accepts no less than 10 seconds.
+    await this.database('promotions_queue.queue').update({
+      heartbeat_seconds: JOB_TIMEOUT_SECONDS,
+    });
     this.replicas[1].start();
     await this.replicas[1].ready();
     await this.#readDocuments();

@@ -74,12 +74,12 @@ export function replicaConfig(options: ConfigOptions): object {
         passes: 8,
         callsPerHost: 100,
         lease: { milliseconds: options.leaseMs },
-        poll: { milliseconds: 500 },
+        poll: { seconds: 1 },
       },
       outbox: {
         lease: { seconds: 4 },
         timeout: { seconds: 2 },
-        poll: { milliseconds: 300 },
+        poll: { seconds: 1 },
       },
     },
   };
