@@ -19,7 +19,7 @@ import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TestServer } from '../net';
+import { documentReader, documentUrlOf } from './documentReader';
 
 const PIPELINE_REF = 'promotions/pipeline-ref';
 
@@ -30,7 +30,7 @@ export interface BackendOptions {
   config?: object;
   /** Entities of the mock catalog. `false` if `features` has the real catalog. */
   entities?: Entity[] | false;
-  /** Pipeline documents by component name. Each is served over HTTP and gets a component. */
+  /** Pipeline documents by component name. Each gets a component, and no other URL can be read. */
   documents?: Record<string, string>;
   /** Defaults to a new SQLite database in memory. */
   database?: DatabaseService;
@@ -69,19 +69,12 @@ export function provideService<T>(
  * Scheduled tasks run only when the test triggers them.
  */
 export async function startBackend(options: BackendOptions = {}) {
-  const { features = [], config = {}, documents = {}, database } = options;
+  const { features = [], config = {}, documents, database } = options;
   const workingDirectory = await mkdtemp(join(tmpdir(), 'promotions-'));
-  const documentServer = await TestServer.start(({ path }) => {
-    const body = documents[path.slice(1, -'.yaml'.length)];
-    return body === undefined ? { status: 404 } : { body };
-  });
-  const cleanUp = async () => {
-    await documentServer.stop();
-    await rm(workingDirectory, { recursive: true, force: true });
-  };
+  const cleanUp = () => rm(workingDirectory, { recursive: true, force: true });
   const entities = [
-    ...Object.keys(documents).map(name =>
-      pipelineComponent(name, `${documentServer.url}/${name}.yaml`),
+    ...Object.keys(documents ?? {}).map(name =>
+      pipelineComponent(name, documentUrlOf(name)),
     ),
     ...(options.entities || []),
   ];
@@ -102,6 +95,9 @@ export async function startBackend(options: BackendOptions = {}) {
   const services = [
     mockServices.rootConfig.factory({ data }),
     provideService(coreServices.scheduler, scheduler),
+    ...(documents
+      ? [provideService(coreServices.urlReader, documentReader(documents))]
+      : []),
     ...(database ? [provideService(coreServices.database, database)] : []),
     ...(options.entities === false
       ? []
