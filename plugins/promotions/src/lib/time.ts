@@ -40,12 +40,19 @@ export function relativeTime(
   return format.format(Math.trunc(distance / size), unit);
 }
 
+/** By language. Every relative time on a page needs one, and they are slow to create. */
+const exactFormats = new Map<string, Intl.DateTimeFormat>();
+
 /** The instant itself, in the reader's time zone, which is named. */
 export function exactTime(at: string, language: string): string {
-  return new Intl.DateTimeFormat(language, {
-    dateStyle: 'medium',
-    timeStyle: 'long',
-  }).format(new Date(at));
+  const format =
+    exactFormats.get(language) ??
+    new Intl.DateTimeFormat(language, {
+      dateStyle: 'medium',
+      timeStyle: 'long',
+    });
+  exactFormats.set(language, format);
+  return format.format(new Date(at));
 }
 
 /** The instant in few words, in the reader's time zone. */
