@@ -1,6 +1,9 @@
 // @ts-check
 const { speedUpComputedStyle } = require('./computedStyle');
 
+/** Without a nonce, Material UI searches the page for one for each style sheet. */
+const PAGE = '<!DOCTYPE html><meta property="csp-nonce" content="test">';
+
 /** Node.js has these too, but jsdom's elements accept only jsdom's. */
 const REPLACED = [
   ...['Event', 'CustomEvent', 'EventTarget', 'MessageEvent', 'DOMException'],
@@ -21,7 +24,7 @@ const FROM_NODE = [
  */
 function installBrowserGlobals() {
   const { JSDOM } = require('jsdom');
-  const { window } = new JSDOM('<!DOCTYPE html>', {
+  const { window } = new JSDOM(PAGE, {
     url: 'http://localhost/',
     pretendToBeVisual: true,
   });
@@ -41,6 +44,11 @@ function installBrowserGlobals() {
       });
     }
   }
+  // SWR passes an event as the delay. Browsers use 0, but Node.js also warns.
+  globalThis.setTimeout = new Proxy(setTimeout, {
+    apply: (original, _, [callback, delay, ...args]) =>
+      original(callback, Number(delay) || 0, ...args),
+  });
   return () => {
     // Testing Library's `screen` is bound to this element, so it has to stay.
     const { body } = window.document;

@@ -2,23 +2,21 @@
 const fs = require('node:fs');
 
 /**
- * The properties that Testing Library reads for every element and ancestor
- * that it checks, with the defaults that jsdom gives them.
+ * The defaults that jsdom implements, apart from colors.
  *
- * @type {Record<string, { initial: string, inherited?: boolean }>}
+ * @type {Record<string, { initial: string, inherited?: boolean } | undefined>}
  */
-const PROPERTIES = {
+const DEFAULTS = {
   display: { initial: 'inline' },
-  opacity: { initial: '' },
   'pointer-events': { initial: 'auto', inherited: true },
   visibility: { initial: 'visible', inherited: true },
 };
 
 /**
- * Speeds up `getComputedStyle` for the properties that decide whether an
- * element is visible and clickable. jsdom matches every rule and resolves
- * every property on each call. This applies the same cascade (the last
- * matching rule wins) to one property, and leaves the others to jsdom.
+ * Speeds up `getComputedStyle`, which Testing Library calls for each element
+ * that it checks and for all its ancestors. jsdom matches every rule and
+ * resolves every property on each call. This applies the same cascade (the
+ * last matching rule wins), but only to the property that the caller reads.
  *
  * @param {import('jsdom').DOMWindow} window
  */
@@ -54,27 +52,29 @@ function speedUpComputedStyle(window) {
     return resolver(element);
   };
 
+  const blank = document.createElement('div').style;
   window.getComputedStyle = (element, pseudoElement) => {
+    const fromJsdom = () => getComputedStyle(element, pseudoElement);
     if (pseudoElement || !element.isConnected) {
-      return getComputedStyle(element, pseudoElement);
+      return fromJsdom();
     }
-    /** @type {CSSStyleDeclaration | undefined} */
-    let complete;
-    const fromJsdom = () => (complete ??= getComputedStyle(element));
-    return new Proxy(/** @type {CSSStyleDeclaration} */ ({}), {
+    /** @param {string} property */
+    const getPropertyValue = property =>
+      property.endsWith('color')
+        ? fromJsdom().getPropertyValue(property)
+        : resolve(element, property);
+    return new Proxy(blank, {
       get(_, key) {
         if (key === 'getPropertyValue') {
-          return (/** @type {string} */ name) =>
-            Object.hasOwn(PROPERTIES, name)
-              ? resolve(element, name)
-              : fromJsdom().getPropertyValue(name);
+          return getPropertyValue;
         }
-        const name = key === 'pointerEvents' ? 'pointer-events' : String(key);
-        if (Object.hasOwn(PROPERTIES, name)) {
-          return resolve(element, name);
+        if (key !== 'cssText' && Reflect.get(blank, key) === '') {
+          const name = String(key).replace(/[A-Z]/g, '-$&').toLowerCase();
+          return getPropertyValue(name);
         }
-        const value = Reflect.get(fromJsdom(), key);
-        return typeof value === 'function' ? value.bind(fromJsdom()) : value;
+        const style = fromJsdom();
+        const value = Reflect.get(style, key);
+        return typeof value === 'function' ? value.bind(style) : value;
       },
     });
   };
@@ -87,7 +87,7 @@ function speedUpComputedStyle(window) {
  * @param {string} property
  */
 function createResolver(sheets, property) {
-  const { initial, inherited } = PROPERTIES[property];
+  const { initial, inherited } = DEFAULTS[property] ?? { initial: '' };
   const rules = sheets
     .flatMap(sheet => screenRules(sheet.cssRules))
     .filter(rule => rule.selectorText && rule.style.getPropertyValue(property))

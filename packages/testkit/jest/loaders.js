@@ -9,6 +9,12 @@ const PER_FILE = /\.test\.tsx?$|[\\/](__testUtils__[\\/]|setupTests\.ts$)/;
 const ES_MODULE = /^(import|export)\b(?!\()/m;
 const ASSETS = ['.css', '.svg', '.png', '.jpg', '.gif', '.woff', '.woff2'];
 
+/** A CSS module in which each class has its own name. */
+const CLASS_NAMES = new Proxy(
+  {},
+  { get: (_, name) => name !== '__esModule' && name },
+);
+
 /** @type {string[]} */
 const loading = [];
 
@@ -59,7 +65,9 @@ async function installLoaders(config, browser) {
   );
   for (const extension of browser ? ASSETS : []) {
     loaders[extension] = (module, file) => {
-      module.exports = path.basename(file);
+      module.exports = file.endsWith('.module.css')
+        ? CLASS_NAMES
+        : path.basename(file);
     };
   }
   /** @type {any} */ (Module).enableCompileCache?.(
