@@ -94,10 +94,7 @@ describe('the plugin', () => {
       ],
       initialRouteEntries: ['/catalog?filters[user]=all'],
     });
-    // The first to need all of the catalog, which takes a while to load.
-    await waitFor(() => expect(catalogRows()).toEqual(['plain', 'podinfo']), {
-      timeout: 20_000,
-    });
+    await waitFor(() => expect(catalogRows()).toEqual(['plain', 'podinfo']));
     await userEvent.click(
       await screen.findByRole('checkbox', { name: 'Has a pipeline' }),
     );

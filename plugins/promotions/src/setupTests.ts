@@ -1,8 +1,31 @@
 import '@testing-library/jest-dom';
-import { configure } from '@testing-library/react';
+import { act, cleanup, configure } from '@testing-library/react';
+import { SWRConfig } from 'swr';
+import { hideLibraryWarnings } from './__testUtils__/libraryWarnings';
 
-// Whole pages are rendered; on a machine that does much else that takes a while.
-// Well above the polls of 3 s that tests wait for, and below those of 10 s,
-// which would hide a refresh that is missing.
+// In simulated time: above the 3 s polls that tests wait for, and below the
+// 10 s polls, which would hide a missing refresh.
 configure({ asyncUtilTimeout: 9000 });
-jest.setTimeout(30_000);
+
+// With fake timers, `waitFor` and `findBy` advance the clock instead of
+// sleeping. The clock also runs by itself, because user-event awaits a timer.
+// Do not nest waits or run them concurrently: each one opens an `act` scope.
+beforeEach(() => {
+  jest.useFakeTimers({
+    advanceTimers: 1,
+    doNotFake: ['hrtime', 'performance', 'queueMicrotask', 'setImmediate'],
+  });
+});
+
+beforeEach(hideLibraryWarnings);
+
+afterEach(() => {
+  cleanup();
+  // Libraries reset their global state in timers, such as the focus to restore.
+  act(() => jest.runOnlyPendingTimers());
+  jest.useRealTimers();
+  jest.restoreAllMocks();
+  // `usePermission` stores its decisions in the global cache of SWR.
+  const { cache } = SWRConfig.defaultValue;
+  Array.from(cache.keys()).forEach(key => cache.delete(key));
+});

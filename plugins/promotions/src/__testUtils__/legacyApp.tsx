@@ -66,7 +66,12 @@ export function renderLegacyApp(
     ],
     components: {
       Router: ({ children }: PropsWithChildren<{}>) => (
-        <MemoryRouter initialEntries={[path]}>{children}</MemoryRouter>
+        <MemoryRouter
+          initialEntries={[path]}
+          future={{ v7_relativeSplatPath: false, v7_startTransition: false }}
+        >
+          {children}
+        </MemoryRouter>
       ),
     },
     configLoader: async () => [

@@ -21,7 +21,7 @@ class Signals implements SignalApi {
   }
 
   send(message: { pipelineId: string }) {
-    act(() =>
+    return act(async () =>
       this.listeners.forEach((channel, listener) => {
         if (channel === `promotions:${message.pipelineId}`) {
           listener(message as never);
@@ -57,9 +57,9 @@ describe('the board', () => {
     await waitFor(() => expect(result.current.board).toBeDefined());
     expect(getBoard).toHaveBeenCalledTimes(1);
 
-    signals.send({ pipelineId: 'pipeline-other' });
+    await signals.send({ pipelineId: 'pipeline-other' });
     expect(getBoard).toHaveBeenCalledTimes(1);
-    signals.send({ pipelineId: 'pipeline-podinfo' });
+    await signals.send({ pipelineId: 'pipeline-podinfo' });
     expect(getBoard).toHaveBeenCalledTimes(2);
   });
 
@@ -86,7 +86,7 @@ describe('the board', () => {
       ...board,
       freight: [newest, ...board.freight.slice(0, 3)],
     });
-    signals.send({ pipelineId: 'pipeline-podinfo' });
+    await signals.send({ pipelineId: 'pipeline-podinfo' });
     await waitFor(() => expect(result.current.freight).toHaveLength(5));
     expect(result.current.freight.map(freight => freight.alias)).toEqual([
       'late-swift',

@@ -16,16 +16,12 @@ const pass = (ms: number) =>
   });
 
 beforeEach(() => {
+  // These tests count milliseconds, so the clock must not run by itself.
   jest.useFakeTimers();
   visibility = 'visible';
   jest
     .spyOn(document, 'visibilityState', 'get')
     .mockImplementation(() => visibility);
-});
-
-afterEach(() => {
-  jest.useRealTimers();
-  jest.restoreAllMocks();
 });
 
 function poll(

@@ -5,7 +5,6 @@ import { FakeMatrix, makeRow } from '../../__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
-// In a file of its own, as answers about permissions are kept for a while.
 describe('the way from page to page', () => {
   it('leads to freezes and policies only who may manage them', async () => {
     renderPage(

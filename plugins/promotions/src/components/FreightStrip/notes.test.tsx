@@ -18,14 +18,10 @@ describe('an origin that finds no freight', () => {
       ],
     };
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
-    const [app, config] = await Promise.all(
-      [
-        'app finds no version to promote',
-        'The search for versions from config failed',
-      ].map(async title =>
-        (await screen.findByText(title)).closest('[role="status"]'),
-      ),
-    );
+    const note = async (title: string) =>
+      (await screen.findByText(title)).closest('[role="status"]');
+    const app = await note('app finds no version to promote');
+    const config = await note('The search for versions from config failed');
     expect(app).toHaveTextContent(
       'There are 12 tags, and none matches the pattern api-*.',
     );

@@ -40,11 +40,12 @@ function apiWith(...promotions: Promotion[]) {
   return api;
 }
 
-async function releases() {
-  return (await screen.findAllByRole('list', { name: /^Releases, / })).flatMap(
-    list => within(list).getAllByRole('listitem'),
-  );
-}
+const shownReleases = () =>
+  screen
+    .getAllByRole('list', { name: /^Releases, / })
+    .flatMap(list => within(list).getAllByRole('listitem'));
+
+const releases = () => waitFor(shownReleases);
 
 const openTab = (api: FakePromotionsApi) =>
   renderOnEntity(<PromotionsTab />, api);
@@ -131,7 +132,7 @@ describe('the history of releases', () => {
     await userEvent.click(
       screen.getByRole('button', { name: 'Load older releases' }),
     );
-    await waitFor(async () => expect(await releases()).toHaveLength(12));
+    await waitFor(() => expect(shownReleases()).toHaveLength(12));
     expect(
       screen.queryByRole('button', { name: 'Load older releases' }),
     ).not.toBeInTheDocument();

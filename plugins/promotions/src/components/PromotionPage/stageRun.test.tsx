@@ -219,13 +219,7 @@ describe('the steps of a promotion', () => {
       ...api.logs.get('one')!,
       makeLine('3', 0, 'The disk is nearly full.', { level: 'warn' }),
     ]);
-    expect(
-      await screen.findByText(
-        'The disk is nearly full.',
-        {},
-        { timeout: 15_000 },
-      ),
-    ).toBeVisible();
+    expect(await screen.findByText('The disk is nearly full.')).toBeVisible();
     expect(screen.getByText('Warning:')).toBeInTheDocument();
   });
 });

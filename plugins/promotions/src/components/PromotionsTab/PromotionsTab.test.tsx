@@ -1,4 +1,10 @@
-import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import {
+  act,
+  fireEvent,
+  screen,
+  waitFor,
+  within,
+} from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
 import {
@@ -66,7 +72,7 @@ describe('the tab of an entity', () => {
     expect(
       prod.queryByRole('button', { name: /^Promote/ }),
     ).not.toBeInTheDocument();
-    button.focus();
+    act(() => button.focus());
     await userEvent.keyboard('{Enter}');
     const panel = await screen.findByRole('dialog', { name: 'Stage prod' });
     expect(within(panel).getByRole('tab', { name: 'Why' })).toHaveAttribute(

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { longBoard, straightBoard } from '../../__testUtils__/boards';
 import {
@@ -90,7 +90,8 @@ describe('choosing freight', () => {
 
   it('works by keyboard, and is taken back the same way', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
-    (await list()).focus();
+    const versions = await list();
+    act(() => versions.focus());
     await userEvent.keyboard('{ArrowRight}{ArrowRight}{ArrowLeft}{Enter}');
     const option = screen.getByRole('option', { name: /6.5.1/ });
     expect(option).toHaveAttribute('aria-selected', 'true');

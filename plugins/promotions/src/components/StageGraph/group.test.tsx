@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { straightBoard } from '../../__testUtils__/boards';
 import {
@@ -61,7 +61,7 @@ describe('many stages as one card', () => {
 
   it('can be unfolded and folded by keyboard, which keeps its place', async () => {
     const group = await open();
-    group.getByRole('button', { name: /^Show all/ }).focus();
+    act(() => group.getByRole('button', { name: /^Show all/ }).focus());
     await userEvent.keyboard('{Enter}');
     const first = within(
       await screen.findByRole('article', { name: 'region-0' }),
@@ -69,7 +69,9 @@ describe('many stages as one card', () => {
     await waitFor(() =>
       expect(first.getByRole('button', { name: /^Details/ })).toHaveFocus(),
     );
-    screen.getByRole('button', { name: 'Show fewer stages' }).focus();
+    act(() =>
+      screen.getByRole('button', { name: 'Show fewer stages' }).focus(),
+    );
     await userEvent.keyboard('{Enter}');
     expect(
       within(await screen.findByRole('article', { name: GROUP })).getByRole(
@@ -92,8 +94,6 @@ describe('the frame of the stages', () => {
 });
 
 describe('the size of the stages', () => {
-  afterEach(() => jest.restoreAllMocks());
-
   it('stays readable in a long pipeline, which goes on in further rows', async () => {
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(1150);
     const rings = Array.from({ length: 9 }, (_, n) =>
@@ -135,7 +135,7 @@ describe('the size of the stages', () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     const zoomIn = await screen.findByRole('button', { name: 'Zoom in' });
     await userEvent.click(zoomIn);
-    screen.getByRole('button', { name: 'Fit' }).focus();
+    act(() => screen.getByRole('button', { name: 'Fit' }).focus());
     await userEvent.keyboard('{Enter}');
     await waitFor(() => expect(zoomIn).toHaveFocus());
     expect(

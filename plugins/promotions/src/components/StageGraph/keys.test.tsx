@@ -7,8 +7,6 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { buttonOfStage } from '../../lib/focusStage';
 import { PromotionsTab } from '../PromotionsTab';
 
-afterEach(() => jest.restoreAllMocks());
-
 it('Up and Down cross the rows of a long pipeline', async () => {
   // jsdom lays nothing out. This is room for three columns.
   jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(800);
