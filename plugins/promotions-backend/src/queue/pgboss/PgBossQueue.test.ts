@@ -109,9 +109,9 @@ describePostgres('the queue of several replicas', databases => {
       await until(() => bench.ids().includes('a'));
       committedAt = Date.now();
     });
-    await until(() =>
-      bench.runs.some(({ id, at }) => id === 'a' && at >= committedAt),
-    );
+    const ranAfterCommit = () =>
+      bench.runs.some(({ id, at }) => id === 'a' && at >= committedAt);
+    expect(await until(ranAfterCommit)).toBe(true);
   });
 
   it('loses nothing when its tables are emptied by hand', async () => {
