@@ -1,1 +1,6 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname);
+module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+  rules: {
+    // Tests and benchmarks assemble backends from plugins.
+    '@backstage/no-mixed-plugin-imports': 'off',
+  },
+});
