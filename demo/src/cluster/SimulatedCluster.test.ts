@@ -4,7 +4,7 @@ import {
   GitServer,
   Repositories,
 } from '@promotions/testkit/git';
-import { cp, mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, Receiver } from '../__testUtils__/Receiver';
@@ -15,25 +15,28 @@ const secret = 'a secret of this test';
 const revision = 'c'.repeat(40);
 
 describe('the simulated cluster', () => {
-  let seeded: string;
+  /** The commits that changed repositories are reset to after each test. */
+  const seedCommits = new Map<string, string>();
+  let root: string;
   let dir: string;
   let gitServer: GitServer;
   let backend: Receiver;
   let cluster: SimulatedCluster;
 
   beforeAll(async () => {
-    seeded = await mkdtemp(join(tmpdir(), 'seeded-'));
-    await seed(new Repositories(seeded), { git: 7008, cluster: 7009 });
+    root = await mkdtemp(join(tmpdir(), 'seeded-'));
+    await seed(new Repositories(root), { git: 7008, cluster: 7009 });
+    gitServer = new GitServer({ root });
+    await gitServer.start();
   });
 
-  afterAll(() => rm(seeded, { recursive: true, force: true }));
+  afterAll(async () => {
+    await gitServer.stop();
+    await rm(root, { recursive: true, force: true });
+  });
 
   beforeEach(async () => {
     dir = await mkdtemp(join(tmpdir(), 'cluster-'));
-    const root = join(dir, 'git');
-    await cp(seeded, root, { recursive: true });
-    gitServer = new GitServer({ root });
-    await gitServer.start();
     backend = new Receiver(secret);
     await backend.start();
     cluster = await startCluster();
@@ -42,7 +45,10 @@ describe('the simulated cluster', () => {
   afterEach(async () => {
     await cluster.stop();
     await backend.stop();
-    await gitServer.stop();
+    for (const [cwd, commit] of seedCommits) {
+      await git(['update-ref', 'refs/heads/main', commit], { cwd });
+    }
+    seedCommits.clear();
     await rm(dir, { recursive: true, force: true });
   });
 
@@ -52,7 +58,7 @@ describe('the simulated cluster', () => {
       gitUrl: gitServer.baseUrl,
       backendUrl: backend.url,
       secret,
-      pollMs: 30,
+      pollMs: 60,
       deployMs: [20, 40],
       smokeMs: 50,
     });
@@ -66,7 +72,12 @@ describe('the simulated cluster', () => {
     target: string,
     changes: Record<string, string>,
   ) {
-    const bare = gitServer.repositories.directory(`${component}-deploy`);
+    const { repositories } = gitServer;
+    const name = `${component}-deploy`;
+    const bare = repositories.directory(name);
+    if (!seedCommits.has(bare)) {
+      seedCommits.set(bare, (await repositories.resolve(name, 'main'))!);
+    }
     const path = `${target}/values.yaml`;
     let text = await git(['show', `main:${path}`], { cwd: bare });
     for (const [key, value] of Object.entries(changes)) {

@@ -93,6 +93,27 @@ describe('a pull request of the simulated GitHub', () => {
     expect(await ask(PAGE)).not.toContain('<button');
   });
 
+  it('is read from the file of an earlier version, and merged through the API', async () => {
+    const stored = {
+      number: 1,
+      title: 'Old',
+      body: '',
+      head: 'change',
+      base: 'main',
+      sha: await git(bare, 'rev-parse', 'change'),
+      state: 'open',
+      draft: false,
+      comments: [{ id: 1, body: 'A comment' }],
+    };
+    await writeFile(join(bare, 'pulls.json'), JSON.stringify([stored]));
+    expect(await ask(PAGE)).toContain('A comment');
+    expect(JSON.parse(await ask(`${API}/1/merge`, 'PUT'))).toMatchObject({
+      merged: true,
+      sha: await git(bare, 'rev-parse', 'main'),
+    });
+    expect(await ask(PAGE)).toContain('Merged as');
+  });
+
   it('has its commit where GitHub has it', async () => {
     const hash = await git(bare, 'rev-parse', 'change');
     expect(await ask(`/git/deploy/commit/${hash}`)).toContain('<ins>+new');
