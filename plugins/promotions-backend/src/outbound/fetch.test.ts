@@ -9,6 +9,7 @@ import {
   ServerResponse,
 } from 'node:http';
 import { AddressInfo } from 'node:net';
+import { confineConnections } from './__testUtils__/confineConnections';
 import {
   entity,
   outbounds,
@@ -21,6 +22,8 @@ const requests: IncomingMessage[] = [];
 let server: Server;
 let base: string;
 let port: number;
+
+confineConnections(() => port);
 
 beforeAll(async () => {
   server = createServer((request, response) => {

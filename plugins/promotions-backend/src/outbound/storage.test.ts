@@ -1,20 +1,13 @@
 import { once } from 'node:events';
 import { createServer, IncomingHttpHeaders, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
+import { confineConnections } from './__testUtils__/confineConnections';
 import {
   entity,
   outbounds,
   refusal,
   resolvingTo,
 } from './__testUtils__/outbounds';
-import { AddressRules } from './addresses';
-
-// Both servers are on this machine. The network that they are in is simulated.
-let mockAddress: string;
-jest.mock('./addresses', () => ({
-  addressProblem: (_: string, rules: AddressRules) =>
-    jest.requireActual('./addresses').addressProblem(mockAddress, rules),
-}));
 
 let received: IncomingHttpHeaders[];
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
@@ -25,6 +18,10 @@ const storage = createServer(({ headers }, response) => {
 const storageHost = () => `storage.test:${portOf(storage)}`;
 const registry = createServer((_, response) =>
   response.writeHead(307, { location: `http://${storageHost()}/b` }).end(),
+);
+
+confineConnections(port =>
+  portOf(port === portOf(registry) ? registry : storage),
 );
 
 beforeAll(async () => {
@@ -38,7 +35,6 @@ afterAll(() => {
 
 /** Only the component `trusted` is granted the storage. */
 function readerIn(address: string) {
-  mockAddress = address;
   received = [];
   const repository = `http://registry.test:${portOf(registry)}/app`;
   const { outboundFor } = outbounds(
@@ -50,7 +46,7 @@ function readerIn(address: string) {
         hosts: [{ host: storageHost() }],
       },
     ],
-    resolvingTo('127.0.0.1'),
+    resolvingTo(address),
   );
   return (name: string) =>
     outboundFor({ ...entity, metadata: { name } }).fetch(repository, {

@@ -117,7 +117,8 @@ describe('a condition that is watched over http', () => {
     await expect(
       probe({}, undefined, AbortSignal.timeout(50)),
     ).rejects.toThrow();
-    await expect(probe({ url: 'http://127.0.0.1:1' })).rejects.toThrow(
+    const notGranted = server.url.replace('127.0.0.1', 'localhost');
+    await expect(probe({ url: notGranted })).rejects.toThrow(
       /may not reach the host/,
     );
     await expect(
