@@ -5,10 +5,8 @@ import {
 } from '@backstage/backend-plugin-api';
 import {
   EngineHealth,
-  openApiDocument,
   Operation,
   operations,
-  pipelineJsonSchema,
 } from '@promotions/backstage-plugin-promotions-common';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
@@ -83,11 +81,7 @@ export function createRouter(options: RouterOptions): Router {
     }),
   );
   router.use(tellUnreadableBodies());
-  addServiceRoutes(router, {
-    ...options,
-    openApi: openApiDocument({ url: options.baseUrl }),
-    pipelineSchema: pipelineJsonSchema(),
-  });
+  addServiceRoutes(router, options);
   addPipelineRoutes(router, options);
   addMatrixRoutes(router, options);
   addFreightRoutes(router, options);

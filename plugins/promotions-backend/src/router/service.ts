@@ -1,6 +1,8 @@
 import {
   EngineHealth,
+  openApiDocument,
   operations,
+  pipelineJsonSchema,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Router } from 'express';
 import { addRoute, expressPath, RouteContext } from './route';
@@ -8,22 +10,23 @@ import { addRoute, expressPath, RouteContext } from './route';
 export function addServiceRoutes(
   router: Router,
   context: RouteContext & {
-    openApi: Record<string, unknown>;
-    pipelineSchema: Record<string, unknown>;
+    baseUrl?: string;
     health(): Promise<EngineHealth>;
   },
 ): void {
-  const { openApi, pipelineSchema } = context;
+  // Generated on the first request, because that is slow and rarely needed.
+  let openApi: Record<string, unknown> | undefined;
+  let pipelineSchema: Record<string, unknown> | undefined;
 
   addRoute(router, context, operations.getOpenApi, async () => ({
     status: 200,
-    body: openApi,
+    body: (openApi ??= openApiDocument({ url: context.baseUrl })),
   }));
 
   router.get(
     expressPath(operations.getPipelineSchema),
     async (_request, response) => {
-      response.json(pipelineSchema);
+      response.json((pipelineSchema ??= pipelineJsonSchema()));
     },
   );
 
