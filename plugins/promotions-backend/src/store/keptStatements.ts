@@ -10,6 +10,14 @@ interface Connection {
 const MOST = 1_000;
 
 /**
+ * Knex option that writes a constant `LIMIT` into the SQL. With a bound limit,
+ * SQLite plans the whole statement again on each execution, even if it is cached.
+ *
+ * @internal
+ */
+export const INLINE_LIMIT = { skipBinding: true };
+
+/**
  * SQLite makes the plan of a statement each time that it is prepared, which for
  * a long one takes several times as long as the rest. So what was prepared is
  * used again. Only one transaction uses the connection at a time, and nothing

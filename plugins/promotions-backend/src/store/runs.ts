@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn, tableOfKeys } from './dialect';
+import { INLINE_LIMIT } from './keptStatements';
 import { fromCursor, toPage } from './paging';
 import { openRuns } from './openRuns';
 import { Part, sortedBy } from './readTogether';
@@ -47,7 +48,7 @@ export function partOfRuns(
         { column: 'newest.started_at', order: 'desc' },
         { column: 'newest.id', order: 'desc' },
       ])
-      .limit(1)
+      .limit(1, INLINE_LIMIT)
       .select('newest.id')
       .as('id'),
   );

@@ -1,6 +1,7 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn, tableOfKeys } from './dialect';
+import { INLINE_LIMIT } from './keptStatements';
 import { IS_SET } from './promotions';
 import { Part } from './readTogether';
 import { promotions } from './tables/promotions';
@@ -65,7 +66,7 @@ export function partOfEnded(
           .whereRaw('newest.stage = each_stage.value')
           .whereRaw(which)
           .orderBy('newest.id', 'desc')
-          .limit(1)
+          .limit(1, INLINE_LIMIT)
           .select('newest.id')
           .as('id'),
       );
