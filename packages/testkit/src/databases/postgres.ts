@@ -3,7 +3,6 @@ import knexFactory, { Knex } from 'knex';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Socket } from 'node:net';
-import path from 'node:path';
 import { DatabaseInstance } from './types';
 
 interface Address {
@@ -73,7 +72,7 @@ function connect(address: Address, database: string): Knex {
 
 async function spawnServer(): Promise<Address> {
   const child = spawn(process.execPath, [
-    path.join(__dirname, 'testPostgres.mjs'),
+    require.resolve('./testPostgres.mjs'),
   ]);
   let errors = '';
   child.stderr.on('data', chunk => {
