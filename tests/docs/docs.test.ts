@@ -15,7 +15,7 @@ import { brokenLinks } from './lib/links';
 import { Block, nameOf, readPage, readPages } from './lib/pages';
 import { documentedRegistry } from './lib/registry';
 import { createDocumentedApi } from './lib/server';
-import { describeShellExamples, isRequest } from './lib/shell';
+import { isRequest, requestExamples, runExample } from './lib/shell';
 import { diagnose, writeFiles } from './lib/typescript';
 import { checkYaml, loadDocumentedConfigSchema, YamlChecks } from './lib/yaml';
 
@@ -173,9 +173,17 @@ describe('the documentation', () => {
         expect(real).toMatchObject(told);
       }
     });
-  });
 
-  describeShellExamples('stand-in');
+    it.each(requestExamples())('works in a shell: %s', async (_name, block) => {
+      const stdout = await runExample(
+        block,
+        await databases.create(),
+        'stand-in',
+      );
+
+      expect(JSON.parse(stdout)).toEqual(expect.any(Object));
+    });
+  });
 
   it('has no other commands than those of the installation, which has a test of its own', () => {
     const others = blocksIn('sh').filter(

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
-import { describeSqlite } from '@promotions/testkit/databases';
+import { TestDatabase } from '@promotions/testkit/databases';
 import { Block, nameOf, readPages } from './pages';
 import { createDocumentedApi, serve } from './server';
 
@@ -17,30 +17,32 @@ export function isRequest({ text }: Block): boolean {
   return text.includes(EXAMPLE_URL);
 }
 
-/** Runs each shell example that sends a request against a test backend. */
-export function describeShellExamples(programs: 'real' | 'stand-in') {
-  const examples = readPages()
+/** The shell examples that send a request, each with a name for its test. */
+export function requestExamples(): Array<[string, Block]> {
+  return readPages()
     .flatMap(page => page.blocks)
     .filter(block => block.language === 'sh' && isRequest(block))
-    .map(block => [nameOf(block), block] as const);
+    .map(block => [nameOf(block), block]);
+}
 
-  describeSqlite(`shell examples with ${programs} programs`, databases => {
-    it.each(examples)('%s', async (_name, { page, text }) => {
-      const api = await createDocumentedApi(await databases.create(), page);
-      api.setNow(new Date());
-      const { url, environment, close } = await serve(api);
-      try {
-        const script = text.replaceAll(EXAMPLE_URL, url);
-        const stdout = await runShell(
-          programs === 'real' ? script : STAND_INS + script,
-          environment,
-        );
-        expect(JSON.parse(stdout)).toEqual(expect.any(Object));
-      } finally {
-        await close();
-      }
-    });
-  });
+/** Runs an example against the test API, and returns what it printed. */
+export async function runExample(
+  { page, text }: Block,
+  database: TestDatabase,
+  programs: 'real' | 'stand-in',
+): Promise<string> {
+  const api = await createDocumentedApi(database, page);
+  api.setNow(new Date());
+  const { url, environment, close } = await serve(api);
+  try {
+    const script = text.replaceAll(EXAMPLE_URL, url);
+    return await runShell(
+      programs === 'real' ? script : STAND_INS + script,
+      environment,
+    );
+  } finally {
+    await close();
+  }
 }
 
 function runShell(
