@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { GitServer } from '../git/GitServer';
+import { GitServer, GitServerOptions } from '../git/GitServer';
 import { SimulatedGithub } from './SimulatedGithub';
 import { SimulatedRepository } from './SimulatedRepository';
 
@@ -54,14 +54,16 @@ export class TestGithub extends SimulatedGithub {
 
   static async start(options: TestGithubOptions = {}): Promise<TestGithub> {
     const { name = 'deploy' } = options;
-    const server = new GitServer({
+    const serverOptions: GitServerOptions = {
       root: await mkdtemp(join(tmpdir(), 'promotions-github-')),
       credentials: CREDENTIALS,
-      forge: (req, res) => github.serve(req, res),
-    });
+    };
+    const server = new GitServer(serverOptions);
     await server.repositories.create(name);
     await server.start();
-    const github: TestGithub = new TestGithub(server, name, options);
+    // The simulation needs the port, so it is attached after the start.
+    const github = new TestGithub(server, name, options);
+    serverOptions.forge = (req, res) => github.serve(req, res);
     return github;
   }
 

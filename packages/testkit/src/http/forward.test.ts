@@ -48,14 +48,13 @@ describe('forward', () => {
     };
   }
 
-  async function expectToWork() {
+  async function upload() {
     const connection = await connect();
     connection.client.end();
     const [req, res] = await connection.forward();
     res.writeHead(201).end(`stored ${await text(req)}`);
     const [response] = await once(connection.client, 'response');
-    expect(response.statusCode).toBe(201);
-    expect(await text(response)).toBe('stored layer');
+    return `${response.statusCode} ${await text(response)}`;
   }
 
   it('survives a client that hangs up before the response', async () => {
@@ -64,14 +63,14 @@ describe('forward', () => {
     const [, res] = await connection.forward();
     await connection.hangUp();
     res.end('too late');
-    await expectToWork();
+    expect(await upload()).toBe('201 stored layer');
   });
 
   it('cancels the upstream request of an aborted upload', async () => {
     const connection = await connect();
     const [, res] = await connection.forward();
     await Promise.all([once(res, 'close'), connection.hangUp()]);
-    await expectToWork();
+    expect(await upload()).toBe('201 stored layer');
   });
 
   it('closes the connection if the upstream response breaks off', async () => {

@@ -7,21 +7,6 @@ export const AUTOMATIC = {
   policies: [{ name: 'all', stages: ['dev'], autoPromotion: true }],
 };
 
-/** Gives a test its own GitHub and backend, so that it can run concurrently. */
-export function withScenario<Args extends unknown[]>(
-  test: (scenario: Scenario, ...args: Args) => Promise<void>,
-) {
-  return async (...args: Args) => {
-    const scenario = new Scenario(await TestGithub.start());
-    try {
-      await test(scenario, ...args);
-    } finally {
-      await scenario.stop();
-      await scenario.github.stop();
-    }
-  };
-}
-
 export function outputOf({ steps }: PromotionDetails, step: string) {
   return steps.find(({ id }) => id === step)?.output;
 }
@@ -129,4 +114,19 @@ spec:
   timeline() {
     return this.client.listTimeline(this.#pipelineId, {});
   }
+}
+
+/** Gives a test its own GitHub and backend, so that it can run concurrently. */
+export function withScenario<Args extends unknown[]>(
+  test: (scenario: Scenario, ...args: Args) => Promise<void>,
+) {
+  return async (...args: Args) => {
+    const scenario = new Scenario(await TestGithub.start());
+    try {
+      await test(scenario, ...args);
+    } finally {
+      await scenario.stop();
+      await scenario.github.stop();
+    }
+  };
 }
