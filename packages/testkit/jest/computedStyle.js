@@ -13,6 +13,20 @@ const DEFAULTS = {
 };
 
 /**
+ * Class and tag names of which an element needs at least one to match the
+ * selector list. Includes `*` if any element might match.
+ */
+const subjectsOf = memoize((/** @type {string} */ selectors) => {
+  const simplified = selectors.replace(/\([^()]*\)|\[[^\]]*\]/g, '');
+  return new Set(
+    (/[(\\]/.test(simplified) ? '*' : simplified).split(',').map(selector => {
+      const subject = selector.trim().replace(/^.*[\s>+~]/s, '');
+      return (/\.[\w-]+/.exec(subject) ?? /^[\w-]+/.exec(subject))?.[0] ?? '*';
+    }),
+  );
+});
+
+/**
  * Speeds up `getComputedStyle`, which Testing Library calls for each element
  * that it checks and for all its ancestors. jsdom matches every rule and
  * resolves every property on each call. This applies the same cascade (the
@@ -135,20 +149,6 @@ function screenRules(rules) {
     return Array.from(media).includes('screen') ? screenRules(cssRules) : [];
   });
 }
-
-/**
- * Class and tag names of which an element needs at least one to match the
- * selector list. Includes `*` if any element might match.
- */
-const subjectsOf = memoize((/** @type {string} */ selectors) => {
-  const simplified = selectors.replace(/\([^()]*\)|\[[^\]]*\]/g, '');
-  return new Set(
-    (/[(\\]/.test(simplified) ? '*' : simplified).split(',').map(selector => {
-      const subject = selector.trim().replace(/^.*[\s>+~]/s, '');
-      return (/\.[\w-]+/.exec(subject) ?? /^[\w-]+/.exec(subject))?.[0] ?? '*';
-    }),
-  );
-});
 
 /** @type {(element: Element, rule: CSSStyleRule) => boolean} */
 function matches(element, { selectorText }) {
