@@ -25,6 +25,8 @@ type RepositoryPath = keyof paths & `/repos/{owner}/{repo}${string}`;
 /** An endpoint of a repository, such as `GET /repos/{owner}/{repo}/pulls`. */
 export type Endpoint = {
   [P in RepositoryPath]: {
-    [M in Method]: paths[P][M] extends object ? `${Uppercase<M>} ${P}` : never;
+    [M in Method]: paths[P] extends Record<M, object>
+      ? `${Uppercase<M>} ${P}`
+      : never;
   }[Method];
 }[RepositoryPath];
