@@ -4,6 +4,8 @@ import { DAY, instantOf, MINUTE, readTimeZone } from './clock';
 import { CompiledWindow, WindowState } from './CompiledWindow';
 import { CronFields, parseCron, parseExpression } from './cron';
 
+const SECOND = 1000;
+
 /** A day on which the window opens. */
 interface OpeningDay {
   /** From the first opening of this day to the first one of the next such day. */
@@ -83,10 +85,9 @@ export class RecurringWindow implements CompiledWindow {
     }
     if (!day || instant < day.from || day.to <= instant) {
       // No clock shows a later time than that.
-      days.reset(new Date(instant + DAY));
-      let midnight = days.prev().getTime();
+      let midnight = dayBefore(days, (Math.floor(instant / DAY) + 2) * DAY);
       while (this.#firstOf(midnight) > instant) {
-        midnight = days.prev().getTime();
+        midnight = dayBefore(days, midnight);
       }
       day = this.#openingDay(days, midnight);
     }
@@ -94,9 +95,8 @@ export class RecurringWindow implements CompiledWindow {
     return day;
   }
 
-  /** @param days - Stands at that midnight. */
   #openingDay(days: CronExpression, midnight: number): OpeningDay {
-    const next = days.next().getTime();
+    const next = dayAfter(days, midnight);
     return {
       from: this.#firstOf(midnight),
       to: this.#firstOf(next),
@@ -127,6 +127,21 @@ export class RecurringWindow implements CompiledWindow {
     }
     return openings;
   }
+}
+
+/**
+ * The first matching midnight after the given one. The library steps through a
+ * day by seconds, minutes and hours, so the search starts at the end of the day.
+ */
+function dayAfter(days: CronExpression, midnight: number): number {
+  days.reset(new Date(midnight + DAY - SECOND));
+  return days.next().getTime();
+}
+
+/** The last matching midnight before the given one. */
+function dayBefore(days: CronExpression, midnight: number): number {
+  days.reset(new Date(midnight - DAY + SECOND));
+  return days.prev().getTime();
 }
 
 /** The midnights of the days on which it fires; undefined: no year has one. */
