@@ -1,2 +1,11 @@
-// How long things take is for benchmarks to say; a busy machine fails no test.
-jest.setTimeout(30_000);
+import fc from 'fast-check';
+
+// Each property test gets its own fixed seed, so every run checks the same
+// cases. Set PROMOTIONS_TEST_SEED to any text to check other cases.
+beforeEach(() => {
+  const name = expect.getState().currentTestName;
+  const text = `${process.env.PROMOTIONS_TEST_SEED ?? ''}${name}`;
+  fc.configureGlobal({ seed: fc.hash(text) });
+});
+
+afterAll(() => fc.resetConfigureGlobal());

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cpuTime } from '../__testUtils__/cpuTime';
 import {
   aCondition,
   aRequest,
@@ -417,10 +418,9 @@ describe('many decisions', () => {
   it('of 20 stages and 500 freight take a few microseconds each', () => {
     const snapshot = aSnapshot(stages, { freight, conditions });
     const milliseconds = [1, 2, 3, 4, 5].map(() => {
-      const before = process.cpuUsage();
+      const start = cpuTime();
       decideAll(snapshot);
-      const { user, system } = process.cpuUsage(before);
-      return (user + system) / 1000;
+      return cpuTime() - start;
     });
     // About 25 ms where it was measured; the margin is for slower machines.
     expect(Math.min(...milliseconds)).toBeLessThan(1_500);

@@ -1,8 +1,12 @@
 import fc from 'fast-check';
-import { MINUTE, minutesAgo, NOW } from '../__testUtils__/builders';
+import { propertyRuns } from '../__testUtils__/propertyRuns';
+import { MINUTE, NOW } from '../__testUtils__/builders';
 import { Decision, PipelineSnapshot } from '../model';
 import { World, worlds } from './__testUtils__/worlds';
 import { createDecider, createEligibility, decide } from './decide';
+import { FreightQuestions, stageQuestions } from './evaluate';
+import { verdictOf } from './instants';
+import { snapshotIndex } from './SnapshotIndex';
 
 const now = NOW.getTime();
 /** Minutes that are looked at one by one. */
@@ -11,7 +15,15 @@ const HORIZON = 300;
 const decideAt = ({ snapshot, stage, freight }: World, at: number) =>
   createDecider(snapshot, new Date(at))(stage, freight);
 
-const shown = ({ requirements }: Decision) =>
+/** The requirements of a decision, without its slow search for `eligibleAt`. */
+const requirementsAt = ({ snapshot, stage, freight }: World, at: number) =>
+  new FreightQuestions(
+    stageQuestions(snapshotIndex(snapshot), stage),
+    freight,
+    undefined,
+  ).requirementsAt(at, 'tell');
+
+const shown = ({ requirements }: Pick<Decision, 'requirements'>) =>
   requirements.map(({ id, status }) => `${id}: ${status}`).join(', ');
 
 const toTime = (instant: string | null) =>
@@ -36,19 +48,18 @@ describe('any decision', () => {
       fc.property(worlds, world => {
         const taken = decideAt(world, now);
         const change = toTime(taken.nextChangeAt);
-        for (const at of minutesUntil(change)) {
-          expect([
-            minutesAgo((now - at) / MINUTE),
-            shown(decideAt(world, at)),
-          ]).toEqual([minutesAgo((now - at) / MINUTE), shown(taken)]);
-        }
+        expect(
+          minutesUntil(change)
+            .map(at => ({ at, requirements: requirementsAt(world, at) }))
+            .find(later => shown(later) !== shown(taken)),
+        ).toBeUndefined();
         expect(change).toBeGreaterThan(now);
         for (const at of finite(change)) {
           expect(shown(decideAt(world, at - 1))).toBe(shown(taken));
           expect(shown(decideAt(world, at))).not.toBe(shown(taken));
         }
       }),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
   });
 
@@ -59,28 +70,32 @@ describe('any decision', () => {
         fc.pre(taken.verdict !== 'Eligible');
         const eligible = toTime(taken.eligibleAt);
         expect(eligible).toBeGreaterThan(now);
-        for (const at of minutesUntil(eligible)) {
-          expect([
-            minutesAgo((now - at) / MINUTE),
-            decideAt(world, at).verdict,
-          ]).not.toContain('Eligible');
-        }
+        expect(
+          minutesUntil(eligible).find(
+            at => verdictOf(requirementsAt(world, at)) === 'Eligible',
+          ),
+        ).toBeUndefined();
         for (const at of finite(eligible)) {
           expect(decideAt(world, at - 1).verdict).not.toBe('Eligible');
           expect(decideAt(world, at).verdict).toBe('Eligible');
         }
       }),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
   });
 
   it('names no such instant where it is Eligible already', () => {
     fc.assert(
       fc.property(worlds, world => {
-        const { verdict, eligibleAt } = decideAt(world, now);
-        fc.pre(verdict === 'Eligible');
-        expect(eligibleAt).toBeNull();
+        // Few worlds are eligible, and a full decision for the others is slow.
+        const { snapshot, stage, freight } = world;
+        fc.pre(createEligibility(snapshot, NOW)(stage, freight));
+        expect(decideAt(world, now)).toMatchObject({
+          verdict: 'Eligible',
+          eligibleAt: null,
+        });
       }),
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -102,7 +117,7 @@ describe('any decision', () => {
           expect([status, 'NotEvaluated']).toContain(statusOf(before));
         }
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 
@@ -128,7 +143,7 @@ describe('any decision', () => {
           }
         },
       ),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
   });
 
@@ -140,7 +155,7 @@ describe('any decision', () => {
           decideAt(world, now).verdict === 'Eligible',
         );
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 
@@ -181,7 +196,7 @@ describe('any decision', () => {
           order(decideAt(world, now)),
         );
       }),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
   });
 
@@ -203,7 +218,7 @@ describe('any decision', () => {
           availability,
         );
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 });

@@ -1,3 +1,4 @@
+import { cpuTime } from '../__testUtils__/cpuTime';
 import { document, registry, stages } from './__testUtils__/documents';
 import { parsePipelineDocument } from './parse';
 
@@ -261,9 +262,9 @@ describe('a document that is made to be expensive is refused soon', () => {
       document('stages: [{ name: dev }]', `{ name: ${'a'.repeat(900_000)} }`),
     ],
   ])('%s', (_, text) => {
-    const start = performance.now();
+    const start = cpuTime();
     const errors = errorsOf(text);
-    const took = performance.now() - start;
+    const took = cpuTime() - start;
     expect(errors.length).toBeGreaterThan(0);
     expect(errors.length).toBeLessThanOrEqual(110);
     expect(JSON.stringify(errors).length).toBeLessThan(200_000);

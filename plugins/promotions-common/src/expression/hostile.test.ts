@@ -1,3 +1,4 @@
+import { cpuTime } from '../__testUtils__/cpuTime';
 import { checkExpression, evaluateExpression } from './evaluate';
 
 const thousand = Array.from({ length: 1_000 }, (_, index) => index);
@@ -150,12 +151,12 @@ const cases: Array<[string, string, Record<string, unknown>]> = [
 
 describe('expressions that never end', () => {
   it.each(cases)('%s: refused', (_name, expression, context) => {
-    const start = performance.now();
+    const start = cpuTime();
     // What stops it is the budget, however fast the machine is.
     expect(() => evaluateExpression(expression, context)).toThrow(
       /too expensive|nested too deeply|at most 4096|more than 2000 parts/,
     );
-    expect(performance.now() - start).toBeLessThan(5_000);
+    expect(cpuTime() - start).toBeLessThan(5_000);
   });
 
   it.each([

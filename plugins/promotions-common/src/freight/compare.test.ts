@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cpuTime } from '../__testUtils__/cpuTime';
 import { Artifact, Freight } from '../model';
 import { compareFreight, freightOrder, placeFreight } from '.';
 
@@ -127,12 +128,12 @@ describe('newer freight', () => {
 });
 
 it('places thousands without holding anybody up', () => {
-  const started = performance.now();
+  const started = cpuTime();
   const all: Freight[] = [];
   for (let minor = 0; minor < 3_000; minor++) {
     all.push(placeFreight(made(at(9), [image(`1.${minor}`)]), all));
   }
-  expect(performance.now() - started).toBeLessThan(5_000);
+  expect(cpuTime() - started).toBeLessThan(5_000);
 });
 
 describe('the order of freight', () => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { propertyRuns } from '../__testUtils__/propertyRuns';
 import {
   aCondition,
   aRequest,
@@ -134,7 +135,7 @@ const always = (check: Check) =>
         tell(['both', 'succeed', 'verify', ...story], check);
       },
     ),
-    { numRuns: 60 },
+    { numRuns: propertyRuns(60) },
   );
 
 describe('whatever happens to a stage that takes its origins together', () => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cpuTime } from '../__testUtils__/cpuTime';
 import { formatDuration, MAX_DURATION_MS, parseDuration } from './duration';
 
 const minute = 60_000;
@@ -93,9 +94,9 @@ describe('parseDuration', () => {
   });
 
   it('is quick with hostile input', () => {
-    const start = performance.now();
+    const start = cpuTime();
     expect(() => parseDuration(`${'1'.repeat(1_000_000)}!`)).toThrow();
-    expect(performance.now() - start).toBeLessThan(5_000);
+    expect(cpuTime() - start).toBeLessThan(5_000);
   });
 });
 

@@ -1,3 +1,4 @@
+import { cpuTime } from '../__testUtils__/cpuTime';
 import { HOUR, MINUTE } from '../__testUtils__/builders';
 import { TimeWindow } from '../model';
 import { evaluateWindows } from './evaluateWindows';
@@ -264,8 +265,8 @@ describe('windows that relieve each other every minute', () => {
     const deny = Array.from({ length: 60 }, (_, n) =>
       recurring(`${n} * */${1 + (n % 15)} * ${n % 7}`, MINUTE),
     ).concat(even, odd('1-11'));
-    const start = performance.now();
+    const start = cpuTime();
     expect(ask('2026-01-12T12:00:00Z', { deny })).toEqual([false, null]);
-    expect(performance.now() - start).toBeLessThan(5_000);
+    expect(cpuTime() - start).toBeLessThan(5_000);
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { IANAZone } from 'luxon';
+import { propertyRuns } from '../__testUtils__/propertyRuns';
 import { evaluateWindows } from './evaluateWindows';
 
 const MINUTE = 60_000;
@@ -210,7 +211,7 @@ function minutesAllOpen(
 }
 
 /** The same cases each time. */
-const RUNS = { seed: 2026, numRuns: 100 };
+const RUNS = { seed: 2026, numRuns: propertyRuns(100) };
 
 describe('windows', () => {
   it('are open, and change next, as a look at every minute finds it', () => {

@@ -1,3 +1,4 @@
+import { cpuTime } from '../../__testUtils__/cpuTime';
 import {
   aCondition,
   aSnapshot,
@@ -105,10 +106,10 @@ describe('a condition gate', () => {
 
   describe('with a pattern', () => {
     it('takes time in proportion to the status, whatever the pattern', () => {
-      const start = performance.now();
+      const start = cpuTime();
       const { status } = ask({ matches: '(a+)+b' }, [healthy('a'.repeat(900))]);
       expect(status).toBe('Unmet');
-      expect(performance.now() - start).toBeLessThan(5_000);
+      expect(cpuTime() - start).toBeLessThan(5_000);
     });
 
     it.each([

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { propertyRuns } from '../../__testUtils__/propertyRuns';
 import {
   aSnapshot,
   MINUTE,
@@ -259,5 +260,5 @@ function tell(
 export const always = (check: Parameters<typeof tell>[1]) =>
   fc.assert(
     fc.property(stories, story => tell(story, check)),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   );
