@@ -28,10 +28,9 @@ export function confineConnections(
     });
   };
   beforeEach(() => {
-    for (const { Agent } of [http, https]) {
-      jest
-        .spyOn(Agent.prototype, 'createConnection')
-        .mockImplementation(connect);
+    const agents: http.Agent[] = [http.Agent.prototype, https.Agent.prototype];
+    for (const agent of agents) {
+      jest.spyOn(agent, 'createConnection').mockImplementation(connect);
     }
   });
   afterEach(() => {
