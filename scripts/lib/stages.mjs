@@ -8,11 +8,16 @@ const tool = (path, ...args) => node(fromRoot('node_modules', path), ...args);
 const typescript = (...args) =>
   node('--require', '@promotions/testkit/register', ...args);
 
-function jest(suite) {
-  const report = fromRoot(`.test-results/${suite}.json`);
+function jest(name, env, ...args) {
+  const report = fromRoot(`.test-results/${name}.json`);
   return {
-    command: tool('jest/bin/jest.js', '--json', `--outputFile=${report}`),
-    env: { PROMOTIONS_TEST_SUITE: suite },
+    command: tool(
+      'jest/bin/jest.js',
+      '--json',
+      `--outputFile=${report}`,
+      ...args,
+    ),
+    env,
     before: () => {
       mkdirSync(dirname(report), { recursive: true });
       rmSync(report, { force: true });
@@ -72,13 +77,16 @@ export const suites = {
       programs: ['git'],
     },
     vectors: { command: typescript('tests/vectors/run.ts') },
-    unit: { ...jest('unit'), programs: ['git'] },
+    unit: {
+      ...jest('unit', { PROMOTIONS_TEST_SUITE: 'unit' }),
+      programs: ['git'],
+    },
   },
   integration: {
     workflows: { command: ['actionlint'], programs: ['actionlint'] },
     'api-reports': { command: ['yarn', 'api-reports', '--ci'] },
     integration: {
-      ...jest('integration'),
+      ...jest('integration', { PROMOTIONS_TEST_SUITE: 'integration' }),
       programs: [
         ...['curl', 'docker-registry', 'git', 'helm', 'openssl'],
         ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
@@ -94,6 +102,12 @@ export const suites = {
     },
   },
   release: {
+    properties: jest(
+      'properties',
+      { PROMOTIONS_PROPERTY_RUNS: 'full' },
+      '--testTimeout=120000',
+      'promotions-common/.*properties',
+    ),
     installation: installation(),
     'other-apps': installation(
       'current-old-frontend',

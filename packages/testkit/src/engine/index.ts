@@ -7,7 +7,3 @@ export { aFreeze, aPolicy } from './rules';
 export * from './startStage';
 export type { TestWorker, TestWorkerOptions } from './TestWorker';
 export * from './until';
-
-// Former names. Remove each when its last import is gone.
-export { createTestEngine as setUp } from './createTestEngine';
-export { approvalGate as asking, linearPipeline as line } from './pipelines';

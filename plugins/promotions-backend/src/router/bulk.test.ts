@@ -1,6 +1,6 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
-import { asking } from '@promotions/testkit/engine';
+import { approvalGate } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { brokenDocument, pendingEvent } from '@promotions/testkit/fixtures';
 import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
@@ -19,7 +19,7 @@ describeEachDatabase('many pipelines at once', databases => {
   const one = (pattern: RegExp) => [expect.stringMatching(pattern)];
 
   it('tells where an image runs, ran and waits', async () => {
-    const { add, ship, post, where } = await setUp([asking('ok')]);
+    const { add, ship, post, where } = await setUp([approvalGate('ok')]);
     await ship(await add('1', 'bad'));
     const freight = await ship(await add('2', 'bad'));
     await post('promotions', { stage: 'staging', freight, request: true });
@@ -119,7 +119,9 @@ describeEachDatabase('many pipelines at once', databases => {
   });
 
   it('tells of a bad version that is requested, or that only a target has', async () => {
-    const { api, add, ship, post, plan, where } = await setUp([asking('ok')]);
+    const { api, add, ship, post, plan, where } = await setUp([
+      approvalGate('ok'),
+    ]);
     const freight = await ship(await add('1', 'bad'));
     await post('promotions', { stage: 'staging', freight, request: true });
     await ship(await add('2', 'good', 'b'));
@@ -175,7 +177,7 @@ describeEachDatabase('many pipelines at once', databases => {
   });
 
   it('decides each row by gates, failures and permissions', async () => {
-    const { api, add, ship, plan, post } = await setUp([asking('ok')]);
+    const { api, add, ship, plan, post } = await setUp([approvalGate('ok')]);
     const freight = await add('1', 'bad');
     expect(await plan('promote', dev)).toEqual(['go dev 1']);
     expect(await plan('promote', staging)).toEqual(

@@ -1,4 +1,4 @@
-import { ADA, setUp } from '@promotions/testkit/engine';
+import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { checks } from '../tables/checks';
 import { conditions } from '../tables/conditions';
@@ -8,7 +8,9 @@ jest.setTimeout(60_000);
 
 describeEachDatabase('what waits for a forge', databases => {
   it('is found by its request, its commit or its repository, and by no other', async () => {
-    const { store, engine, id, clock, ...setup } = await setUp(databases);
+    const { store, engine, id, clock, ...setup } = await createTestEngine(
+      databases,
+    );
     const freight = await setup.freight('1');
     await engine.createPromotion(id, { stage: 'dev', freight }, ADA);
     const at = clock.now.toISOString();

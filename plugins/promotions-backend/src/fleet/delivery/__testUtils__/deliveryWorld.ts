@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { component, createTestApi } from '@promotions/testkit/api';
-import { ADA, CLUSTER, line } from '@promotions/testkit/engine';
+import { ADA, CLUSTER, linearPipeline } from '@promotions/testkit/engine';
 import { Historian } from '../../../effects/Historian';
 import { Random } from '../../../steps/__testUtils__/random';
 
@@ -24,7 +24,7 @@ const COMPONENTS = [
 
 /** dev → prod. Both take any version and have a target; prod has tests, too. */
 function devAndProd(): Pipeline {
-  const base = line();
+  const base = linearPipeline();
   const [dev, , prod] = base.stages;
   Object.assign(prod.freight[0].sources, { direct: true, stages: ['dev'] });
   prod.verification = {
