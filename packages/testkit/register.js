@@ -59,9 +59,15 @@ function store(file, code) {
   }
 }
 
-require.extensions['.ts'] = (module, filename) =>
-  // @ts-expect-error: Node.js has no types for the method that loaders call.
+/**
+ * @param {{ _compile(code: string, filename: string, format: string): void }} module
+ * @param {string} filename
+ */
+function load(module, filename) {
   module._compile(transform(filename), filename, 'commonjs');
+}
+
+Object.assign(require.extensions, { '.ts': load });
 
 Module.enableCompileCache?.(path.join(CACHE, 'compiled'));
 // Node.js saves the compile cache on exit, which a killed process never reaches.
