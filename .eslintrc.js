@@ -1,3 +1,9 @@
 module.exports = {
   root: true,
+  overrides: [
+    {
+      files: ['./*.mjs'],
+      parserOptions: { ecmaVersion: 'latest', sourceType: 'module' },
+    },
+  ],
 };

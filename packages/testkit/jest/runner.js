@@ -91,7 +91,11 @@ function startWorker() {
     exposedMethods: ['runFile'],
     numWorkers: 1,
     maxRetries: 0,
-    forkOptions: { serialization: 'json' },
+    forkOptions: {
+      serialization: 'json',
+      // A larger young generation means fewer garbage collections.
+      execArgv: ['--max-semi-space-size=64'],
+    },
   });
   worker.getStdout().pipe(process.stdout, { end: false });
   worker.getStderr().pipe(process.stderr, { end: false });
