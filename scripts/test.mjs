@@ -43,9 +43,6 @@ function selectedStages() {
 
 function changedStages(base = 'HEAD') {
   const affected = affectedStages(root, changedFiles(root, base));
-  if (Object.keys(affected).length === 0) {
-    console.log(`Nothing has changed since ${base}.`);
-  }
   return Object.entries(affected).map(([name, more]) =>
     withArguments(stageNamed(name), more),
   );

@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { environment, Remote } from '@promotions/testkit/git';
+import { developerEnvironment, Remote } from '@promotions/testkit/git';
 
 const run = promisify(execFile);
 
@@ -54,6 +54,6 @@ data ${size}
 export async function byHand(cwd: string, ...args: string[]): Promise<void> {
   await run('git', args, {
     cwd,
-    env: environment,
+    env: developerEnvironment,
   });
 }

@@ -39,8 +39,9 @@ export function affectedStages(cwd, files) {
   for (const file of files) {
     if (file.startsWith('scripts/')) {
       stages.scripts = [];
+      testsMentioning(cwd, /\bscripts\b/).forEach(test => related.add(test));
     } else if (file.endsWith('.md')) {
-      testsOfMarkdown(cwd).forEach(test => related.add(test));
+      testsMentioning(cwd, /\.md\b/).forEach(test => related.add(test));
     } else if (
       MODULE.test(file) &&
       !NOT_IMPORTED.test(file) &&
@@ -60,11 +61,12 @@ export function affectedStages(cwd, files) {
   return stages;
 }
 
-function testsOfMarkdown(cwd) {
+/** Test code that may read a file instead of importing it. */
+function testsMentioning(cwd, pattern) {
   return git(cwd, 'ls-files', '-z', '*.ts', '*.tsx').filter(
     file =>
       /\.test\.|__testUtils__|^tests\//.test(file) &&
       existsSync(join(cwd, file)) &&
-      /\.md\b/.test(readFileSync(join(cwd, file), 'utf8')),
+      pattern.test(readFileSync(join(cwd, file), 'utf8')),
   );
 }

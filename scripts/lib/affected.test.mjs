@@ -9,18 +9,19 @@ import { affectedStages, changedFiles } from './affected.mjs';
 const repository = fs.mkdtempSync(join(tmpdir(), 'promotions-affected-'));
 after(() => fs.rmSync(repository, { recursive: true }));
 
+// Keeps the user's git configuration, and the variables of a git hook, out.
+const { PATH } = process.env;
+Object.keys(process.env).forEach(name => delete process.env[name]);
+Object.assign(process.env, {
+  PATH,
+  HOME: repository,
+  GIT_CONFIG_NOSYSTEM: '1',
+});
+
 const git = (...args) =>
   execFileSync(
     'git',
-    [
-      '-c',
-      'user.name=t',
-      '-c',
-      'user.email=t@example.com',
-      '-c',
-      'commit.gpgsign=false',
-      ...args,
-    ],
+    ['-c', 'user.name=t', '-c', 'user.email=t@example.com', ...args],
     { cwd: repository, stdio: 'pipe' },
   );
 
@@ -31,6 +32,7 @@ function write(file, text = '') {
 
 git('init', '--initial-branch=main');
 write('plugins/promotions/src/Tab.tsx');
+write('tests/released/names.ts', "read('scripts/start.mjs')");
 write('plugins/promotions-common/src/rule.ts');
 write('plugins/promotions-common/src/rule.test.ts');
 write('tests/docs/docs.test.ts', "read('README.md')");
@@ -69,7 +71,7 @@ for (const [file, expected] of Object.entries({
     unit: related('plugins/promotions-common/src/rule.ts'),
   },
   'docs/steps.md': { unit: related('tests/docs/docs.test.ts') },
-  'scripts/test.mjs': { scripts: [] },
+  'scripts/test.mjs': { scripts: [], unit: related('tests/released/names.ts') },
   'plugins/promotions-common/src/deleted.ts': everything,
   'plugins/promotions-backend/migrations/001.js': everything,
   'yarn.lock': everything,

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 const FAILED = /^(✗|●(?! Console$)|✖|not ok) /;
 const PASSED = /^(✓|✔|PASS|ok) /;
 
-const MOST_FAILURES = 3;
+const MAX_FAILURES = 3;
 const LINES_EACH = 6;
 const WIDTH = 200;
 
@@ -20,10 +20,10 @@ export function failuresIn(output) {
   if (titles.length === 0) {
     return lines.slice(-LINES_EACH);
   }
-  const more = titles.length - MOST_FAILURES;
+  const more = titles.length - MAX_FAILURES;
   return [
     ...titles
-      .slice(0, MOST_FAILURES)
+      .slice(0, MAX_FAILURES)
       .flatMap(title => [title, ...causeOf(title, lines)]),
     ...(more > 0 ? [`and ${more} more`] : []),
   ];

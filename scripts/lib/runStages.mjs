@@ -34,11 +34,20 @@ async function runStage({ name, command, env, before, count }) {
   const { code, lines } = await run(command, env);
   const counted = tryToCount(count) ??
     countsIn(lines) ?? { passed: code === 0 ? 1 : 0, failed: 0 };
+  const ranNothing =
+    counted.passed + counted.failed === 0 &&
+    !command.includes('--passWithNoTests');
+  if (ranNothing && code === 0) {
+    lines.push(
+      'No test ran. Check the filter, and the suite that the tests belong to.',
+    );
+  }
   return {
     name,
     passed: counted.passed,
     // The exit code wins over the counts that a stage prints.
-    failed: code === 0 ? counted.failed : Math.max(1, counted.failed),
+    failed:
+      code === 0 && !ranNothing ? counted.failed : Math.max(1, counted.failed),
     lines,
     seconds: (Date.now() - start) / 1000,
   };

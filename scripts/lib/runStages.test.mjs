@@ -4,13 +4,19 @@ import { test } from 'node:test';
 
 const module = new URL('./runStages.mjs', import.meta.url);
 
+const NO_TESTS = '0 passed, 0 failed';
+
 /** How a run ends whose first stage prints this and fails. */
 function endOfRun(...lines) {
   const printing = `console.log(${JSON.stringify(lines.join('\n'))})`;
   const stages = [
     {
       name: 'bad',
-      command: [process.execPath, '-e', `${printing}; process.exitCode = 1`],
+      command: [
+        process.execPath,
+        '-e',
+        `${printing}; process.exitCode = ${lines[0] === NO_TESTS ? 0 : 1}`,
+      ],
     },
     {
       name: 'good',
@@ -44,4 +50,8 @@ test('a failure that Jest tells twice is told once, without colours', () => {
 
 test('of a stage that names no test, the last lines are told', () => {
   assert.deepEqual(endOfRun(...'12345678'), [...'345678']);
+});
+
+test('a stage that runs no test fails', () => {
+  assert.match(endOfRun(NO_TESTS).at(-1), /^No test ran/);
 });

@@ -92,6 +92,12 @@ export const suites = {
         ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
       ],
     },
+    properties: jest(
+      'properties',
+      { PROMOTIONS_PROPERTY_RUNS: 'full' },
+      '--testTimeout=120000',
+      'promotions-common/.*properties',
+    ),
     faults: {
       command: typescript('tests/faults/run.ts', '--short'),
       programs: ['git'],
@@ -102,12 +108,6 @@ export const suites = {
     },
   },
   release: {
-    properties: jest(
-      'properties',
-      { PROMOTIONS_PROPERTY_RUNS: 'full' },
-      '--testTimeout=120000',
-      'promotions-common/.*properties',
-    ),
     installation: installation(),
     'other-apps': installation(
       'current-old-frontend',

@@ -8,13 +8,13 @@ import { fromRoot } from './root.mjs';
 import { stagesOf } from './stages.mjs';
 
 /** Runs .ci/run with a simulated npm, which fails for one command. */
-function runCi(failing) {
+function runCi(failing, failures = 2) {
   const bin = fs.mkdtempSync(join(tmpdir(), 'promotions-ci-'));
   fs.writeFileSync(
     join(bin, 'npm'),
     `#!/bin/sh
 echo "called: $*"
-[ "$*" != "${failing}" ] || { echo "1 passed, 2 failed"; exit 1; }
+[ "$*" != "${failing}" ] || { echo "1 passed, ${failures} failed"; exit 1; }
 echo "10 passed, 0 failed"`,
     { mode: 0o755 },
   );
@@ -58,7 +58,11 @@ test('CI continues after failed tests, and fails', () => {
   });
 });
 
-test('npm test needs no program but git', () => {
+test('CI fails when a suite fails without counting a failure', () => {
+  assert.equal(runCi('test', 0).status, 1);
+});
+
+test('npm test asks for no program but git', () => {
   const programs = stagesOf('test').flatMap(stage => stage.programs ?? []);
   assert.deepEqual([...new Set(programs)], ['git']);
 });

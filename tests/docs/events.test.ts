@@ -24,7 +24,6 @@ import { readPage } from './lib/pages';
 import { readConfigBlock } from './lib/yaml';
 
 /** The machine may have a lot to do. */
-jest.setTimeout(60_000);
 
 const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
 const MINUTE = 60_000;

@@ -2,8 +2,6 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { lost } from './lib/lost';
 import { openStored, readStored, releases } from './lib/stored';
 
-jest.setTimeout(60_000);
-
 describe.each(releases())('what %s stored', release => {
   const stored = readStored(release);
 

@@ -9,8 +9,6 @@ import {
 import { openStored, readStored, releases, restore } from './lib/stored';
 import { PEOPLE } from './record/scenario';
 
-jest.setTimeout(60_000);
-
 describe.each(releases())('unfinished work of %s', release => {
   const stored = readStored(release);
   const { pipelines, promotions, holds, overrides, freezes } = stored.rows;

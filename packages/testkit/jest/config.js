@@ -3,7 +3,12 @@ const { availableParallelism } = require('node:os');
 const path = require('node:path');
 
 const root = path.resolve(__dirname, '../../..');
-const BROWSER_PACKAGES = ['plugins/promotions', 'packages/demo-sign-in'];
+const BROWSER_PACKAGES = [
+  'plugins/promotions',
+  'packages/app',
+  'packages/app-legacy',
+  'packages/demo-sign-in',
+];
 
 /**
  * @param {'node' | 'browser'} platform
@@ -30,7 +35,7 @@ function project(platform) {
   return {
     displayName: platform,
     rootDir: root,
-    roots: ['demo', 'packages', 'plugins', 'tests'],
+    roots: ['bench', 'demo', 'packages', 'plugins', 'tests'],
     modulePathIgnorePatterns: ['/dist/'],
     runner: require.resolve('./runner'),
     testEnvironmentOptions: { platform },
@@ -48,13 +53,13 @@ function project(platform) {
 module.exports = {
   rootDir: root,
   // A busy machine must not fail a test. Benchmarks measure speed.
-  testTimeout: 30_000,
+  testTimeout: 60_000,
   // One more than the cores, since tests also wait. Each worker needs about 1 GB.
   maxWorkers: Math.min(availableParallelism() + 1, 6),
   projects: [
     {
       ...project('node'),
-      testMatch: ['**/*.test.ts'],
+      testMatch: ['**/*.test.ts?(x)'],
       testPathIgnorePatterns: BROWSER_PACKAGES.map(dir => `<rootDir>/${dir}/`),
     },
     {

@@ -10,11 +10,8 @@ import {
   TOKEN,
 } from '@promotions/testkit/github';
 import { readFile } from 'node:fs/promises';
-import {
-  GithubBackend,
-  startGithubBackend,
-  until,
-} from './__testUtils__/Backend';
+import { until } from '@promotions/testkit/engine';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
 let github: TestGithub;
 let repo: SimulatedRepository;

@@ -1,4 +1,4 @@
-import { until } from './__testUtils__/Backend';
+import { until } from '@promotions/testkit/engine';
 import {
   AUTOMATIC,
   outputOf,

@@ -1,5 +1,5 @@
+import { until } from '@promotions/testkit/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from './__testUtils__/Backend';
 import { AUTOMATIC, Scenario, withScenario } from './__testUtils__/Scenario';
 
 // Concurrent tests share the CPU.

@@ -1,6 +1,6 @@
+import { until } from '@promotions/testkit/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { TOKEN } from '@promotions/testkit/github';
-import { until } from './__testUtils__/Backend';
 import { AUTOMATIC, outputOf, withScenario } from './__testUtils__/Scenario';
 
 // Concurrent tests share the CPU.

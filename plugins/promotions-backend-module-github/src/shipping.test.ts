@@ -2,11 +2,8 @@ import { createMockDirectory } from '@backstage/backend-test-utils';
 import { mergeIn } from '@promotions/testkit/forges';
 import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
 import { readdirSync } from 'node:fs';
-import {
-  GithubBackend,
-  startGithubBackend,
-  until,
-} from './__testUtils__/Backend';
+import { until } from '@promotions/testkit/engine';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
 const SECRET = 'a-password-of-the-shop';
 const directory = createMockDirectory();

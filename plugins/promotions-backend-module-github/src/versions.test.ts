@@ -1,10 +1,7 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { SimulatedRepository, TestGithub } from '@promotions/testkit/github';
-import {
-  GithubBackend,
-  startGithubBackend,
-  until,
-} from './__testUtils__/Backend';
+import { until } from '@promotions/testkit/engine';
+import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
 
 let github: TestGithub;
 let repo: SimulatedRepository;

@@ -53,11 +53,10 @@ export interface Overrides {
 const REPOSITORY = 'deploy';
 
 /**
- * Time after which pg-boss frees the jobs of a silent replica. In production it
- * is shorter than the lease, so it is scaled down with the lease. It must exceed
- * the plugin's heartbeat interval of 3 seconds.
+ * Time after which pg-boss frees the jobs of a silent replica. It is scaled
+ * down with the lease, but stays at twice the plugin's heartbeat interval.
  */
-const JOB_TIMEOUT_SECONDS = 4;
+const JOB_TIMEOUT_SECONDS = 6;
 
 const guard = new Guard();
 

@@ -67,7 +67,7 @@ export class LaneRun {
       .writeFile(path.join(this.directory, 'fired'), '', { flag: 'wx' })
       .then(
         () => true,
-        () => false,
+        error => (error.code === 'EEXIST' ? false : Promise.reject(error)),
       );
   }
 

@@ -2,19 +2,25 @@ import timers from 'node:timers/promises';
 
 // Bound at load time, so that polling continues under fake timers.
 const sleep = timers.setTimeout;
-const POLL_INTERVAL_MS = 10;
-const MAX_POLLS = 5_000;
+const { now } = Date;
 
-/** Polls until the result is truthy, and returns it. */
+/**
+ * Polls until the result is truthy, and returns it. The pauses grow from 10 to 100 ms.
+ *
+ * @param timeoutMs - Defaults to less than the timeout of a test, so that the error is reported.
+ */
 export async function until<T>(
   poll: () => Promise<T | undefined | false> | T | undefined | false,
+  timeoutMs = 50_000,
 ): Promise<T> {
-  for (let polls = 0; polls < MAX_POLLS; polls++) {
+  const timedOut = new Error(`Timed out waiting for ${poll}`);
+  const start = now();
+  while (now() - start < timeoutMs) {
     const result = await poll();
     if (result) {
       return result;
     }
-    await sleep(POLL_INTERVAL_MS);
+    await sleep(Math.min(100, 10 + (now() - start) / 10));
   }
-  throw new Error(`Timed out waiting for ${poll}`);
+  throw timedOut;
 }

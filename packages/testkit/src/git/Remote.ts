@@ -1,17 +1,17 @@
-import { GitServer, GitServerOptions } from './GitServer';
 import { execFile } from 'node:child_process';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { isolatedEnvironment } from './git';
+import { GitServer, GitServerOptions } from './GitServer';
 
 const run = promisify(execFile);
 
-/** git as a person runs it, without the settings of this machine. */
-export const environment = {
-  ...process.env,
-  GIT_CONFIG_NOSYSTEM: '1',
-  GIT_CONFIG_GLOBAL: '/dev/null',
+/** The environment of a developer's git, without the settings of this machine. */
+export const developerEnvironment = {
+  ...isolatedEnvironment(),
+  NODE_ENV: process.env.NODE_ENV,
   GIT_AUTHOR_NAME: 'Dev',
   GIT_AUTHOR_EMAIL: 'dev@example.com',
   GIT_COMMITTER_NAME: 'Dev',
@@ -66,7 +66,7 @@ export class Remote {
     const { stdout } = await run('git', args, {
       cwd: this.person,
       env: {
-        ...environment,
+        ...developerEnvironment,
         ...(this.committedAt && { GIT_COMMITTER_DATE: this.committedAt }),
       },
     });

@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 
-/** How `git` is called by what the demo does on its own. */
 export interface GitCall {
   cwd: string;
   env?: Record<string, string>;
@@ -8,16 +7,15 @@ export interface GitCall {
 }
 
 /**
- * Runs the `git` of this machine and gives what it prints. It knows nothing of
- * the configuration of the person who runs the demo.
+ * Runs `git` without the user's configuration, and returns its output.
  *
- * @throws Error with what git said, when it fails.
+ * @throws Error with git's message if it fails.
  */
 export async function git(args: string[], call: GitCall): Promise<string> {
   return (await gitBytes(args, call)).toString('utf8');
 }
 
-/** The same, as it is printed: files need not be in UTF-8. */
+/** Like {@link git}, for output that may not be UTF-8. */
 export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
   const child = spawn('git', args, {
     cwd: call.cwd,
@@ -28,7 +26,7 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
   const err: Buffer[] = [];
   child.stdout.on('data', chunk => out.push(chunk));
   child.stderr.on('data', chunk => err.push(chunk));
-  // What git does not read is no error of its own.
+  // git may exit without reading its input.
   child.stdin.on('error', () => {});
   child.stdin.end(call.input ?? '');
   const code = await new Promise<number | null>((resolve, reject) => {

@@ -1,7 +1,7 @@
 import { createServer, IncomingMessage, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 
-/** What the server was asked. */
+/** A recorded request. */
 export interface Asked {
   method: string;
   path: string;
@@ -9,14 +9,14 @@ export interface Asked {
   body: string;
 }
 
-/** How the server answers. */
+/** The response to send. */
 export interface Answer {
   status?: number;
   headers?: Record<string, string>;
   body?: string;
 }
 
-/** A real HTTP server on loopback that remembers what it was asked. */
+/** A real HTTP server on loopback that records its requests. */
 export class TestServer {
   private constructor(
     private readonly server: Server,

@@ -4,9 +4,7 @@ import {
   pipelineComponent,
   startBackend,
 } from '@promotions/testkit/backend';
-import { until as untilTruthy } from '@promotions/testkit/engine';
 import { TestGithub } from '@promotions/testkit/github';
-import { setTimeout as sleep } from 'node:timers/promises';
 import githubModule from '..';
 
 export type GithubBackend = Awaited<ReturnType<typeof startGithubBackend>>;
@@ -43,7 +41,3 @@ export async function startGithubBackend(
   });
   return { ...backend, client: backend.as('ada') };
 }
-
-/** Polls at a slower pace than the default, because each poll is an HTTP request. */
-export const until: typeof untilTruthy = poll =>
-  untilTruthy(async () => (await poll()) || sleep(75, undefined));

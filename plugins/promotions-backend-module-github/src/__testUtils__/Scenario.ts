@@ -1,7 +1,8 @@
+import { until } from '@promotions/testkit/engine';
 import { DatabaseService } from '@backstage/backend-plugin-api';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { TestGithub } from '@promotions/testkit/github';
-import { GithubBackend, startGithubBackend, until } from './Backend';
+import { GithubBackend, startGithubBackend } from './Backend';
 
 export const AUTOMATIC = {
   policies: [{ name: 'all', stages: ['dev'], autoPromotion: true }],

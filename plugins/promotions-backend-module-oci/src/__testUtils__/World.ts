@@ -60,7 +60,7 @@ export class World {
       ),
     );
     const manual = readFileSync(
-      require.resolve('../../../../docs/registries.md'),
+      `${__dirname}/../../../../docs/registries.md`,
       'utf8',
     );
     const example = /```yaml\n(.*?)```/s

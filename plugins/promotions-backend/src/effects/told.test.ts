@@ -9,8 +9,6 @@ import {
 } from '@promotions/testkit/engine';
 import { OutboxRecorder } from './__testUtils__/OutboxRecorder';
 
-jest.setTimeout(60_000);
-
 const OWNERS = 'component:default/podinfo';
 
 let setup: TestEngine | undefined;

@@ -8,8 +8,6 @@ import {
 } from '@promotions/testkit/databases';
 import { reporting, REPOSITORY } from './__testUtils__/reporting';
 
-jest.setTimeout(60_000);
-
 const throwing = (error: Error) => () => {
   throw error;
 };

@@ -8,8 +8,6 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { DatabaseStore } from '../store/DatabaseStore';
 import { SharedJobs } from './SharedJobs';
 
-jest.setTimeout(60_000);
-
 /** Just before and just after a run, while the scheduler holds the job. */
 type Moment = 'reserved' | 'done';
 

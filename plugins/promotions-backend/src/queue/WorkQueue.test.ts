@@ -8,7 +8,6 @@ const promotion = (id: string) => ({ kind: 'promotion' as const, id });
 const task = (id: string) => ({ kind: 'task' as const, id });
 
 /** The machine may have a lot to do. */
-jest.setTimeout(60_000);
 
 describeEachDatabase('the work queue', databases => {
   let bench: QueueBench;

@@ -47,6 +47,7 @@ describe('text that people type', () => {
       fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), text => {
         expect(described(text)).toBe(text);
       }),
+      { seed: 1 },
     );
   });
 });

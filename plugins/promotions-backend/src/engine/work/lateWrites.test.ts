@@ -6,8 +6,6 @@ import {
 } from '@promotions/testkit/engine';
 import { WorkRef } from '../../store/Store';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   jest.restoreAllMocks();

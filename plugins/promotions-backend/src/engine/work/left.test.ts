@@ -8,8 +8,6 @@ import {
 } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 
-jest.setTimeout(60_000);
-
 const repository = 'https://git.example.com/deployments.git';
 const COMMIT = 'a'.repeat(40);
 

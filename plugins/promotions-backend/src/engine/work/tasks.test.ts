@@ -5,8 +5,6 @@ import { startWatchedStage } from './__testUtils__/watchedStage';
 import { statusServer } from './__testUtils__/statusServer';
 import { runnerOf } from './__testUtils__/work';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine;
 afterEach(() => setup.stop());
 const remote = statusServer();

@@ -3,8 +3,6 @@ import { z } from 'zod';
 import { ADA, startStage, TestEngine, until } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 
-jest.setTimeout(60_000);
-
 const COMMIT = 'c0ffee'.padEnd(40, '1');
 
 let setup: TestEngine;

@@ -2,8 +2,6 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { runnerOf } from './__testUtils__/work';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   await setup?.stop();

@@ -9,7 +9,6 @@ const pipeline = (id: string) => ({ kind: 'pipeline' as const, id });
 const promotion = (id: string) => ({ kind: 'promotion' as const, id });
 
 /** The machine may have a lot to do. */
-jest.setTimeout(60_000);
 
 /** It never has a place for anything. */
 const never = { concurrency: 0, run: async () => undefined };

@@ -367,7 +367,7 @@ describeEachDatabase('a deployment event', databases => {
           expect([202, 400, 401, 404, 422]).toContain(status);
         },
       ),
-      { numRuns: 60 },
+      { seed: 1, numRuns: 60 },
     );
   }, 60_000);
 

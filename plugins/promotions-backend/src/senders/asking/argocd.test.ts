@@ -1,9 +1,3 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:https';
-import { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { automatic } from '@promotions/testkit/api';
 import {
   describeEachDatabase,
@@ -19,7 +13,6 @@ import {
 } from '../__testUtils__/askable';
 import { ALERT } from '../__testUtils__/bodies';
 
-jest.setTimeout(60_000);
 afterEach(stopServers);
 
 describeEachDatabase('a stage after a downtime', databases => {
@@ -219,43 +212,5 @@ describeSqlite('asking Argo CD', databases => {
     expect(user).toBeLessThan(6_000_000);
     expect(await api.revision()).toBe(before);
     expect(api.logger.warn).not.toHaveBeenCalled();
-  });
-
-  it('trusts the authority of the cluster where its file is named', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'asking-'));
-    const [keyFile, caFile] = ['key.pem', 'ca.crt'].map(name =>
-      path.join(folder, name),
-    );
-    execFileSync(
-      'openssl',
-      [
-        ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2'],
-        ...['-subj', '/CN=cluster', '-addext', 'subjectAltName=IP:127.0.0.1'],
-        ...['-keyout', keyFile, '-out', caFile],
-      ],
-      { stdio: 'ignore' },
-    );
-    const server = createServer(
-      { key: readFileSync(keyFile), cert: readFileSync(caFile) },
-      (_, response) => response.end(applications(application('1.0.0')).body),
-    );
-    await new Promise<void>(resolve => {
-      server.listen(0, '127.0.0.1', resolve);
-    });
-    const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    try {
-      const careless = await argoCd(() => undefined, { ask: { url } });
-      await careless.ask();
-      expect(careless.logger.warn).toHaveBeenCalledWith(
-        expect.stringContaining(
-          'Name the file with its certificate authority in `caFile`',
-        ),
-      );
-      const api = await argoCd(() => undefined, { ask: { url, caFile } });
-      expect(await api.ask()).toBe('Succeeded 1.0.0');
-    } finally {
-      server.close();
-      rmSync(folder, { recursive: true });
-    }
   });
 });

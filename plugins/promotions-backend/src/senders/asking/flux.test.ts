@@ -13,7 +13,6 @@ import {
 } from '../__testUtils__/askable';
 import { ALERT } from '../__testUtils__/bodies';
 
-jest.setTimeout(60_000);
 afterEach(stopServers);
 
 describeSqlite('asking Flux', databases => {

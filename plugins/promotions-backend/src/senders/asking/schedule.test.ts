@@ -7,7 +7,6 @@ import { SharedJobs } from '../../jobs/SharedJobs';
 import { askable, applications, stopServers } from '../__testUtils__/askable';
 import { SenderAsker } from './SenderAsker';
 
-jest.setTimeout(60_000);
 afterEach(stopServers);
 
 describeEachDatabase('replicas that start', databases => {

@@ -442,7 +442,7 @@ describe('any body', () => {
           );
         },
       ),
-      { numRuns: 500 },
+      { seed: 1, numRuns: 500 },
     );
   });
 });

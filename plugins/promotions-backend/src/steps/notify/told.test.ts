@@ -14,8 +14,6 @@ import { tellByStep } from '../../engine/commands/stepEffects';
 import { toDecide } from '../../fleet/bulk/proposals';
 import { notifyRunner } from './notify';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 let recorder: OutboxRecorder | undefined;
 afterEach(async () => {

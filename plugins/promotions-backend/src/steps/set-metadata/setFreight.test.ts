@@ -1,8 +1,6 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   await setup?.stop();

@@ -10,8 +10,6 @@ import {
 } from '@promotions/testkit/engine';
 import { waitForApprovalRunner } from './waitForApproval';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   await setup?.stop();

@@ -2,8 +2,6 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { waitForConditionRunner } from './waitForCondition';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   await setup?.stop();

@@ -2,8 +2,6 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine, until } from '@promotions/testkit/engine';
 import { waitForDeploymentRunner } from './waitForDeployment';
 
-jest.setTimeout(60_000);
-
 let setup: TestEngine | undefined;
 afterEach(async () => {
   await setup?.stop();

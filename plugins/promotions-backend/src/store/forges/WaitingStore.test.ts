@@ -4,8 +4,6 @@ import { checks } from '../tables/checks';
 import { conditions } from '../tables/conditions';
 import { WaitingStore } from './WaitingStore';
 
-jest.setTimeout(60_000);
-
 describeEachDatabase('what waits for a forge', databases => {
   it('is found by its request, its commit or its repository, and by no other', async () => {
     const { store, engine, id, clock, ...setup } = await createTestEngine(
