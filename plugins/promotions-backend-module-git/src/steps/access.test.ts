@@ -76,9 +76,9 @@ describe('what the git steps can reach', () => {
       },
     });
     // The host name does not resolve, so git can only succeed with the address.
-    const clone = await runStep('git-clone', { url }, pinned('127.0.0.1'));
-    const push = await runStep('git-push', {}, pinned('127.0.0.1', '::1'));
-    expect([clone.status, push.status]).toEqual(['Succeeded', 'Succeeded']);
+    const cloned = await runStep('git-clone', { url }, pinned('127.0.0.1'));
+    const pushed = await runStep('git-push', {}, pinned('127.0.0.1', '::1'));
+    expect([cloned.status, pushed.status]).toEqual(['Succeeded', 'Succeeded']);
   });
 
   it('stays closed without credentials, or with wrong ones', async () => {
