@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readdir, rm, truncate } from 'node:fs/promises';
+import { chmod, readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
 import { Parts, openOutbound, runStep, setValue } from '../__testUtils__/Flow';
@@ -129,6 +129,8 @@ describe('what a promotion costs', () => {
     const [copy] = await readdir(copies());
     const folder = join(copies(), copy);
     const pack = (await readdir(folder)).find(name => name.endsWith('.pack'));
+    // git makes its packs read-only.
+    await chmod(join(folder, pack!), 0o644);
     await damage(join(folder, pack!));
     await promote();
     await promote();
