@@ -17,7 +17,8 @@ jobs:
     # As root on Debian and with micromamba, a suite installs the programs that it needs.
     container:
       image: node:20-bookworm
-      options: --init
+      # By default, Docker forbids the network namespace that Argo CD's controllers run in.
+      options: --init --cap-add SYS_ADMIN
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4

@@ -12,10 +12,12 @@ const KUBERNETES = 'kubernetes-server=1.34.3';
  */
 const PROGRAMS = {
   actionlint: { conda: 'actionlint=1.7.12' },
+  argocd: { conda: 'argocd-cli=3.4.3' },
   etcd: { conda: 'etcd=3.4.16' },
   helm: { conda: 'kubernetes-helm=4.2.0' },
   'kube-apiserver': { conda: KUBERNETES },
   'kube-controller-manager': { conda: KUBERNETES },
+  'redis-server': { conda: 'redis-server=8.8.0' },
   chromium: {
     debian: 'chromium fonts-inter fonts-roboto',
     names: [
@@ -29,7 +31,9 @@ const PROGRAMS = {
   curl: { debian: 'curl' },
   'docker-registry': { debian: 'docker-registry' },
   git: { debian: 'git' },
+  ip: { debian: 'iproute2' },
   openssl: { debian: 'openssl' },
+  unshare: { debian: 'util-linux' },
 };
 
 const INSTALL_MICROMAMBA = 'bash <(curl -L https://micro.mamba.pm/install.sh)';

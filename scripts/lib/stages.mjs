@@ -90,6 +90,7 @@ export const suites = {
       programs: [
         ...['curl', 'docker-registry', 'git', 'helm', 'openssl'],
         ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
+        ...['argocd', 'redis-server', 'ip', 'unshare'],
       ],
     },
     properties: jest(

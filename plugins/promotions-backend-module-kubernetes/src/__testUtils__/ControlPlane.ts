@@ -13,7 +13,7 @@ import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '@promotions/testkit/net';
-import { Cluster, Clusters } from '../cluster';
+import { Cluster, Clusters, Kind } from '../cluster';
 import { Program } from './Program';
 import { until } from './until';
 
@@ -86,6 +86,15 @@ export class ControlPlane {
     };
   }
 
+  /** Path of an administrator's kubeconfig file. */
+  get kubeconfig(): string {
+    return this.#file('kubeconfig');
+  }
+
+  get apiPort(): number {
+    return this.ports.api;
+  }
+
   admin(namespace?: string): Cluster {
     return this.clusters.configured({ cluster: 'test', namespace });
   }
@@ -101,6 +110,43 @@ export class ControlPlane {
       { metadata: { name: 'default' } },
     );
     return name;
+  }
+
+  /** Installs a custom resource definition with an open schema, and waits until it is served. */
+  async defineKind(
+    kind: string,
+    { apiVersion, plural }: Kind,
+    subresources: object = {},
+  ): Promise<void> {
+    const [group, name] = apiVersion.split('/');
+    const schema = {
+      openAPIV3Schema: {
+        type: 'object',
+        'x-kubernetes-preserve-unknown-fields': true,
+      },
+    };
+    await this.admin().create(
+      {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        plural: 'customresourcedefinitions',
+      },
+      {
+        metadata: { name: `${plural}.${group}` },
+        spec: {
+          group,
+          scope: 'Namespaced',
+          names: { kind, plural },
+          versions: [
+            { name, served: true, storage: true, subresources, schema },
+          ],
+        },
+      },
+    );
+    await until(() =>
+      this.admin()
+        .list({ apiVersion, plural })
+        .catch(() => false),
+    );
   }
 
   /** Ends the API server without warning. */
@@ -165,8 +211,15 @@ export class ControlPlane {
       [join(__dirname, 'kubernetesPlugin.mjs')],
     );
     await this.up();
+    this.#writeKubeconfig();
     if (controllers.length > 0) {
-      this.#runControllers(controllers);
+      this.#run('kube-controller-manager', {
+        kubeconfig: this.kubeconfig,
+        controllers: controllers.join(),
+        'leader-elect': false,
+        'secure-port': 0,
+        'kube-api-qps': 500,
+      });
     }
     this.#pluginPort = await until(
       async () =>
@@ -176,11 +229,10 @@ export class ControlPlane {
     );
   }
 
-  #runControllers(controllers: string[]) {
+  #writeKubeconfig() {
     const name = 'test';
-    const kubeconfig = this.#file('kubeconfig');
     writeFileSync(
-      kubeconfig,
+      this.kubeconfig,
       JSON.stringify({
         apiVersion: 'v1',
         kind: 'Config',
@@ -198,13 +250,6 @@ export class ControlPlane {
         users: [{ name, user: { token: this.tokens.test } }],
       }),
     );
-    this.#run('kube-controller-manager', {
-      kubeconfig,
-      controllers: controllers.join(),
-      'leader-elect': false,
-      'secure-port': 0,
-      'kube-api-qps': 500,
-    });
   }
 
   #run(...call: ConstructorParameters<typeof Program>): Program {

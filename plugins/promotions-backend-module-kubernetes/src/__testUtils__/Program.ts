@@ -1,6 +1,6 @@
 import { ChildProcess, spawn } from 'node:child_process';
 
-/** A server that a test runs. It sees nothing of the environment but the PATH. */
+/** A server that a test runs. It inherits only the PATH from the environment. */
 export class Program {
   readonly #child: ChildProcess;
   readonly #closed: Promise<unknown>;
@@ -10,6 +10,7 @@ export class Program {
     private readonly command: string,
     flags: Record<string, string | number | boolean>,
     before: string[] = [],
+    env: Record<string, string> = {},
   ) {
     this.#child = spawn(
       command,
@@ -18,7 +19,7 @@ export class Program {
         ...Object.entries(flags).map(([key, value]) => `--${key}=${value}`),
       ],
       {
-        env: { PATH: process.env.PATH, NODE_ENV: 'test' },
+        env: { PATH: process.env.PATH, NODE_ENV: 'test', ...env },
         stdio: ['ignore', 'ignore', 'pipe'],
       },
     );

@@ -1,0 +1,100 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Kind, KubeObject, PODS } from '../cluster';
+import { ControlPlane } from './ControlPlane';
+
+export const CLAIMS: Kind = {
+  apiVersion: 'v1',
+  plural: 'persistentvolumeclaims',
+};
+
+const POLL_INTERVAL_MS = 300;
+
+export type PodState = 'Ready' | 'NotReady' | 'Succeeded' | 'Failed';
+
+/** Returns the state of a pod with this image, or undefined for the default. */
+export type PodRule = (image: string) => PodState | undefined;
+
+export interface WorkloadPod extends KubeObject {
+  spec: {
+    restartPolicy: string;
+    containers: { name: string; image: string }[];
+  };
+  status: { phase: string; reason?: string };
+}
+
+/**
+ * Simulates the kubelet and a storage provisioner by writing statuses: no
+ * container runs. By default the pods of Jobs succeed, other pods become
+ * ready, and claims are bound.
+ */
+export class SimulatedWorkloads {
+  readonly #rules = new Map<string | undefined, PodRule>();
+  readonly #running: Promise<void>;
+  #stopped = false;
+
+  constructor(private readonly plane: ControlPlane) {
+    this.#running = this.#run();
+  }
+
+  /** Replaces the rule of a namespace. It also applies to pods that already run. */
+  setRule(namespace: string, rule: PodRule): void {
+    this.#rules.set(namespace, rule);
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await this.#running;
+  }
+
+  async #run() {
+    while (!this.#stopped) {
+      // An object can be deleted between the list and the patch. The next poll retries the rest.
+      await Promise.allSettled([this.#runPods(), this.#bindClaims()]);
+      await sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  async #runPods() {
+    const { items } = await this.plane.admin().list<WorkloadPod>(PODS, {
+      fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
+    });
+    for (const pod of items) {
+      const { restartPolicy, containers } = pod.spec;
+      const state =
+        this.#rules.get(pod.metadata.namespace)?.(containers[0].image) ??
+        (restartPolicy === 'Always' ? 'Ready' : 'Succeeded');
+      if (pod.status.reason !== state) {
+        await this.#setStatus(PODS, pod, podStatus(state));
+      }
+    }
+  }
+
+  async #bindClaims() {
+    const { items } = await this.plane
+      .admin()
+      .list<KubeObject & { status: { phase: string } }>(CLAIMS);
+    for (const claim of items.filter(one => one.status.phase === 'Pending')) {
+      await this.#setStatus(CLAIMS, claim, { phase: 'Bound' });
+    }
+  }
+
+  #setStatus(kind: Kind, { metadata }: KubeObject, status: object) {
+    return this.plane
+      .admin(metadata.namespace)
+      .patch(kind, metadata.name, { status }, { subresource: 'status' });
+  }
+}
+
+function podStatus(state: PodState) {
+  return {
+    phase: state === 'Succeeded' || state === 'Failed' ? state : 'Running',
+    reason: state,
+    conditions: [
+      {
+        type: 'Ready',
+        status: state === 'Ready' ? 'True' : 'False',
+        lastTransitionTime: new Date().toISOString(),
+      },
+    ],
+  };
+}
