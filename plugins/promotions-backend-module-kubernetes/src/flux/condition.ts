@@ -54,16 +54,11 @@ export function fluxReport(
   }
   const { phase, revisions } = deployed;
   const wanted = [config.revisionFrom].flat();
+  const found = wanted.flatMap(from => revisions[from] ?? []);
   const missing = wanted.find(from => !revisions[from]);
-  if (!missing) {
-    return {
-      ...report,
-      deployment: seenAt(
-        config,
-        phase,
-        wanted.flatMap(from => revisions[from] ?? []),
-      ),
-    };
+  // A failure lists only the revisions that do not run yet.
+  if (!missing || (phase === 'Failed' && found.length > 0)) {
+    return { ...report, deployment: seenAt(config, phase, found) };
   }
   if (phase === 'Failed' && revisions.revision) {
     return { ...report, deployment: suspectedAt(config, [revisions.revision]) };

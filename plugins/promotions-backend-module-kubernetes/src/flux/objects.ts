@@ -50,7 +50,13 @@ export interface FluxObject extends KubeObject {
     observedGeneration?: number;
     conditions?: FluxCondition[];
     lastHandledReconcileAt?: string;
-    lastAttemptedRevision?: string;
+    lastAppliedRevision?: string;
+    lastAttemptedConfigDigest?: string;
+    history?: Array<{
+      status?: string;
+      configDigest?: string;
+      testHooks?: Record<string, { phase?: string } | null>;
+    }>;
     /** `namespace/name` */
     helmChart?: string;
   };
@@ -68,23 +74,4 @@ export function currentCondition(
       ? status.observedGeneration
       : found?.observedGeneration ?? status.observedGeneration;
   return generation === metadata.generation ? found : undefined;
-}
-
-/** Whether the controller is still finding out. */
-export function isUndecided({ status, reason }: FluxCondition): boolean {
-  return status === 'Unknown' || reason === 'DependencyNotReady';
-}
-
-/** Why a release was rolled back or uninstalled: `Ready` only says that it was. */
-export function remediated(
-  object: FluxObject,
-  ready: FluxCondition,
-): FluxCondition | undefined {
-  return ['RollbackSucceeded', 'UninstallSucceeded'].includes(
-    ready.reason ?? '',
-  )
-    ? ['Released', 'TestSuccess']
-        .map(type => currentCondition(object, type))
-        .find(one => one?.status === 'False') ?? ready
-    : undefined;
 }

@@ -7,12 +7,7 @@ import { z } from 'zod';
 import { Clusters, patiently } from '../cluster';
 import { controllerText, needsObject } from '../watch/objects';
 import { chainOf, Link } from './chain';
-import {
-  currentCondition,
-  FLUX_KINDS,
-  fluxFields,
-  remediated,
-} from './objects';
+import { currentCondition, FLUX_KINDS, fluxFields } from './objects';
 import { fluxState } from './state';
 
 const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
@@ -78,7 +73,7 @@ async function reconcile(
       return waiting();
     }
     if (ready.status !== 'True') {
-      const why = controllerText((remediated(object, ready) ?? ready).message);
+      const why = controllerText(ready.message);
       return hasFailed(link)
         ? {
             status: 'Failed',

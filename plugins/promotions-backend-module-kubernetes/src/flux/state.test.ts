@@ -6,7 +6,7 @@ import { fluxState } from './state';
 function read(
   kind: DeployingKind,
   object: Partial<FluxObject>,
-  revisionFrom = 'revision',
+  revisionFrom: string | string[] = 'revision',
 ) {
   return fluxReport(
     fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
@@ -50,11 +50,33 @@ describe('a Kustomization', () => {
       tried('a', 'False', 'DependencyNotReady'),
       'provisional',
     ],
-    ['has no source', tried('a', 'False', 'ArtifactFailed'), 'False'],
+    ['has no source', tried('a', 'False', 'ArtifactFailed'), 'provisional'],
+    [
+      'cannot reach a webhook',
+      tried(
+        'a',
+        'False',
+        'ReconciliationFailed',
+        ready('False', 'ReconciliationFailed', 'failed calling webhook'),
+      ),
+      'provisional',
+    ],
+    [
+      'cannot build its applied revision',
+      tried('a', 'False', 'BuildFailed'),
+      'Unknown',
+    ],
+    ['has lost its health', tried('a', 'False', 'HealthCheckFailed'), 'False'],
+    [
+      'applied a commit that is unhealthy',
+      tried('b', 'False', 'HealthCheckFailed'),
+      'Unknown Failed b',
+    ],
+    ['has a new reason', tried('b', 'False', 'SomethingNew'), 'Unknown'],
     [
       'has never succeeded',
       tried('b', 'False', 'BuildFailed', { observedGeneration: -1 }),
-      'False Failed b',
+      'Unknown Failed b',
     ],
   ])('that %s', (_, object, expected) => {
     const { status, provisional, deployment } = read('Kustomization', object);
@@ -102,10 +124,38 @@ describe('a HelmRelease', () => {
     );
   });
 
+  it.each([
+    ['values', '1.0.0', 'new', ['7']],
+    ['chart', '2.0.0', 'old', ['2.0.0']],
+  ])(
+    'fails only its %s if nothing else changed',
+    (_, chart, digest, failed) => {
+      const status = {
+        ...ready('False', 'UpgradeFailed'),
+        lastAttemptedRevision: chart,
+        lastAttemptedConfigDigest: digest,
+        history: [
+          { chartVersion: '1.0.0', status: 'deployed', configDigest: 'old' },
+        ],
+      };
+      expect(
+        read('HelmRelease', { ...release, status }, [
+          'revision',
+          'values.image.tag',
+        ]).deployment,
+      ).toMatchObject({ phase: 'Failed', revisions: failed });
+    },
+  );
+
   it('that was rolled back tells what failed, and why', () => {
     const conditions = [
       ...ready('False', 'RollbackSucceeded').conditions,
-      { type: 'Released', status: 'False', message: 'timed out' },
+      {
+        type: 'Released',
+        status: 'False',
+        reason: 'UpgradeFailed',
+        message: 'timed out',
+      },
     ];
     expect(
       read('HelmRelease', {
@@ -116,7 +166,7 @@ describe('a HelmRelease', () => {
         },
       }),
     ).toMatchObject({
-      status: 'False',
+      status: 'Unknown',
       message: 'HelmRelease shop: timed out',
       deployment: { phase: 'Failed', revisions: ['2.0.0'] },
     });

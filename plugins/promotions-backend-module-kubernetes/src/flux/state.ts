@@ -1,30 +1,27 @@
 import {
   ConditionReport,
-  fluxOutcome,
-  SeenDeployment,
+  FluxMeaning,
+  FluxReading,
+  readFluxStatus,
 } from '@promotions/backstage-plugin-promotions-node';
 import { controllerText } from '../watch/objects';
-import {
-  currentCondition,
-  DeployingKind,
-  FluxCondition,
-  FluxObject,
-  isUndecided,
-  remediated,
-} from './objects';
+import { currentCondition, DeployingKind, FluxObject } from './objects';
 
-/** Other values may be secrets, and are neither kept nor told. */
+/** Other values may be secrets, and are neither cached nor reported. */
 export const VERSION_IN_VALUES = /^values\.([\w-]+\.)*(tag|version|digest)$/;
 
-/** What a Kustomization or HelmRelease says of its health, and of what it runs. */
+/** The health of a Kustomization or HelmRelease, and its last deployment. */
 export interface FluxState {
   report: ConditionReport;
-  deployed?: {
-    phase: SeenDeployment['phase'];
-    /** By what `revisionFrom` calls them. */
-    revisions: Record<string, string | undefined>;
-  };
+  /** Its revisions are keyed by the values of `revisionFrom`. */
+  deployed?: FluxReading['deployment'];
 }
+
+/** Anything else says nothing about what runs. */
+const HEALTH: Partial<Record<FluxMeaning, string>> = {
+  succeeded: 'True',
+  unhealthy: 'False',
+};
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const called = `${kind} ${object.metadata.name}`;
@@ -46,8 +43,8 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       },
     };
   }
-  const ready = currentCondition(object, 'Ready');
-  if (!ready) {
+  const reading = currentReading(kind, object);
+  if (!reading) {
     return {
       report: {
         status: 'Unknown',
@@ -57,46 +54,47 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       },
     };
   }
-  const { reason, message } = remediated(object, ready) ?? ready;
-  // It is so at each interval, which must not interrupt a time of health.
-  const provisional = isUndecided(ready);
-  const deployed = deployedBy(kind, object, ready);
+  const { meaning, reason, message, deployment } = reading;
   return {
     report: {
-      status: provisional ? 'Unknown' : ready.status,
+      status: HEALTH[meaning] ?? 'Unknown',
       reason,
       message: `${called}: ${controllerText(message)}`,
-      provisional,
+      // Flux reconciles at each interval, which must not interrupt a period of health.
+      provisional: meaning === 'progressing' || meaning === 'transient',
     },
-    deployed: deployed && {
-      ...deployed,
+    deployed: deployment && {
+      phase: deployment.phase,
       revisions: {
-        ...deployed.revisions,
-        ...Object.fromEntries(versionsIn(object.spec?.values, 'values')),
+        ...deployment.revisions,
+        ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
+          Object.fromEntries(versionsIn(object.spec?.values, 'values'))),
       },
     },
   };
 }
 
-function deployedBy(
+/** Undefined until Flux has reconciled the current `spec`. */
+export function currentReading(
   kind: DeployingKind,
   object: FluxObject,
-  ready: FluxCondition,
-): FluxState['deployed'] {
-  if (remediated(object, ready)) {
-    // The failure itself may never have been seen, and its stage would wait for ever.
-    return {
-      phase: 'Failed',
-      revisions: { revision: object.status?.lastAttemptedRevision },
-    };
-  }
-  const outcome = fluxOutcome(kind, object.status);
-  const otherwise = ready.status === 'True' ? 'Succeeded' : 'Started';
+): FluxReading | undefined {
   return (
-    outcome && {
-      phase: outcome.failed ? 'Failed' : otherwise,
-      revisions: outcome.revisions,
-    }
+    currentCondition(object, 'Ready') && readFluxStatus(kind, object.status)
+  );
+}
+
+/** Whether the last attempt had the values of the running release, so that only the chart failed. */
+function runsItsValues({ status = {} }: FluxObject): boolean {
+  const { history = [], lastAttemptedConfigDigest: attempted } = status;
+  const running = history.find(release => release.status === 'deployed');
+  return (
+    attempted !== undefined &&
+    attempted === running?.configDigest &&
+    // A release whose tests failed is listed as deployed.
+    !Object.values(running.testHooks ?? {}).some(
+      hook => hook?.phase === 'Failed',
+    )
   );
 }
 

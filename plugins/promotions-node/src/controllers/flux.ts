@@ -1,4 +1,9 @@
 import { z } from 'zod';
+import type { SeenDeployment } from '../sources';
+import { FluxMeaning, fluxMeaning } from './fluxReasons';
+
+export { fluxMeaning };
+export type { FluxMeaning };
 
 const text = z.string().default('');
 
@@ -9,54 +14,75 @@ const condition = z.looseObject({
   message: text,
 });
 
+const release = z.looseObject({
+  version: z.number().default(0),
+  status: text,
+  chartVersion: text,
+  appVersion: text,
+  ociDigest: text,
+});
+
 const fluxStatus = z
   .looseObject({
     conditions: z.array(condition).default([]),
     lastAttemptedRevision: text,
     lastAppliedRevision: text,
     lastAppliedOriginRevision: text,
-    history: z
-      .array(
-        z.looseObject({
-          version: z.number().default(0),
-          chartVersion: text,
-          appVersion: text,
-          ociDigest: text,
-        }),
-      )
-      .default([]),
+    history: z.array(release).default([]),
   })
   .prefault({});
 
 type Status = z.output<typeof fluxStatus>;
+type Condition = z.output<typeof condition>;
+type Release = z.output<typeof release>;
 
-type Ready = z.output<typeof condition>;
+/** The interpreted status of a Kustomization or HelmRelease. @public */
+export interface FluxReading {
+  /** Never `remediated`: that is the failure which Helm has reacted to. */
+  meaning: FluxMeaning;
+  reason: string;
+  message: string;
+  deployment?: {
+    phase: SeenDeployment['phase'];
+    /** By their keys in event metadata. A failure omits those that already run. */
+    revisions: Record<string, string>;
+  };
+}
 
-/** Reasons for which a revision that was tried is not there. */
-const FAILED = new Set([
-  'BuildFailed',
-  'HealthCheckFailed',
-  'PruneFailed',
-  'ReconciliationFailed',
-  'InstallFailed',
-  'RollbackFailed',
-  'TestFailed',
-  'UpgradeFailed',
-]);
+/**
+ * Interprets the `status` of an object, whether it is polled or watched.
+ * Returns undefined if it has no `Ready` condition.
+ *
+ * @public
+ */
+export function readFluxStatus(
+  kind: 'Kustomization' | 'HelmRelease',
+  status: unknown,
+): FluxReading | undefined {
+  const { data } = fluxStatus.safeParse(status);
+  const cause = data && causeOf(data);
+  return (
+    cause &&
+    (kind === 'Kustomization' ? readKustomization : readHelmRelease)(
+      cause,
+      data,
+    )
+  );
+}
 
 /** What Flux has done, or is doing, with a revision. @public */
 export interface FluxOutcome {
   failed: boolean;
-  /** Of the condition `Ready`, as is the message. */
+  /** Of the condition that explains the outcome, as is the message. */
   reason: string;
   message: string;
-  /** By the keys that they have in the metadata of events. */
+  /** By their keys in event metadata. */
   revisions: Record<string, string>;
 }
 
 /**
- * Reads the `status` of an object, whether it is polled or watched. Undefined
- * where it says nothing of a deployment.
+ * The `status` of an object in the terms of a Flux event. Returns undefined if
+ * it reports no deployment.
  *
  * @public
  */
@@ -64,54 +90,144 @@ export function fluxOutcome(
   kind: 'Kustomization' | 'HelmRelease',
   status: unknown,
 ): FluxOutcome | undefined {
-  const { data } = fluxStatus.safeParse(status);
-  const ready = data?.conditions.find(({ type }) => type === 'Ready');
-  if (!data || !ready) {
+  const reading = readFluxStatus(kind, status);
+  if (!reading?.deployment?.revisions.revision) {
     return undefined;
   }
-  const { reason, message } = ready;
-  const read = kind === 'Kustomization' ? ofKustomization : ofHelmRelease;
-  const revisions = read(ready, data);
-  return (
-    revisions && { failed: FAILED.has(reason), reason, message, revisions }
+  const { reason, message, deployment } = reading;
+  const { phase, revisions } = deployment;
+  return { failed: phase === 'Failed', reason, message, revisions };
+}
+
+/** The condition that explains the state. `Ready` may only name a consequence. */
+function causeOf({ conditions }: Status): FluxReading | undefined {
+  const find = (type: string, status?: string) =>
+    conditions.find(
+      one => one.type === type && (!status || one.status === status),
+    );
+  const explain = ({ reason, message }: Condition) => ({
+    meaning: fluxMeaning({ reason, message }),
+    reason,
+    message,
+  });
+  const ready = find('Ready');
+  if (!ready) {
+    return undefined;
+  }
+  const cause = explain(ready);
+  if (ready.status === 'True') {
+    return { ...cause, meaning: 'succeeded' };
+  }
+  if (cause.meaning === 'remediated') {
+    const failure = find('Released', 'False') ?? find('TestSuccess', 'False');
+    const remediated = explain(
+      failure ?? { ...ready, reason: 'UpgradeFailed' },
+    );
+    // Helm also uninstalls a release that is renamed, and then installs it again.
+    return remediated.meaning === 'failed'
+      ? remediated
+      : { ...cause, meaning: 'transient' };
+  }
+  const stalled = find('Stalled', 'True');
+  if (stalled && cause.meaning !== 'failed') {
+    // `Ready` stays `Unknown` if a release that is out of retries loses and regains its source.
+    const stall = explain(stalled);
+    return stall.meaning === 'failed'
+      ? stall
+      : { ...cause, meaning: 'misconfigured' };
+  }
+  return cause.meaning === 'succeeded'
+    ? { ...cause, meaning: 'unknown' }
+    : cause;
+}
+
+function readKustomization(cause: FluxReading, status: Status): FluxReading {
+  const { lastAppliedRevision: applied, lastAppliedOriginRevision } = status;
+  if (cause.meaning === 'succeeded') {
+    const revisions = present({
+      revision: applied,
+      originRevision: lastAppliedOriginRevision,
+    });
+    return { ...cause, deployment: { phase: 'Succeeded', revisions } };
+  }
+  const revision =
+    cause.reason === 'ArtifactFailed'
+      ? fetchedRevision(status)
+      : status.lastAttemptedRevision;
+  if (!revision || revision === applied) {
+    return cause;
+  }
+  const revisions = { revision };
+  switch (cause.meaning) {
+    case 'progressing':
+      return { ...cause, deployment: { phase: 'Started', revisions } };
+    case 'failed':
+    case 'unhealthy':
+      // A new revision that never became healthy says nothing against the one before.
+      return {
+        ...cause,
+        meaning: 'failed',
+        deployment: { phase: 'Failed', revisions },
+      };
+    default:
+      return cause;
+  }
+}
+
+/** A missing path fails before `lastAttemptedRevision` is set. */
+function fetchedRevision({ conditions }: Status): string | undefined {
+  return conditions
+    .find(({ type }) => type === 'Reconciling')
+    ?.message.match(/^Fetching manifests for revision (\S+)/)?.[1];
+}
+
+function readHelmRelease(cause: FluxReading, status: Status): FluxReading {
+  const { lastAttemptedRevision: attempted } = status;
+  const history = [...status.history].sort((a, b) => b.version - a.version);
+  if (cause.meaning === 'succeeded') {
+    const revisions = revisionsOf(history[0] ?? { chartVersion: attempted });
+    return { ...cause, deployment: { phase: 'Succeeded', revisions } };
+  }
+  if (cause.meaning !== 'failed') {
+    return cause;
+  }
+  // Helm lists a release as deployed even if its tests fail.
+  const hasFailedTests = cause.reason === 'TestFailed';
+  const running = history.find(
+    one =>
+      one.status === 'deployed' &&
+      !(hasFailedTests && one.chartVersion === attempted),
   );
+  const failed = history
+    .slice(0, 2)
+    .find(one => one !== running && one.chartVersion === attempted);
+  const before = revisionsOf(running ?? {});
+  const revisions = Object.fromEntries(
+    Object.entries(revisionsOf(failed ?? { chartVersion: attempted })).filter(
+      ([key, value]) => before[key] !== value,
+    ),
+  );
+  return { ...cause, deployment: { phase: 'Failed', revisions } };
 }
 
-/**
- * What events of a Kustomization would have for metadata. While it reconciles
- * the revision again that it has, that says nothing.
- */
-function ofKustomization(
-  { status, reason }: Ready,
-  {
-    lastAttemptedRevision: tried,
-    lastAppliedRevision: applied,
-    lastAppliedOriginRevision: originRevision,
-  }: Status,
-): Record<string, string> | undefined {
-  if (status === 'True') {
-    return { revision: applied, ...(originRevision && { originRevision }) };
-  }
-  const isTried =
-    FAILED.has(reason) || (reason === 'Progressing' && tried !== applied);
-  return isTried ? { revision: tried } : undefined;
+function revisionsOf({
+  chartVersion,
+  appVersion,
+  ociDigest,
+}: Partial<Release>) {
+  return present({
+    revision: chartVersion,
+    'app-version': appVersion,
+    'oci-digest': ociDigest,
+  });
 }
 
-/** The same of a HelmRelease; the newest release is there also after a rollback. */
-function ofHelmRelease(
-  { status, reason }: Ready,
-  { lastAttemptedRevision: tried, history }: Status,
-): Record<string, string> | undefined {
-  const [release] = [...history].sort((a, b) => b.version - a.version);
-  const isThere = status === 'True' || reason === 'RollbackSucceeded';
-  if (!isThere && !FAILED.has(reason)) {
-    return undefined;
-  }
-  return release && (isThere || release.chartVersion === tried)
-    ? {
-        revision: release.chartVersion,
-        ...(release.appVersion && { 'app-version': release.appVersion }),
-        ...(release.ociDigest && { 'oci-digest': release.ociDigest }),
-      }
-    : { revision: tried };
+function present(
+  revisions: Record<string, string | undefined>,
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(revisions).flatMap(([key, value]) =>
+      value ? [[key, value]] : [],
+    ),
+  );
 }

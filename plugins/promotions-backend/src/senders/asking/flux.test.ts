@@ -46,6 +46,11 @@ describeSqlite('asking Flux', databases => {
       `Failed ${newer}`,
     ],
     [
+      'fails after it was applied',
+      kustomization(['False', 'ReconciliationFailed']),
+      undefined,
+    ],
+    [
       'waits for its source',
       kustomization(['False', 'ArtifactFailed']),
       undefined,
@@ -76,7 +81,7 @@ describeSqlite('asking Flux', databases => {
     [
       'went back',
       helmRelease(['False', 'RollbackSucceeded'], '2.0.0', '1.0.0', '2.0.0'),
-      'Succeeded 1.0.0',
+      'Failed 2.0.0',
     ],
     [
       'has drifted',

@@ -1,4 +1,8 @@
 import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
+import {
+  FluxMeaning,
+  fluxMeaning,
+} from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { parseAs } from '../../router/parse';
 import { EventRefusedError } from '../errors';
@@ -29,25 +33,18 @@ const fluxEvent = z.looseObject({
 const OF_CONTROLLER = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
 const OF_ANNOTATION = /^event\.toolkit\.fluxcd\.io\//;
 
-const SUCCEEDED = new Set([
-  'ReconciliationSucceeded',
-  'InstallSucceeded',
-  'UpgradeSucceeded',
-  'RollbackSucceeded',
-  'TestSucceeded',
-]);
-
-/** Says nothing about what is deployed, or of which revision nothing was. */
-const NO_DEPLOYMENT = new Set([
-  'ArtifactFailed',
-  'DependencyNotReady',
-  'DriftCorrectionFailed',
-  'DriftDetected',
-  'UninstallFailed',
-]);
+/** An event does not say whether its revision is new, so `unhealthy` is a failure too. */
+const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
+  succeeded: 'Succeeded',
+  progressing: 'Started',
+  failed: 'Failed',
+  unhealthy: 'Failed',
+};
 
 /** What a Kustomization tells of each object that goes with it. */
 const GONE = / (deleted|skipped)$/;
+const DELETION_FAILED =
+  /^(pruning for deleted resource failed|failed to wait for resources termination|unable to prune objects)/;
 
 /**
  * Reads an event of Flux, which it sends signed with its provider
@@ -86,31 +83,21 @@ function phaseOf(
   event: z.output<typeof fluxEvent>,
 ): DeploymentEvent['phase'] | undefined {
   const { severity, reason } = event;
-  if (NO_DEPLOYMENT.has(reason) || severity === 'trace' || isDeletion(event)) {
+  if (severity === 'trace' || isDeletion(event)) {
     return undefined;
   }
-  if (severity === 'error') {
-    return 'Failed';
-  }
-  if (SUCCEEDED.has(reason)) {
-    return 'Succeeded';
-  }
-  return reason === 'Progressing' ? 'Started' : undefined;
+  // It names the restored release. Flux sends no event if that is requested again.
+  const phase =
+    reason === 'RollbackSucceeded' ? 'Succeeded' : PHASES[fluxMeaning(event)];
+  // A Kustomization sends unrelated events with the current reason of `Ready`.
+  return (phase === 'Failed') === (severity === 'error') ? phase : undefined;
 }
 
-/**
- * A Kustomization that is deleted gives the reason for which it was ready, with
- * what goes, or what went wrong with that.
- */
-function isDeletion({
-  severity,
-  reason,
-  message,
-}: z.output<typeof fluxEvent>): boolean {
-  return (
-    reason === 'ReconciliationSucceeded' &&
-    (severity === 'error' || message.split('\n').every(line => GONE.test(line)))
-  );
+/** A Kustomization that is deleted lists the removed objects, with its last reason. */
+function isDeletion({ reason, message }: z.output<typeof fluxEvent>): boolean {
+  return reason === 'ReconciliationSucceeded'
+    ? message.split('\n').every(line => GONE.test(line))
+    : DELETION_FAILED.test(message);
 }
 
 /**

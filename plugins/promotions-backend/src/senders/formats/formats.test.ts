@@ -93,7 +93,6 @@ describe('an event of Flux', () => {
     ['error', 'ReconciliationFailed', 'Failed'],
     ['error', 'BuildFailed', 'Failed'],
     ['error', 'UpgradeFailed', 'Failed'],
-    ['error', 'SomethingNew', 'Failed'],
   ])('%s %s is %s', (severity, reason, phase) => {
     expect(flux(kustomization({ severity, reason }))).toMatchObject({ phase });
   });
@@ -107,6 +106,11 @@ describe('an event of Flux', () => {
     ['error', 'DriftDetected'],
     ['error', 'ArtifactFailed'],
     ['info', 'SomethingNew'],
+    ['error', 'SomethingNew'],
+    ['error', 'RollbackFailed'],
+    ['error', 'PendingRelease'],
+    ['error', 'InvalidCELExpression'],
+    ['error', 'Progressing'],
     ['trace', 'ReconciliationSucceeded'],
   ])('%s %s says nothing about a deployment', (severity, reason) => {
     expect(flux(kustomization({ severity, reason }))).toEqual({

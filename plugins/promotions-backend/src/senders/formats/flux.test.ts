@@ -1,0 +1,20 @@
+import { aSender, kustomization } from '../__testUtils__/bodies';
+import { readFlux } from './flux';
+
+it.each([
+  ['ArtifactFailed', 'kustomization path not found: stat ./prod', 'Failed'],
+  ['ArtifactFailed', 'failed to download archive', undefined],
+  ['ReconciliationFailed', 'admission webhook denied the request', 'Failed'],
+  [
+    'ReconciliationFailed',
+    'dry-run failed: failed calling webhook: context deadline exceeded',
+    undefined,
+  ],
+  ['HealthCheckFailed', 'context deadline exceeded', 'Failed'],
+  ['HealthCheckFailed', 'pruning for deleted resource failed', undefined],
+])('reads the error %s "%s" as %s', (reason, message, phase) => {
+  const body = kustomization({ severity: 'error', reason, message });
+  expect(readFlux(body, aSender())).toMatchObject(
+    phase ? { event: { phase } } : { ignored: expect.any(String) },
+  );
+});

@@ -1,0 +1,188 @@
+import { fluxOutcome, readFluxStatus } from './flux';
+
+const condition = (
+  type: string,
+  status: string,
+  reason: string,
+  message = '',
+) => ({ type, status, reason, message });
+const notReady = (reason: string, message = '') =>
+  condition('Ready', 'False', reason, message);
+
+function summary(...args: Parameters<typeof readFluxStatus>): string {
+  const { meaning, deployment } = readFluxStatus(...args)!;
+  return [
+    meaning,
+    deployment?.phase,
+    ...Object.values(deployment?.revisions ?? {}),
+  ]
+    .join(' ')
+    .trim();
+}
+
+describe('a Kustomization that has applied revision a', () => {
+  const attempt = (revision: string, ...conditions: object[]) =>
+    summary('Kustomization', {
+      conditions,
+      lastAppliedRevision: 'a',
+      lastAttemptedRevision: revision,
+    });
+  const webhook =
+    'dry-run failed: failed calling webhook: context deadline exceeded';
+
+  it.each([
+    ['Progressing', '', 'progressing', 'progressing Started b'],
+    ['BuildFailed', '', 'failed', 'failed Failed b'],
+    ['BuildFailed', 'dial tcp: i/o timeout', 'transient', 'transient'],
+    ['ReconciliationFailed', 'field is immutable', 'failed', 'failed Failed b'],
+    ['ReconciliationFailed', webhook, 'transient', 'transient'],
+    ['PruneFailed', '', 'failed', 'failed Failed b'],
+    [
+      'HealthCheckFailed',
+      'context deadline exceeded',
+      'unhealthy',
+      'failed Failed b',
+    ],
+    ['HealthCheckCanceled', '', 'transient', 'transient'],
+    ['ArtifactFailed', 'artifact not found', 'transient', 'transient'],
+    ['DependencyNotReady', '', 'transient', 'transient'],
+    ['DirectoryCreationFailed', '', 'transient', 'transient'],
+    ['AccessDenied', '', 'misconfigured', 'misconfigured'],
+    ['InvalidCELExpression', '', 'misconfigured', 'misconfigured'],
+    ['FeatureGateDisabled', '', 'misconfigured', 'misconfigured'],
+    ['SomethingNew', '', 'unknown', 'unknown'],
+  ])(
+    'reads %s "%s" as "%s" for a, and as "%s" for b',
+    (reason, message, same, next) => {
+      expect(attempt('a', notReady(reason, message))).toBe(same);
+      expect(attempt('b', notReady(reason, message))).toBe(next);
+    },
+  );
+
+  it('blames a missing path on the fetched revision, not on an earlier attempt', () => {
+    const missing = notReady('ArtifactFailed', 'kustomization path not found');
+    const fetching = (revision: string) =>
+      condition(
+        'Reconciling',
+        'True',
+        'ProgressingWithRetry',
+        `Fetching manifests for revision ${revision} with a timeout of 5m0s`,
+      );
+    expect(attempt('b', missing, fetching('c'))).toBe('failed Failed c');
+    expect(attempt('b', missing, fetching('a'))).toBe('failed');
+    expect(attempt('b', missing)).toBe('failed');
+  });
+
+  it('is misconfigured if it stalls for an unknown reason', () => {
+    expect(
+      attempt('b', notReady('New'), condition('Stalled', 'True', 'New')),
+    ).toBe('misconfigured');
+  });
+});
+
+describe('a HelmRelease that runs chart 1.0.0', () => {
+  const running = {
+    version: 1,
+    chartVersion: '1.0.0',
+    appVersion: 'app-1',
+    status: 'deployed',
+  };
+  const next = {
+    version: 2,
+    chartVersion: '2.0.0',
+    appVersion: 'app-2',
+    status: 'failed',
+  };
+  const status = (conditions: object[], history = [running]) => ({
+    conditions,
+    history,
+    lastAttemptedRevision: '2.0.0',
+  });
+  const read = (...args: Parameters<typeof status>) =>
+    summary('HelmRelease', status(...args));
+  const upgradeFailed = condition(
+    'Released',
+    'False',
+    'UpgradeFailed',
+    'timed out',
+  );
+
+  it.each([
+    ['InstallFailed', 'failed Failed 2.0.0'],
+    ['UpgradeFailed', 'failed Failed 2.0.0'],
+    ['Progressing', 'progressing'],
+    ['AwaitingTests', 'transient'],
+    ['SourceNotReady', 'transient'],
+    ['ArtifactFailed', 'transient'],
+    ['ValuesError', 'transient'],
+    ['PendingRelease', 'transient'],
+    ['RESTClientError', 'transient'],
+    ['StateError', 'transient'],
+    ['ReconcileError', 'transient'],
+    ['ChartMutateError', 'misconfigured'],
+    ['DriftDetected', 'unknown'],
+    ['DriftCorrectionFailed', 'unknown'],
+  ])('reads %s as "%s"', (reason, expected) => {
+    expect(read([notReady(reason)])).toBe(expected);
+  });
+
+  it.each([
+    'RollbackSucceeded',
+    'RollbackFailed',
+    'UninstallSucceeded',
+    'UninstallFailed',
+  ])('reports the failure that led to %s', reason => {
+    const history = [{ ...running, version: 3 }, next];
+    expect(
+      fluxOutcome(
+        'HelmRelease',
+        status([notReady(reason), upgradeFailed], history),
+      ),
+    ).toEqual({
+      failed: true,
+      reason: 'UpgradeFailed',
+      message: 'timed out',
+      revisions: { revision: '2.0.0', 'app-version': 'app-2' },
+    });
+  });
+
+  it('reports a release whose tests failed, although Helm lists it as deployed', () => {
+    const history = [
+      { ...next, status: 'deployed' },
+      { ...running, status: 'superseded' },
+    ];
+    expect(read([notReady('TestFailed')], history)).toBe(
+      'failed Failed 2.0.0 app-2',
+    );
+  });
+
+  it('reports the failure while it is out of retries, whatever Ready says', () => {
+    expect(
+      read([
+        condition('Ready', 'Unknown', 'Progressing'),
+        condition('Stalled', 'True', 'RetriesExceeded'),
+      ]),
+    ).toBe('failed Failed 2.0.0');
+  });
+
+  it('does not fail the running chart if only its values changed', () => {
+    expect(
+      fluxOutcome('HelmRelease', {
+        ...status(
+          [notReady('UpgradeFailed')],
+          [{ ...running, version: 2, status: 'failed' }, running],
+        ),
+        lastAttemptedRevision: '1.0.0',
+      }),
+    ).toBeUndefined();
+  });
+
+  it('does not fail while it is uninstalled to be renamed', () => {
+    expect(
+      read([
+        notReady('UninstallSucceeded'),
+        condition('Released', 'False', 'UninstallSucceeded'),
+      ]),
+    ).toBe('transient');
+  });
+});

@@ -1,0 +1,109 @@
+/**
+ * What a reason in a Flux condition or event means.
+ *
+ * - `succeeded`: the revision is applied and ready.
+ * - `progressing`: Flux is applying a revision.
+ * - `failed`: the attempted revision did not arrive. Says nothing about what runs.
+ * - `unhealthy`: the workloads of the applied revision are not healthy.
+ * - `remediated`: Helm has reacted to a failed release.
+ * - `transient`: Flux retries, and may succeed without any change.
+ * - `misconfigured`: Flux attempts no revision until the object is fixed.
+ * - `unknown`: says nothing.
+ *
+ * @public
+ */
+export type FluxMeaning =
+  | 'succeeded'
+  | 'progressing'
+  | 'failed'
+  | 'unhealthy'
+  | 'remediated'
+  | 'transient'
+  | 'misconfigured'
+  | 'unknown';
+
+/** Every reason that kustomize-controller and helm-controller set or send. */
+const REASONS: Record<FluxMeaning, string[]> = {
+  succeeded: [
+    'ReconciliationSucceeded',
+    'InstallSucceeded',
+    'UpgradeSucceeded',
+    'TestSucceeded',
+  ],
+  progressing: ['Progressing'],
+  failed: [
+    'BuildFailed',
+    'ReconciliationFailed',
+    'PruneFailed',
+    'InstallFailed',
+    'UpgradeFailed',
+    'TestFailed',
+    'RetriesExceeded',
+    'MissingRollbackTarget',
+  ],
+  unhealthy: ['HealthCheckFailed'],
+  remediated: [
+    'RollbackSucceeded',
+    'RollbackFailed',
+    'UninstallSucceeded',
+    'UninstallFailed',
+  ],
+  transient: [
+    'ArtifactFailed',
+    'SourceNotReady',
+    'DependencyNotReady',
+    'ProgressingWithRetry',
+    'HealthCheckCanceled',
+    'AwaitingTests',
+    'PendingRelease',
+    // A referenced Secret or ConfigMap is often created moments later.
+    'ValuesError',
+    'DirectoryCreationFailed',
+    'RESTClientError',
+    'ResourceManagerError',
+    'FactoryError',
+    'StateError',
+    'ReconcileError',
+  ],
+  misconfigured: [
+    'AccessDenied',
+    'InvalidCELExpression',
+    'FeatureGateDisabled',
+    'ChartMutateError',
+  ],
+  unknown: [
+    'DriftDetected',
+    'DriftCorrected',
+    'DriftCorrectionFailed',
+    'InventoryBuildFailed',
+    'NamespaceCheckSkipped',
+  ],
+};
+
+const MEANINGS = new Map(
+  Object.entries(REASONS).flatMap(([meaning, reasons]) =>
+    reasons.map(reason => [reason, meaning as FluxMeaning]),
+  ),
+);
+
+const OUTAGE =
+  /failed calling webhook|context (deadline exceeded|canceled)|connection (refused|reset)|i\/o timeout|TLS handshake timeout|etcdserver:|too many requests|the object has been modified|unable to handle the request/i;
+
+/** Reasons with several causes, which only the message distinguishes. */
+const BY_MESSAGE = new Map<string, [RegExp, FluxMeaning]>([
+  ['ArtifactFailed', [/kustomization path not found/, 'failed']],
+  ['BuildFailed', [OUTAGE, 'transient']],
+  ['ReconciliationFailed', [OUTAGE, 'transient']],
+  ['PruneFailed', [OUTAGE, 'transient']],
+]);
+
+/** Classifies a condition or event of a Kustomization or HelmRelease. @public */
+export function fluxMeaning(cause: {
+  reason: string;
+  message: string;
+}): FluxMeaning {
+  const special = BY_MESSAGE.get(cause.reason);
+  return special?.[0].test(cause.message)
+    ? special[1]
+    : MEANINGS.get(cause.reason) ?? 'unknown';
+}
