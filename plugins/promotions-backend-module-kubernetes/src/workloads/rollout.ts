@@ -13,12 +13,16 @@ type Count =
 export interface Workload extends KubeObject {
   spec: {
     replicas?: number;
+    paused?: boolean;
+    progressDeadlineSeconds?: number;
+    strategy?: { type: string };
     updateStrategy?: { type: string; rollingUpdate?: { partition?: number } };
+    template?: { spec: { containers: Array<{ image: string }> } };
   };
   status: Partial<Record<Count, number>> & {
     currentRevision?: string;
     updateRevision?: string;
-    conditions?: KubeCondition[];
+    conditions?: Array<KubeCondition & { lastTransitionTime?: string }>;
   };
 }
 
@@ -29,85 +33,135 @@ export interface Rollout {
   says: string;
 }
 
-const waits = (why: string): Rollout => ({
-  status: 'False',
-  reason: 'Progressing',
-  says: `is not ready: ${why}`,
-});
+/** The state of any kind of workload. */
+interface Progress {
+  wanted: number;
+  available: number;
+  /** What the rollout still has to replace. */
+  outdated?: string;
+  /** The rollout itself leaves no pod running for a while. */
+  expectsDowntime?: boolean;
+  /** Too few pods have been available for longer than scaling up may take. */
+  staysBelowMinimum?: boolean;
+  isPastDeadline?: boolean;
+}
+
+const OLD_PODS = 'old pods are still running';
+const ROLLING = [
+  'NewReplicaSetCreated',
+  'FoundNewReplicaSet',
+  'ReplicaSetUpdated',
+];
+const DEFAULT_DEADLINE_SECONDS = 600;
 
 const lacks = (what: string, has = 0, wanted = 0) =>
-  has < wanted ? waits(`${has} of ${wanted} pods are ${what}`) : undefined;
+  has < wanted ? `${has} of ${wanted} pods are ${what}` : undefined;
 
-/** What each kind still waits for. */
-const obstacles = {
-  Deployment({ spec, status }: Workload): Rollout | undefined {
+const progressOf = {
+  Deployment({ spec, status }: Workload): Progress {
+    const { replicas: wanted = 1 } = spec;
     const { replicas = 0, updatedReplicas = 0, conditions = [] } = status;
-    const reason = 'ProgressDeadlineExceeded';
-    if (
-      conditions.some(
-        each => each.type === 'Progressing' && each.reason === reason,
-      )
-    ) {
-      return {
-        status: 'False',
-        reason,
-        says: 'made no progress within its deadline. Look at its pods',
-      };
-    }
-    return (
-      lacks('updated', updatedReplicas, spec.replicas) ??
-      (replicas > updatedReplicas
-        ? waits('old pods are still running')
-        : lacks('available', status.availableReplicas, updatedReplicas))
-    );
+    const { reason = '' } =
+      conditions.find(({ type }) => type === 'Progressing') ?? {};
+    const minimum = conditions.find(({ type }) => type === 'Available');
+    const deadline =
+      (spec.progressDeadlineSeconds ?? DEFAULT_DEADLINE_SECONDS) * 1000;
+    const hasOldPods = replicas > updatedReplicas;
+    return {
+      wanted,
+      available: status.availableReplicas ?? 0,
+      outdated:
+        lacks('updated', updatedReplicas, wanted) ??
+        (hasOldPods ? OLD_PODS : undefined),
+      expectsDowntime:
+        ROLLING.includes(reason) &&
+        (!hasOldPods || spec.strategy?.type === 'Recreate'),
+      staysBelowMinimum:
+        minimum?.status === 'False' &&
+        Date.now() - new Date(minimum.lastTransitionTime ?? 0).getTime() >
+          deadline,
+      isPastDeadline: reason === 'ProgressDeadlineExceeded',
+    };
   },
-  StatefulSet({ spec, status }: Workload): Rollout | undefined {
-    const { replicas = 1, updateStrategy } = spec;
-    const unready = lacks('ready', status.readyReplicas, replicas);
-    if (updateStrategy?.rollingUpdate) {
-      const { partition = 0 } = updateStrategy.rollingUpdate;
-      return (
-        unready ??
-        lacks('updated', status.updatedReplicas, replicas - partition)
-      );
-    }
-    return (
-      unready ??
-      (status.updateRevision === status.currentRevision
-        ? undefined
-        : waits('old pods are still running'))
-    );
+  StatefulSet({ spec, status }: Workload): Progress {
+    const { replicas: wanted = 1, updateStrategy } = spec;
+    const { rollingUpdate } = updateStrategy ?? {};
+    const partition = rollingUpdate?.partition ?? 0;
+    const isUpdating = status.updateRevision !== status.currentRevision;
+    const oldPods = isUpdating ? OLD_PODS : undefined;
+    return {
+      wanted,
+      available: status.readyReplicas ?? 0,
+      outdated: rollingUpdate
+        ? lacks('updated', status.updatedReplicas, wanted - partition)
+        : oldPods,
+      expectsDowntime: isUpdating && wanted === 1 && partition === 0,
+    };
   },
-  DaemonSet({ status }: Workload): Rollout | undefined {
-    const wanted = status.desiredNumberScheduled;
-    return (
-      lacks('updated', status.updatedNumberScheduled, wanted) ??
-      lacks('available', status.numberAvailable, wanted)
-    );
+  DaemonSet({ status }: Workload): Progress {
+    const { desiredNumberScheduled: wanted = 0 } = status;
+    return {
+      wanted,
+      available: status.numberAvailable ?? 0,
+      outdated: lacks('updated', status.updatedNumberScheduled, wanted),
+    };
   },
 };
 
-/** Judges as `kubectl rollout status` does. */
+/**
+ * `True` when `kubectl rollout status` would finish. `False` is evidence against
+ * the version that the stage runs, so an unfinished rollout is `Unknown`.
+ *
+ * @param isDesired - whether an image is the version that the stage should run
+ */
 export function rolloutOf(
-  kind: keyof typeof obstacles,
+  kind: keyof typeof progressOf,
   workload: Workload,
+  isDesired: (image: string) => boolean,
 ): Rollout {
   const { metadata, spec, status } = workload;
+  const unknown = (reason: string, says: string): Rollout => ({
+    status: 'Unknown',
+    reason,
+    says,
+  });
   if (spec.updateStrategy?.type === 'OnDelete') {
-    return {
-      status: 'Unknown',
-      reason: 'NoRollout',
-      says: 'has the update strategy OnDelete. Only RollingUpdate can be judged',
-    };
+    return unknown(
+      'NoRollout',
+      'has the update strategy OnDelete. Only RollingUpdate is supported',
+    );
   }
   if ((status.observedGeneration ?? 0) < (metadata.generation ?? 1)) {
-    return waits('its controller has not seen the last change yet');
+    return unknown(
+      'Progressing',
+      'is not ready: its controller has not seen the last change yet',
+    );
   }
-  return (
-    obstacles[kind](workload) ?? {
-      status: 'True',
-      reason: 'RolledOut',
-      says: 'is rolled out',
-    }
-  );
+  const progress = progressOf[kind](workload);
+  const shortage = lacks('available', progress.available, progress.wanted);
+  const isDown = progress.available === 0 || progress.staysBelowMinimum;
+  if (shortage && isDown && !progress.expectsDowntime) {
+    return {
+      status: 'False',
+      reason: 'Unavailable',
+      says: `is unavailable: ${shortage}`,
+    };
+  }
+  if (progress.isPastDeadline) {
+    const containers = spec.template?.spec.containers ?? [];
+    return {
+      status: containers.some(({ image }) => isDesired(image))
+        ? 'False'
+        : 'Unknown',
+      reason: 'ProgressDeadlineExceeded',
+      says: 'did not finish its rollout within its deadline. Check its new pods',
+    };
+  }
+  const unfinished = progress.outdated ?? shortage;
+  if (!unfinished) {
+    return { status: 'True', reason: 'RolledOut', says: 'is rolled out' };
+  }
+  return spec.paused
+    ? unknown('Paused', `is paused: ${unfinished}`)
+    : unknown('Progressing', `is not ready: ${unfinished}`);
 }

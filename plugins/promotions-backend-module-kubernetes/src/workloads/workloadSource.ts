@@ -1,3 +1,4 @@
+import { freightMatchesRevision } from '@promotions/backstage-plugin-promotions-common';
 import {
   ConditionSource,
   createConditionSource,
@@ -29,8 +30,10 @@ export function workloadSource(clusters: Clusters): ConditionSource {
         { apiVersion: 'apps/v1', plural: `${kind.toLowerCase()}s` },
         name,
       );
+      const isDesired = (image: string) =>
+        (context.freight ?? []).some(one => freightMatchesRevision(one, image));
       const { says, ...report } = workload
-        ? rolloutOf(kind, workload)
+        ? rolloutOf(kind, workload, isDesired)
         : { status: 'False', reason: 'NotFound', says: 'does not exist' };
       return {
         ...report,
