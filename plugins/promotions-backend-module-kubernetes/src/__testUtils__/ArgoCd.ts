@@ -1,18 +1,13 @@
-import { freePorts } from '@promotions/testkit/net';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Kind, KubeObject } from '../cluster';
+import { ArgoCdPrograms } from './ArgoCdPrograms';
 import { ControlPlane } from './ControlPlane';
-import { IsolatedNetwork } from './IsolatedNetwork';
-import { Program } from './Program';
 import { SimulatedWorkloads } from './SimulatedWorkloads';
-import { until } from './until';
 
 export const ARGOCD_NAMESPACE = 'argocd';
-export const IN_CLUSTER = 'https://kubernetes.default.svc';
+const IN_CLUSTER = 'https://kubernetes.default.svc';
 
-const HOST = '127.0.0.1';
+const CONFIG_MAPS: Kind = { apiVersion: 'v1', plural: 'configmaps' };
+const SECRETS: Kind = { apiVersion: 'v1', plural: 'secrets' };
 
 const argoKind = (kind: string): Kind => ({
   apiVersion: 'argoproj.io/v1alpha1',
@@ -21,14 +16,17 @@ const argoKind = (kind: string): Kind => ({
 
 /** The fields that tests read. Independent of the module's own type, which is under test. */
 export interface ArgoApplication extends KubeObject {
+  spec: { sourceHydrator?: object };
   operation?: object;
   status?: {
     sync?: { status: string; revision?: string; revisions?: string[] };
     health?: { status: string };
     conditions?: { type: string; message: string }[];
     summary?: { images?: string[] };
+    sourceHydrator?: { lastSuccessfulOperation?: object };
     operationState?: {
       phase: string;
+      finishedAt?: string;
       message?: string;
       operation: {
         initiatedBy?: { automated?: boolean; username?: string };
@@ -44,41 +42,51 @@ export interface ArgoApplication extends KubeObject {
  */
 export class ArgoCd {
   readonly workloads: SimulatedWorkloads;
-  readonly #programs: Program[] = [];
+  readonly #programs: ArgoCdPrograms;
 
-  private constructor(
-    readonly plane: ControlPlane,
-    private readonly network: IsolatedNetwork,
-    private readonly folder: string,
-  ) {
+  private constructor(readonly plane: ControlPlane) {
+    this.#programs = new ArgoCdPrograms(plane, ARGOCD_NAMESPACE);
     this.workloads = new SimulatedWorkloads(plane);
   }
 
   static async start(): Promise<ArgoCd> {
-    const folder = mkdtempSync(join(tmpdir(), 'argocd-'));
-    let argoCd: ArgoCd | undefined;
+    const plane = await ControlPlane.start({
+      controllers: ['deployment', 'replicaset', 'job', 'garbagecollector'],
+    });
+    const argoCd = new ArgoCd(plane);
     try {
-      const network = new IsolatedNetwork(folder);
-      const plane = await ControlPlane.start({
-        controllers: ['deployment', 'replicaset', 'job', 'garbagecollector'],
-      });
-      argoCd = new ArgoCd(plane, network, folder);
       await argoCd.#install();
-      await argoCd.#startPrograms();
-      return argoCd;
+      await argoCd.#programs.start();
     } catch (error) {
-      await argoCd?.stop();
-      rmSync(folder, { recursive: true, force: true });
+      await argoCd.stop();
       throw error;
     }
+    return argoCd;
+  }
+
+  /** Starts Argo CD's API server without authentication, and returns its URL. */
+  startApi(): Promise<string> {
+    return this.#programs.startApi();
+  }
+
+  /** Starts the notifications controller, which can reach only `port` on loopback. */
+  async startNotifications(options: {
+    port: number;
+    configMap: object;
+    secrets: Record<string, string>;
+  }): Promise<void> {
+    await this.#cluster.create(CONFIG_MAPS, options.configMap);
+    await this.#cluster.create(SECRETS, {
+      metadata: { name: 'argocd-notifications-secret' },
+      stringData: options.secrets,
+    });
+    await this.#programs.startNotifications(options.port);
   }
 
   async stop(): Promise<void> {
     await this.workloads.stop();
-    await Promise.all(this.#programs.map(program => program.stop()));
-    this.network.stop();
+    await this.#programs.stop();
     await this.plane.stop();
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Creates a project that allows every source and destination. */
@@ -115,15 +123,18 @@ export class ArgoCd {
   }
 
   /** Makes Argo CD check the repository, as a webhook does. */
-  refresh(name: string): Promise<void> {
-    return this.patchApplication(name, {
-      metadata: { annotations: { 'argocd.argoproj.io/refresh': 'normal' } },
-    });
+  async refresh(name: string): Promise<void> {
+    const { spec } = await this.application(name);
+    const annotations = {
+      'argocd.argoproj.io/refresh': 'normal',
+      ...(spec.sourceHydrator && { 'argocd.argoproj.io/hydrate': 'normal' }),
+    };
+    await this.patchApplication(name, { metadata: { annotations } });
   }
 
   /** @throws Error if the Application does not exist or a program has exited */
   async application(name: string): Promise<ArgoApplication> {
-    this.#programs.forEach(program => program.assertRunning());
+    this.#programs.assertRunning();
     const application = await this.#cluster.get<ArgoApplication>(
       argoKind('Application'),
       name,
@@ -150,93 +161,17 @@ export class ArgoCd {
 
   async #install() {
     await this.plane.namespace(ARGOCD_NAMESPACE);
-    for (const kind of ['Application', 'AppProject']) {
+    for (const kind of ['Application', 'ApplicationSet', 'AppProject']) {
       await this.plane.defineKind(kind, argoKind(kind));
     }
     const labels = { 'app.kubernetes.io/part-of': 'argocd' };
-    await this.#cluster.create(
-      { apiVersion: 'v1', plural: 'configmaps' },
-      { metadata: { name: 'argocd-cm', labels } },
-    );
-    await this.#cluster.create(
-      { apiVersion: 'v1', plural: 'secrets' },
-      {
-        metadata: { name: 'argocd-secret', labels },
-        stringData: { 'server.secretkey': 'test' },
-      },
-    );
-    await this.createProject('default');
-  }
-
-  async #startPrograms() {
-    const [redis, repo, repoMetrics, commit, commitMetrics] = await freePorts(
-      5,
-    );
-    const listening = (port: number, metricsPort: number) => ({
-      address: HOST,
-      port,
-      'metrics-address': HOST,
-      'metrics-port': metricsPort,
+    await this.#cluster.create(CONFIG_MAPS, {
+      metadata: { name: 'argocd-cm', labels },
     });
-    this.#programs.push(
-      new Program('redis-server', {}, [
-        ...['--bind', HOST, '--port', String(redis), '--save', ''],
-      ]),
-      new Program(
-        ...this.#component('repo-server', {
-          ...listening(repo, repoMetrics),
-          redis: `${HOST}:${redis}`,
-          'disable-tls': true,
-        }),
-      ),
-      new Program(
-        ...this.#component('commit-server', listening(commit, commitMetrics)),
-      ),
-    );
-    // The controller would report a server that is still starting as an error of an Application.
-    for (const port of [repoMetrics, commitMetrics]) {
-      await until(() => {
-        this.#programs.forEach(program => program.assertRunning());
-        return fetch(`http://${HOST}:${port}/healthz`, { method: 'HEAD' }).then(
-          response => response.ok,
-          () => false,
-        );
-      });
-    }
-    this.#programs.push(
-      await this.network.run(
-        [this.plane.apiPort, redis, repo, commit],
-        ...this.#component('application-controller', {
-          namespace: ARGOCD_NAMESPACE,
-          redis: `${HOST}:${redis}`,
-          'repo-server': `${HOST}:${repo}`,
-          'repo-server-plaintext': true,
-          'commit-server': `${HOST}:${commit}`,
-          'hydrator-enabled': true,
-        }),
-      ),
-    );
-  }
-
-  /** Returns the arguments of `Program` for a component. One binary contains them all. */
-  #component(
-    name: string,
-    flags: ConstructorParameters<typeof Program>[1],
-  ): ConstructorParameters<typeof Program> {
-    const home = join(this.folder, name);
-    mkdirSync(home);
-    const env = {
-      HOME: home,
-      TMPDIR: home,
-      KUBECONFIG: this.plane.kubeconfig,
-      ARGOCD_BINARY_NAME: `argocd-${name}`,
-      ARGOCD_FAKE_IN_CLUSTER: 'true',
-      ARGOCD_GPG_ENABLED: 'false',
-      ARGOCD_TLS_DATA_PATH: home,
-      ARGOCD_SSH_DATA_PATH: home,
-      ARGOCD_PLUGINSOCKFILEPATH: home,
-      ARGOCD_ASK_PASS_SOCK: join(home, 'askpass'),
-    };
-    return ['argocd', { ...flags, loglevel: 'warn' }, [], env];
+    await this.#cluster.create(SECRETS, {
+      metadata: { name: 'argocd-secret', labels },
+      stringData: { 'server.secretkey': 'test' },
+    });
+    await this.createProject('default');
   }
 }

@@ -17,26 +17,14 @@ export class IsolatedNetwork {
   readonly #relays = new Map<number, Server>();
 
   /** @param folder - for the Unix sockets that lead out of the namespaces */
-  constructor(private readonly folder: string) {
-    const { status, stderr, error } = spawnSync(
-      'unshare',
-      [...UNSHARE, 'ip', 'link', 'set', 'lo', 'up'],
-      { encoding: 'utf8' },
-    );
-    if (status !== 0) {
-      throw new Error(
-        `Cannot create a network namespace for Argo CD: ${
-          error?.message ?? stderr.trim()
-        }. See "Argo CD" in docs/testing.md.`,
-      );
-    }
-  }
+  constructor(private readonly folder: string) {}
 
   /** @param ports - loopback ports of the host that the program can reach */
   async run(
     ports: number[],
     ...[command, flags, args = [], env]: ConstructorParameters<typeof Program>
   ): Promise<Program> {
+    assertNamespacesAllowed();
     await Promise.all(ports.map(port => this.#relay(port)));
     const entry = [process.execPath, join(__dirname, 'relayPorts.mjs')];
     return new Program(
@@ -63,5 +51,19 @@ export class IsolatedNetwork {
     });
     this.#relays.set(port, relay);
     await once(relay.listen(join(this.folder, `${port}.sock`)), 'listening');
+  }
+}
+
+function assertNamespacesAllowed() {
+  const { status, stderr, error } = spawnSync(
+    'unshare',
+    [...UNSHARE, 'ip', 'link', 'set', 'lo', 'up'],
+    { encoding: 'utf8' },
+  );
+  if (status !== 0) {
+    const cause = error?.message ?? stderr.trim();
+    throw new Error(
+      `Cannot create a network namespace: ${cause}. See "Argo CD" in docs/testing.md.`,
+    );
   }
 }

@@ -1,7 +1,6 @@
 import { APPLICATIONS } from '../argocd/application';
 import { FLUX_KINDS } from '../flux/objects';
 import { ControlPlane } from './ControlPlane';
-import { until } from './until';
 
 // Argo CD and Flux are simulated: tests write the statuses that they would.
 
@@ -10,47 +9,13 @@ export const NOON = '2026-01-10T12:00:00Z';
 /** With open schemas. As in the real ones, only those of Flux have `status` as a subresource. */
 export async function installKinds(plane: ControlPlane) {
   const kinds = Object.entries({ Application: APPLICATIONS, ...FLUX_KINDS });
-  for (const [kind, { apiVersion, plural }] of kinds) {
-    const [group, name] = apiVersion.split('/');
-    await plane.admin().create(
-      {
-        apiVersion: 'apiextensions.k8s.io/v1',
-        plural: 'customresourcedefinitions',
-      },
-      {
-        metadata: { name: `${plural}.${group}` },
-        spec: {
-          group,
-          scope: 'Namespaced',
-          names: { kind, plural },
-          versions: [
-            {
-              name,
-              served: true,
-              storage: true,
-              subresources: kind === 'Application' ? {} : { status: {} },
-              schema: {
-                openAPIV3Schema: {
-                  type: 'object',
-                  'x-kubernetes-preserve-unknown-fields': true,
-                },
-              },
-            },
-          ],
-        },
-      },
+  for (const [name, kind] of kinds) {
+    await plane.defineKind(
+      name,
+      kind,
+      name === 'Application' ? {} : { status: {} },
     );
   }
-  await Promise.all(
-    kinds.map(([, kind]) =>
-      until(() =>
-        plane
-          .admin()
-          .list(kind)
-          .catch(() => false),
-      ),
-    ),
-  );
 }
 
 /** Of an Application after a sync. */
