@@ -110,6 +110,13 @@ describe('git-push', () => {
     ]);
   });
 
+  it('reports no change for a new branch without commits', async () => {
+    await change('none');
+    expect((await push({ targetBranch: 'proposal' })).left).toMatchObject([
+      { branch: 'main', unchanged: true },
+    ]);
+  });
+
   it('works in a task, with commits that are found by it', async () => {
     const task = { id: 'task', promotionId: 'promotion', freight: 'f1' };
     await change('1.0', { task });

@@ -1,6 +1,7 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import {
   createStepRunner,
+  OutsideRevision,
   StepContext,
   stepOwner,
   TerminalError,
@@ -128,11 +129,14 @@ export function createGitPushRunner(committer: Identity) {
           continue;
         }
         if (!refusal) {
-          return succeeded(push, {
+          const result = await succeeded(push, {
             tip,
             published: tip,
             attempts: attempts + 1,
           });
+          return state.commits.length > 0
+            ? result
+            : { ...result, left: [unchangedBase(repository)] };
         }
         const { remote } = state;
         const times = last && last.remote === remote ? last.times + 1 : 1;
@@ -144,6 +148,14 @@ export function createGitPushRunner(committer: Identity) {
       }
     },
   });
+}
+
+/**
+ * A new branch without commits, such as that of a pull request with nothing to
+ * propose, changes nothing: the cloned branch already has the desired state.
+ */
+function unchangedBase({ base, url, branch }: WorkRepository): OutsideRevision {
+  return { revision: base, repository: url, branch, unchanged: true };
 }
 
 /** How often others came first, where that is why it is run again. */
