@@ -70,6 +70,25 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
+    'a promotion that does not wait has its request closed by a next one that has nothing to change',
+    withScenario(async s => {
+      await s.open(
+        steps(s)
+          .replace('uses: git-commit,', 'uses: git-commit, id: commit,')
+          .concat('\n            if: outputs.commit.changed'),
+      );
+      await s.ended(await s.promote('2.0.0'));
+      await s.ended(await s.promote('1.0.0'));
+      expect(s.repo.pulls).toMatchObject([
+        {
+          state: 'closed',
+          comments: [{ body: expect.stringMatching(/^Superseded by 1.0.0/) }],
+        },
+      ]);
+    }),
+  );
+
+  it.concurrent(
     'a newer version takes the place of one that waits for people, whose request says so',
     withScenario(async s => {
       await s.open(s.strategy());

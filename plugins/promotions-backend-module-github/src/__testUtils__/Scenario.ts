@@ -27,6 +27,11 @@ export class Scenario {
     return this.#backend!.client;
   }
 
+  /** Base URL of the plugin's API. */
+  get url() {
+    return this.#backend!.url;
+  }
+
   /** The `promotion` of a stage with the pull-request strategy. */
   strategy(more = ''): string {
     return `{ strategy: pull-request, repository: '${this.github.cloneUrl}', update: { path: dev/values.yaml, set: { image.tag: '\${{ freight.version }}' } }${more} }`;
@@ -62,6 +67,10 @@ spec:
     this.#backend = undefined;
   }
 
+  runTask(id: string) {
+    return this.#backend!.runTask(id);
+  }
+
   /** Writes the document and starts the backend. */
   async open(promotion: string, promotions = {}, database?: DatabaseService) {
     await this.writeDocument(promotion);
@@ -95,8 +104,8 @@ spec:
     });
   }
 
-  async stage() {
-    return (await this.client.getBoard(this.#pipelineId)).stages[0];
+  async stage(index = 0) {
+    return (await this.client.getBoard(this.#pipelineId)).stages[index];
   }
 
   /** The stage's `PullRequestOpen` condition. */

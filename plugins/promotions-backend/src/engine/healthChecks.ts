@@ -43,6 +43,20 @@ export function isOver(
 }
 
 /**
+ * Whether the watched thing itself is known to have reached `until`. Unlike
+ * {@link isOver}, this is false if the condition has moved on to another one.
+ */
+export function hasResolved(
+  { conditions }: Pick<PipelineSnapshot, 'conditions'>,
+  { stage, watch }: { stage: string; watch: ConditionWatch },
+): boolean {
+  const own = conditions.filter(
+    ({ url }) => watch.about === undefined || url === watch.about,
+  );
+  return isOver({ conditions: own }, { stage, watch });
+}
+
+/**
  * What is watched once a promotion has succeeded: what its steps ask for, and
  * what is not over of that which those of the promotion before it asked for.
  */

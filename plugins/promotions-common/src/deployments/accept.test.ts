@@ -1,4 +1,5 @@
 import {
+  aCondition,
   aPromotion,
   aRequest,
   aSnapshot,
@@ -103,6 +104,22 @@ describe('a deployment event', () => {
       });
     }
   });
+
+  it.each([
+    ['its previous version', 'True', [known], false],
+    ['its previous version', 'False', [known], true],
+    ['another version', 'True', [{ ...known, freight: 'f0' }], true],
+  ])(
+    'of a target with %s and PullRequestOpen %s',
+    (_, status, targets, drift) => {
+      const conditions = [
+        aCondition('dev', 'PullRequestOpen', status, { target: 'dev' }),
+      ];
+      expect(
+        accept({ ...running(targets), current: [], conditions }).about,
+      ).toEqual({ freight: 'f1', drift });
+    },
+  );
 
   it('means what was promoted, where several have its version', () => {
     const snapshot = running();

@@ -13,7 +13,7 @@ import {
   meaningOf,
   ReportedPlace,
 } from './meaning';
-import { withReport } from './reports';
+import { reportAbout, withReport } from './reports';
 
 /** What a target has reported, whatever it means. */
 export type Said = Omit<TargetState, 'freight' | 'drift' | 'reports'>;
@@ -58,7 +58,7 @@ export function readReport(
   if (meaning.kind === 'freight') {
     const { freight, also } = meaning;
     const hasDrifted = ({ id }: FreightWithStatus) =>
-      !isPromotedTo(snapshot, stage, id);
+      !isPromotedTo(snapshot, stage, id) && !awaitsMerge(snapshot, known, id);
     const others = also.reduce(
       (before, one) => add(before, one, hasDrifted(one)) ?? before,
       known,
@@ -96,6 +96,25 @@ export function readReport(
     drift,
     target: add(known, undefined, drift),
   };
+}
+
+/** A target whose pull request is open is expected to keep the version it has. */
+function awaitsMerge(
+  { conditions }: PipelineSnapshot,
+  known: TargetState | undefined,
+  freight: string,
+): boolean {
+  return (
+    known !== undefined &&
+    reportAbout(known, freight)?.drift === false &&
+    conditions.some(
+      ({ type, status, stage, target }) =>
+        type === 'PullRequestOpen' &&
+        status !== 'False' &&
+        stage === known.stage &&
+        target === known.target,
+    )
+  );
 }
 
 /**

@@ -2,6 +2,7 @@ export * from './abort';
 export { decideStart, type StartDecision } from './condition';
 export * from './limits';
 export * from './made';
+export * from './openRequests';
 export { stepOutputs } from './outputs';
 export {
   hasEnded,

@@ -111,7 +111,8 @@ function openSteps(
   return open;
 }
 
-function waitsForMerge({
+/** @internal */
+export function waitsForMerge({
   uses,
   state,
 }: Pick<StepRecord, 'uses' | 'state'>): boolean {
@@ -192,21 +193,33 @@ export function promotionPhase(
   records: readonly TimedStep[],
   requiredTargets: number = Infinity,
 ): Exclude<PromotionPhase, 'Pending'> {
-  const outcomes = outcomesOf(definitions, records);
-  const phase = worstOf(outcomes);
-  const failsAll = outcomes.some(
-    (outcome, index) =>
-      outcome.state === 'Aborted' ||
-      (hasFailure([outcome]) &&
-        !STEPS_THAT_WAIT_FOR_MERGE.includes(definitions[index].uses)),
-  );
-  if (phase === 'Running' || failsAll) {
+  const phase = worstOf(outcomesOf(definitions, records));
+  if (phase === 'Running' || fatalFailure(definitions, records)) {
     return phase;
   }
   const succeeded = targetPhases(definitions, records).filter(
     target => target.phase === 'Succeeded',
   );
   return succeeded.length >= Math.max(1, requiredTargets) ? 'Succeeded' : phase;
+}
+
+/**
+ * The first step that keeps the promotion from succeeding, however many other
+ * targets do. A pull request that is not merged fails only its own target.
+ *
+ * @internal
+ */
+export function fatalFailure(
+  definitions: readonly StepDefinition[],
+  records: readonly TimedStep[],
+): StepDefinition | undefined {
+  const outcomes = outcomesOf(definitions, records);
+  return definitions.find(
+    ({ uses }, index) =>
+      outcomes[index].state === 'Aborted' ||
+      (hasFailure([outcomes[index]]) &&
+        !STEPS_THAT_WAIT_FOR_MERGE.includes(uses)),
+  );
 }
 
 /**

@@ -3,18 +3,14 @@ import { LeaseLostError, Store, WorkLease, WorkRef } from '../../store/Store';
 import { advance } from './advance';
 import { endedTask, withdrawEnded } from './endedTask';
 import { LeaseKeeper } from './LeaseKeeper';
-import { LogSink } from './LogSink';
 import { workOf } from './work';
 import { sweepWorkDirs } from './WorkDirs';
-import { workHost, WorkSurroundings } from './workHost';
+import { logOf, workHost, WorkSurroundings } from './workHost';
 
 /** What a worker needs. Durations are milliseconds. */
 export interface StepWorkerOptions extends WorkSurroundings {
   store: WorkSurroundings['store'] &
-    Pick<
-      Store,
-      'claimWork' | 'extendLease' | 'getPromotion' | 'getTask' | 'releaseWork'
-    >;
+    Pick<Store, 'claimWork' | 'extendLease' | 'getTask' | 'releaseWork'>;
   /**
    * For how long work is held; default {@link LEASE_MS}. Of a worker that has
    * gone silent, others take it over when that is over and they look again.
@@ -168,12 +164,7 @@ export class StepWorker {
       now,
       logger,
     });
-    const log = new LogSink({
-      append: lines => store.appendLog(ref, lines),
-      now,
-      logger,
-      limits: options.limits,
-    });
+    const log = logOf(options, work);
     look.keeper = keeper;
     const host = workHost(
       options,

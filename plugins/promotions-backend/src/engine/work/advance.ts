@@ -2,11 +2,11 @@ import { nextStep } from '@promotions/backstage-plugin-promotions-common';
 import { nextTurn } from '@promotions/backstage-plugin-promotions-common/engine';
 import { finish, PassResult } from './finish';
 import { haltOf, throwIfLost } from './halt';
-import { end, WorkPass, WorkHost } from './pass';
+import { cancelPointlessWaits, leaveRequestsOpen } from './openRequests';
+import { end, passOf, WorkPass, WorkHost } from './pass';
 import { performStep } from './performStep';
-import { StepWriter } from './StepWriter';
+import { closeRequestsLeftOpen } from './staleRequests';
 import { nameOf, Work } from './work';
-import { WorkDirs } from './WorkDirs';
 
 export type { PassResult } from './finish';
 export { Halt } from './halt';
@@ -24,22 +24,13 @@ export type { WorkHost } from './pass';
  */
 export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
   const pass = await passOf(work, host);
+  const isStarting = work.steps.every(({ state }) => state === 'Pending');
+  if (isStarting && !work.abortRequestedBy) {
+    await closeRequestsLeftOpen(pass);
+  }
   const rests = await perform(pass);
   await pass.written.flush();
   return rests ?? finish(pass);
-}
-
-/** What one look at the work goes by. */
-export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
-  return {
-    ...work,
-    steps: [...work.steps],
-    host,
-    facts: await host.facts(),
-    workDirs: new WorkDirs(host.workDirBase, work),
-    written: new StepWriter(steps => host.saveSteps(steps)),
-    masked: new Set(),
-  };
 }
 
 /** Undefined when all steps have ended. */
@@ -64,7 +55,13 @@ async function perform(
     if (halt || host.draining?.()) {
       return { phase: 'Running', wakeAt: now.toISOString() };
     }
+    if (await cancelPointlessWaits(pass)) {
+      continue;
+    }
     if ('wakeAt' in turn) {
+      if (await leaveRequestsOpen(pass)) {
+        continue;
+      }
       return { phase: 'Running', wakeAt: turn.wakeAt };
     }
     last = turn.index;

@@ -1,8 +1,7 @@
 import { isUnfinished } from '@promotions/backstage-plugin-promotions-common';
 import { Store, TaskLease } from '../../store/Store';
-import { passOf } from './advance';
 import { withdrawalOf } from './finish';
-import { WorkHost } from './pass';
+import { passOf, WorkHost } from './pass';
 import { toWithdraw, withdraw } from './withdraw';
 import { Work } from './work';
 

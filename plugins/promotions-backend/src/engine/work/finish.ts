@@ -5,14 +5,18 @@ import {
   promotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  listed,
   supersededBy,
   targetPhases,
+  targetsLeftOpen,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../../support/messageOf';
+import { desiredStateAfter } from './desiredState';
 import { haltOf } from './halt';
 import { EndPhase, WorkPass, WorkEnd } from './pass';
-import { toWithdraw, withdraw } from './withdraw';
+import { closeUnreplacedRequests } from './staleRequests';
+import { promotionUrl, toWithdraw, withdraw } from './withdraw';
 import { definitionOf, nameOf, saidBy } from './work';
 
 /** Targets that failed, of which the message of the work says why. */
@@ -36,11 +40,8 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
   }
   const message = messageFor(pass, phase);
   const open = toWithdraw(pass, phase);
+  const again = { phase: 'Running', wakeAt: host.now().toISOString() } as const;
   if (open.length > 0) {
-    const again = {
-      phase: 'Running',
-      wakeAt: host.now().toISOString(),
-    } as const;
     if (haltOf(host.halt) && !pass.abortRequestedBy) {
       // Who asked for the abort is known to the next look.
       return again;
@@ -50,10 +51,17 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
       return again;
     }
   }
+  if (phase === 'Succeeded') {
+    await closeUnreplacedRequests(pass, healthChecksOf(pass));
+    if (haltOf(host.halt)?.kind === 'stop') {
+      return again;
+    }
+  }
   await host.finish({
     phase,
     message,
     healthChecks: healthChecksOf(pass),
+    desiredState: phase === 'Succeeded' ? undefined : desiredStateAfter(pass),
   });
   // Nobody waits for that. What is left by a crash goes at the next start.
   try {
@@ -74,9 +82,7 @@ export function withdrawalOf(pass: WorkPass): Withdrawal {
   const page = supersededBy(pass) ?? promotion?.id;
   return {
     message: whyAborted(pass) ?? `${nameOf(pass)} no longer needs this.`,
-    ...(page && {
-      url: `${host.uiBaseUrl}/promotions/runs/${encodeURIComponent(page)}`,
-    }),
+    ...(page && { url: promotionUrl(host, page) }),
   };
 }
 
@@ -106,9 +112,12 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   if (targets.length === 0) {
     return phase === 'Succeeded' ? undefined : culprit(pass, phase);
   }
-  const succeeded = targets.filter(target => target.phase === 'Succeeded');
+  const leftOpen = targetsLeftOpen(pass.steps);
+  const succeeded = targets.filter(
+    target => target.phase === 'Succeeded' && !leftOpen.includes(target.target),
+  );
   const failed = targets.filter(target => target.phase !== 'Succeeded');
-  if (failed.length === 0) {
+  if (failed.length === 0 && leftOpen.length === 0) {
     return undefined;
   }
   const told = failed
@@ -120,6 +129,9 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
     ...(more > 0 ? [`${more} more targets did not succeed either.`] : []),
     ...(succeeded.length > 0
       ? [`${succeeded.map(({ target }) => target).join(', ')} succeeded.`]
+      : []),
+    ...(leftOpen.length > 0
+      ? [`Did not wait for the merge in ${listed(leftOpen)}.`]
       : []),
   ].join(' ');
 }

@@ -2,12 +2,14 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ConditionWatch,
   endStep,
+  Promotion,
   PromotionFacts,
   PromotionPhase,
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CommitHistory,
   HealthCheck,
   Outbound,
   StepCondition,
@@ -17,6 +19,7 @@ import { GrantedSecrets } from '../../outbound';
 import { LogLimits } from '../../store/stepLogs';
 import { Holder } from './holder';
 import { LogSink } from './LogSink';
+import type { EarlierWork } from './staleRequests';
 import { StepWriter } from './StepWriter';
 import { Work } from './work';
 import { WorkDirs } from './WorkDirs';
@@ -36,6 +39,7 @@ export interface WorkHost {
   facts(): Promise<PromotionFacts>;
   /** What the steps may reach; changes something only after `beforeEffect`. */
   outbound(facts: PromotionFacts, beforeEffect: () => Promise<void>): Outbound;
+  histories?: readonly CommitHistory[];
   /** The secrets that are granted to the pipeline's entity as it is now. */
   secrets(): Promise<GrantedSecrets>;
   /** What is watched for a step. @throws TerminalError for what cannot be */
@@ -50,6 +54,15 @@ export interface WorkHost {
   beforeEffect(despiteAbort?: boolean): Promise<void>;
   /** By which lease it is run; for steps that write to the pipeline itself. */
   holder?: Holder;
+  /** Access to finished promotions of the stage, to close their pull requests. */
+  earlierWork?: {
+    find(
+      origins: string[],
+      isCandidate: (watch: ConditionWatch) => boolean,
+    ): Promise<EarlierWork[]>;
+    /** A host for withdrawing their steps under this work's lease. */
+    hostFor(work: Work): WorkHost;
+  };
   /** Runs an attempt within a span of its own; without it there is none. */
   traced?<T>(
     step: StepRecord,
@@ -89,6 +102,7 @@ export interface WorkEnd {
   message: string | undefined;
   /** What its steps ask to be watched from now on; counts with success. */
   healthChecks: ConditionWatch[];
+  desiredState?: Promotion['desiredState'];
 }
 
 /** What the parts of one pass share. */
@@ -99,6 +113,18 @@ export interface WorkPass extends Work {
   written: StepWriter;
   /** Values of secrets that must not be seen, whoever grants them no more. */
   masked: Set<string>;
+}
+
+export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
+  return {
+    ...work,
+    steps: [...work.steps],
+    host,
+    facts: await host.facts(),
+    workDirs: new WorkDirs(host.workDirBase, work),
+    written: new StepWriter(steps => host.saveSteps(steps)),
+    masked: new Set(),
+  };
 }
 
 /** The fence of who holds work first. */
@@ -117,6 +143,19 @@ export async function save(pass: WorkPass, step: StepRecord): Promise<void> {
     host.runner(step.uses)?.pure === true && host.holder?.fence === FIRST;
   await written.save([step], canWait);
   steps[step.index] = step;
+}
+
+/** Stores steps in one transaction. @throws LeaseLostError */
+export async function saveAll(
+  pass: WorkPass,
+  steps: StepRecord[],
+): Promise<void> {
+  if (steps.length > 0) {
+    await pass.written.save(steps);
+  }
+  for (const step of steps) {
+    pass.steps[step.index] = step;
+  }
 }
 
 /** Ends a step without asking its runner. @throws LeaseLostError */

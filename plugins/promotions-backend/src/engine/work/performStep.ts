@@ -11,6 +11,7 @@ import {
   timesOutAt,
   whyAbandoned,
 } from '@promotions/backstage-plugin-promotions-common';
+import { whyTargetIsAwaited } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { logAnswer } from './answerLog';
 import { AttemptOutcome, hasFailed, runAttempt } from './attempt';
@@ -115,7 +116,14 @@ async function makeAttempt(pass: WorkPass, attempt: Attempt): Promise<void> {
   const deadline = timesOutAt(started, limits);
   const outcome = await runAttempt(
     signal =>
-      runStep(pass, { index, runner, config, mask, signal, replay: false }),
+      runStep(pass, {
+        index,
+        runner,
+        config,
+        mask,
+        signal,
+        replay: false,
+      }).then(answer => withWaitReason(pass, started, answer)),
     {
       halt: host.halt,
       timeoutMs: deadline && deadline.getTime() - host.now().getTime(),
@@ -138,6 +146,18 @@ async function makeAttempt(pass: WorkPass, attempt: Attempt): Promise<void> {
     // Else nothing has answered, as when the process has ended.
     await record(pass, attempt, outcome);
   }
+}
+
+function withWaitReason(
+  { plan, steps }: WorkPass,
+  step: StepRecord,
+  answer: StepAnswer,
+): StepAnswer {
+  const reason =
+    answer.status === 'Running' && whyTargetIsAwaited(plan.stage, steps, step);
+  return reason
+    ? { ...answer, message: `${answer.message ?? ''} ${reason}`.trim() }
+    : answer;
 }
 
 async function record(
@@ -182,7 +202,7 @@ async function recordAnswer(
   const after: StepRecord = {
     ...endAttempt(step, result, limits, host.now()),
     ...(healthChecks && { healthChecks }),
-    ...(answer.left && result.status === 'Succeeded' && { left: answer.left }),
+    ...(answer.left && { left: answer.left }),
   };
   if (answer.conditions?.length) {
     await host.report(step, answer.conditions);

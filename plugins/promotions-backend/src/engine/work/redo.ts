@@ -4,7 +4,7 @@ import {
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import { beginAnew } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WorkPass, save } from './pass';
+import { WorkPass, save, saveAll } from './pass';
 import { idempotencyKeyOf } from './work';
 
 /**
@@ -48,8 +48,5 @@ export async function redo(
       .info(`It runs again for step '${asking.id}': ${asking.message}`);
   }
   await host.log.flush();
-  await pass.written.save(changed);
-  for (const step of changed) {
-    pass.steps[step.index] = step;
-  }
+  await saveAll(pass, changed);
 }

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../support/messageOf';
 import { contextOf, renderConfig } from './context';
 import { haltOf, throwIfLost } from './halt';
-import { EndPhase, WorkPass } from './pass';
+import { EndPhase, WorkHost, WorkPass } from './pass';
 
 /** How often one step tries, and for how long in all; milliseconds. */
 const TRIES = 3;
@@ -30,6 +30,14 @@ export function toWithdraw(
       host.runner(uses)?.withdraw !== undefined &&
       (phase !== 'Succeeded' || failed.some(one => one.target === target)),
   );
+}
+
+/** The page of a promotion, for the comment on what is withdrawn. */
+export function promotionUrl(
+  { uiBaseUrl }: Pick<WorkHost, 'uiBaseUrl'>,
+  id: string,
+): string {
+  return `${uiBaseUrl}/promotions/runs/${encodeURIComponent(id)}`;
 }
 
 /**

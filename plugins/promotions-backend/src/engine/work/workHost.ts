@@ -13,14 +13,17 @@ import { writeUntilStored } from './writeUntilStored';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LogSink } from './LogSink';
 import { WorkEnd, WorkHost, WorkLimits } from './pass';
+import { EarlierWorkStore, findEarlierWork } from './staleRequests';
 import { watchesOf } from './watches';
-import { Work } from './work';
+import { Work, workOf } from './work';
 
 /** What running work needs of the rest of the backend. */
 export interface WorkSurroundings {
-  store: Pick<Store, 'appendLog' | 'readWorkFacts' | 'saveSteps'>;
+  store: Pick<Store, 'appendLog' | 'readWorkFacts' | 'saveSteps'> &
+    EarlierWorkStore;
   engine: Pick<Engine, 'finishPromotion' | 'finishTask' | 'reportFromStep'>;
-  registry: Pick<Registry, 'steps' | 'conditionSources'>;
+  registry: Pick<Registry, 'steps' | 'conditionSources'> &
+    Partial<Pick<Registry, 'commitHistories'>>;
   /** What steps may reach. */
   outboundFor: Outbounds['outboundFor'];
   /** The same, for what is watched later. */
@@ -53,6 +56,7 @@ export function workHost(
 ): WorkHost {
   const { store, engine, registry, now, logger, traced } = surroundings;
   const { work, lease, keeper, log } = parts;
+  const holder = { ref: workOf(lease).ref, fence: lease.fence };
   const held = { halt: keeper.signal, logger };
   return {
     now,
@@ -63,6 +67,7 @@ export function workHost(
         for: { pipeline, planned: work.plan.stage },
         beforeEffect,
       }),
+    histories: registry.commitHistories,
     secrets: async () => {
       const { entity, pipeline } = await readFacts(store, work);
       return surroundings.secretsFor(entity, {
@@ -85,8 +90,7 @@ export function workHost(
     },
     report: async (step, conditions) => {
       const reporting = {
-        ref: work.ref,
-        fence: lease.fence,
+        ...holder,
         pipelineId: work.pipelineId,
         stage: work.plan.stage.name,
         freight: work.freight,
@@ -100,7 +104,17 @@ export function workHost(
     finish: end => finish(engine, lease, end),
     beforeEffect: despiteAbort =>
       despiteAbort ? keeper.confirmHeld() : keeper.confirm(),
-    holder: { ref: work.ref, fence: lease.fence },
+    holder,
+    earlierWork: {
+      find: (origins, isCandidate) =>
+        findEarlierWork(store, work, origins, isCandidate),
+      hostFor: earlier =>
+        workHost(
+          surroundings,
+          { ...parts, work: earlier, log: logOf(surroundings, earlier) },
+          draining,
+        ),
+    },
     ...(traced && {
       traced: (step, run) => traced(work, step, run),
     }),
@@ -115,10 +129,23 @@ export function workHost(
   };
 }
 
+/** The sink for the step logs of the work. */
+export function logOf(
+  { store, now, logger, limits }: WorkSurroundings,
+  { ref }: Work,
+): LogSink {
+  return new LogSink({
+    append: lines => store.appendLog(ref, lines),
+    now,
+    logger,
+    limits,
+  });
+}
+
 async function finish(
   engine: WorkSurroundings['engine'],
   lease: WorkLease,
-  { phase, message, healthChecks }: WorkEnd,
+  { phase, message, healthChecks, desiredState }: WorkEnd,
 ): Promise<void> {
   if (lease.kind === 'promotion') {
     const { promotion, fence } = lease;
@@ -128,6 +155,7 @@ async function finish(
       phase,
       message,
       healthChecks,
+      desiredState,
     );
   } else {
     await engine.finishTask(lease, phase, message, healthChecks);
