@@ -2,7 +2,27 @@ export interface Config {
   promotions?: {
     kubernetes?: {
       /**
-       * Custom auth providers with which clusters may be called. Unless the
+       * The account of Promotions in each cluster. Without an entry, Promotions
+       * uses the shared account of the Kubernetes plugin.
+       */
+      credentials?: Array<{
+        /** Exact name of the cluster in Backstage's Kubernetes plugin. */
+        cluster: string;
+        /**
+         * Bearer token. Set either this or `tokenFile`.
+         *
+         * @visibility secret
+         */
+        token?: string;
+        /**
+         * Path of a file that contains the token. It is read for each request.
+         *
+         * @visibility secret
+         */
+        tokenFile?: string;
+      }>;
+      /**
+       * Custom auth providers for clusters without `credentials`. Unless the
        * provider gives a token, the cluster gets the Backstage token of
        * Promotions, which opens the proxy to all clusters. Default: none.
        */
@@ -27,6 +47,10 @@ export interface Config {
         configMaps?: string[];
         /** Keys of the taints that Jobs may tolerate. Default: none. */
         tolerations?: string[];
+        /** Allowed pod labels, each `key` or `key=value`. Default: none. */
+        podLabels?: string[];
+        /** Allowed pod annotations, each `key` or `key=value`. Default: none. */
+        podAnnotations?: string[];
       }>;
     };
   };

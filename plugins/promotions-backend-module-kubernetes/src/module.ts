@@ -5,7 +5,7 @@ import {
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
-import { Clusters, readCustomAuth } from './cluster';
+import { Clusters, readAuthSettings } from './cluster';
 import { readAllowances } from './jobs/allowances';
 import { kubernetesJob } from './jobs/kubernetesJob';
 import { fluxCondition } from './flux/condition';
@@ -30,12 +30,27 @@ export const promotionsModuleKubernetes = createBackendModule({
         lifecycle: coreServices.lifecycle,
         logger: coreServices.logger,
         promotions: promotionsExtensionPoint,
+        rootLifecycle: coreServices.rootLifecycle,
       },
-      async init({ auth, config, discovery, lifecycle, logger, promotions }) {
-        const clusters = new Clusters(
-          { auth, discovery },
-          readCustomAuth(config),
-        );
+      async init({
+        auth,
+        config,
+        discovery,
+        lifecycle,
+        logger,
+        promotions,
+        rootLifecycle,
+      }) {
+        const settings = readAuthSettings(config);
+        const clusters = new Clusters({ auth, discovery, logger }, settings);
+        if (settings.credentials.length > 0) {
+          const stopped = new AbortController();
+          lifecycle.addShutdownHook(() => stopped.abort());
+          // After all plugins have started, and without delaying the start.
+          rootLifecycle.addStartupHook(
+            () => void clusters.checkCredentials(stopped.signal),
+          );
+        }
         promotions.addConditionSource(workloadSource(clusters));
 
         const watches = new Watches(clusters, logger);

@@ -35,6 +35,8 @@ const customProviders = createBackendModule({
           new kubernetes.ServiceAccountStrategy(),
         );
         strategies.addAuthStrategy('aks', new kubernetes.AksStrategy());
+        strategies.addAuthStrategy('google', new kubernetes.GoogleStrategy());
+        strategies.addAuthStrategy('oidc', new kubernetes.OidcStrategy());
         strategies.addAuthStrategy(
           'localKubectlProxy',
           new kubernetes.AnonymousStrategy(),
@@ -64,4 +66,10 @@ const { server } = await startTestBackend({
     }),
   ],
 });
-writeFileSync(values.portFile, String(server.port()));
+// The test backend listens on all interfaces, and this one has an administrator's token.
+const port = server.port();
+server
+  .close()
+  .listen(port, '127.0.0.1', () =>
+    writeFileSync(values.portFile, String(port)),
+  );

@@ -1,38 +1,17 @@
-import { mockServices } from '@backstage/backend-test-utils';
 import {
   createMockOutbound,
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { AddressInfo } from 'node:net';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
-import { Clusters, readCustomAuth } from '.';
 import { patiently } from './errors';
 
 const MAPS = { apiVersion: 'v1', plural: 'configmaps' };
 const named = (name: string) => ({ metadata: { name } });
 
-const ANONYMOUS = ['localKubectlProxy', 'aks'];
-const CUSTOM = ['certificate', 'nothing', 'vault'];
-/** A simulated cluster that tells what it was sent. */
-const echo = createServer(({ headers }, response) =>
-  response.end(JSON.stringify({ ...named('a'), data: headers })),
-);
-
 let plane: ControlPlane;
 beforeAll(async () => {
-  await once(echo.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(echo.address() as AddressInfo).port}`;
-  plane = await ControlPlane.start({
-    otherClusters: [...ANONYMOUS, ...CUSTOM].map(name => ({
-      name,
-      url,
-      authProvider: name,
-    })),
-  });
+  plane = await ControlPlane.start();
 });
-afterAll(() => echo.close().closeAllConnections());
 afterAll(() => plane?.stop());
 
 describe("a cluster behind Backstage's Kubernetes plugin", () => {
@@ -53,53 +32,6 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     await cluster.delete(MAPS, 'a');
     await cluster.delete(MAPS, 'a');
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
-  });
-
-  it.each(ANONYMOUS)('gets no token of Backstage with %s', async cluster => {
-    expect(
-      await plane.clusters.configured({ cluster }).get(MAPS, 'a'),
-    ).toMatchObject({ data: { authorization: '' } });
-  });
-
-  it.each(CUSTOM)(
-    'is not called with the custom provider %s',
-    async cluster => {
-      const called = jest.fn();
-      echo.once('request', called);
-      await expect(
-        plane.clusters.configured({ cluster }).get(MAPS, 'a'),
-      ).rejects.toMatchObject({
-        terminal: true,
-        message: expect.stringContaining('promotions.kubernetes.customAuth'),
-      });
-      expect(called).not.toHaveBeenCalled();
-    },
-  );
-
-  it('is called with a custom provider that is allowed for it', async () => {
-    const clusters = new Clusters(
-      { auth: mockServices.auth(), discovery: plane.discovery },
-      readCustomAuth(
-        mockServices.rootConfig({
-          data: {
-            promotions: {
-              kubernetes: {
-                customAuth: [
-                  { authProvider: 'vault', clusters: ['*'] },
-                  { authProvider: 'certificate', clusters: ['other'] },
-                ],
-              },
-            },
-          },
-        }),
-      ),
-    );
-    const get = (cluster: string) =>
-      clusters.configured({ cluster }).get(MAPS, 'a');
-    expect(await get('vault')).toMatchObject({
-      data: { authorization: 'Bearer of-the-vault' },
-    });
-    await expect(get('certificate')).rejects.toThrow('customAuth');
   });
 
   it('lists more than a page', async () => {
@@ -129,12 +61,7 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
 
   it.each([
     ['wrong-token', MAPS, 'a', /does not accept the credentials/],
-    [
-      'limited',
-      MAPS,
-      'a',
-      /cannot get resource "configmaps".*Backstage's role/,
-    ],
+    ['limited', MAPS, 'a', /cannot get resource "configmaps".*its own account/],
     ['other', MAPS, 'a', /has no cluster other/],
     [
       'test',

@@ -99,7 +99,7 @@ export class Cluster {
     kind: Kind,
     options: Selectors & { resourceVersion: string; timeoutSeconds?: number },
   ): AsyncGenerator<WatchEvent<T>> {
-    const { cluster } = this.connection;
+    const { cluster, clusterAuth } = this.connection;
     const { timeoutSeconds = 60 } = options;
     const call: Call = {
       ...this.#at(kind),
@@ -120,6 +120,7 @@ export class Cluster {
           status: event.object.code,
           body: event.object,
           about: call.about,
+          ownCredential: clusterAuth.hasCredential(cluster),
         });
       }
       yield event;

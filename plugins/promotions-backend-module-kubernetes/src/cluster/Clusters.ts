@@ -1,18 +1,35 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import {
   Outbound,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { AuthProviders, CustomAuth } from './AuthProviders';
 import { Cluster } from './Cluster';
-import { ProxyServices } from './proxy';
+import { AuthSettings, ClusterAuth } from './ClusterAuth';
+import { listClusters, ProxyServices } from './proxy';
 
 /** The clusters of Backstage's Kubernetes plugin. */
 export class Clusters {
-  private readonly services: ProxyServices & { providers: AuthProviders };
+  private readonly services: ProxyServices & { clusterAuth: ClusterAuth };
 
-  constructor(services: ProxyServices, customAuth: CustomAuth = []) {
-    this.services = { ...services, providers: new AuthProviders(customAuth) };
+  constructor(
+    { logger, ...services }: ProxyServices & { logger?: LoggerService },
+    settings: AuthSettings = { credentials: [], customAuth: [] },
+  ) {
+    this.services = {
+      ...services,
+      clusterAuth: new ClusterAuth(settings, logger),
+    };
+  }
+
+  /** Logs the credentials whose cluster the Kubernetes plugin does not have. */
+  async checkCredentials(signal: AbortSignal): Promise<void> {
+    const connection = { ...this.services, cluster: '', signal };
+    try {
+      this.services.clusterAuth.update(await listClusters(connection));
+    } catch {
+      // The plugin may start later. The first request repeats the check.
+    }
   }
 
   /** @throws TerminalError unless the stage may reach the place */
@@ -22,7 +39,7 @@ export class Clusters {
       signal: AbortSignal;
       beforeEffect?(): Promise<void>;
     },
-    { cluster, namespace, name }: ClusterPlace,
+    { cluster, namespace, name, selector }: ClusterPlace,
   ): Promise<Cluster> {
     const { outbound, signal, beforeEffect } = context;
     if (!outbound.cluster) {
@@ -30,7 +47,7 @@ export class Clusters {
         'This backend of Promotions cannot grant clusters. Ask an administrator to update it.',
       );
     }
-    await outbound.cluster({ cluster, namespace, name });
+    await outbound.cluster({ cluster, namespace, name, selector });
     return new Cluster(
       { ...this.services, cluster, signal, beforeEffect },
       namespace,

@@ -4,6 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
+export const CREDENTIALS_KEY = 'promotions.kubernetes.credentials';
+
 /** What a cluster, or the way to it, has refused or failed to do. */
 export class ClusterError extends Error {
   readonly name = 'ClusterError';
@@ -43,6 +45,28 @@ const ofKubernetes = z.object({
 });
 const ofBackstage = z.object({ error: z.object({ message: short }) });
 
+/** Providers that need a signed-in user, each with its server-side counterpart. */
+const CLIENT_SIDE_PROVIDERS = {
+  aks: 'azure',
+  google: 'googleServiceAccount',
+  oidc: 'serviceAccount',
+};
+type ClientSideProvider = keyof typeof CLIENT_SIDE_PROVIDERS;
+
+export function isClientSideProvider(name: string): name is ClientSideProvider {
+  return Object.hasOwn(CLIENT_SIDE_PROVIDERS, name);
+}
+
+export function credentialRequired(
+  cluster: string,
+  provider: ClientSideProvider,
+): ClusterError {
+  return new ClusterError(
+    `Promotions has no credential for the cluster ${cluster}, and its authProvider \`${provider}\` needs a signed-in user. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`. For read-only access, the authProvider \`${CLIENT_SIDE_PROVIDERS[provider]}\` also works.`,
+    { terminal: true },
+  );
+}
+
 /** Below 500, what may be different the next time. */
 const PASSING = new Set([408, 409, 410, 429]);
 
@@ -53,15 +77,28 @@ const PASSING = new Set([408, 409, 410, 429]);
  */
 export function refusalOf(
   cluster: string,
-  answer: { status: number; body: unknown; about: string },
+  answer: {
+    status: number;
+    body: unknown;
+    about: string;
+    /** The request carried the token of Promotions, not the shared credential. */
+    ownCredential?: boolean;
+  },
 ): ClusterError {
-  const { status, body, about } = answer;
+  const { status, body, about, ownCredential } = answer;
   const facts = { status, terminal: status < 500 && !PASSING.has(status) };
   const proxy = ofBackstage.safeParse(body).data?.error.message;
   if (proxy !== undefined) {
-    return new ClusterError(proxyRefusal(cluster, status, proxy), facts);
+    return proxyRefusal(cluster, proxy, facts);
   }
   const said = ofKubernetes.safeParse(body).data;
+  // A gateway in front of the cluster may reject a token with a plain 403.
+  if (ownCredential && (status === 401 || (status === 403 && !said))) {
+    return new ClusterError(
+      `The cluster ${cluster} rejected the token of Promotions (HTTP ${status}). Ask an administrator to renew it in \`${CREDENTIALS_KEY}\`.`,
+      facts,
+    );
+  }
   if (status === 401) {
     return new ClusterError(
       `The cluster ${cluster} does not accept the credentials of Backstage. Ask an administrator to renew them in the Kubernetes plugin.`,
@@ -79,8 +116,11 @@ export function refusalOf(
   if (!said) {
     return notKubernetes(cluster, status);
   }
+  const fix = ownCredential
+    ? `grant this to the account whose token is in \`${CREDENTIALS_KEY}\``
+    : `give Promotions its own account with this right, in \`${CREDENTIALS_KEY}\``;
   const advice = /cannot \w+ resource/.test(said.message)
-    ? " Ask an administrator to add this to Backstage's role in the cluster."
+    ? ` Ask an administrator to ${fix}.`
     : '';
   return new ClusterError(
     `The cluster ${cluster} says: ${said.message.replace(/\.$/, '')}.${advice}`,
@@ -92,14 +132,23 @@ export function refusalOf(
   );
 }
 
-function proxyRefusal(cluster: string, status: number, message: string) {
-  if (status === 404) {
-    return `Backstage's Kubernetes plugin has no cluster ${cluster}. Correct the name, or ask an administrator to add it.`;
+function proxyRefusal(
+  cluster: string,
+  message: string,
+  facts: { status: number; terminal: boolean },
+): ClusterError {
+  // Seen if the cached provider is outdated, or a custom one wraps a built-in one.
+  const [, provider = ''] =
+    /token not found under (?:auth\.)?(\w+)/.exec(message) ?? [];
+  if (isClientSideProvider(provider)) {
+    return credentialRequired(cluster, provider);
   }
-  const advice = /Auth token not found/i.test(message)
-    ? ' Promotions needs an `authProvider` that works without a user.'
-    : '';
-  return `Backstage's Kubernetes plugin cannot reach the cluster ${cluster}: ${message}.${advice}`;
+  return new ClusterError(
+    facts.status === 404
+      ? `Backstage's Kubernetes plugin has no cluster ${cluster}. Correct the name, or ask an administrator to add it.`
+      : `Backstage's Kubernetes plugin cannot reach the cluster ${cluster}: ${message}.`,
+    facts,
+  );
 }
 
 /** What was answered is left out: nobody knows what it holds. */

@@ -1,6 +1,7 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
-import { AuthProviders } from './AuthProviders';
-import { ClusterError, refusalOf } from './errors';
+import { z } from 'zod';
+import { ClusterAuth, ListedCluster } from './ClusterAuth';
+import { ClusterError, notKubernetes, refusalOf } from './errors';
 
 export interface ProxyServices {
   auth: AuthService;
@@ -9,7 +10,7 @@ export interface ProxyServices {
 
 /** The way to one cluster, for one caller. */
 export interface Connection extends ProxyServices {
-  providers: AuthProviders;
+  clusterAuth: ClusterAuth;
   cluster: string;
   signal?: AbortSignal;
   beforeEffect?(): Promise<void>;
@@ -32,27 +33,40 @@ export async function* ask(
   connection: Connection,
   call: Call,
 ): AsyncGenerator<string> {
-  const { cluster, providers } = connection;
-  const isAnonymous = await providers.isAnonymous(cluster, async () => {
-    const list = askPlugin(connection, {
-      path: '/clusters',
-      about: call.about,
-    });
-    return jsonOrText(await whole(cluster, list));
+  const clusterToken = await connection.clusterAuth.tokenFor({
+    cluster: connection.cluster,
+    isWrite: call.change !== undefined,
+    listClusters: () => listClusters(connection),
   });
   yield* askPlugin(
     connection,
     { ...call, path: `/proxy${call.path}` },
-    // Without a token for the cluster, the proxy would pass ours on. This header
-    // replaces it, but also any credentials, so it cannot always be sent.
-    isAnonymous ? { 'backstage-kubernetes-authorization': '' } : {},
+    clusterToken,
   );
+}
+
+const listSchema = z.object({
+  items: z.array(
+    z.object({ name: z.string(), authProvider: z.string().default('') }),
+  ),
+});
+
+export async function listClusters(
+  connection: Connection,
+): Promise<ListedCluster[]> {
+  const { cluster } = connection;
+  const list = askPlugin(connection, { path: '/clusters', about: 'clusters' });
+  const { data } = listSchema.safeParse(jsonOrText(await whole(cluster, list)));
+  if (!data) {
+    throw notKubernetes(cluster, 200);
+  }
+  return data.items;
 }
 
 async function* askPlugin(
   connection: Connection,
   call: Call,
-  headers: Record<string, string> = {},
+  clusterToken?: string,
 ): AsyncGenerator<string> {
   const { auth, discovery, cluster, signal } = connection;
   const { path, about, query = {}, change, timeoutMs = 20_000 } = call;
@@ -79,7 +93,10 @@ async function* askPlugin(
       method: change?.method,
       body: change && JSON.stringify(change.body),
       headers: {
-        ...headers,
+        ...(clusterToken !== undefined && {
+          'backstage-kubernetes-authorization':
+            clusterToken && `Bearer ${clusterToken}`,
+        }),
         authorization: `Bearer ${token}`,
         'backstage-kubernetes-cluster': cluster,
         // Backstage would hold the events of a watch back to compress them.
@@ -90,8 +107,16 @@ async function* askPlugin(
       signal: over.signal,
     });
     if (!response.ok) {
-      const body = jsonOrText(await whole(cluster, partsOf(response)));
-      throw refusalOf(cluster, { status: response.status, body, about });
+      const text = await whole(cluster, partsOf(response));
+      throw refusalOf(cluster, {
+        status: response.status,
+        // A gateway or webhook may quote the request's headers.
+        body: jsonOrText(
+          clusterToken ? text.replaceAll(clusterToken, '***') : text,
+        ),
+        about,
+        ownCredential: Boolean(clusterToken),
+      });
     }
     yield* partsOf(response);
   } catch (error) {
