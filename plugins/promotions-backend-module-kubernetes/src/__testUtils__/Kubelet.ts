@@ -4,6 +4,7 @@ import { AddressInfo } from 'node:net';
 import { PODS } from '../cluster';
 import { Pod } from '../jobs/status';
 import { ControlPlane } from './ControlPlane';
+import { proxyRequest } from './proxyRequest';
 import { until } from './until';
 
 /**
@@ -88,6 +89,22 @@ export class Kubelet {
     });
   }
 
+  /** Calls the Eviction API, as `kubectl drain` does. The pod runs until `exit`. */
+  evict({ metadata }: Pod): Promise<void> {
+    return this.#request('POST', metadata, '/eviction', {
+      apiVersion: 'policy/v1',
+      kind: 'Eviction',
+      metadata: { name: metadata.name },
+    });
+  }
+
+  /** Deletes a pod that has stopped, and waits until it is gone. */
+  async remove({ metadata }: Pod): Promise<void> {
+    await this.#request('DELETE', metadata, '', { gracePeriodSeconds: 0 });
+    const cluster = this.plane.admin(metadata.namespace);
+    await until(async () => !(await cluster.get(PODS, metadata.name)));
+  }
+
   container(pod: Pod, phase: string, state: object): Promise<void> {
     return this.status(pod, {
       phase,
@@ -99,5 +116,20 @@ export class Kubelet {
     await this.plane
       .admin(metadata.namespace)
       .patch(PODS, metadata.name, { status }, { subresource: 'status' });
+  }
+
+  async #request(
+    method: string,
+    { name, namespace }: Pod['metadata'],
+    subresource: string,
+    body: object,
+  ): Promise<void> {
+    const path = `/api/v1/namespaces/${namespace}/pods/${name}${subresource}`;
+    const request = { cluster: 'test', method, path, body };
+    const response = await proxyRequest(this.plane, request);
+    const answer = await response.text();
+    if (!response.ok) {
+      throw new Error(answer);
+    }
   }
 }

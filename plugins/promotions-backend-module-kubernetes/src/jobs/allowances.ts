@@ -16,6 +16,9 @@ const schema = z.strictObject({
   secrets: names.default([]),
   configMaps: names.default([]),
   tolerations: names.default([]),
+  // Labels and annotations select network policies, cloud identities and sidecars.
+  podLabels: names.default([]),
+  podAnnotations: names.default([]),
 });
 
 /** What of their namespaces Jobs may use: Kubernetes would let them use all. */
@@ -34,6 +37,8 @@ export function notAllowed(
     envFromSecrets,
     volumes,
     tolerations,
+    podLabels,
+    podAnnotations,
   }: JobConfig,
 ): StepProblem[] {
   const among = (patterns: string[], name: string) =>
@@ -43,11 +48,12 @@ export function notAllowed(
       matchesGlob(each.cluster, cluster) && among(each.namespaces, namespace),
   );
   const check = (
-    key: 'serviceAccounts' | 'secrets' | 'configMaps' | 'tolerations',
+    key: Exclude<keyof Allowances[number], 'cluster' | 'namespaces'>,
     name: string | undefined,
     ...path: StepProblem['path']
   ) =>
-    name === undefined || here.some(each => among(each[key], name))
+    name === undefined ||
+    here.some(each => each[key].some(pattern => allows(pattern, name)))
       ? []
       : [
           {
@@ -67,5 +73,18 @@ export function notAllowed(
     ...tolerations.flatMap(({ key }, index) =>
       check('tolerations', key, 'tolerations', index, 'key'),
     ),
+    ...Object.entries(podLabels).flatMap(([key, value]) =>
+      check('podLabels', `${key}=${value}`, 'podLabels', key),
+    ),
+    ...Object.entries(podAnnotations).flatMap(([key, value]) =>
+      check('podAnnotations', `${key}=${value}`, 'podAnnotations', key),
+    ),
   ];
+}
+
+/** Matches a name or `key=value`. A wildcard in the key never spans the `=`. */
+function allows(pattern: string, entry: string): boolean {
+  const [keyPattern, valuePattern = '*'] = pattern.split(/=(.*)/s);
+  const [key, value = ''] = entry.split(/=(.*)/s);
+  return matchesGlob(keyPattern, key) && matchesGlob(valuePattern, value);
 }

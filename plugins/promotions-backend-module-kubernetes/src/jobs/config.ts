@@ -25,6 +25,34 @@ const labelValue = text.refine(
   'must be up to 63 letters and digits, with `-`, `_` or `.` between them',
 );
 
+const annotationValue = text.refine(
+  value => value.length <= 4000,
+  'must be up to 4,000 characters',
+);
+
+/** Keys by which Promotions and the Job controller identify their pods. */
+const OWNED_KEY =
+  /^(app\.kubernetes\.io\/managed-by|job-name|controller-uid|(batch\.kubernetes\.io|promotions)\/.*)$/;
+/** Annotations that replace the AppArmor or seccomp profile. */
+const PROFILE_KEY = /\b(apparmor|seccomp)\.security\.\w+\.kubernetes\.io\//;
+
+const podMetadata = (value: typeof labelValue) =>
+  z
+    .record(labelKey, value)
+    .refine(all => Object.keys(all).length <= 20, 'must have up to 20 keys')
+    .superRefine((all, context) => {
+      for (const key of Object.keys(all)) {
+        if (OWNED_KEY.test(key) || PROFILE_KEY.test(key)) {
+          context.addIssue({
+            code: 'custom',
+            path: [key],
+            message: `\`${key}\` is reserved: it identifies the pod or sets its security profile. Remove it.`,
+          });
+        }
+      }
+    })
+    .default({});
+
 const toleration = z
   .strictObject({
     // Without a key it would tolerate every taint.
@@ -100,11 +128,24 @@ export const jobConfig = z.strictObject({
     .optional()
     .describe('Service account whose token the container gets.'),
   user: z
-    .int()
-    .min(1, 'must not be root. Write another id, such as 1000')
-    .max(2 ** 31 - 1)
+    .union(
+      [
+        z
+          .int()
+          .min(1, 'must not be root. Write another id, such as 1000')
+          .max(2 ** 31 - 1),
+        z.literal('auto'),
+      ],
+      'must be a user id such as 1000, or `auto`',
+    )
     .default(65532)
-    .describe('Id of the user that runs the container.'),
+    .describe(
+      'Id of the user that runs the container. With `auto`, the cluster or the image chooses a non-root user.',
+    ),
+  podLabels: podMetadata(labelValue).describe('Labels of the pod.'),
+  podAnnotations: podMetadata(annotationValue).describe(
+    'Annotations of the pod.',
+  ),
   cpu: quantity('500m').describe('Request and limit of CPU.'),
   memory: quantity('256Mi').describe('Request and limit of memory.'),
   nodeSelector: z

@@ -43,6 +43,8 @@ async function stepWith(more: object = {}) {
         secrets: ['tls'],
         configMaps: ['cases'],
         tolerations: ['example.com/*'],
+        podLabels: ['team'],
+        podAnnotations: ['example.com/*'],
       },
       { cluster: 'test', namespaces: ['other'], secrets: ['*'] },
     ]),
@@ -101,6 +103,7 @@ describe('kubernetes-job', () => {
     expect(await step.start()).toMatchObject({
       spec: {
         automountServiceAccountToken: false,
+        securityContext: { runAsNonRoot: true, runAsUser: 65532 },
         containers: [
           {
             args: ['$$(TOKEN)', '3'],
@@ -164,6 +167,105 @@ describe('kubernetes-job', () => {
           },
         ],
       },
+    });
+  });
+
+  it('adds labels and annotations to those that identify the pod', async () => {
+    const step = await stepWith({
+      podLabels: { team: 'shop' },
+      podAnnotations: { 'example.com/scrape': false },
+    });
+    expect((await step.start()).metadata).toMatchObject({
+      labels: {
+        team: 'shop',
+        'app.kubernetes.io/managed-by': 'backstage-promotions',
+      },
+      annotations: { 'example.com/scrape': 'false' },
+    });
+  });
+
+  it('leaves the user unset with `auto`, and fails at once if it is root', async () => {
+    const step = await stepWith({ user: 'auto' });
+    const pod = await step.start();
+    expect(pod).toHaveProperty('spec.securityContext.runAsNonRoot', true);
+    expect(pod).not.toHaveProperty('spec.securityContext.runAsUser');
+    const configError = (message: string) =>
+      kubelet.container(pod, 'Pending', {
+        waiting: { reason: 'CreateContainerConfigError', message },
+      });
+    await configError('secret "tls" not found');
+    expect((await step.run()).status).toBe('Running');
+    await configError('container has runAsNonRoot and image will run as root');
+    expect(await step.run()).toMatchObject({
+      status: 'Failed',
+      terminal: true,
+      message: expect.stringContaining('Set `user` to an id'),
+    });
+  });
+
+  describe('when its pod is evicted', () => {
+    /** The step has no retries. */
+    async function evictedStep() {
+      const step = await stepWith();
+      const evicted = await step.start();
+      await kubelet.run(evicted, 'first try');
+      await step.run();
+      await kubelet.evict(evicted);
+      expect(await step.run()).toMatchObject({
+        status: 'Running',
+        message: expect.stringContaining('waits for a replacement pod'),
+      });
+      await kubelet.exit(evicted, 143, { message: 'terminated' });
+      const replacement = await kubelet.pending(step.context.config.namespace);
+      await kubelet.run(replacement, 'second try');
+      return { ...step, evicted, replacement };
+    }
+
+    it('follows the replacement pod to its success', async () => {
+      const { evicted, replacement, ...step } = await evictedStep();
+      expect((await step.run()).message).toContain(
+        `${replacement.metadata.name} runs`,
+      );
+      await kubelet.exit(replacement, 0, { message: '42' });
+      expect(await step.says('succeeded')).toMatchObject({
+        status: 'Succeeded',
+        output: { result: '42' },
+      });
+      expect(step.logger.info.mock.calls.flat()).toEqual([
+        `Log of ${evicted.metadata.name}:`,
+        'first try',
+        expect.stringContaining('was evicted (EvictionByEvictionAPI'),
+        `Log of ${replacement.metadata.name}:`,
+        'second try',
+      ]);
+    });
+
+    it('reports the failure of the replacement pod', async () => {
+      const { replacement, ...step } = await evictedStep();
+      await kubelet.exit(replacement, 1);
+      expect((await step.says('failed')).message).toContain(
+        `${replacement.metadata.name} ended with the exit code 1.`,
+      );
+    });
+
+    it('does not blame the evicted pod for a failure', async () => {
+      const { evicted, replacement, ...step } = await evictedStep();
+      await kubelet.exit(replacement, 1);
+      await kubelet.remove(replacement);
+      const { message, output } = await step.says('failed');
+      expect(message).toContain('BackoffLimitExceeded');
+      expect(message).not.toContain(evicted.metadata.name);
+      expect(output?.result).toBe('');
+    });
+
+    it('warns once if the pod is removed before its log is complete', async () => {
+      const { evicted, ...step } = await evictedStep();
+      await kubelet.remove(evicted);
+      await step.run();
+      expect((await step.run()).status).toBe('Running');
+      expect(step.logger.warn.mock.calls).toEqual([
+        [expect.stringContaining(`${evicted.metadata.name} was removed`)],
+      ]);
     });
   });
 
@@ -286,6 +388,10 @@ describe('kubernetes-job', () => {
     [{ volumes: [{ mountPath: '/a', secret: 'cases' }] }, 'to `secrets`'],
     [{ volumes: [{ mountPath: '/a', configMap: 'tls' }] }, 'to `configMaps`'],
     [{ tolerations: [{ key: 'gpu' }] }, 'to `tolerations`'],
+    [{ podLabels: { app: 'web' } }, 'may not use app=web'],
+    [{ podAnnotations: { team: 'a' } }, 'to `podAnnotations`'],
+    [{ podLabels: { team: 'hunter22' } }, 'Put it into `env`'],
+    [{ podAnnotations: { 'example.com/a': 'hunter22' } }, 'Put it into `env`'],
     [{ nodeSelector: { pool: 'hunter22' } }, 'Put it into `env`'],
     [{ args: ['--token=hunter22'] }, 'Put it into `env`'],
     [{ cluster: 'wrong-token' }, 'does not accept the credentials'],

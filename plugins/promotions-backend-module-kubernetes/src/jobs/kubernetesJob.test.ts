@@ -1,4 +1,5 @@
 import { allowing } from '../__testUtils__/allowing';
+import { notAllowed } from './allowances';
 import { jobConfig } from './config';
 
 const valid = { cluster: 'test', namespace: 'shop', image: 'smoke:1' };
@@ -6,6 +7,25 @@ const valid = { cluster: 'test', namespace: 'shop', image: 'smoke:1' };
 describe('kubernetes-job', () => {
   it.each([
     { user: 0 },
+    { user: 'root' },
+    { podLabels: { 'a b': 'c' } },
+    { podLabels: { team: 'a b' } },
+    { podLabels: { 'app.kubernetes.io/managed-by': 'helm' } },
+    { podLabels: { 'batch.kubernetes.io/controller-uid': 'a' } },
+    { podLabels: { 'job-name': 'a' } },
+    { podAnnotations: { 'promotions/stage': 'prod' } },
+    { podAnnotations: { note: 'x'.repeat(4001) } },
+    { podAnnotations: { 'seccomp.security.alpha.kubernetes.io/pod': 'a' } },
+    {
+      podAnnotations: {
+        'container.seccomp.security.alpha.kubernetes.io/task': 'a',
+      },
+    },
+    {
+      podAnnotations: {
+        'container.apparmor.security.beta.kubernetes.io/task': 'a',
+      },
+    },
     { nodeSelector: { 'a b': 'c' } },
     { tolerations: [{ operator: 'Exists' }] },
     { tolerations: [{ key: 'a', operator: 'Exists', value: 'b' }] },
@@ -22,6 +42,27 @@ describe('kubernetes-job', () => {
     expect(() => jobConfig.parse({ ...valid, ...config })).toThrow(
       Object.keys(config)[0],
     );
+  });
+
+  it.each<[string[], Record<string, string | boolean>, boolean]>([
+    [[], { team: 'shop' }, false],
+    [['team'], { team: 'shop' }, true],
+    [['team'], { teams: 'shop' }, false],
+    [['example.com/*'], { 'example.com/team': 'shop' }, true],
+    [['inject=false'], { inject: false }, true],
+    [['inject=false'], { inject: true }, false],
+    [['role=test-*'], { role: 'test-1' }, true],
+    [['*-team'], { role: 'admin-team' }, false],
+  ])('with %j, allows the pod metadata %j: %s', (patterns, value, allowed) => {
+    for (const key of ['podLabels', 'podAnnotations']) {
+      const problems = notAllowed(
+        allowing([{ cluster: 'test', namespaces: ['shop'], [key]: patterns }]),
+        jobConfig.parse({ ...valid, [key]: value }),
+      );
+      expect(problems.map(({ path }) => path)).toEqual(
+        allowed ? [] : [[key, ...Object.keys(value)]],
+      );
+    }
   });
 
   it('names what is wrong in the configuration', () => {

@@ -13,9 +13,11 @@ import { copyLogs } from './logs';
 import { jobManifest, jobName, secretManifest } from './manifests';
 import {
   because,
+  cannotStart,
   describePod,
   describeProgress,
   endOf,
+  evictionOf,
   Job,
   JOBS,
   podsOf,
@@ -119,15 +121,15 @@ async function look(
     context.logger,
     loggedBy(context),
   );
-  const pod = pods.at(-1);
-  const { waiting, terminated } = stateOf(pod);
+  const pod = pods.filter(each => !evictionOf(each)).at(-1);
+  const { terminated } = stateOf(pod);
   const output = { job: job.metadata.name, result: terminated?.message ?? '' };
   const title = titleOf(context);
   const end = endOf(job);
   if (end?.type === 'Complete') {
     return { status: 'Succeeded', message: `${title} succeeded.`, output };
   }
-  if (end || waiting?.reason === 'InvalidImageName') {
+  if (end || cannotStart(pod)) {
     const cause =
       end?.reason === 'BackoffLimitExceeded' && pod ? '' : because(end);
     const message = `${title} failed${cause}.${
@@ -142,7 +144,7 @@ async function look(
     message: `${title} has not ended. ${await describeProgress(
       cluster,
       job,
-      pod,
+      pods.at(-1),
     )}`,
     output: { job: output.job, logged },
     retryAfterMs: Math.round(Math.min(10_000, Math.max(1000, age / 10))),

@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Cluster, ClusterError, MOST_LOG_BYTES } from '../cluster';
 import { CONTAINER } from './manifests';
-import { Pod, stateOf } from './status';
+import { because, evictionOf, Pod, stateOf } from './status';
 
 /** Of one pod at one look. */
 const MOST_LINES = 1000;
@@ -22,6 +22,15 @@ export async function copyLogs(
   before: Record<string, string> = {},
 ): Promise<Record<string, string>> {
   const logged = { ...before };
+  for (const name of Object.keys(logged)) {
+    const isGone = !pods.some(({ metadata }) => metadata.name === name);
+    if (isGone && logged[name] !== ALL) {
+      logger.warn(
+        `Pod ${name} was removed. The end of its log may be missing.`,
+      );
+      logged[name] = ALL;
+    }
+  }
   for (const pod of pods) {
     const { name } = pod.metadata;
     const { running, terminated } = stateOf(pod);
@@ -41,6 +50,14 @@ export async function copyLogs(
     }
     if (terminated) {
       logged[name] = ALL;
+      const eviction = evictionOf(pod);
+      if (eviction) {
+        logger.info(
+          `Pod ${name} was evicted${because(
+            eviction,
+          )}. Its replacement uses no retry.`,
+        );
+      }
     }
   }
   return logged;

@@ -11,6 +11,8 @@ import { JobConfig } from './config';
 type Context = StepContext<JobConfig>;
 
 export const CONTAINER = 'task';
+/** Pod condition that marks a drain, a preemption or node pressure. */
+export const DISRUPTION = { type: 'DisruptionTarget', status: 'True' };
 const labels = { 'app.kubernetes.io/managed-by': 'backstage-promotions' };
 
 /** The same for every attempt, so that the cluster refuses a second Job. */
@@ -55,20 +57,28 @@ export function jobManifest(
     },
     spec: {
       backoffLimit: errorThreshold - 1,
+      // An eviction uses no retry. The policy requires `restartPolicy: Never`
+      // and `podReplacementPolicy: Failed`.
+      podFailurePolicy: {
+        rules: [{ action: 'Ignore', onPodConditions: [DISRUPTION] }],
+      },
       podReplacementPolicy: 'Failed',
       // In case nobody deletes it. A little later, so that its log can be read first.
       activeDeadlineSeconds: Math.ceil(left / 1000) + 30,
       // It outlives the step: a backend that was down finds it, and starts no other.
       ttlSecondsAfterFinished: Math.ceil(Math.max(config.ttl, timeout) / 1000),
       template: {
-        metadata: { labels },
+        metadata: {
+          labels: { ...config.podLabels, ...labels },
+          annotations: config.podAnnotations,
+        },
         spec: {
           restartPolicy: 'Never',
           serviceAccountName: config.serviceAccount,
           automountServiceAccountToken: config.serviceAccount !== undefined,
           securityContext: {
             runAsNonRoot: true,
-            runAsUser: config.user,
+            runAsUser: config.user === 'auto' ? undefined : config.user,
             seccompProfile: { type: 'RuntimeDefault' },
           },
           containers: [containerOf(context)],
@@ -114,6 +124,8 @@ function assertShowsNoSecret(context: Context) {
     image,
     command = [],
     args = [],
+    podLabels,
+    podAnnotations,
     nodeSelector,
     tolerations,
     volumes,
@@ -122,6 +134,8 @@ function assertShowsNoSecret(context: Context) {
     image: [image],
     command,
     args,
+    podLabels: Object.values(podLabels),
+    podAnnotations: Object.values(podAnnotations),
     nodeSelector: Object.values(nodeSelector),
     tolerations: tolerations.flatMap(({ key, value = '' }) => [key, value]),
     volumes: volumes.map(({ mountPath }) => mountPath),

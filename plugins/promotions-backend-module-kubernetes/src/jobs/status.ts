@@ -6,7 +6,7 @@ import {
   KubeObject,
   PODS,
 } from '../cluster';
-import { CONTAINER } from './manifests';
+import { CONTAINER, DISRUPTION } from './manifests';
 
 export const JOBS: Kind = { apiVersion: 'batch/v1', plural: 'jobs' };
 
@@ -55,6 +55,28 @@ export function stateOf(pod: Pod | undefined): ContainerState {
   );
 }
 
+/** The eviction of a pod that the Job replaces. A pod that succeeded still counts. */
+export function evictionOf({ status }: Pod): KubeCondition | undefined {
+  return status.phase === 'Succeeded'
+    ? undefined
+    : status.conditions?.find(
+        each =>
+          each.type === DISRUPTION.type && each.status === DISRUPTION.status,
+      );
+}
+
+/** Whether the kubelet will never start the container, although it keeps trying. */
+export function cannotStart(pod: Pod | undefined): boolean {
+  const { waiting } = stateOf(pod);
+  return waiting?.reason === 'InvalidImageName' || violatesNonRoot(waiting);
+}
+
+function violatesNonRoot({ reason, message = '' }: Cause = {}): boolean {
+  return (
+    reason === 'CreateContainerConfigError' && message.includes('runAsNonRoot')
+  );
+}
+
 /** What the pod does, or what keeps it from running, as a sentence. */
 export function describePod(pod: Pod): string {
   const { waiting, running, terminated } = stateOf(pod);
@@ -73,6 +95,11 @@ export function describePod(pod: Pod): string {
   if (unscheduled) {
     return `${its} finds no node${because(unscheduled)}.`;
   }
+  if (violatesNonRoot(waiting)) {
+    return `${its} cannot start${because(
+      waiting,
+    )}. Set \`user\` to an id, or give the image a numeric \`USER\` other than 0.`;
+  }
   if (waiting?.reason?.includes('Image')) {
     return `${its} cannot pull the image${because(
       waiting,
@@ -85,14 +112,19 @@ export function describePod(pod: Pod): string {
 export async function describeProgress(
   cluster: Cluster,
   job: Job,
-  pod: Pod | undefined,
+  latest: Pod | undefined,
 ): Promise<string> {
+  const isEvicted = latest && evictionOf(latest);
+  const pod = isEvicted ? undefined : latest;
   if (pod && stateOf(pod).waiting?.reason !== 'ContainerCreating') {
     return describePod(pod);
   }
   const [state, reason] = pod
     ? [`Its pod ${pod.metadata.name} waits to start`, 'FailedMount']
-    : ['It has no pod yet', 'FailedCreate'];
+    : [
+        isEvicted ? 'It waits for a replacement pod' : 'It has no pod yet',
+        'FailedCreate',
+      ];
   const { uid } = (pod ?? job).metadata;
   try {
     const { items } = await cluster.list<Cause>(
