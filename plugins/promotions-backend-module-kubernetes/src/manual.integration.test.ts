@@ -1,21 +1,32 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { KubernetesBackend, startWithModule } from './__testUtils__/Backend';
 import { ControlPlane } from './__testUtils__/ControlPlane';
 import { Kubelet } from './__testUtils__/Kubelet';
 import {
+  binding,
   documentWith,
   example,
+  gitopsRole,
   job,
+  ownAccount,
   promotions,
   role,
   SECRET,
   stageWith,
 } from './__testUtils__/manual';
+import { proxyRequest } from './__testUtils__/proxyRequest';
 import { until } from './__testUtils__/until';
 import { PODS } from './cluster';
+import { FLUX_KINDS } from './flux/objects';
 import { JOBS } from './jobs/status';
 
 const SECRETS = { apiVersion: 'v1', plural: 'secrets' };
 const RBAC = 'rbac.authorization.k8s.io/v1';
+
+const folder = mkdtempSync(join(tmpdir(), 'tokens-'));
+const tokenFile = join(folder, 'token');
 
 let plane: ControlPlane;
 let kubelet: Kubelet;
@@ -26,17 +37,13 @@ beforeAll(async () => {
     controllers: ['job', 'garbagecollector', 'deployment', 'replicaset'],
   });
   kubelet = await Kubelet.start(plane);
-  await plane
-    .admin()
-    .create({ apiVersion: RBAC, plural: 'clusterroles' }, role);
-  await plane.admin().create(
-    { apiVersion: RBAC, plural: 'clusterrolebindings' },
-    {
-      metadata: role.metadata,
-      roleRef: { kind: 'ClusterRole', name: role.metadata.name },
-      subjects: [{ kind: 'User', name: 'limited' }],
-    },
-  );
+  for (const each of [role, gitopsRole]) {
+    await plane
+      .admin()
+      .create({ apiVersion: RBAC, plural: 'clusterroles' }, each);
+  }
+  await makeSharedAccountReadOnly();
+  await createOwnAccount();
 });
 afterEach(async () => {
   await backend?.stop();
@@ -45,13 +52,70 @@ afterEach(async () => {
 afterAll(async () => {
   kubelet?.stop();
   await plane?.stop();
+  rmSync(folder, { recursive: true });
 });
+
+async function makeSharedAccountReadOnly() {
+  const metadata = { name: 'read-only' };
+  await plane.admin().create(
+    { apiVersion: RBAC, plural: 'clusterroles' },
+    {
+      metadata,
+      rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['get', 'list'] }],
+    },
+  );
+  await plane.admin().create(
+    { apiVersion: RBAC, plural: 'clusterrolebindings' },
+    {
+      metadata,
+      roleRef: { kind: 'ClusterRole', ...metadata },
+      subjects: [{ kind: 'User', name: 'limited' }],
+    },
+  );
+}
+
+/** Creates the service account of the manual, and writes a real token for it. */
+async function createOwnAccount() {
+  const [{ name, namespace }] = binding.subjects;
+  await plane
+    .admin(await plane.namespace(namespace))
+    .create(
+      { apiVersion: 'v1', plural: 'serviceaccounts' },
+      { metadata: { name } },
+    );
+  const response = await proxyRequest(plane, {
+    cluster: 'test',
+    method: 'POST',
+    path: `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`,
+    body: { spec: {} },
+  });
+  writeFileSync(tokenFile, (await response.json()).status.token);
+}
+
+/** Creates a namespace with the RoleBinding of the manual. */
+async function boundNamespace(
+  namespace: string,
+  name: string = binding.roleRef.name,
+): Promise<string> {
+  await plane
+    .admin(await plane.namespace(namespace))
+    .create(
+      { apiVersion: RBAC, plural: 'rolebindings' },
+      { ...binding, metadata: { name }, roleRef: { ...binding.roleRef, name } },
+    );
+  return namespace;
+}
 
 /** A backend with a pipeline of the stage `staging`. */
 async function start(stage: object) {
+  const [credential] = ownAccount.promotions.kubernetes.credentials;
+  const credentials = [{ ...credential, tokenFile }];
   backend = await startWithModule({
     discovery: plane.discovery.factory,
-    promotions,
+    promotions: {
+      ...promotions,
+      kubernetes: { ...promotions.kubernetes, credentials },
+    },
     document: documentWith(stage),
   });
   const { client, pipelineId } = backend;
@@ -92,7 +156,7 @@ const cleared = (namespace: string, name = '') =>
   });
 
 it('runs the example of the manual, in a restricted namespace', async () => {
-  const cluster = plane.admin(await plane.namespace('shop'));
+  const cluster = plane.admin(await boundNamespace('shop'));
   await cluster.create(
     { apiVersion: 'v1', plural: 'serviceaccounts' },
     { metadata: { name: 'deployer' } },
@@ -165,9 +229,66 @@ it('runs the example of the manual, in a restricted namespace', async () => {
   ]);
 });
 
+describe('with a read-only shared account', () => {
+  async function statusForUser(method: string, path: string, body?: object) {
+    const request = { cluster: 'limited', method, path, body };
+    const response = await proxyRequest(plane, request);
+    await response.text();
+    return response.status;
+  }
+
+  it('a step creates a Job, and users of the proxy cannot', async () => {
+    const namespace = await boundNamespace('shop-create');
+    const shop = await verifiedBy(job(namespace));
+    await shop.promote('1.0.0');
+    await kubelet.exit(await kubelet.pending(namespace), 0);
+    expect((await shop.ended()).state).toBe('Succeeded');
+    const path = `/apis/batch/v1/namespaces/${namespace}/jobs`;
+    expect(await statusForUser('GET', path)).toBe(200);
+    expect(await statusForUser('POST', path, {})).toBe(403);
+  });
+
+  it('a step patches a Kustomization, and users of the proxy cannot', async () => {
+    const kind = FLUX_KINDS.Kustomization;
+    await plane.defineKind('Kustomization', kind);
+    const namespace = await boundNamespace(
+      'shop-patch',
+      gitopsRole.metadata.name,
+    );
+    const annotations = {
+      'promotions.entityRef': 'component:default/podinfo',
+      'promotions.stage': 'staging',
+    };
+    const cluster = plane.admin(namespace);
+    await cluster.create(kind, {
+      apiVersion: kind.apiVersion,
+      kind: 'Kustomization',
+      metadata: { name: 'web', annotations },
+    });
+    const step = {
+      uses: 'flux-reconcile',
+      with: {
+        cluster: 'limited',
+        namespace,
+        kind: 'Kustomization',
+        name: 'web',
+      },
+    };
+    const shop = await start({ name: 'staging', promotion: { steps: [step] } });
+    await shop.promote('1.0.0');
+    await until(async () => {
+      const web = await cluster.get(kind, 'web');
+      return web?.metadata.annotations?.['reconcile.fluxcd.io/requestedAt'];
+    });
+    const path = `/apis/${kind.apiVersion}/namespaces/${namespace}/${kind.plural}/web`;
+    expect(await statusForUser('GET', path)).toBe(200);
+    expect(await statusForUser('PATCH', path, { spec: {} })).toBe(403);
+  });
+});
+
 describe('a Job is deleted with its pods and its Secret', () => {
   it('when newer freight arrives, and when somebody aborts', async () => {
-    const namespace = await plane.namespace('shop-abort');
+    const namespace = await boundNamespace('shop-abort');
     const shop = await verifiedBy(job(namespace));
     await shop.promote('1.0.0');
     const first = await kubelet.pending(namespace);
@@ -179,7 +300,7 @@ describe('a Job is deleted with its pods and its Secret', () => {
   });
 
   it('when its time is over', async () => {
-    const namespace = await plane.namespace('shop-timeout');
+    const namespace = await boundNamespace('shop-timeout');
     const shop = await verifiedBy({
       ...job(namespace),
       retry: { timeout: '4s' },

@@ -25,7 +25,11 @@ const GROUPS: Record<string, string[]> = {
   v1: ['Secret', 'ConfigMap'],
   'notification.toolkit.fluxcd.io/v1beta3': ['Provider', 'Alert'],
   'argoproj.io/v1alpha1': ['Application'],
-  'rbac.authorization.k8s.io/v1': ['ClusterRole', 'ClusterRoleBinding'],
+  'rbac.authorization.k8s.io/v1': [
+    'ClusterRole',
+    'ClusterRoleBinding',
+    'RoleBinding',
+  ],
 };
 
 export function isOfCluster(value: Record<string, any>): boolean {

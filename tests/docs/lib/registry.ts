@@ -24,6 +24,7 @@ const ALLOWED_JOBS = {
   serviceAccounts: ['deployer'],
   configMaps: ['load-*'],
   tolerations: ['tests-only'],
+  podLabels: ['sidecar.istio.io/inject=false'],
 };
 
 /** All kinds of steps and sources that the documentation describes. */

@@ -4,13 +4,20 @@ import { parse, stringify } from 'yaml';
 
 export const SECRET = 'a-secret-token';
 
-/** The user of the cluster `limited` gets no more than the role of the page. */
-export const [example, { promotions }, role] = [
-  ...readFileSync(join(__dirname, '../../../../docs/kubernetes.md'), 'utf8')
-    .replaceAll('staging-eu', 'limited')
-    .replace('${SMOKE_TOKEN}', SECRET)
-    .matchAll(/```yaml\n(.*?)```/gs),
-].map(([, text]) => parse(text));
+/** The YAML blocks of a page, for the cluster `limited`. */
+const blocksOf = (page: string) =>
+  [
+    ...readFileSync(join(__dirname, '../../../../docs', page), 'utf8')
+      .replaceAll('staging-eu', 'limited')
+      .replace('${SMOKE_TOKEN}', SECRET)
+      .matchAll(/```yaml\n(.*?)```/gs),
+  ].map(([, text]) => parse(text));
+
+export const [example, { promotions }, role, binding, ownAccount] =
+  blocksOf('kubernetes.md');
+export const gitopsRole = blocksOf('argo-cd-and-flux.md').find(
+  ({ kind }) => kind === 'ClusterRole',
+);
 
 export const job = (namespace: string, more = {}) => ({
   uses: 'kubernetes-job',
