@@ -9,11 +9,16 @@ export type * from './api/schemas/deploymentEvent';
 export type * from './model';
 export type { PassChanges } from './plan';
 export { mayNotEnter } from './candidate/whyNot';
+export * from './conditions/nothingDeployed';
+export * from './conditions/version';
 export * from './decision/hideStages';
 export * from './delivery';
 export * from './deployments';
+export { leftFor, meaningOf } from './deployments/meaning';
+export type { Meaning, ReportedPlace } from './deployments/meaning';
 export * from './environments/named';
 export * from './expression/comparisons';
+export * from './expression/sourceVariables';
 export { pathsOf } from './expression/uses';
 export * from './forges';
 export * from './freight';
@@ -23,6 +28,7 @@ export {
   decideForApprovers,
   setForApprovers,
 } from './candidate/decideForApprovers';
+export { healthTypes } from './lifecycle/health';
 export { leadingRun } from './plan/runsTogether';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';

@@ -1,4 +1,5 @@
 import { Condition, PipelineSnapshot } from '../model';
+import { nothingDeployed } from './nothingDeployed';
 
 /**
  * What a condition says of a stage that runs nothing: what has to hold for
@@ -18,11 +19,6 @@ export function conditionWhileEmpty(
   return condition.status === 'False' &&
     isHealth &&
     !current.some(({ stage }) => stage === condition.stage)
-    ? {
-        ...rest,
-        status: 'Unknown',
-        reason: 'NothingDeployed',
-        message: `${condition.stage} runs nothing yet.`,
-      }
+    ? { ...rest, ...nothingDeployed(condition.stage) }
     : condition;
 }

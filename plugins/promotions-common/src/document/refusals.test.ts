@@ -245,13 +245,11 @@ describe('a pipeline document is refused, with place and advice, when', () => {
           - name: dev
             conditions:
               - { type: Healthy, uses: http }
-              - { type: Warm, uses: http, with: { url: 'https://\${{ entity.metadata.name }}' } }
       `),
       [
         'spec.origins[0].subscriptions[0].git.url 5:49 The key `url` is missing. Add it.',
         'spec.origins[0].subscriptions[0].git.brnch 5:51 There is no key `brnch` here. Did you mean `branch`? The keys here are `url` and `branch`.',
         'spec.stages[0].conditions[0].with.url 9:11 The key `url` is missing. Add it.',
-        'spec.stages[0].conditions[1].with.url 10:50 Expressions in `${{ }}` work only in the steps of a promotion. Write the value itself, but never a secret: credentials belong in a grant.',
       ],
     ],
     [

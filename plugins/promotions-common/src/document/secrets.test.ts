@@ -1,4 +1,4 @@
-import { stages } from './__testUtils__/documents';
+import { document, stages } from './__testUtils__/documents';
 import { errorsOf } from './__testUtils__/errorsOf';
 
 const reach = {
@@ -61,14 +61,24 @@ describe('secrets in a document', () => {
     expect(errors[0]).toMatch(/^\S+ 7:\d+ .*no variable 'secrets' here/i);
   });
 
-  it('are unknown in the configuration of a condition', () => {
-    expect(
-      errorsOf(
-        stages(
-          "- { name: dev, conditions: [{ type: Healthy, uses: http, with: { url: '${{ secrets.granted }}' } }] }",
-        ),
-        { reach },
-      ).join(),
-    ).toMatch(/work only in the steps of a promotion/);
+  it('are available to a check gate, if granted', () => {
+    const gate = (name: string) =>
+      stages(
+        `- { name: dev, gates: [{ check: { uses: http, with: { url: '\${{ secrets.${name} }}' } } }] }`,
+      );
+    expect(errorsOf(gate('granted'), { reach })).toEqual([]);
+    expect(errorsOf(gate('other'), { reach }).join()).toMatch(
+      /check\.with\.url 6:\d+ No grant for other\./,
+    );
+  });
+
+  it('are refused in a subscription', () => {
+    const text = document(`
+      origins: [{ name: app, subscriptions: [{ git: { url: '\${{ secrets.granted }}' } }] }]
+      stages: [{ name: dev }]
+    `);
+    expect(errorsOf(text, { reach }).join()).toContain(
+      'Subscriptions do not support `${{ }}`.',
+    );
   });
 });

@@ -87,7 +87,10 @@ export function placesNamed(
   [...stage.promotion.steps, ...tasks.flatMap(task => task.steps)].forEach(
     addStep,
   );
-  stage.conditions.forEach(({ config }) => add(config));
+  for (const { config, target: name } of stage.conditions) {
+    const target = stage.targets.find(one => one.name === name);
+    add(config, { ...known, ...(target && { target }) });
+  }
   stage.gates.forEach(gate => gate.kind === 'check' && add(gate.config));
   return {
     addresses,
@@ -126,12 +129,19 @@ function parametersOf(
 }
 
 function clusterIn(config: unknown): ClusterPlace[] {
-  const { cluster, namespace, name } = Object(config) as Record<
+  const { cluster, namespace, name, selector } = Object(config) as Record<
     string,
     unknown
   >;
   return typeof cluster === 'string' && typeof namespace === 'string'
-    ? [{ cluster, namespace, ...(typeof name === 'string' && { name }) }]
+    ? [
+        {
+          cluster,
+          namespace,
+          ...(typeof name === 'string' && { name }),
+          ...(typeof selector === 'string' && { selector }),
+        },
+      ]
     : [];
 }
 

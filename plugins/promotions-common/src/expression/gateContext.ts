@@ -61,7 +61,9 @@ export function gateContext(input: {
  *
  * @public
  */
-export function stageContext(stage: Stage): Record<string, unknown> {
+export function stageContext(
+  stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets'>,
+): Record<string, unknown> {
   return {
     name: stage.name,
     description: stage.description ?? '',
@@ -132,7 +134,7 @@ function sharedContext(snapshot: PipelineSnapshot): SharedContext {
       entity: markUnchanging(snapshot.entity),
       conditions: new ConditionsContext(snapshot),
       freight: new Kept(freight => freightContext([freight])),
-      stage: new Kept(stageContext),
+      stage: new Kept<Stage>(stageContext),
       aliases: new Map(snapshot.freight.map(({ id, alias }) => [id, alias])),
       current: new Map(),
     };

@@ -67,8 +67,8 @@ export function varsScopeIn({
 }
 
 /**
- * What the expressions in the `with` of a step may name. Only they have
- * `secrets`: nothing of a step's configuration is stored.
+ * What the expressions in the `with` of a step may name. It has
+ * `secrets` because the rendered configuration is never stored.
  *
  * @public
  */

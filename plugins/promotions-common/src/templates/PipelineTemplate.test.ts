@@ -6,7 +6,9 @@ const registry = {
   steps: new Map([
     ['say', { schema: { config: z.record(z.string(), z.unknown()) } }],
   ]),
-  conditionSources: new Map(),
+  conditionSources: new Map([
+    ['ask', { schema: z.record(z.string(), z.string()) }],
+  ]),
   freightSources: new Map(),
 };
 
@@ -53,6 +55,17 @@ function filled(stage: string, given: object | string = {}, title = 'Shop') {
 }
 
 describe('a pipeline template', () => {
+  it('leaves freight and secrets in a condition to the probe, and lets no parameter name them', () => {
+    const stage =
+      "conditions: [{ type: Healthy, uses: ask, with: { url: '${{ parameters.a }}/${{ freight.version }}?t=${{ secrets.token }}' } }]";
+    expect(
+      filled(stage, { a: 'shop' }).pipeline?.stages[0].conditions[0].config,
+    ).toEqual({ url: 'shop/${{ freight.version }}?t=${{ secrets.token }}' });
+    expect(
+      filled(stage, { a: '${{ secrets.other }}' }).pipeline,
+    ).toBeUndefined();
+  });
+
   it('fills in entity, parameters and defaults, and leaves the rest to the promotion', () => {
     const { pipeline, config } = filled(
       saying({

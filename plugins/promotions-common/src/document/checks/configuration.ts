@@ -40,7 +40,7 @@ export function checkLiteralConfiguration(
   for (const path of templatedPaths(config.value)) {
     report.add(
       [...config.path, ...path],
-      'Expressions in `${{ }}` work only in the steps of a promotion. Write the value itself, but never a secret: credentials belong in a grant.',
+      'Subscriptions do not support `${{ }}`. Write the value itself, but never a secret: credentials belong in a grant.',
     );
   }
   const checked = checkSchema(schema, config.value ?? {});

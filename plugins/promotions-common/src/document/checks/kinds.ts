@@ -3,8 +3,9 @@ import { formatPath } from '../path';
 import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
 import { listed } from '../suggest';
+import { checkConditionSource } from './conditions';
 import { checkLiteralConfiguration } from './configuration';
-import { lookUp, unknownKind } from './lookUp';
+import { unknownKind } from './lookUp';
 import { checkAllSteps } from './steps/all';
 
 /** Configurations as their schemas filled them in, by where they stand. */
@@ -34,19 +35,10 @@ export function checkKinds(
   }
   for (const stage of spec.get('stages').items()) {
     for (const watch of stage.get('conditions').items()) {
-      const source = lookUp(watch.get('uses'), registry.conditionSources, {
-        what: 'condition source',
-        report,
-      });
-      const config = watch.get('with');
-      if (source) {
-        const needs = source.needs?.bind(source);
-        const { schema } = source;
-        keep(
-          config,
-          checkLiteralConfiguration({ config, schema, needs, reach, report }),
-        );
-      }
+      keep(
+        watch.get('with'),
+        checkConditionSource(stage, watch, { registry, reach, report }),
+      );
     }
   }
   checkAllSteps(spec, { registry, reach, report });

@@ -31,7 +31,9 @@ const conditionSchema = z
   .strictObject({
     type: conditionTypeField('Name of the condition, such as `Healthy`.'),
     uses: z.string().describe('Condition source, such as `http`.'),
-    with: anyMapField('Configuration of the source.').optional(),
+    with: anyMapField(
+      'Configuration of the source. `${{ }}` contains a CEL expression over `freight`, `stage`, `target`, `pipeline`, `entity` and `secrets`.',
+    ).optional(),
     target: nameField(
       'Target of the condition. Default: the whole stage.',
     ).optional(),

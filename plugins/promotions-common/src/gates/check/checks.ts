@@ -7,6 +7,7 @@ import { Cursor } from '../../document/Cursor';
 import { durationAt } from '../../document/durations';
 import { Report } from '../../document/Report';
 import { gateScope } from '../../expression';
+import { SECRETS } from '../../expression/secrets';
 import { GateSurroundings } from '../GateKind';
 import { GIVE_UP_AFTER, TIMEOUT } from './defaults';
 
@@ -20,6 +21,11 @@ export function checkCheckGate(
     report,
   });
   const config = check.get('with');
+  const scope = {
+    ...gateScope,
+    variables: [...(gateScope.variables ?? []), SECRETS],
+    secret: reach?.secret,
+  };
   if (source) {
     checkTemplatedConfiguration({
       config,
@@ -27,11 +33,11 @@ export function checkCheckGate(
       needs: source.needs?.bind(source),
       reach,
       report,
-      scope: gateScope,
+      scope,
       vars: {},
     });
   } else {
-    checkExpressions(config, gateScope, report);
+    checkExpressions(config, scope, report);
   }
   checkPatience(check, report);
 }

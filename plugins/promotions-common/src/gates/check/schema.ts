@@ -10,7 +10,7 @@ export const checkGateSchema = z
   .strictObject({
     uses: z.string().describe('Condition source, such as `http`.'),
     with: anyMapField(
-      'Configuration of the source. `${{ }}` contains a CEL expression over `freight`, `stage`, `pipeline`, `entity`, `conditions` and `upstream`.',
+      'Configuration of the source. `${{ }}` contains a CEL expression over `freight`, `stage`, `pipeline`, `entity`, `conditions`, `upstream` and `secrets`.',
     ).optional(),
     expect: expressionField(
       'CEL expression that is true if the gate is met, over `response` and `status` of the answer and the names of expression gates. Default: the status must be `True`.',

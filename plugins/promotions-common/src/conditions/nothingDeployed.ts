@@ -1,0 +1,12 @@
+/** The result of a condition that needs a version, in an empty stage. @public */
+export function nothingDeployed(stage: string): {
+  status: string;
+  reason: string;
+  message: string;
+} {
+  return {
+    status: 'Unknown',
+    reason: 'NothingDeployed',
+    message: `${stage} runs nothing yet.`,
+  };
+}

@@ -1,0 +1,79 @@
+import { ExpressionScope } from '../../expression';
+import { SECRETS } from '../../expression/secrets';
+import { FREIGHT_FIELDS } from '../../expression/sourceVariables';
+import { Cursor } from '../Cursor';
+import { DocumentReach, DocumentRegistry } from '../registry';
+import { Report } from '../Report';
+import {
+  checkExpressions,
+  checkFilledIn,
+  checkLiteralConfiguration,
+  hasTemplate,
+} from './configuration';
+import { lookUp } from './lookUp';
+
+/**
+ * Checks that the source of a condition exists and accepts its configuration.
+ *
+ * @returns the configuration with defaults, if it is valid and has no `${{ }}`
+ */
+export function checkConditionSource(
+  stage: Cursor,
+  watch: Cursor,
+  options: {
+    registry: DocumentRegistry;
+    reach: DocumentReach | undefined;
+    report: Report;
+  },
+): Record<string, unknown> | undefined {
+  const { registry, reach, report } = options;
+  const source = lookUp(watch.get('uses'), registry.conditionSources, {
+    what: 'condition source',
+    report,
+  });
+  if (!source) {
+    return undefined;
+  }
+  const config = watch.get('with');
+  const needs = source.needs?.bind(source);
+  const check = { config, schema: source.schema, needs, reach, report };
+  if (!hasTemplate(config.value)) {
+    return checkLiteralConfiguration(check);
+  }
+  checkExpressions(config, scopeOf(watch, reach), report);
+  checkFilledIn({ ...check, known: staticVariables(stage, watch) });
+  return undefined;
+}
+
+function scopeOf(watch: Cursor, reach?: DocumentReach): ExpressionScope {
+  const target = watch.get('target').exists ? ['target'] : [];
+  return {
+    variables: ['freight', 'stage', ...target, 'pipeline', 'entity', SECRETS],
+    members: {
+      freight: FREIGHT_FIELDS,
+      stage: ['name', 'description', 'labels', 'targets'],
+      target: ['name', 'labels'],
+      pipeline: ['id', 'name', 'entityRef'],
+    },
+    secret: reach?.secret,
+  };
+}
+
+/** The variables that the document alone determines. */
+function staticVariables(
+  stage: Cursor,
+  watch: Cursor,
+): Record<string, unknown> {
+  const nameAndLabels = (cursor: Cursor) => ({
+    name: cursor.get('name').text,
+    labels: cursor.get('labels').value ?? {},
+  });
+  const target = stage
+    .get('targets')
+    .items()
+    .find(one => one.get('name').text === watch.get('target').text);
+  return {
+    stage: nameAndLabels(stage),
+    ...(target && { target: nameAndLabels(target) }),
+  };
+}
