@@ -27,7 +27,7 @@ export async function costOfProbes(
   ).flat();
   const store = await openStore(knex);
   const { host } = new URL(outside.url);
-  const { outboundFor } = createOutbounds({
+  const { outboundFor, secretsFor } = createOutbounds({
     config: readConfig(
       new ConfigReader({ promotions: grantsFor(host) } as never),
     ),
@@ -55,7 +55,7 @@ export async function costOfProbes(
     outboundFor,
   };
   const watcher = new Watcher({
-    probes: { ...shared, source: () => source },
+    probes: { ...shared, secretsFor, source: () => source },
     discovery: { ...shared, source: () => undefined, timeoutMs: 10_000 },
     discoveryIntervalMs: 60_000,
     concurrency: 8,

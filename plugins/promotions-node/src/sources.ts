@@ -2,6 +2,8 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   Artifact,
   Freight,
+  Stage,
+  Target,
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { Outbound, OutboundNeeds } from './outbound';
@@ -9,9 +11,20 @@ import { OutsideRevision } from './steps';
 
 /** @public */
 export interface SourceContext<TConfig> {
+  /** With `${{ }}` rendered, including secrets, which are masked in all output. */
   config: TConfig;
   pipeline: { id: string; name: string; entityRef: string };
   entity: Record<string, unknown>;
+  /** The stage of the condition or `check` gate. Absent for subscriptions. */
+  stage?: Pick<Stage, 'name' | 'description' | 'labels' | 'targets'>;
+  /** The target, if the condition names one. */
+  target?: Target;
+  /**
+   * The versions that the stage should run: one per origin, the last to enter
+   * first, and none while the stage is empty. In a `check` gate, the candidate.
+   * Absent for subscriptions.
+   */
+  freight?: Freight[];
   /** In a `check` gate: the freight that is to enter the stage. */
   candidate?: Freight;
   logger: LoggerService;
@@ -43,6 +56,18 @@ export interface SeenDeployment {
    * that names the freight which the stage waits for is reported.
    */
   suspects?: string[];
+  /**
+   * All sources of an application. Those that the stage's promotions write to
+   * are reported instead of `revisions`, and the others are not drift. If
+   * `revisions` is empty, only a revision that a promotion left is reported.
+   */
+  sources?: DeployedSource[];
+}
+
+/** The revision of one source of a deployed application. @public */
+export interface DeployedSource {
+  revision: string;
+  repository?: string;
 }
 
 /** @public */
@@ -68,7 +93,12 @@ export interface ConditionReport {
   pending?: boolean;
   /** Counts if the source `reportsDeployments`. */
   deployment?: SeenDeployment;
-  /** It is being found out: the answer before stands until it expires. */
+  /**
+   * The status is about these revisions, which may not be the promoted ones. It
+   * becomes `Unknown` unless they match a version that the stage should run.
+   */
+  about?: DeployedSource[];
+  /** It is being found out: the last result for the same version stands until it expires. */
   provisional?: boolean;
 }
 

@@ -195,7 +195,8 @@ export function createMockTaskContext<TConfig>(
 
 /**
  * A context for `discover` or `probe` of the source. Nothing is granted unless
- * `outbound` says so; see `createMockOutbound`.
+ * `outbound` says so; see `createMockOutbound`. The stage defaults to an empty
+ * `dev`.
  *
  * @throws when the schema of the source refuses the configuration
  * @public
@@ -208,10 +209,19 @@ export function createMockSourceContext<TConfig>(
   },
 ): SourceContext<TConfig> & { cursor?: unknown } {
   const config = source.schema.parse(options.config);
-  const { pipeline, entity, logger, signal, outbound } = createMockStepContext({
+  const { pipeline, entity, stage, freight, logger, signal, outbound } =
+    createMockStepContext({ config });
+  return {
+    pipeline,
+    entity,
+    stage,
+    logger,
+    signal,
+    outbound,
+    freight: options.candidate ? [options.candidate] : freight,
+    ...options,
     config,
-  });
-  return { pipeline, entity, logger, signal, outbound, ...options, config };
+  };
 }
 
 /**

@@ -8,6 +8,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
   askCheck,
   CatalogPeople,
+  createRevisionMatcher,
   createRouter,
   EventLimits,
   EventReceiver,
@@ -25,7 +26,7 @@ import {
 import express from 'express';
 import request from 'supertest';
 import { TestDatabase } from '../databases';
-import { createTestEngine, outboundTo } from '../engine';
+import { createTestEngine, noSecrets, outboundTo } from '../engine';
 import { goodDocument } from '../fixtures/records';
 import { AuditEvent, createRecordingAuditor } from './auditor';
 import { ALLOW, createTestAuthorizer, Policy } from './authorization';
@@ -99,6 +100,7 @@ export async function createTestApi(
   );
   const receiver = new EventReceiver({
     engine,
+    matcher: createRevisionMatcher(access),
     auditor,
     now,
     limits: options.eventLimits,
@@ -158,6 +160,7 @@ export async function createTestApi(
             access,
             source: uses => registry.conditionSources.get(uses),
             outboundFor: () => outboundTo(...hosts),
+            secretsFor: noSecrets,
             logger,
           },
           pipelineId,

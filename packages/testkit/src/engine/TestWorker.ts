@@ -22,6 +22,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { noSecrets } from './outbound';
 
 export interface TestWorkerOptions extends Partial<StepWorkerOptions> {
   /** Added to the built-in steps. Replaces a built-in step of the same name. */
@@ -65,7 +66,7 @@ export class TestWorker {
         url: () => undefined,
         secret: () => undefined,
       }),
-      secretsFor: async () => ({ values: new Map(), refusal: () => undefined }),
+      secretsFor: noSecrets,
       now: access.now,
       logger,
       uiBaseUrl: 'http://localhost:3000',

@@ -30,3 +30,8 @@ export function fencedOutboundTo(
     { beforeEffect },
   );
 }
+
+/** A `secretsFor` that grants no secrets. */
+export async function noSecrets() {
+  return { values: new Map<string, string>(), refusal: () => undefined };
+}

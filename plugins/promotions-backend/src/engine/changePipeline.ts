@@ -11,6 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
 import { changesBetween, isEnding } from '../store/difference';
 import { PipelineChanges, RevisionConflictError, Store } from '../store/Store';
+import { stagesWithVersionChanges } from '../store/watchRevision';
 import { Telemetry } from '../telemetry/Telemetry';
 import {
   administrationGates,
@@ -32,6 +33,8 @@ export type { EngineSnapshot } from './rules';
 export interface Planned extends Pick<Pass, 'wakeAt' | 'asks' | 'questions'> {
   /** As the pipeline reads now. */
   snapshot: PipelineSnapshot;
+  /** Stages whose conditions may now be about another version. */
+  stagesToProbe: string[];
 }
 
 /** What the engine needs to read and write one pipeline. */
@@ -175,7 +178,13 @@ export async function changePipeline<T>(
         access.forges?.wake();
       }
       const { asks = [], questions = [] } = pass ?? {};
-      access.written(pipelineId, { wakeAt, asks, questions, snapshot: after });
+      access.written(pipelineId, {
+        wakeAt,
+        asks,
+        questions,
+        snapshot: after,
+        stagesToProbe: stagesWithVersionChanges(changes),
+      });
       return result;
     } catch (error) {
       if (!(error instanceof RevisionConflictError)) {

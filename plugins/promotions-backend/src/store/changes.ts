@@ -21,6 +21,7 @@ import { lockLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from './timeline';
 import { appendTransitions } from './transitions';
 import { saveWaits } from './waits';
+import { changesVersions } from './watchRevision';
 
 /**
  * Writes what was decided from the revision that was read. The pipeline's row
@@ -46,6 +47,9 @@ export async function applyChanges(
     .update({
       revision: revision + 1,
       updated_at: now.getTime(),
+      ...(changesVersions(changes) && {
+        versions_revision: tx.raw('versions_revision + 1'),
+      }),
       ...(changes.wakeAt !== undefined && {
         wake_at: toOptionalMillis(changes.wakeAt),
         ...restingColumns(changes),

@@ -3,6 +3,7 @@ import { isPostgres, rowsOf, tableOfRows } from './dialect';
 import { Observation } from './Store';
 import { conditions } from './tables/conditions';
 import { Row } from './tables/Table';
+import { WATCH_REVISION } from './watchRevision';
 
 const KEY = ['pipeline_id', ...conditions.keyColumns];
 
@@ -26,12 +27,13 @@ export async function extendConditions(
   found: Observation[],
 ): Promise<boolean[]> {
   const rows = found.map(
-    ({ pipelineId, condition }): Row => ({
+    ({ pipelineId, watchRevision, condition }): Row => ({
       pipeline_id: pipelineId,
+      watch_revision: watchRevision,
       ...conditions.toRow(condition),
     }),
   );
-  const columns = [...KEY, ...SAID, ...TIMES];
+  const columns = [...KEY, ...SAID, ...TIMES, 'watch_revision'];
   const postgres = isPostgres(tx);
   const same = (column: string) =>
     `known.${column} ${
@@ -52,6 +54,8 @@ export async function extendConditions(
         and (known.expires_at is null) = (found.expires_at is null)
         and (known.expires_at is null or 3 * known.expires_at
           > 2 * cast(found.observed_at as bigint) + cast(found.expires_at as bigint))
+        and cast(found.watch_revision as integer) =
+          (select ${WATCH_REVISION} from pipelines where id = known.pipeline_id)
         and not exists (select 1 from stage_runs
           where pipeline_id = known.pipeline_id and state = 'Progressing')
         and not exists (select 1 from promotions

@@ -10,6 +10,7 @@ import {
   run,
   stage,
   storeWithPipeline,
+  target,
   when,
 } from '@promotions/testkit/fixtures';
 import { saveOnlyDocuments } from './documentsTogether';
@@ -37,13 +38,29 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     await change({ conditions: [condition(known)] });
     const extend = async (found: Partial<Condition>) => {
       const [extended] = await store.extendConditions([
-        { pipelineId: id, condition: condition({ ...known, ...found }) },
+        {
+          pipelineId: id,
+          watchRevision: 1,
+          condition: condition({ ...known, ...found }),
+        },
       ]);
       return extended;
     };
     const read = async () => (await store.readSnapshot(id))!.conditions[0];
     return { ...all, extend, read };
   }
+
+  it('is not extended by a result about another version', async () => {
+    const { extend } = await setUp({ freight: 'v1' });
+    expect(await extend({ observedAt: at(30), freight: 'v2' })).toBe(false);
+    expect(await extend({ observedAt: at(30), freight: 'v1' })).toBe(true);
+  });
+
+  it('is not extended if a version has changed since the claim', async () => {
+    const { extend, change } = await setUp({});
+    await change({ targets: [target()] });
+    expect(await extend({ observedAt: at(30) })).toBe(false);
+  });
 
   it('is extended, and nobody has to decide anything', async () => {
     const { extend, read, revision } = await setUp();
@@ -96,6 +113,7 @@ describeEachDatabase('a condition that is found as it is known', databases => {
     const extended = await store.extendConditions(
       known.map((each, n) => ({
         pipelineId: id,
+        watchRevision: 1,
         condition: {
           ...each,
           observedAt: at(30),
@@ -118,10 +136,11 @@ describeEachDatabase('a pipeline that waits for an expiry', databases => {
       restsUntil,
     });
     const wakeAt = async () => (await store.readSnapshot(id))!.wakeAt;
-    const extend = () =>
+    const extend = async () =>
       store.extendConditions([
         {
           pipelineId: id,
+          watchRevision: (await store.readWatched(id))!.watchRevision,
           condition: condition({ observedAt: at(30), expiresAt: at(90) }),
         },
       ]);

@@ -31,6 +31,8 @@ export interface PipelineRow {
   revision: number;
   /** Raised when the document in force or the entity changes. */
   declared: number;
+  /** See `changesVersions`. */
+  versions_revision?: number;
   document: string | null;
   source: string | null;
   etag: string | null;

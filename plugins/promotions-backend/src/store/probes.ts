@@ -3,13 +3,14 @@ import { isPostgres, leaseClock, rowsOf, tableOfRows } from './dialect';
 import { sortedBy } from './readTogether';
 import { Millis } from './rows';
 import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from './Store';
+import { WATCH_REVISION } from './watchRevision';
 
 interface ClaimedRow {
   pipeline_id: string;
   key: string;
   failures: number;
   due_at: Millis;
-  declared: number;
+  watch_revision: number;
 }
 
 interface WaitingRow {
@@ -56,7 +57,8 @@ export async function claimProbes(
         then probes.failures else 0 end
     where probes.due_at <= ? or probes.definition <> excluded.definition
     returning pipeline_id, key, failures, due_at,
-      (select declared from pipelines where id = probes.pipeline_id) as declared`,
+      (select ${WATCH_REVISION} from pipelines where id = probes.pipeline_id)
+        as watch_revision`,
     [clock, asked, clock],
   );
   const claims = new Map<string, ProbeClaim>(
@@ -65,7 +67,7 @@ export async function claimProbes(
       {
         hold: Number(row.due_at),
         failures: row.failures,
-        declared: row.declared,
+        watchRevision: row.watch_revision,
       },
     ]),
   );

@@ -24,7 +24,12 @@ import {
   toSnapshotFreight,
 } from './snapshotFreight';
 import { dependenciesOf, partOfAskedLocks } from './snapshotOthers';
-import { partOfEnded, partOfInFlight, toEnded } from './snapshotPromotions';
+import {
+  partOfEnded,
+  partOfInFlight,
+  readEarlierReleases,
+  toEnded,
+} from './snapshotPromotions';
 import { Store, StoredSnapshot, WatchedSnapshot } from './Store';
 import { partOfAsking, toAsking } from './steps';
 import { FACT_NAMES, FactName, Facts, TABLES } from './tables';
@@ -32,6 +37,7 @@ import { promotions } from './tables/promotions';
 import { Row } from './tables/Table';
 import { partOfTasks, TASK_IS_OPEN, toTasks } from './tasks';
 import { Part, readTogether } from './readTogether';
+import { WATCH_REVISION } from './watchRevision';
 
 /** What decisions are made of: not the text of the document, which is large. */
 const DECIDED_COLUMNS = [
@@ -109,7 +115,9 @@ export async function readSnapshot(
     options.freightLimit,
     async () => [
       ...current.map(c => c.freight),
-      ...inFlight.flatMap(p => p.freight),
+      ...inFlight.flatMap(p => [...p.freight, ...(p.rollback?.from ?? [])]),
+      ...targets.flatMap(({ running }) => running ?? []),
+      ...(await readEarlierReleases(tx, id, stages)),
       ...(left ?? []).map(one => one.freight),
       ...(await freightOfEvents(tx, id, events)),
       ...first.passed.map(({ freight_id: passed }) => String(passed)),
@@ -173,30 +181,45 @@ export async function readSnapshot(
   };
 }
 
+type WatchedRow = Pick<PipelineRow, 'entity_ref' | 'document' | 'entity'> & {
+  watch_revision: number;
+};
+
 /** What there is to know of a pipeline to look at its conditions. @internal */
 export async function readWatched(
   tx: Knex,
   id: string,
 ): Promise<WatchedSnapshot | undefined> {
-  const row = await tx<PipelineRow>('pipelines')
+  const row = await tx('pipelines')
     .where({ id })
-    .first('entity_ref', 'declared', 'document', 'entity');
+    .first<WatchedRow | undefined>(
+      'entity_ref',
+      'document',
+      'entity',
+      tx.raw(`${WATCH_REVISION} as watch_revision`),
+    );
   if (!row?.document) {
     return undefined;
   }
   const { columns, rows: allRuns } = TABLES.runs.of(tx, id);
+  const freight = TABLES.freight.of(tx, id);
+  const currentIds = partOfCurrent(tx, id).rows.select('freight_id');
   const rows = await readTogether(tx, {
     current: partOfCurrent(tx, id),
+    freight: { ...freight, rows: freight.rows.whereIn('id', currentIds) },
+    targets: TABLES.targets.of(tx, id),
     conditions: TABLES.conditions.of(tx, id),
     runs: { columns, rows: allRuns.whereRaw("state = 'Progressing'") },
   });
   return {
     pipelineId: id,
     entityRef: row.entity_ref,
-    declared: row.declared,
+    watchRevision: row.watch_revision,
     pipeline: fromJson<Pipeline>(row.document),
     entity: fromJson<Record<string, unknown>>(row.entity),
     current: toCurrent(rows.current),
+    freight: TABLES.freight.fromRows(rows.freight),
+    targets: TABLES.targets.fromRows(rows.targets),
     conditions: TABLES.conditions.fromRows(rows.conditions),
     runs: TABLES.runs.fromRows(rows.runs),
   };

@@ -88,7 +88,9 @@ describeEachDatabase('a snapshot to show', databases => {
     await change({ conditions: [known] });
     await store.readSnapshot(id, { toShow: true });
     const again = { ...known, observedAt: at(30), expiresAt: at(330) };
-    await store.extendConditions([{ pipelineId: id, condition: again }]);
+    await store.extendConditions([
+      { pipelineId: id, watchRevision: 1, condition: again },
+    ]);
     const shown = await store.readSnapshot(id, { toShow: true });
     expect(shown?.conditions).toEqual([again]);
   });

@@ -1,6 +1,7 @@
 import {
   checkExpression,
   evaluateExpression,
+  ExpressionScope,
 } from '@promotions/backstage-plugin-promotions-common';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
@@ -26,15 +27,20 @@ export const expectField = z
   .optional()
   .describe('Expected status, or a list of them. Default: 200 to 299');
 
+/** A CEL expression that is valid in the scope. */
+export function expressionField(scope: ExpressionScope) {
+  return z.string().superRefine((value, context) => {
+    try {
+      checkExpression(value, scope);
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      context.addIssue({ code: 'custom', message });
+    }
+  });
+}
+
 /** An expression over `response`: `status`, `headers` and `body`. */
-export const responseExpression = z.string().superRefine((value, context) => {
-  try {
-    checkExpression(value, { variables: ['response'] });
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    context.addIssue({ code: 'custom', message });
-  }
-});
+export const responseExpression = expressionField({ variables: ['response'] });
 
 /** An answer as expressions see it: a body of JSON is read. */
 export function answerContext(

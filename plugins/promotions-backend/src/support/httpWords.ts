@@ -16,6 +16,9 @@ const MOST_FIELDS = 3;
 const HARMLESS =
   /^([a-z]{1,15}([ _-][a-z]{1,15}){0,2}|v?\d{1,4}(\.\d{1,4}){0,2})$/i;
 
+/** A tag, a prerelease, a commit or a digest. */
+const VERSION = /^(?=.*\d)[\w.+:@-]{1,128}$/;
+
 const VERBS: Record<Comparison['operator'], string> = {
   '==': 'is',
   '!=': 'is not',
@@ -43,9 +46,11 @@ export function answeredTo(
   response: OutboundResponse,
 ): string {
   const answer = answerContext(response).response;
+  const showsVersions = pathsOf(expression, 'freight').length > 0;
   const facts = fewOf(
     pathsOf(expression, 'response').flatMap(
-      path => fact(path, 'is', path.reduce(memberOf, answer)) ?? [],
+      path =>
+        fact(path, 'is', path.reduce(memberOf, answer), showsVersions) ?? [],
     ),
   );
   return `answered ${
@@ -69,6 +74,22 @@ export function wantedBy(expression: string, { waits = false } = {}): string {
   }`;
 }
 
+/** `freight.version is "2.0.0"`, or undefined if the expression reads no such value. */
+export function freightValues(
+  expression: string,
+  freight: unknown,
+): string | undefined {
+  const facts = fewOf(
+    pathsOf(expression, 'freight').flatMap(path => {
+      const value = path.reduce(memberOf, freight);
+      return ['string', 'number', 'boolean'].includes(typeof value)
+        ? `freight.${path.join('.')} is ${JSON.stringify(value)}`
+        : [];
+    }),
+  );
+  return facts.length > 0 ? listed(facts) : undefined;
+}
+
 function statusText(status: number): string {
   const words = STATUS_CODES[status];
   return words ? `${status} (${words})` : String(status);
@@ -78,6 +99,7 @@ function fact(
   path: string[],
   verb: string,
   value: unknown,
+  showsVersions = false,
 ): string | undefined {
   const name = nameOf(path);
   if (name && value === undefined) {
@@ -85,7 +107,8 @@ function fact(
   }
   const isPlain =
     typeof value === 'number' ||
-    (typeof value === 'string' && HARMLESS.test(value));
+    (typeof value === 'string' &&
+      (HARMLESS.test(value) || (showsVersions && VERSION.test(value))));
   const isShown =
     value === null ||
     typeof value === 'boolean' ||

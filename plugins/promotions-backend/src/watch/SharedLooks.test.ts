@@ -6,7 +6,7 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { createTestEngine, until } from '@promotions/testkit/engine';
+import { createTestEngine, noSecrets, until } from '@promotions/testkit/engine';
 import {
   describeEachDatabase,
   TestDatabase,
@@ -72,7 +72,7 @@ async function setUp(first: TestDatabase) {
     };
     const shared = { access, logger, outboundFor: () => nothing };
     const watcher = new Watcher({
-      probes: { ...shared, source: () => source },
+      probes: { ...shared, secretsFor: noSecrets, source: () => source },
       discovery: { ...shared, source: () => list, timeoutMs: 1_000 },
       discoveryIntervalMs: 60_000,
       concurrency: 4,

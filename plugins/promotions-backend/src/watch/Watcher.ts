@@ -4,16 +4,14 @@ import {
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import DataLoader from 'dataloader';
-import { isOver } from '../engine/healthChecks';
 import { Observation, StageHealthChecks } from '../store/Store';
-import { Asker, askerOf } from './askSource';
 import { askCheck, CheckContext } from './checks';
 import { Gathering } from './Gathering';
-import { isStillAsked, stageWatches } from './healthChecks';
-import { KnownAskers } from './KnownAskers';
+import { stageWatches } from './healthChecks';
+import { ProbeInputs } from './ProbeInputs';
 import { nextProbeIn, Probe, ProbeContext, probeOnce } from './probes';
 import { withReporters } from './SeenDeployments';
-import { SharedLooks, TakenLook } from './SharedLooks';
+import { SharedLooks } from './SharedLooks';
 import { DiscoveryContext, discoverOnce } from './subscriptions';
 import { Ticker } from './Ticker';
 import { Turns } from './Turns';
@@ -33,7 +31,7 @@ export class Watcher {
   readonly #ticker: Ticker;
   readonly #shared: SharedLooks;
   readonly #turns: Turns;
-  readonly #askers: KnownAskers;
+  readonly #inputs: ProbeInputs;
   readonly #probes: ProbeContext;
 
   constructor(
@@ -52,7 +50,7 @@ export class Watcher {
     this.#ticker = new Ticker(concurrency);
     this.#shared = new SharedLooks({ ...probes, gathering });
     this.#turns = new Turns(concurrency, gathering);
-    this.#askers = new KnownAskers(store);
+    this.#inputs = new ProbeInputs(store);
     const extended = new DataLoader<Observation, boolean>(
       found => store.extendConditions([...found]),
       { cache: false, batchScheduleFn: gathering.schedule },
@@ -61,6 +59,7 @@ export class Watcher {
       ...probes,
       inTurn: ask => this.#inTurn(ask),
       extend: found => extended.load(found),
+      forgetInput: pipelineId => this.#inputs.forget(pipelineId),
     };
   }
 
@@ -96,7 +95,7 @@ export class Watcher {
   forget(pipelineId: string) {
     this.#origins.delete(pipelineId);
     this.#ticker.keepOnly(`${pipelineId}/`, new Set());
-    this.#askers.forget(pipelineId);
+    this.#inputs.forget(pipelineId);
     this.#probes.deployments?.forget(pipelineId);
   }
 
@@ -177,11 +176,11 @@ export class Watcher {
       async taken => {
         let failures = taken.failures + 1;
         try {
-          const asker = await this.#askerOf(probe, taken);
-          if (asker === 'over') {
+          const input = await this.#inputs.find(probe, taken.watchRevision);
+          if (input === 'over') {
             return undefined;
           }
-          if (asker && (await probeOnce(this.#probes, probe, asker, watched))) {
+          if (input && (await probeOnce(this.#probes, probe, input, watched))) {
             failures = 0;
           }
         } catch (error) {
@@ -193,24 +192,6 @@ export class Watcher {
         return { failures, inMs: nextProbeIn(watch, failures) };
       },
     );
-  }
-
-  async #askerOf(
-    probe: Probe,
-    { declared }: TakenLook,
-  ): Promise<Asker | 'over' | undefined> {
-    const { pipelineId } = probe;
-    if (probe.askedBy === 'probe') {
-      return this.#askers.find(pipelineId, declared);
-    }
-    const { store } = this.#probes.access;
-    const snapshot = await store.readWatched(pipelineId);
-    // Other freight has entered, by whatever road and on any replica, or what
-    // was waited for has happened.
-    return snapshot &&
-      (!isStillAsked(snapshot, probe) || isOver(snapshot, probe))
-      ? 'over'
-      : snapshot && askerOf(snapshot);
   }
 
   async #ask(pipelineId: string, ask: CheckAsk): Promise<undefined> {

@@ -21,7 +21,7 @@ afterAll(() => server.close().closeAllConnections());
 
 function ask(probe: ConditionSource['probe'], config?: object) {
   const credentials = { username: 'bot', password: SECRET };
-  const { outboundFor } = outbounds([
+  const { outboundFor, secretsFor } = outbounds([
     {
       name: 'all',
       repositories: [{ url, credentials, allowLoopback: true }],
@@ -32,7 +32,7 @@ function ask(probe: ConditionSource['probe'], config?: object) {
   const pipeline = { id: 'p', name: 'app', entityRef: 'component:default/app' };
   const asker = { pipeline, entity, reachedBy: { pipeline, stages: [] } };
   return askSource(
-    { source: () => source, outboundFor, logger },
+    { source: () => source, outboundFor, secretsFor, logger },
     { uses: 'own', config, timeout: 60_000, asker },
   );
 }

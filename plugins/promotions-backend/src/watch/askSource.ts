@@ -1,17 +1,18 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  Freight,
-  PipelineSnapshot,
+  renderTemplate,
+  templateSecrets,
 } from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   ConditionSource,
+  SourceContext,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Mask } from '../engine/work/Mask';
 import { parseLeft } from '../engine/work/reports';
-import { Outbounds, ReachedBy, stagesOf } from '../outbound';
+import { Outbounds, ReachedBy } from '../outbound';
 import { PipelineIdentity } from '../environments/Environments';
 import { inTime } from '../support/inTime';
 import { masking } from './masking';
@@ -20,14 +21,17 @@ import { masking } from './masking';
 export interface AskContext {
   source(uses: string): ConditionSource | undefined;
   outboundFor: Outbounds['outboundFor'];
+  secretsFor: Outbounds['secretsFor'];
   logger: LoggerService;
 }
 
 /** What is asked, for which pipeline. */
 export interface Question {
   uses: string;
-  /** As the source is to get it; it is checked by its schema. */
+  /** Validated with the schema of the source, after rendering. */
   config: unknown;
+  /** For `${{ }}` in `config`, besides `secrets`. If absent, it is not rendered. */
+  variables?: Record<string, unknown>;
   /** Milliseconds for the answer. */
   timeout: number;
   asker: Asker;
@@ -35,23 +39,15 @@ export interface Question {
 }
 
 /** The pipeline that something is asked for, and what may be reached for it. */
-export interface Asker {
+export interface Asker
+  extends Pick<
+    SourceContext<unknown>,
+    'stage' | 'target' | 'freight' | 'candidate'
+  > {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;
+  /** The stages whose grants and environments apply, also to secrets. */
   reachedBy: ReachedBy;
-  /** That a gate decides on. */
-  candidate?: Freight;
-}
-
-/** What there is to know of a pipeline to ask something for it. */
-export type AskingPipeline = Pick<
-  PipelineSnapshot,
-  'pipelineId' | 'pipeline' | 'entityRef' | 'entity'
->;
-
-export function askerOf(snapshot: AskingPipeline): Asker {
-  const reachedBy = stagesOf(snapshot);
-  return { pipeline: reachedBy.pipeline, entity: snapshot.entity, reachedBy };
 }
 
 /**
@@ -61,8 +57,9 @@ export function askerOf(snapshot: AskingPipeline): Asker {
  */
 export async function askSource(
   context: AskContext,
-  { uses, config, timeout, asker, watch }: Question,
+  question: Question,
 ): Promise<{ report: ConditionReport } | { error: string }> {
+  const { uses, timeout, asker, watch } = question;
   const source = context.source(uses);
   if (!source) {
     return {
@@ -70,17 +67,16 @@ export async function askSource(
     };
   }
   const mask = new Mask([]);
-  const probe = (signal: AbortSignal) =>
+  const { reachedBy, ...subject } = asker;
+  const probe = async (signal: AbortSignal) =>
     source.probe({
-      config: checked(source, config),
-      pipeline: asker.pipeline,
-      entity: asker.entity,
-      candidate: asker.candidate,
+      ...subject,
+      config: checked(source, await renderConfig(context, question, mask)),
       signal,
       watch,
       ...masking(
         mask,
-        context.outboundFor(asker.entity, { for: asker.reachedBy }),
+        context.outboundFor(asker.entity, { for: reachedBy }),
         context.logger,
       ),
     });
@@ -106,6 +102,37 @@ export async function askSource(
   } catch (error) {
     return { error: withoutMarks(mask.error(error).message) };
   }
+}
+
+/**
+ * Renders `${{ }}`, and adds the secrets that it names to the mask.
+ *
+ * @throws Error if a secret is not granted or an expression fails
+ */
+async function renderConfig(
+  { secretsFor }: AskContext,
+  { config, variables, asker }: Question,
+  mask: Mask,
+): Promise<unknown> {
+  if (!variables) {
+    return config;
+  }
+  const secrets = new Map<string, string>();
+  for (const name of templateSecrets(config)) {
+    const granted = await secretsFor(asker.entity, asker.reachedBy);
+    const value = granted.values.get(name);
+    if (value === undefined) {
+      throw new Error(
+        granted.refusal(name) ?? `The secret ${name} is not granted.`,
+      );
+    }
+    mask.add(value);
+    secrets.set(name, value);
+  }
+  return renderTemplate(config, {
+    ...variables,
+    secrets: Object.fromEntries(secrets),
+  });
 }
 
 /** What is kept of anything that was said, in characters. */

@@ -1,6 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   createTestEngine,
+  noSecrets,
   outboundTo,
   until,
 } from '@promotions/testkit/engine';
@@ -10,7 +11,13 @@ import {
   TestDatabases,
 } from '@promotions/testkit/databases';
 import { TestServer } from '@promotions/testkit/net';
-import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
+import {
+  freight,
+  goodDocument,
+  pipeline,
+  stage,
+  write,
+} from '@promotions/testkit/fixtures';
 import { httpConditionSource } from '../sources/http/http';
 import { queriesOf } from '../store/__testUtils__/queries';
 import { SharedLooks } from './SharedLooks';
@@ -39,10 +46,11 @@ async function setUp(databases: TestDatabases) {
     stages: [
       {
         ...stage('dev'),
+        targets: [],
         conditions: TYPES.map(type => ({
           type,
           uses: 'http',
-          config: { url: `${server.url}/${type}` },
+          config: { url: `${server.url}/${type}/\${{ freight.version }}` },
           every: 30_000,
           timeout: 10_000,
           ttl: 300_000,
@@ -72,7 +80,11 @@ async function setUp(databases: TestDatabases) {
   Object.assign(timers, { setTimeout: realSleep });
   const looks = jest.spyOn(SharedLooks.prototype, 'look');
   const watcher = new Watcher({
-    probes: { ...shared, source: () => httpConditionSource },
+    probes: {
+      ...shared,
+      secretsFor: noSecrets,
+      source: () => httpConditionSource,
+    },
     discovery: { ...shared, source: () => undefined, timeoutMs: 1_000 },
     discoveryIntervalMs: 60_000,
     concurrency: 8,
@@ -81,6 +93,19 @@ async function setUp(databases: TestDatabases) {
   for (let n = 0; n < PIPELINES; n++) {
     const { id } = await store.savePipelineDocument(
       goodDocument({ pipeline: document, entityRef: `component:default/${n}` }),
+      new Date(),
+    );
+    const { revision } = (await store.readSnapshot(id))!;
+    const current = freight(1);
+    const since = new Date().toISOString();
+    const entered = [
+      { stage: 'dev', origin: 'app', freight: current.id, since },
+    ];
+    await write(
+      store,
+      id,
+      revision,
+      { freightCreated: [current], entered },
       new Date(),
     );
     ids.push(id);

@@ -10,6 +10,7 @@ import {
   approvalGate,
   createTestEngine,
   linearPipeline,
+  noSecrets,
   outboundTo,
   RITA,
   TestEngine,
@@ -76,6 +77,7 @@ async function checked(
     source: (uses: string) =>
       builtInConditionSources.find(source => source.uses === uses),
     outboundFor: () => outboundTo(server.host),
+    secretsFor: noSecrets,
     logger: mockServices.logger.mock(),
   };
   return {

@@ -7,7 +7,7 @@ import {
   findQuestion,
   gateContext,
   PipelineSnapshot,
-  renderTemplate,
+  templateSecrets,
   unansweredCheck,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -20,8 +20,9 @@ import {
   PipelineAccess,
   readSnapshotIfDeclared,
 } from '../engine/changePipeline';
+import { stagesOf } from '../outbound';
 import { messageOf } from '../support/messageOf';
-import { AskContext, askerOf, askSource } from './askSource';
+import { AskContext, askSource } from './askSource';
 
 /** What asking checks needs of its surroundings. */
 export interface CheckContext extends AskContext {
@@ -71,15 +72,27 @@ async function hear(
   snapshot: PipelineSnapshot,
   { stage, freight, check }: CheckQuestion,
 ): Promise<{ reply: CheckReply } | { error: string }> {
-  const { uses, timeout } = check;
+  const { uses, config, timeout } = check;
   const now = context.access.now().getTime();
   try {
-    const config = renderTemplate(
-      check.config,
-      gateContext({ snapshot, stage, freight, now }),
-    );
-    const asker = { ...askerOf(snapshot), candidate: freight };
-    const asked = await askSource(context, { uses, config, timeout, asker });
+    const all = stagesOf(snapshot);
+    const { name, description, labels, targets } = stage;
+    const asked = await askSource(context, {
+      uses,
+      config,
+      timeout,
+      variables: gateContext({ snapshot, stage, freight, now }),
+      asker: {
+        pipeline: all.pipeline,
+        entity: snapshot.entity,
+        // Secrets come from the stage's own environment and must stay there.
+        reachedBy:
+          templateSecrets(config).size > 0 ? { ...all, stages: [stage] } : all,
+        stage: { name, description, labels, targets },
+        freight: [freight],
+        candidate: freight,
+      },
+    });
     return 'error' in asked ? asked : { reply: replyOf(asked.report) };
   } catch (error) {
     return { error: withoutMarks(messageOf(error)) };

@@ -41,13 +41,15 @@ export function stageWatches(
   });
 }
 
-/** Whether what a step asked for is still to be watched. */
-export function isStillAsked(
-  snapshot: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
-  asked: StageWatch,
-): boolean {
-  const wanted = findWatch(snapshot, asked);
-  return JSON.stringify(wanted?.watch) === JSON.stringify(asked.watch);
+/** The watches of the stored document and of the current freight. */
+export function currentWatches({
+  current,
+  pipeline,
+}: Pick<PipelineSnapshot, 'current' | 'pipeline'>): StageWatch[] {
+  const checks = [...current]
+    .sort((a, b) => Date.parse(a.since) - Date.parse(b.since))
+    .map(({ stage, healthChecks = [] }) => ({ stage, healthChecks }));
+  return stageWatches(pipeline, checks);
 }
 
 /** Whether the condition is watched for the same reason, in whatever way. */
@@ -55,18 +57,7 @@ export function isStillWatched(
   snapshot: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
   asked: StageWatch,
 ): boolean {
-  return findWatch(snapshot, asked) !== undefined;
-}
-
-function findWatch(
-  { current, pipeline }: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
-  asked: StageWatch,
-): StageWatch | undefined {
-  const checks = current.flatMap(({ stage, healthChecks = [] }) => ({
-    stage,
-    healthChecks,
-  }));
-  return stageWatches(pipeline, checks).find(
+  return currentWatches(snapshot).some(
     ({ stage, watch, askedBy }) =>
       stage === asked.stage &&
       askedBy === asked.askedBy &&

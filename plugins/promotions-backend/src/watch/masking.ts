@@ -6,8 +6,8 @@ import { Mask } from '../engine/work/Mask';
 const CREDENTIAL_HEADER = /(authorization|api-?key|password|secret|token)$/i;
 
 /**
- * What a source works with. Sources name no secrets, so the mask learns the
- * credentials that they are handed, and those that they send.
+ * The outbound client and logger of a source. The mask learns the credentials
+ * that the source receives from grants, and those that it sends.
  */
 export function masking(
   mask: Mask,

@@ -1,22 +1,23 @@
 import {
   Condition,
   ConditionWatch,
-  conditionWhileEmpty,
+  pipelineContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  findCondition,
-  withConditions,
+  nothingDeployed,
+  refersToFreight,
+  sourceVariables,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
-import { changePipeline, PipelineAccess } from '../engine/changePipeline';
-import { isOver } from '../engine/healthChecks';
-import { Observation, WatchedSnapshot } from '../store/Store';
-import { AskContext, askSource, Asker } from './askSource';
-import { isStillWatched, StageWatch } from './healthChecks';
+import { Observation } from '../store/Store';
+import { AskContext, askSource } from './askSource';
+import { StageWatch } from './healthChecks';
+import { ProbeInput } from './ProbeInputs';
 import { SeenDeployments } from './SeenDeployments';
+import { WriteContext, writeResult } from './writeResult';
 
 /** One condition that is watched. */
 export interface Probe extends StageWatch {
@@ -28,8 +29,7 @@ export interface Probe extends StageWatch {
 }
 
 /** What a probe needs of its surroundings. */
-export interface ProbeContext extends AskContext {
-  access: PipelineAccess;
+export interface ProbeContext extends AskContext, WriteContext {
   deployments?: SeenDeployments;
   /** Asks when there is a place for it. */
   inTurn<T>(ask: () => Promise<T>): Promise<T>;
@@ -37,8 +37,6 @@ export interface ProbeContext extends AskContext {
   extend(found: Observation): Promise<boolean>;
 }
 
-/** A value that has not changed is still written this often while something is under way. */
-const REFRESH_MS = 60_000;
 /** Failing probes are asked less and less often, up to this. */
 const MAX_BACKOFF_MS = 5 * 60_000;
 
@@ -53,11 +51,68 @@ const MAX_BACKOFF_MS = 5 * 60_000;
 export async function probeOnce(
   context: ProbeContext,
   probe: Probe,
-  asker: Asker,
+  input: ProbeInput,
   watched?: WatchedCondition,
 ): Promise<boolean> {
   const { pipelineId, stage, watch } = probe;
-  const { store, now } = context.access;
+  const { version, watchRevision } = input;
+  const { askedAt, asked } = await request(context, probe, input, watched);
+  const toCondition = (report: ConditionReport) =>
+    conditionOf(probe, report, { askedAt, version });
+  const write = (from: Parameters<typeof writeResult>[3]) =>
+    writeResult(context, probe, version, from);
+  if ('error' in asked) {
+    await write(known => toCondition(unknown(asked.error, known)));
+    return false;
+  }
+  const { left } = asked.report;
+  if (left?.length) {
+    // First, so that the pass below understands who has reported it already.
+    await context.access.store.saveLeftOutside({
+      pipelineId,
+      stage,
+      watch,
+      left,
+    });
+  }
+  const condition = toCondition(asked.report);
+  if (asked.report.provisional) {
+    await write(known =>
+      (known?.expiresAt ?? '') > condition.observedAt ? undefined : condition,
+    );
+    return true;
+  }
+  // Whether it counts depends on what the stage runs.
+  const mayExtend = condition.status !== 'False';
+  if (
+    !mayExtend ||
+    !(await context.extend({ pipelineId, watchRevision, condition }))
+  ) {
+    await write(() => condition);
+  }
+  return true;
+}
+
+/** Calls the source, unless it needs a version and the stage has none. */
+async function request(
+  context: ProbeContext,
+  probe: Probe,
+  { asker, isTemplate }: ProbeInput,
+  watched: WatchedCondition | undefined,
+): Promise<{ askedAt: Date; asked: Awaited<ReturnType<typeof askSource>> }> {
+  const { stage, watch, askedBy } = probe;
+  const { now } = context.access;
+  const isEmpty = !asker.freight?.length;
+  if (isEmpty && askedBy === 'probe' && refersToFreight(watch.config)) {
+    return { askedAt: now(), asked: { report: nothingDeployed(stage) } };
+  }
+  const variables = isTemplate
+    ? {
+        ...sourceVariables(asker),
+        pipeline: pipelineContext(asker.pipeline),
+        entity: asker.entity,
+      }
+    : undefined;
   const ask = (fresh: boolean) =>
     context.inTurn(async () => ({
       // When it was asked, not when it answered: what is deployed in between is
@@ -65,98 +120,25 @@ export async function probeOnce(
       askedAt: now(),
       asked: await askSource(context, {
         ...watch,
+        variables,
         asker,
         watch: watched && { ...watched, fresh },
       }),
     }));
-  const { askedAt, asked } = await (context.deployments?.take(probe, ask) ??
-    ask(false));
-  if ('error' in asked) {
-    await writeNews(context, probe, known =>
-      conditionOf(probe, unknown(asked.error, known), askedAt),
-    );
-    return false;
-  }
-  const { left } = asked.report;
-  if (left?.length) {
-    // First, so that the pass below understands who has reported it already.
-    await store.saveLeftOutside({ pipelineId, stage, watch, left });
-  }
-  const condition = conditionOf(probe, asked.report, askedAt);
-  if (asked.report.provisional) {
-    await writeNews(context, probe, known =>
-      (known?.expiresAt ?? '') > condition.observedAt ? undefined : condition,
-    );
-    return true;
-  }
-  // Whether it counts depends on what the stage runs.
-  const mayExtend = condition.status !== 'False';
-  if (!mayExtend || !(await context.extend({ pipelineId, condition }))) {
-    await writeNews(context, probe, () => condition);
-  }
-  return true;
-}
-
-/** Writes the condition where there is anything to tell. */
-async function writeNews(
-  { access, logger }: ProbeContext,
-  probe: Probe,
-  conditionFrom: (known: Condition | undefined) => Condition | undefined,
-): Promise<void> {
-  const news = (snapshot: Omit<WatchedSnapshot, 'declared'>, now: Date) => {
-    if (!isStillWatched(snapshot, probe) || isOver(snapshot, probe)) {
-      // What is known of it was forgotten while the source was asked, or it
-      // is about something newer.
-      return undefined;
-    }
-    const known = findCondition(snapshot, {
-      ...probe.watch,
-      stage: probe.stage,
-    });
-    const found = conditionFrom(known);
-    if (!found) {
-      return undefined;
-    }
-    const condition = conditionWhileEmpty(snapshot, found);
-    return known &&
-      (known.observedAt > condition.observedAt ||
-        !isWorthWriting(snapshot, probe.watch, { known, condition, now }))
-      ? undefined
-      : condition;
-  };
-  const snapshot = await access.store.readWatched(probe.pipelineId);
-  if (snapshot && news(snapshot, access.now())) {
-    const changed = await changePipeline(
-      access,
-      probe.pipelineId,
-      (fresh, now) => {
-        const condition = news(fresh, now);
-        const known = condition && findCondition(fresh, condition);
-        return {
-          ...(condition && { next: withConditions(fresh, [condition]) }),
-          result: known?.status === condition?.status ? undefined : condition,
-        };
-      },
-    );
-    if (changed) {
-      const { type, stage, status, message = '', url = '' } = changed;
-      logger.info(
-        `${type} of stage ${stage} of pipeline ${probe.pipelineId} is now ${status}. ${message} ${url}`.trim(),
-      );
-    }
-  }
+  return context.deployments?.take(probe, ask) ?? ask(false);
 }
 
 function conditionOf(
   { stage, watch, askedBy }: Probe,
   { status, reason, message, url }: ConditionReport,
-  askedAt: Date,
+  { askedAt, version }: { askedAt: Date; version: string | undefined },
 ): Condition {
   const at = askedAt.toISOString();
   return {
     type: watch.type,
     stage,
     target: watch.target,
+    freight: version,
     status,
     reason,
     message,
@@ -183,33 +165,6 @@ function unknown(error: string, known: Condition | undefined): ConditionReport {
     message: last && !/[.!?]$/.test(error) ? `${error}.${last}` : error + last,
     url: known?.url,
   };
-}
-
-/**
- * Runs that wait need every observation; otherwise only news is written, and
- * what would expire before it can be written again.
- */
-function isWorthWriting(
-  snapshot: Pick<WatchedSnapshot, 'runs'>,
-  watch: ConditionWatch,
-  {
-    known,
-    condition,
-    now,
-  }: { known: Condition; condition: Condition; now: Date },
-): boolean {
-  const age = now.getTime() - Date.parse(known.observedAt);
-  return (
-    known.status !== condition.status ||
-    known.reason !== condition.reason ||
-    known.message !== condition.message ||
-    known.url !== condition.url ||
-    (known.expiresAt === undefined) !== (condition.expiresAt === undefined) ||
-    age >= Math.min(REFRESH_MS, watch.ttl / 3) ||
-    snapshot.runs.some(
-      run => run.stage === condition.stage && run.state === 'Progressing',
-    )
-  );
 }
 
 /**

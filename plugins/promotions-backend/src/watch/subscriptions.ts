@@ -3,6 +3,7 @@ import {
   Artifact,
   freightId,
   Origin,
+  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
 import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -14,10 +15,14 @@ import { PipelineAccess } from '../engine/changePipeline';
 import { createAllFreight } from '../engine/commands/createFreight';
 import { Mask } from '../engine/work/Mask';
 import { SubscriptionState } from '../store/Store';
-import { AskingPipeline } from './askSource';
 import { inTime } from '../support/inTime';
 import { masking } from './masking';
 import { withSourceCommits } from './sourceCommits';
+
+type DiscoveringPipeline = Pick<
+  PipelineSnapshot,
+  'pipelineId' | 'pipeline' | 'entityRef' | 'entity'
+>;
 
 /** What looking for freight needs of its surroundings. */
 export interface DiscoveryContext {
@@ -52,7 +57,7 @@ interface Look {
  */
 export async function discoverOnce(
   context: DiscoveryContext,
-  snapshot: AskingPipeline,
+  snapshot: DiscoveringPipeline,
   origin: Origin,
 ): Promise<boolean> {
   const { access } = context;
@@ -121,7 +126,7 @@ function combine(looks: Look[]): Artifact[][] {
 
 async function look(
   context: DiscoveryContext,
-  snapshot: AskingPipeline,
+  snapshot: DiscoveringPipeline,
   subscription: Origin['subscriptions'][number],
   before: SubscriptionState,
 ): Promise<Look> {

@@ -10,7 +10,7 @@ import {
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { createTestEngine } from '@promotions/testkit/engine';
+import { createTestEngine, noSecrets } from '@promotions/testkit/engine';
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import {
   freight as aFreight,
@@ -20,8 +20,8 @@ import {
   write,
 } from '@promotions/testkit/fixtures';
 import { changePipeline, readSnapshot } from '../engine/changePipeline';
-import { askerOf } from './askSource';
-import { nextProbeIn, probeOnce } from './probes';
+import { runProbe } from './__testUtils__/runProbe';
+import { nextProbeIn } from './probes';
 import { discoverOnce } from './subscriptions';
 import { Watcher } from './Watcher';
 
@@ -88,6 +88,7 @@ async function setUp(databases: TestDatabases) {
   };
   const probes = {
     ...shared,
+    secretsFor: noSecrets,
     source: (uses: string) => (uses === 'answer' ? source : undefined),
   };
   const discovery = {
@@ -110,15 +111,12 @@ async function setUp(databases: TestDatabases) {
       clock.now = new Date(clock.now.getTime() + ms);
     },
     probe: async (watch = WATCH) =>
-      probeOnce(
-        {
-          ...probes,
-          inTurn: ask => ask(),
-          extend: async seen => (await store.extendConditions([seen]))[0],
-        },
-        { pipelineId: id, stage: 'dev', watch, askedBy: 'probe' },
-        askerOf(await readSnapshot(access, id)),
-      ),
+      runProbe(probes, {
+        pipelineId: id,
+        stage: 'dev',
+        watch,
+        askedBy: 'probe',
+      }),
     discover: async () => {
       const snapshot = await readSnapshot(access, id);
       return discoverOnce(discovery, snapshot, snapshot.pipeline.origins[0]);
@@ -244,8 +242,7 @@ describeSqlite('a watched condition', databases => {
     const read = jest.spyOn(store, 'readSnapshot');
     later(1000);
     await probe();
-    // Only what the test itself reads for it.
-    expect([written.mock.calls.length, read.mock.calls.length]).toEqual([0, 1]);
+    expect([written.mock.calls.length, read.mock.calls.length]).toEqual([0, 0]);
     answers(async () => ({ status: 'False' }));
     await probe();
     expect((await condition())?.status).toBe('False');

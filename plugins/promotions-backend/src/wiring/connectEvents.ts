@@ -8,12 +8,15 @@ export function connectEvents(parts: Core & Workers & Watching & Documents) {
   const { logger, now, queue, events, histories, outbox, watcher } = parts;
   const { watched, pipelines } = parts;
   events.connect({
-    written: (pipelineId, { wakeAt, asks, questions }) => {
+    written: (pipelineId, { wakeAt, asks, questions, stagesToProbe }) => {
       // What is due now was put into the queue by the write itself.
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
       }
       watcher.ask(pipelineId, asks);
+      for (const stage of stagesToProbe) {
+        void watcher.probeStage(pipelineId, stage);
+      }
       histories.ask(pipelineId, questions);
       outbox.wake();
     },

@@ -1,6 +1,6 @@
-import { readSnapshotIfDeclared } from '../engine/changePipeline';
 import { createForges } from '../forges/createForges';
 import { EventReceiver } from '../senders/EventReceiver';
+import { createRevisionMatcher } from '../watch/RevisionMatcher';
 import { SeenDeployments } from '../watch/SeenDeployments';
 import { Watcher } from '../watch/Watcher';
 import { WatchedPipelines } from '../watch/WatchedPipelines';
@@ -10,8 +10,10 @@ import { Core } from './core';
 export function createWatching(parts: Core) {
   const { services, registry, config, logger, now, telemetry, queue } = parts;
   const { store, outbounds, access, engine, uiBaseUrl } = parts;
+  const matcher = createRevisionMatcher(access, parts.histories);
   const receiver = new EventReceiver({
     engine,
+    matcher,
     auditor: services.auditor,
     now,
     limits: config.events.limits,
@@ -21,9 +23,8 @@ export function createWatching(parts: Core) {
   const watcher = new Watcher({
     probes: {
       ...outside,
-      deployments: new SeenDeployments(store, receiver, id =>
-        readSnapshotIfDeclared(outside.access, id),
-      ),
+      secretsFor: outbounds.secretsFor,
+      deployments: new SeenDeployments(store, receiver, matcher),
       source: uses => {
         const source = registry.conditionSources.get(uses);
         return source && telemetry.measured(source);

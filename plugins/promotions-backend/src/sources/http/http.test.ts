@@ -1,5 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { outboundTo } from '@promotions/testkit/engine';
+import { freight } from '@promotions/testkit/fixtures';
 import { Answer, TestServer } from '@promotions/testkit/net';
 import { httpConditionSource } from './http';
 
@@ -25,6 +26,11 @@ async function probe(
     }),
     pipeline: { id: '1', name: 'a', entityRef: 'component:default/a' },
     entity: {},
+    freight: [
+      freight(1, {
+        artifacts: [{ kind: 'generic', name: 'app', version: '2.0.0-rc.1' }],
+      }),
+    ],
     logger: mockServices.logger.mock(),
     signal,
     outbound: outboundTo(server.host),
@@ -69,6 +75,26 @@ describe('a condition that is watched over http', () => {
         'The check answered that "ready" is false. Expected: "ready" is true.',
     });
   });
+
+  it('compares the body with the desired version, and shows both', async () => {
+    const config = { expression: 'response.body.version == freight.version' };
+    const running = (version: string) =>
+      probe(config, { body: JSON.stringify({ version }) });
+    expect(await running('2.0.0-rc.1')).toMatchObject({ status: 'True' });
+    expect(await running('1.9.0+4f2a9c1')).toMatchObject({
+      status: 'False',
+      message:
+        'The check answered that "version" is "1.9.0+4f2a9c1"; freight.version is "2.0.0-rc.1".',
+    });
+    expect((await running('http://10.0.0.1/')).message).toBe(
+      'The check answered 200 (OK); freight.version is "2.0.0-rc.1".',
+    );
+  });
+
+  it.each(['freight.verison == ""', 'secrets.token == ""'])(
+    'refuses the expression %s',
+    expression => expect(probe({ expression })).rejects.toThrow(/There is no/),
+  );
 
   it('makes sense of any status by an expression, unless one is expected', async () => {
     const config = { expression: 'response.status >= 500' };

@@ -1,4 +1,8 @@
 import {
+  FREIGHT_FIELDS,
+  sourceVariables,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
   ConditionReport,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
@@ -9,12 +13,17 @@ import {
   answerToKeep,
   decide,
   expectField,
+  expressionField,
   headersField,
   isExpected,
-  responseExpression,
   urlField,
 } from '../../support/httpAnswer';
-import { answeredInstead, answeredTo, wantedBy } from '../../support/httpWords';
+import {
+  answeredInstead,
+  answeredTo,
+  freightValues,
+  wantedBy,
+} from '../../support/httpWords';
 
 /** The watch has a timeout of its own, which is in the signal. */
 const LONGEST_MS = 5 * 60 * 1000;
@@ -32,12 +41,18 @@ export const httpConditionSource = createConditionSource({
     method: z.enum(['GET', 'HEAD']).default('GET'),
     headers: headersField,
     expect: expectField,
-    expression: responseExpression
+    expression: expressionField({
+      variables: ['response', 'freight', 'stage', 'target'],
+      members: { freight: FREIGHT_FIELDS },
+    })
       .optional()
-      .describe('CEL expression over `response` that must also be true'),
+      .describe(
+        'CEL expression over `response`, `freight`, `stage` and `target` that must also be true',
+      ),
   }),
   needs: ({ url }) => ({ urls: [url] }),
-  async probe({ config, logger, outbound, signal }): Promise<ConditionReport> {
+  async probe(context): Promise<ConditionReport> {
+    const { config, logger, outbound, signal } = context;
     const { url, method, headers, expect, expression } = config;
     const response = await outbound
       .fetch(url, { method, headers, signal, timeoutMs: LONGEST_MS })
@@ -57,17 +72,20 @@ export const httpConditionSource = createConditionSource({
         ...found,
       };
     }
-    if (
-      expression !== undefined &&
-      !decide(expression, answerContext(response))
-    ) {
-      const answered = answeredTo(expression, response);
-      return {
-        status: 'False',
-        reason: 'ExpressionFalse',
-        message: `The check ${answered}. ${wantedBy(expression)}.`,
-        ...found,
-      };
+    if (expression !== undefined) {
+      const variables = sourceVariables(context);
+      if (!decide(expression, { ...variables, ...answerContext(response) })) {
+        const answered = answeredTo(expression, response);
+        const values = freightValues(expression, variables.freight);
+        return {
+          status: 'False',
+          reason: 'ExpressionFalse',
+          message: values
+            ? `The check ${answered}; ${values}.`
+            : `The check ${answered}. ${wantedBy(expression)}.`,
+          ...found,
+        };
+      }
     }
     return {
       status: 'True',

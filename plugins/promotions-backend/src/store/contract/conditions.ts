@@ -35,8 +35,8 @@ export type ProbeClaim =
       hold: number;
       /** So many have failed in a row. */
       failures: number;
-      /** Another one whenever document or entity of the pipeline have changed. */
-      declared: number;
+      /** Changes with the document, entity and stage versions of the pipeline. */
+      watchRevision: number;
     }
   | { dueInMs: number };
 
@@ -51,6 +51,8 @@ export interface ProbeOutcome extends Pick<ProbeRef, 'pipelineId' | 'key'> {
 /** A condition as it was found now. */
 export interface Observation {
   pipelineId: string;
+  /** From the claim of the probe. If it is outdated, nothing is extended. */
+  watchRevision: number;
   condition: Condition;
 }
 

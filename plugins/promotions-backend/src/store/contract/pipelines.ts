@@ -2,6 +2,7 @@ import {
   DocumentStatus,
   Environment,
   Freeze,
+  Freight,
   Gate,
   Page,
   Pipeline,
@@ -68,10 +69,18 @@ export interface DocumentReading {
 /** A pipeline as far as it matters to look at its conditions. */
 export type WatchedSnapshot = Pick<
   PipelineSnapshot,
-  'pipelineId' | 'entityRef' | 'pipeline' | 'entity' | 'current' | 'conditions'
+  | 'pipelineId'
+  | 'entityRef'
+  | 'pipeline'
+  | 'entity'
+  | 'current'
+  | 'targets'
+  | 'conditions'
 > & {
-  /** Another one whenever document or entity have changed. */
-  declared: number;
+  /** Changes with the document, entity and stage versions of the pipeline. */
+  watchRevision: number;
+  /** The freight that is current in any stage. */
+  freight: Freight[];
   /** Those that are in progress. */
   runs: StageRun[];
 };

@@ -5,6 +5,7 @@ import { TestDatabases } from '@promotions/testkit/databases';
 import {
   createTestEngine,
   fencedOutboundTo,
+  noSecrets,
   singleStagePipeline,
   TestEngine,
 } from '@promotions/testkit/engine';
@@ -35,11 +36,20 @@ export async function startWatchedStage(
   const { access, registry, store } = setup;
   const shared = { access, outboundFor, logger: mockServices.logger.mock() };
   const watcher = new Watcher({
-    probes: { ...shared, source: uses => registry.conditionSources.get(uses) },
+    probes: {
+      ...shared,
+      secretsFor: noSecrets,
+      source: uses => registry.conditionSources.get(uses),
+    },
     discovery: { ...shared, source: () => undefined, timeoutMs: 1_000 },
     discoveryIntervalMs: 60_000,
     concurrency: 4,
   });
+  const { written } = access;
+  access.written = (id, planned) => {
+    written(id, planned);
+    planned.stagesToProbe.forEach(name => void watcher.probeStage(id, name));
+  };
   pipelines.watched = new WatchedPipelines(store, watcher, () => {});
   await pipelines.watched.sync();
   setup.startWorker({ runners, outboundFor });
