@@ -118,7 +118,7 @@ describeSqlite('two pull requests, of which one is required', databases => {
   );
 
   it.concurrent(
-    'the stage stays verified when the other request is closed',
+    'the stage stays verified when the other request is closed, and promoting again proposes it again',
     withScenario(async s => {
       await open(s);
       const { commit, details } = await mergeEu(s, '2.0.0');
@@ -130,6 +130,10 @@ describeSqlite('two pull requests, of which one is required', databases => {
         status: 'True',
       });
       expect((await s.client.getPromotion(details.id)).phase).toBe('Succeeded');
+
+      await s.request(details.freightDetails[0].alias);
+      const pull = await until(() => s.repo.pulls[2]);
+      expect(pull.title).toContain('dev us');
     }),
   );
 
