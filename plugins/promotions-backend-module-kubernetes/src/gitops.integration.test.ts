@@ -2,6 +2,7 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import {
   createMockOutbound,
+  createMockSourceContext,
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { readFileSync } from 'node:fs';
@@ -17,7 +18,8 @@ import {
 import { ControlPlane } from './__testUtils__/ControlPlane';
 import { until } from './__testUtils__/until';
 import { Application, APPLICATIONS } from './argocd/application';
-import { argoCdSync } from './argocd/steps';
+import { argoCdCondition } from './argocd/condition';
+import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { Cluster } from './cluster';
 import { FLUX_KINDS } from './flux/objects';
 import { fluxReconcile } from './flux/reconcile';
@@ -104,9 +106,7 @@ describe('argocd-sync', () => {
 
   it('waits for an operation that gets in first, and then syncs once', async () => {
     const app = await create('Application', 'shop', {
-      spec: {
-        syncPolicy: { automated: { prune: true }, syncOptions: ['A=b'] },
-      },
+      spec: { syncPolicy: { syncOptions: ['A=b'] } },
     });
     const { run, withdraw, context } = step();
     const other = { initiatedBy: { username: 'ann' }, sync: {} };
@@ -120,7 +120,7 @@ describe('argocd-sync', () => {
     await app.patch({ operation: null, status: synced('a') });
     expect((await run()).status).toBe('Running');
     const { operation } = await app.get();
-    expect(operation?.sync).toEqual({ prune: true, syncOptions: ['A=b'] });
+    expect(operation?.sync).toEqual({ prune: false, syncOptions: ['A=b'] });
     await app.patch({
       operation: other,
       status: {
@@ -168,6 +168,107 @@ describe('argocd-sync', () => {
     await app.patch({ metadata: { annotations: { [key]: value } } });
     await expect(step().run()).rejects.toThrow(`annotate it with "${key}`);
     expect((await app.get()).operation).toBeUndefined();
+  });
+});
+
+describe('argocd-update', () => {
+  const annotations = { ...OURS, 'promotions.update': 'true' };
+  const selected = (name: string) =>
+    create('Application', name, {
+      metadata: { name, annotations, labels: { app: 'shop' } },
+      spec: { source: { repoURL: 'charts.example.com', chart: 'shop' } },
+    });
+  const step = (more = {}) =>
+    stepOf(argoCdUpdate(plane.clusters), {
+      name: undefined,
+      selector: 'app=shop',
+      sources: [{ targetRevision: '2.0.0' }],
+      ...more,
+    });
+
+  it('changes no match of a selector unless it may change all', async () => {
+    await expect(step().run()).rejects.toThrow('No Application in namespace');
+    const [first, second] = [await selected('a'), await selected('b')];
+    const { run, context } = step();
+    context.outbound.cluster = async ({ name }) => {
+      if (name === 'b') {
+        throw new Error('not granted');
+      }
+    };
+    await expect(run()).rejects.toThrow('not granted');
+    await second.patch({ metadata: { annotations: null } });
+    await expect(step().run()).rejects.toThrow('does not belong');
+    expect((await first.get()).spec?.source?.targetRevision).toBeUndefined();
+  });
+
+  it('reports its change at once, and a health check at the end', async () => {
+    const app = await selected('a');
+    const left = [{ revision: '2.0.0' }];
+    expect(await step().run()).toMatchObject({ status: 'Running', left });
+    const { operation } = await app.get();
+    const end = (phase: string) =>
+      app.patch({
+        operation: null,
+        status: { operationState: { phase, operation } },
+      });
+    await end('Failed');
+    expect(await step().run()).toMatchObject({ status: 'Failed', left });
+    await end('Succeeded');
+    expect(await step().run()).toMatchObject({
+      healthChecks: [{ blocking: true, with: { name: 'a' } }],
+    });
+    expect(await step({ healthCheck: false }).run()).toMatchObject({
+      status: 'Succeeded',
+      healthChecks: undefined,
+    });
+  });
+});
+
+describe('the argocd condition', () => {
+  function probing(config: object) {
+    const watches = new Watches(plane.clusters, mockServices.logger.mock());
+    running.push(watches);
+    const source = argoCdCondition(watches);
+    const place = { cluster: 'test', namespace };
+    const context = createMockSourceContext({
+      config: source.schema.parse({ ...place, ...config }),
+      outbound: createMockOutbound({ clusters: [place] }),
+      watch: { key: 'shop', changed: () => probe() },
+    });
+    const last: { message?: string } = {};
+    async function probe() {
+      last.message = (await source.probe(context).catch(e => e)).message;
+    }
+    return { last, probe };
+  }
+
+  it('requests a refresh of a state that is undecided', async () => {
+    const status = { ...synced('a'), sync: { status: 'OutOfSync' } };
+    const app = await create('Application', 'shop', { status });
+    await probing({ name: 'shop' }).probe();
+    expect((await app.get()).metadata.annotations).toMatchObject({
+      'argocd.argoproj.io/refresh': 'normal',
+    });
+  });
+
+  it('follows the matches of a selector without listing them again', async () => {
+    const { last, probe } = probing({ selector: 'app=shop,tier!=test' });
+    const says = (text: string) => until(() => last.message?.includes(text));
+    const labelled = (name: string) =>
+      create('Application', name, {
+        metadata: { name, labels: { app: 'shop' } },
+        status: synced('a'),
+      });
+    await probe();
+    await says('No Application');
+    const [first] = [await labelled('a'), await labelled('b')];
+    await says('All 2 Applications');
+    await first.patch({ metadata: { labels: { tier: 'test' } } });
+    await says('Application b is Healthy');
+    await probe();
+    const list = jest.spyOn(Cluster.prototype, 'list');
+    await probe();
+    expect(list).not.toHaveBeenCalled();
   });
 });
 

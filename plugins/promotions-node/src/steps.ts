@@ -12,6 +12,7 @@ import {
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
+import { HistoryQuery } from './histories';
 import { Outbound, OutboundNeeds } from './outbound';
 
 export type { OutsideRevision };
@@ -27,6 +28,12 @@ export interface StepContext<TConfig> {
   config: TConfig;
   /** Outputs of the earlier steps by their ids. */
   state: Record<string, Record<string, unknown>>;
+  /** What earlier steps left outside for this target or for all, oldest first. */
+  left?: OutsideRevision[];
+  /** Returns the commits of `among` that `commit` contains and does not revert. */
+  commitsIn?(
+    query: Pick<HistoryQuery, 'repository' | 'commit' | 'among'>,
+  ): Promise<string[]>;
   /** Id of this step within its promotion. */
   alias: string;
   pipeline: { id: string; name: string; entityRef: string };
@@ -122,6 +129,12 @@ export interface HealthCheck {
   /** Milliseconds. */
   ttl?: number;
   /**
+   * Makes the check part of the health of the stage, like a type in `healthy`:
+   * verification waits until it is `True`, and a later `False` can cause a
+   * rollback.
+   */
+  blocking?: boolean;
+  /**
    * The status with which it is over, such as `False` of a request that is open
    * until it is merged or closed. Until then it is watched also when other
    * freight has come to the stage.
@@ -141,7 +154,7 @@ export type StepResult<TOutput = Record<string, unknown>> =
       message?: string;
       output?: TOutput;
       conditions?: StepCondition[];
-      /** Counts with `Succeeded`. */
+      /** Revisions that the step has written, even if it failed afterwards. */
       left?: OutsideRevision[];
       /** Counts with `Succeeded`. */
       healthChecks?: HealthCheck[];
@@ -153,6 +166,8 @@ export type StepResult<TOutput = Record<string, unknown>> =
       message?: string;
       output?: TOutput;
       conditions?: StepCondition[];
+      /** Revisions that the step has written so far. */
+      left?: OutsideRevision[];
       /** Milliseconds after which it wants to be asked again. */
       retryAfterMs: number;
       /**
@@ -237,7 +252,9 @@ export interface StepRunner<
    * Takes back what the step has left open outside, such as a request that
    * people could still merge. Asked when the promotion or task ends without
    * success, for each step that was started, however that ended; perhaps more
-   * than once. What was carried out stays.
+   * than once. What was carried out stays. Also called after a success, when
+   * another version supersedes it while the step's health check has not reached
+   * its `until`.
    *
    * @returns conditions of the stage that are different by that
    */

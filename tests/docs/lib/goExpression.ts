@@ -2,12 +2,16 @@ class NoFieldsError extends Error {}
 
 /**
  * Evaluates an expression of a trigger as far as the documentation writes such:
- * fields, `nil`, texts, `==`, `!=`, `in` and `and`. As in Argo CD, nothing has
+ * fields, `nil`, texts, `==`, `!=`, `in`, `and` and `or`. As in Argo CD, nothing has
  * no fields: such an expression is neither true nor false.
  *
  * @throws Error for anything else
  */
 export function goExpression(text: string, values: object): unknown {
+  const alternatives = text.split(' or ');
+  if (alternatives.length > 1) {
+    return alternatives.some(one => goExpression(one, values) === true);
+  }
   try {
     const parts = text.split(' and ');
     return parts.length === 1

@@ -3,16 +3,28 @@ interface Values {
   app: unknown;
   context: unknown;
   now: Date;
+  /** The current element of a `range`. */
+  item?: Record<string, unknown>;
 }
 
 /**
- * Fills in a Go template as far as the documentation writes such: `dig`,
- * `printf`, `list` and `toJson` of Sprig, fields, and the present time.
+ * Fills in a Go template as far as the documentation writes such: a few
+ * functions of Sprig, one `range` with one `if` per line, fields, and the time.
  *
  * @throws Error for anything else
  */
 export function goTemplate(template: string, values: Values): string {
-  return template.replace(/\{\{\s*(.+?)\s*\}\}/g, (_, pipeline: string) => {
+  const evaluate = (text: string) => call(tokensOf(text), values);
+  const expanded = template
+    .replace(/\{\{ range (.+?) \}\}(.*)\{\{ end \}\}/g, (_, list, body) =>
+      (evaluate(list) as Array<Values['item']>)
+        .map(item => goTemplate(body, { ...values, item }))
+        .join(''),
+    )
+    .replace(/\{\{ if (.+?) \}\}(.*)\{\{ end \}\}/g, (_, test, body) =>
+      evaluate(test) ? body : '',
+    );
+  return expanded.replace(/\{\{\s*(.+?)\s*\}\}/g, (_, pipeline: string) => {
     const [first, ...filters] = pipeline.split(' | ');
     if (filters.join() !== 'toJson') {
       throw new Error(`Nobody knows how to write ${pipeline}`);
@@ -29,6 +41,9 @@ function tokensOf(text: string): string[] {
 
 /** Takes the tokens up to the end, or to the bracket that ends the call. */
 function call(tokens: string[], values: Values): unknown {
+  if (tokens[0].startsWith('.')) {
+    return argument(tokens, values);
+  }
   const name = tokens.shift();
   const given: unknown[] = [];
   while (tokens.length > 0 && tokens[0] !== ')') {
@@ -39,6 +54,20 @@ function call(tokens: string[], values: Values): unknown {
       return values.now.toISOString();
     case 'list':
       return given;
+    case 'dict':
+      return {};
+    case 'not':
+      return !given[0];
+    case 'or':
+      return given.find(Boolean);
+    case 'empty':
+      return Object.keys(given[0] ?? {}).length === 0;
+    case 'ternary':
+      return given[2] ? given[0] : given[1];
+    case 'pick':
+      return Object.fromEntries(
+        Object.entries(given[0] ?? {}).filter(([key]) => given.includes(key)),
+      );
     case 'dig':
       return dig(given);
     case 'printf':
@@ -60,11 +89,16 @@ function argument(tokens: string[], values: Values): unknown {
     tokens.shift();
     return value;
   }
-  if (token.startsWith('"')) {
+  if (!token.startsWith('.')) {
     return JSON.parse(token);
   }
+  if (token === '.') {
+    return values.item;
+  }
   const [, root, ...path] = token.split('.');
-  const start = { app: values.app, context: values.context }[root];
+  const start = { app: values.app, context: values.context, ...values.item }[
+    root
+  ];
   return path.reduce<unknown>(
     (found, key) => (found as Record<string, unknown>)[key],
     start,

@@ -14,6 +14,7 @@ import { createSqlite } from '@promotions/testkit/databases';
 import { aPolicy, createTestEngine } from '@promotions/testkit/engine';
 import {
   createEventRouter,
+  createRevisionMatcher,
   DatabaseStore,
   Engine,
   EventReceiver,
@@ -98,7 +99,7 @@ export async function openBackend(options: {
   );
   await fill(store, pipelineId, options);
   access.store = withSoak(store, options.freight);
-  const route = await serve(engine, access.now);
+  const route = await serve(engine, access);
   return {
     access,
     pipelineId,
@@ -202,12 +203,14 @@ function withSoak(
 }
 
 /** The route of deployment events, as the backend serves it. */
-async function serve(engine: Engine, now: () => Date) {
+async function serve(engine: Engine, access: PipelineAccess) {
+  const { now } = access;
+  const matcher = createRevisionMatcher(access);
   const app = express();
   app.use(
     createEventRouter({
       senders: new Map([[SENDER, CLUSTER]]),
-      receiver: new EventReceiver({ engine, auditor: unaudited, now }),
+      receiver: new EventReceiver({ engine, matcher, auditor: unaudited, now }),
       auditor: unaudited,
       now,
     }),

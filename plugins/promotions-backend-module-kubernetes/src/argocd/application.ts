@@ -5,10 +5,19 @@ export const APPLICATIONS: Kind = {
   plural: 'applications',
 };
 
+/** The controller removes these annotations when it has handled them. */
+export const REFRESH = 'argocd.argoproj.io/refresh';
+export const HYDRATE = 'argocd.argoproj.io/hydrate';
+
+/** An Application with several sources uses the plural fields. */
 export interface Revisions {
   revision?: string;
-  /** Instead, where there are several sources. */
   revisions?: string[];
+}
+
+export interface Sources {
+  source?: Source;
+  sources?: Source[];
 }
 
 export interface Source {
@@ -22,11 +31,27 @@ export interface Source {
 }
 
 export interface Initiated {
-  initiatedBy?: { username?: string };
+  initiatedBy?: { username?: string; automated?: boolean };
 }
 
 interface Operation extends Initiated {
-  sync?: Revisions & { dryRun?: boolean; resources?: unknown[] };
+  sync?: Revisions &
+    Sources & {
+      dryRun?: boolean;
+      prune?: boolean;
+      resources?: unknown[];
+      syncOptions?: string[];
+    };
+  retry?: { refresh?: boolean };
+}
+
+export interface SyncResult extends Revisions, Sources {
+  resources?: Array<{
+    status?: string;
+    images?: string[];
+    hookType?: string;
+    hookPhase?: string;
+  }>;
 }
 
 export interface OperationState {
@@ -34,18 +59,15 @@ export interface OperationState {
   message?: string;
   finishedAt?: string;
   operation?: Operation;
-  syncResult?: Revisions & {
-    resources?: Array<{ hookType?: string; hookPhase?: string }>;
-  };
+  syncResult?: SyncResult;
 }
 
-/** As far as it matters here. The cluster has checked it against Argo CD's schema. */
+/** The fields used here. The API server has validated them. */
 export interface Application extends KubeObject {
-  spec?: {
-    source?: Source;
-    sources?: Source[];
+  spec?: Sources & {
+    sourceHydrator?: { drySource: Source; hydrateTo?: object };
     syncPolicy?: {
-      automated?: { prune?: boolean };
+      automated?: { enabled?: boolean; prune?: boolean; allowEmpty?: boolean };
       syncOptions?: string[];
       retry?: object;
     };
@@ -53,25 +75,34 @@ export interface Application extends KubeObject {
   /** Requested or running; the controller removes it at the end. */
   operation?: Operation;
   status?: {
-    sync?: Revisions & { status?: string };
-    health?: { status?: string };
+    sync?: Revisions & { status?: string; comparedTo?: Sources };
+    health?: { status?: string; lastTransitionTime?: string };
     summary?: { images?: string[] };
     conditions?: Array<{ type: string; message?: string }>;
+    resources?: Array<{ hook?: boolean; requiresPruning?: boolean }>;
     reconciledAt?: string;
     operationState?: OperationState;
-    /** Of syncs that succeeded. */
-    history?: Array<Revisions & Initiated>;
+    /** Complete syncs that succeeded, oldest first. */
+    history?: Array<Revisions & Sources & Initiated>;
+    sourceHydrator?: {
+      currentOperation?: { phase?: string; message?: string };
+      lastSuccessfulOperation?: { drySHA?: string; hydratedSHA?: string };
+    };
   };
 }
 
-export function isRunning(state?: { phase?: string | null }): boolean {
+export function isRunning(state?: OperationState): boolean {
   return ['Running', 'Terminating'].includes(state?.phase ?? '');
 }
 
-export function hasFailed(state?: { phase?: string | null }): boolean {
-  return ['Failed', 'Error'].includes(state?.phase ?? '');
+export function isRefreshing({ metadata }: Application): boolean {
+  return [REFRESH, HYDRATE].some(key => metadata.annotations?.[key]);
 }
 
 export function revisionsOf({ revision, revisions }: Revisions = {}): string[] {
-  return revision ? [revision] : revisions ?? [];
+  return revisions?.length ? revisions : [revision || []].flat();
+}
+
+export function sourcesOf({ source, sources }: Sources = {}): Source[] {
+  return sources?.length ? sources : [source ?? []].flat();
 }

@@ -1,102 +1,96 @@
 import {
-  argoCdPhase,
-  argoCdRevisions,
-  ConditionReport,
   createConditionSource,
+  SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import {
-  needsObject,
-  notFound,
-  objectFields,
-  revisionFromField,
-  seenAt,
-  suspectedAt,
-} from '../watch/objects';
+import { ClusterError } from '../cluster';
+import { notFound, ObjectPlace } from '../watch/objects';
 import { Watches } from '../watch/Watches';
-import { APPLICATIONS, hasFailed } from './application';
-import { ApplicationState, applicationState } from './state';
+import { APPLICATIONS, REFRESH } from './application';
+import { combine, Match } from './combine';
+import { applicationReport, ReportConfig, reportFields } from './report';
+import {
+  assertMatches,
+  NAME_OR_SELECTOR,
+  needsSelection,
+  selectionFields,
+} from './selection';
+import { applicationState } from './state';
 
-const schema = z.strictObject({
-  ...objectFields,
-  revisionFrom: revisionFromField(
-    /^(revision|revisions\.\d{1,2}|image:\S+)$/,
-    'must be revision, revisions.<number> or image:<repository>',
-  ),
-  synced: z
-    .boolean()
-    .optional()
-    .describe('Whether it is False while the Application is OutOfSync.'),
-});
+const WATCHED = { kind: APPLICATIONS, stateOf: applicationState };
+
+/** A refresh that is due later is left to a later probe. */
+const MAX_WAIT_MS = 1000;
 
 export function argoCdCondition(watches: Watches) {
   return createConditionSource({
     uses: 'argocd',
     description:
-      'The health of an Application of Argo CD, and what it has deployed.',
-    schema,
-    needs: place => needsObject(place),
+      'The health of Applications of Argo CD, and what they have deployed.',
+    schema: z
+      .strictObject({ ...selectionFields, ...reportFields })
+      .refine(...NAME_OR_SELECTOR),
+    needs: needsSelection,
     reportsDeployments: true,
     async probe(context) {
-      const state = await watches.read(context, {
-        kind: APPLICATIONS,
-        stateOf: applicationState,
-      });
-      return state
-        ? applicationReport(state, context.config)
-        : notFound('Application', context.config);
+      const { name, selector = '', ...config } = context.config;
+      const probe = (one: string) =>
+        probeOne(watches, { ...context, config: { ...config, name: one } });
+      if (name) {
+        return (await probe(name)).report;
+      }
+      const names = await watches.select(
+        { ...context, config: { ...config, selector } },
+        WATCHED,
+      );
+      assertMatches(context.config, names.length);
+      return combine(await Promise.all(names.map(probe)));
     },
   });
 }
 
-export function applicationReport(
-  { report: health, facts }: ApplicationState,
-  config: z.output<typeof schema>,
-): ConditionReport {
-  const report =
-    config.synced && health.status === 'True' && facts?.sync !== 'Synced'
-      ? { ...health, status: 'False', reason: 'OutOfSync' }
-      : health;
-  const phase = facts && argoCdPhase(facts);
-  if (!phase) {
-    return report;
+async function probeOne(
+  watches: Watches,
+  context: SourceContext<ReportConfig>,
+): Promise<Match> {
+  const state = await watches.read(context, WATCHED);
+  if (!state) {
+    return { report: notFound('Application', context.config), origin: '' };
   }
-  const selected = [config.revisionFrom]
-    .flat()
-    .map(from => ({ from, ...argoCdRevisions(facts, from) }));
-  // Those of the version before are not to be blamed for a sync that applied nothing.
-  const hasOldImages =
-    phase === 'Started' || (hasFailed(facts) && facts.sync !== 'Synced');
-  const unclear = selected.find(
-    ({ found, image }) => found.length !== 1 || (image && hasOldImages),
-  );
-  if (!unclear) {
-    return {
-      ...report,
-      deployment: seenAt(
-        config,
-        phase,
-        selected.flatMap(({ found }) => found),
-      ),
-    };
+  if (state.refreshAt) {
+    await refresh(watches, context, state.refreshAt);
   }
-  if (phase === 'Failed') {
-    // Old pods run on beside those that fail. A sync may fail before any is new.
-    const running = selected.flatMap(({ found }) =>
-      found.length > 1 ? found : [],
-    );
-    return {
-      ...report,
-      deployment: suspectedAt(config, [...running, ...(facts.revisions ?? [])]),
-    };
+  return {
+    report: applicationReport(state, context.config),
+    origin: JSON.stringify(
+      state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),
+    ),
+  };
+}
+
+/** Saves waiting for Argo CD's next periodic comparison, which takes minutes. */
+async function refresh(
+  { clusters }: Watches,
+  context: SourceContext<ObjectPlace>,
+  at: string,
+) {
+  const { config, signal, logger } = context;
+  const waitMs = Date.parse(at) - Date.now();
+  if (waitMs > MAX_WAIT_MS) {
+    return;
   }
-  return phase === 'Succeeded'
-    ? {
-        status: 'Unknown',
-        reason: 'RevisionUnclear',
-        message: `Application ${config.name} has ${
-          unclear.found.join(' and ') || 'nothing'
-        } for ${unclear.from}, but revisionFrom needs exactly one version.`,
-      }
-    : report;
+  await sleep(Math.max(0, waitMs), undefined, { signal });
+  const cluster = await clusters.reach(context, config);
+  try {
+    await cluster.patch(APPLICATIONS, config.name, {
+      metadata: { annotations: { [REFRESH]: 'normal' } },
+    });
+  } catch (error) {
+    // Conditions also work with a read-only role.
+    if (!(error instanceof ClusterError)) {
+      throw error;
+    }
+    logger.debug(`Cannot refresh Application ${config.name}. ${error.message}`);
+  }
 }

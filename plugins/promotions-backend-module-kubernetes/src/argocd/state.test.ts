@@ -1,6 +1,7 @@
 import { synced } from '../__testUtils__/controllers';
 import { Application } from './application';
-import { applicationReport } from './condition';
+import { combine } from './combine';
+import { applicationReport } from './report';
 import { applicationState } from './state';
 import { updatedSpec } from './update';
 
@@ -32,64 +33,33 @@ const running = (...tags: string[]) => ({
   summary: { images: tags.map(tag => `r:5000/shop:${tag}`) },
 });
 
+const withTag = (value: string) => ({
+  operationState: {
+    phase: 'Succeeded',
+    syncResult: {
+      revision: 'a',
+      source: {
+        repoURL: 'r',
+        helm: { parameters: [{ name: 'tag', value, forceString: true }] },
+      },
+    },
+  },
+});
+const updated = {
+  promoted: { sources: [{ parameters: { tag: '2' } }], reportAs: 'tag=2' },
+};
+
 describe('an Application', () => {
   it.each<[string, Application['status'], object, string]>([
     ['is healthy', {}, {}, 'True Succeeded a'],
-    ['rolls out', synced('a', 'Progressing'), {}, 'Unknown Started a'],
-    ['is degraded', synced('a', 'Degraded'), {}, 'False Failed a'],
-    ['has not synced a commit', behind, {}, 'True Succeeded a'],
     ['has to be in sync', behind, { synced: true }, 'False Succeeded a'],
-    [
-      'misses what a new commit adds',
-      { ...synced('a', 'Missing'), ...behind },
-      {},
-      'False',
-    ],
-    ['had nothing to sync', { sync: synced('b').sync }, {}, 'True Succeeded b'],
-    ['is being synced', toB('Running'), {}, 'Unknown Started b'],
     [
       'has the health of before its sync',
       { reconciledAt: '2026-01-10T11:59:59Z' },
       {},
       'Unknown',
     ],
-    [
-      'was synced in the second of its last comparison',
-      { ...synced('b'), sync: behind.sync },
-      {},
-      'Unknown',
-    ],
-    ['failed to sync', { ...behind, ...toB('Failed') }, {}, 'False Failed b'],
-    ['was reverted after that', toB('Failed'), {}, 'True Succeeded a'],
-    [
-      'got a commit after a failed hook',
-      toB('Failed', {
-        syncResult: {
-          revision: 'b',
-          resources: [{ hookType: 'PostSync', hookPhase: 'Failed' }],
-        },
-      }),
-      {},
-      'False Failed b',
-    ],
-    [
-      'had a dry run',
-      {
-        ...behind,
-        ...toB('Succeeded', { operation: { sync: { dryRun: true } } }),
-      },
-      {},
-      'True',
-    ],
-    [
-      'was synced in part',
-      {
-        ...behind,
-        ...toB('Succeeded', { operation: { sync: { resources: [{}] } } }),
-      },
-      {},
-      'True',
-    ],
+    ['failed to sync', { ...behind, ...toB('Failed') }, {}, 'True Failed b'],
     [
       'has several sources',
       { sync: { status: 'Synced', revisions: ['x', 'y'] } },
@@ -100,17 +70,17 @@ describe('an Application', () => {
     ['runs one image', running('1'), image, 'True Succeeded 1'],
     ['still runs two', running('1', '2'), image, 'Unknown'],
     [
-      'failed to replace an image',
-      { ...running('1'), ...behind, ...toB('Failed') },
-      image,
-      'False Failed b?',
-    ],
-    [
       'failed to roll out an image',
-      { ...synced('b', 'Degraded'), ...running('1', '2') },
+      {
+        ...synced('b', 'Degraded'),
+        ...running('1', '2'),
+        reconciledAt: behind.reconciledAt,
+      },
       image,
       'False Failed 1?,2?,b?',
     ],
+    ['has the promoted update', withTag('2'), updated, 'True Succeeded tag=2'],
+    ['has another update', withTag('3'), updated, 'Unknown'],
   ])('that %s', (_, given, config, expected) => {
     const { status, deployment } = read(given, config);
     expect(
@@ -122,6 +92,29 @@ describe('an Application', () => {
         .join(' ')
         .trim(),
     ).toBe(expected);
+  });
+
+  it('names the revision that its health is about, unless it is the promoted one', () => {
+    const about = (status: Application['status']) =>
+      read(
+        { history: [{ revision: 'a' }], ...status },
+        {
+          promoted: { revisions: ['a'] },
+        },
+      ).about?.map(({ revision }) => revision);
+    const failedAfter = (resource: object) =>
+      toB('Failed', { syncResult: { revision: 'b', resources: [resource] } });
+    expect(about({})).toBeUndefined();
+    expect(about(synced('b'))).toEqual(['b']);
+    expect(about(failedAfter({ hookType: 'PreSync' }))).toBeUndefined();
+    expect(about(failedAfter({ status: 'Synced' }))).toEqual(['b']);
+  });
+
+  it('needs a refresh if it was synced in the second of its last comparison', () => {
+    const status = { ...synced('b'), sync: behind.sync };
+    expect(
+      applicationState({ metadata: { name: 'shop' }, status }),
+    ).toMatchObject({ refreshAt: '2026-01-10T12:00:01.000Z' });
   });
 
   it('tells why its source cannot be read, without the password', () => {
@@ -139,6 +132,23 @@ describe('an Application', () => {
       reason: 'ComparisonError',
       message: expect.stringContaining(': https://git.example.com/a refused'),
     });
+  });
+});
+
+describe('the matches of a selector', () => {
+  const combined = (...all: Array<[string, Application['status']]>) => {
+    const { status, deployment } = combine(
+      all.map(([origin, one]) => ({ origin, report: read(one) })),
+    );
+    return [status, deployment?.phase].join(' ').trim();
+  };
+
+  it('have the worst status, and succeed only if they agree', () => {
+    const rollingOut = synced('a', 'Progressing');
+    expect(combined(['x', {}], ['x', {}])).toBe('True Succeeded');
+    expect(combined(['x', {}], ['x', rollingOut])).toBe('Unknown Started');
+    expect(combined(['x', {}], ['x', synced('b')])).toBe('True');
+    expect(combined(['x', {}], ['y', synced('b')])).toBe('True Succeeded');
   });
 });
 

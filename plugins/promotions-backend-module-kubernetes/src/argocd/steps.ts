@@ -1,28 +1,24 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { Clusters, patiently } from '../cluster';
-import { needsObject, objectFields } from '../watch/objects';
-import { stopSync, sync } from './sync';
-import { sourceUpdate, updatedSpec } from './update';
+import { Clusters } from '../cluster';
+import { syncFields } from './context';
+import { NAME_OR_SELECTOR, needsSelection } from './selection';
+import { stopSync, sync, syncOutput as output } from './sync';
+import { sourceUpdate } from './update';
 
-const config = z.strictObject({
-  ...objectFields,
-  prune: z
-    .boolean()
-    .optional()
-    .describe('Whether to delete what the source no longer has.'),
-});
-const output = z.object({ revisions: z.array(z.string()) });
 const defaults = { timeout: 30 * 60_000 };
 
 export function argoCdSync(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-sync',
-    description: 'Syncs an Application of Argo CD.',
-    schema: { config, output },
+    description: 'Syncs Applications of Argo CD.',
+    schema: {
+      config: z.strictObject(syncFields).refine(...NAME_OR_SELECTOR),
+      output,
+    },
     defaults,
-    needs: place => needsObject(place),
-    run: context => patiently(context, () => sync(clusters, context)),
+    needs: needsSelection,
+    run: context => sync(clusters, context),
     withdraw: context => stopSync(clusters, context),
   });
 }
@@ -31,19 +27,19 @@ export function argoCdUpdate(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-update',
     description:
-      'Changes the sources of an Application of Argo CD, and syncs it.',
+      'Changes the sources of Applications of Argo CD, and syncs them.',
     schema: {
-      config: config.extend({ sources: z.array(sourceUpdate).min(1).max(20) }),
+      config: z
+        .strictObject({
+          ...syncFields,
+          sources: z.array(sourceUpdate).min(1).max(20),
+        })
+        .refine(...NAME_OR_SELECTOR),
       output,
     },
     defaults,
-    needs: place => needsObject(place),
-    run: context =>
-      patiently(context, () =>
-        sync(clusters, context, application =>
-          updatedSpec(application, context.config.sources),
-        ),
-      ),
+    needs: needsSelection,
+    run: context => sync(clusters, context),
     withdraw: context => stopSync(clusters, context),
   });
 }

@@ -1,159 +1,209 @@
 import {
-  StepContext,
+  isTerminal,
   StepResult,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { ClusterError, Clusters } from '../cluster';
-import {
-  assertConsent,
-  controllerText,
-  notFound,
-  ObjectPlace,
-} from '../watch/objects';
-import {
-  Application,
-  APPLICATIONS,
-  hasFailed,
-  Initiated,
-  isRunning,
-  revisionsOf,
-} from './application';
+import { z } from 'zod';
+import { Cluster, ClusterError, Clusters, patiently } from '../cluster';
+import { assertConsent, notFound } from '../watch/objects';
+import { Application, APPLICATIONS, sourcesOf } from './application';
+import { SyncContext } from './context';
+import { healthCheckOf, updateRevision } from './healthCheck';
+import { attemptSchema, cancellation, nextMove } from './operation';
+import { assertMatches } from './selection';
+import { hasUpdates, updatedSpec } from './update';
 
-type Context = StepContext<ObjectPlace & { prune?: boolean }>;
-type Result = StepResult<{ revisions: string[] }>;
+export const syncOutput = z.object({
+  revisions: z.array(z.string()),
+  attempts: z
+    .record(z.string(), attemptSchema)
+    .optional()
+    .describe('Progress by Application, while the step runs.'),
+});
 
-const ASK_AGAIN_MS = 2_000;
-const TRIES = 5;
+type Result = StepResult<z.output<typeof syncOutput>>;
 
-/**
- * Has the Application synced once, however often and wherever this is run.
- *
- * @param specOf - what is to change; it is written together with the request
- */
-export function sync(
+const POLL_MS = 2_000;
+const MAX_CONFLICTS = 5;
+
+/** Syncs each selected Application once, however often and wherever it is run. */
+export async function sync(
   clusters: Clusters,
-  context: Context,
-  specOf?: (application: Application) => Application['spec'],
+  context: SyncContext,
+): Promise<Result> {
+  let isUpdated = false;
+  const withLeft = (result: Result): Result =>
+    isUpdated
+      ? { ...result, left: [{ revision: updateRevision(context) }] }
+      : result;
+  try {
+    return withLeft(
+      await patiently(context, () =>
+        syncAll(clusters, context, () => {
+          isUpdated = true;
+        }),
+      ),
+    );
+  } catch (error) {
+    if (!isUpdated || !(error instanceof Error)) {
+      throw error;
+    }
+    // A thrown error could not report that the desired state has changed.
+    const { message } = error;
+    return withLeft({
+      status: 'Errored',
+      message,
+      terminal: isTerminal(error),
+    });
+  }
+}
+
+/** Ends the step's own syncs: one that waits for a window would deploy much later. */
+export async function stopSync(clusters: Clusters, context: SyncContext) {
+  const { cluster, applications } = await select(clusters, context);
+  for (const application of applications) {
+    await change(cluster, application, async current => ({
+      patch: cancellation(current, context),
+    }));
+  }
+}
+
+/** @param onUpdated - called once an Application has the step's source changes */
+async function syncAll(
+  clusters: Clusters,
+  context: SyncContext,
+  onUpdated: () => void,
 ): Promise<Result> {
   const { config } = context;
-  return withApplication(clusters, context, async (application, patch) => {
-    if (!application || application.metadata.deletionTimestamp) {
-      throw new TerminalError(notFound('Application', config).message);
-    }
-    assertConsent('Application', application, context);
-    const spec = specOf?.(application);
-    const progress = progressOf(application, context);
-    if (progress) {
-      return progress;
-    }
-    const { automated, syncOptions, retry } =
-      application.spec?.syncPolicy ?? {};
-    await patch({
-      spec,
-      operation: {
-        initiatedBy: { username: initiator(context) },
-        // Without a revision, Argo CD looks up the newest one past its cache.
-        sync: { prune: config.prune ?? automated?.prune, syncOptions },
-        retry,
-      },
-      status: { operationState: null },
+  const { cluster, applications } = await select(clusters, context);
+  if (config.name && applications.length === 0) {
+    const place = { ...config, name: config.name };
+    throw new TerminalError(notFound('Application', place).message);
+  }
+  assertMatches(config, applications.length);
+  const assertAllowed = async (application: Application) => {
+    await clusters.reach(context, {
+      cluster: config.cluster,
+      namespace: config.namespace,
+      name: application.metadata.name,
     });
-    return running(`Waiting for Argo CD to sync ${config.name}.`);
-  });
-}
-
-/** Ends the step's own sync: one that waits for a sync window would deploy much later. */
-export function stopSync(clusters: Clusters, context: Context): Promise<void> {
-  return withApplication(clusters, context, async (application, patch) => {
-    if (isOwn(application?.operation, context)) {
-      await patch(
-        isRunning(application?.status?.operationState)
-          ? { status: { operationState: { phase: 'Terminating' } } }
-          : { operation: null },
-      );
+    assertConsent('Application', application, context);
+    if (config.sources) {
+      updatedSpec(application, config.sources);
     }
-  });
-}
-
-/** Undefined where the sync is to be requested now. */
-function progressOf(
-  { operation, status = {} }: Application,
-  context: Context,
-): Result | undefined {
-  const { name } = context.config;
-  const state = status.operationState;
-  const own = isOwn(state?.operation, context) ? state : undefined;
-  const message = controllerText(own?.message);
-  // Another sync may have followed before this step looked again.
-  const done =
-    own?.phase === 'Succeeded'
-      ? { ...own.syncResult }
-      : status.history?.find(entry => isOwn(entry, context));
-  if (done) {
-    const revisions = revisionsOf(done);
+  };
+  // Nothing changes unless every match may be changed.
+  for (const application of applications) {
+    await assertAllowed(application);
+  }
+  const attempts = {
+    ...syncOutput.safeParse(context.lastOutput).data?.attempts,
+  };
+  const waiting: string[] = [];
+  const synced: Array<{ application: Application; revisions: string[] }> = [];
+  for (const selected of applications) {
+    const { name } = selected.metadata;
+    const { application, progress } = await change(
+      cluster,
+      selected,
+      async current => {
+        if (current !== selected) {
+          await assertAllowed(current);
+        }
+        const move = await nextMove(current, context, attempts[name]);
+        const patch = move.status === 'Running' ? move.patch : undefined;
+        return { progress: move, patch };
+      },
+    );
+    if (
+      config.sources &&
+      hasUpdates(sourcesOf(application.spec), config.sources)
+    ) {
+      onUpdated();
+    }
+    if (progress.status === 'Failed') {
+      return { ...progress, terminal: true };
+    }
+    if (progress.status === 'Running') {
+      attempts[name] = progress.attempt;
+      waiting.push(progress.message);
+    } else {
+      synced.push({ application, revisions: progress.revisions });
+    }
+  }
+  if (waiting.length > 0) {
     return {
-      status: 'Succeeded',
-      message: `Synced ${name} to ${revisions.join(' and ')}.`,
-      output: { revisions },
+      status: 'Running',
+      message: waiting.join(' '),
+      output: { revisions: [], attempts },
+      retryAfterMs: POLL_MS,
     };
   }
-  if (hasFailed(own)) {
-    return {
-      status: 'Failed',
-      terminal: true,
-      message: `The sync of ${name} failed: ${message}`,
-    };
-  }
-  if (isOwn(operation, context)) {
-    return running(`Waiting for Argo CD to sync ${name}. ${message}`.trim());
-  }
-  return (
-    operation && running(`Waiting for another operation on ${name} to end.`)
-  );
+  return {
+    status: 'Succeeded',
+    message: `Synced ${synced
+      .map(
+        ({ application, revisions }) =>
+          `${application.metadata.name} to ${revisions.join(' and ')}`,
+      )
+      .join(', ')}.`,
+    output: { revisions: synced.flatMap(({ revisions }) => revisions) },
+    healthChecks:
+      config.healthCheck === false
+        ? undefined
+        : synced.map(one =>
+            healthCheckOf(one.application, one.revisions, context),
+          ),
+  };
 }
 
-/** What `use` patches is refused, and decided anew, if the Application has changed since. */
-async function withApplication<T>(
-  clusters: Clusters,
-  context: Context,
-  use: (
-    application: Application | undefined,
-    patch: (change: object) => Promise<unknown>,
-  ) => Promise<T>,
-): Promise<T> {
-  const { name } = context.config;
+async function select(clusters: Clusters, context: SyncContext) {
+  const { name, selector } = context.config;
   const cluster = await clusters.reach(context, context.config);
-  for (let tries = 1; ; tries++) {
-    const application = await cluster.get<Application>(APPLICATIONS, name);
-    const metadata = { resourceVersion: application?.metadata.resourceVersion };
+  const found = name
+    ? [await cluster.get<Application>(APPLICATIONS, name)]
+    : (
+        await cluster.list<Application>(APPLICATIONS, {
+          labelSelector: selector,
+        })
+      ).items;
+  const applications = found.flatMap(one =>
+    one && !one.metadata.deletionTimestamp ? [one] : [],
+  );
+  return { cluster, applications };
+}
+
+/** Applies the patch that `decide` returns, and decides again after a conflict. */
+async function change<T extends { patch?: { metadata?: object } }>(
+  cluster: Cluster,
+  first: Application,
+  decide: (application: Application) => Promise<T>,
+): Promise<T & { application: Application }> {
+  let application: Application | undefined = first;
+  for (let conflicts = 0; ; conflicts++) {
+    const { name, resourceVersion }: Application['metadata'] =
+      application.metadata;
+    const decision = await decide(application);
+    const { patch } = decision;
     try {
-      return await use(application, change =>
-        cluster.patch(APPLICATIONS, name, { ...change, metadata }),
-      );
+      return {
+        ...decision,
+        application: patch
+          ? await cluster.patch<Application>(APPLICATIONS, name, {
+              ...patch,
+              metadata: { ...patch.metadata, resourceVersion },
+            })
+          : application,
+      };
     } catch (error) {
-      if (
-        !(error instanceof ClusterError && error.status === 409) ||
-        tries === TRIES
-      ) {
+      const isConflict = error instanceof ClusterError && error.status === 409;
+      application =
+        isConflict && conflicts < MAX_CONFLICTS
+          ? await cluster.get<Application>(APPLICATIONS, name)
+          : undefined;
+      if (!application) {
         throw error;
       }
     }
   }
-}
-
-function initiator({ idempotencyKey }: Context): string {
-  return `promotions/${idempotencyKey}`;
-}
-
-function isOwn(operation: Initiated | undefined, context: Context): boolean {
-  return operation?.initiatedBy?.username === initiator(context);
-}
-
-function running(message: string): Result {
-  return {
-    status: 'Running',
-    message,
-    output: { revisions: [] },
-    retryAfterMs: ASK_AGAIN_MS,
-  };
 }

@@ -1,6 +1,7 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { Application, Source } from './application';
+import { Application, Source, sourcesOf } from './application';
 
 const word = z
   .string()
@@ -31,7 +32,7 @@ export const sourceUpdate = z
     'needs targetRevision, images or parameters',
   );
 
-type SourceUpdate = z.output<typeof sourceUpdate>;
+export type SourceUpdate = z.output<typeof sourceUpdate>;
 
 /**
  * The sources with the updates, and all else that they had.
@@ -48,9 +49,12 @@ export function updatedSpec(
       `Application ${metadata.name} does not allow changes to its sources. If it should, annotate it with "promotions.update: 'true'".`,
     );
   }
-  const sources = spec.sources?.length
-    ? [...spec.sources]
-    : [spec.source ?? []].flat();
+  if (spec.sourceHydrator) {
+    throw new TerminalError(
+      `Application ${metadata.name} uses the source hydrator. Push to its dry source and use argocd-sync instead.`,
+    );
+  }
+  const sources = [...sourcesOf(spec)];
   for (const update of updates) {
     const { index = sources.length === 1 ? 0 : -1 } = update;
     if (!sources[index]) {
@@ -59,8 +63,26 @@ export function updatedSpec(
       );
     }
     sources[index] = updated(sources[index], update);
+    const { kustomize, helm, chart } = sources[index];
+    if (kustomize && (helm || chart)) {
+      throw new TerminalError(
+        'A source cannot use both Helm and Kustomize. Use parameters for Helm, and images for Kustomize.',
+      );
+    }
   }
   return spec.sources?.length ? { sources } : { source: sources[0] };
+}
+
+/** Whether the updates would change nothing in these sources. */
+export function hasUpdates(sources: Source[], updates: SourceUpdate[]) {
+  const next = [...sources];
+  for (const { index = 0, ...update } of updates) {
+    if (!sources[index]) {
+      return false;
+    }
+    next[index] = updated(next[index], update);
+  }
+  return isDeepStrictEqual(next, sources);
 }
 
 function updated(
@@ -85,11 +107,6 @@ function updated(
       ...source.helm,
       parameters: replaced(source.helm?.parameters, texts, ({ name }) => name),
     };
-  }
-  if (next.kustomize && (next.helm || next.chart)) {
-    throw new TerminalError(
-      'A source cannot use both Helm and Kustomize. Use parameters for Helm, and images for Kustomize.',
-    );
   }
   return next;
 }

@@ -3,6 +3,7 @@ import { WatchedCondition } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Cluster, ClusterError, Kind, KubeObject } from '../cluster';
+import { matchesLabels } from './labelSelector';
 
 /** Then it is read again, in case that something between holds events back. */
 const TRUSTED_MS = 5 * 60_000;
@@ -21,6 +22,12 @@ interface Entry<T> {
   conditions: Map<string, WatchedCondition>;
 }
 
+/** The names that a label selector matches. */
+interface Selection extends Entry<string[]> {
+  namespace: string;
+  selector: string;
+}
+
 /** A kind, and the little that is kept of each of its objects. */
 export interface WatchedKind<T> {
   kind: Kind;
@@ -34,7 +41,8 @@ export interface WatchedKind<T> {
  */
 export class ObjectWatch<T> {
   readonly #entries = new Map<string, Entry<T>>();
-  readonly #due = new Set<Entry<T>>();
+  readonly #selections = new Map<string, Selection>();
+  readonly #due = new Set<Entry<unknown>>();
   #state: 'idle' | 'connecting' | 'live' = 'idle';
   #isWaking = false;
   #failures = 0;
@@ -58,18 +66,34 @@ export class ObjectWatch<T> {
   }
 
   /** @param get - reads the object itself */
-  async read(
+  read(
     object: { namespace: string; name: string },
     condition: WatchedCondition,
     get: () => Promise<T | undefined>,
   ): Promise<T | undefined> {
-    const at = performance.now();
-    const entry: Entry<T> = this.#entries.get(keyOf(object)) ?? {
-      changes: 0,
-      askedAt: at,
-      conditions: new Map(),
-    };
+    const entry = this.#entries.get(keyOf(object)) ?? newEntry();
     this.#entries.set(keyOf(object), entry);
+    return this.#cached(entry, condition, get);
+  }
+
+  /** @param list - reads the names of the matching objects */
+  async select(
+    selection: { namespace: string; selector: string },
+    condition: WatchedCondition,
+    list: () => Promise<string[]>,
+  ): Promise<string[]> {
+    const key = JSON.stringify(selection);
+    const entry = this.#selections.get(key) ?? { ...newEntry(), ...selection };
+    this.#selections.set(key, entry);
+    return (await this.#cached(entry, condition, list)) ?? [];
+  }
+
+  async #cached<TState>(
+    entry: Entry<TState>,
+    condition: WatchedCondition,
+    get: () => Promise<TState | undefined>,
+  ): Promise<TState | undefined> {
+    const at = performance.now();
     entry.askedAt = at;
     entry.conditions.set(condition.key, condition);
     if (this.#state === 'idle') {
@@ -120,6 +144,7 @@ export class ObjectWatch<T> {
         this.#worked();
         resourceVersion = object.metadata.resourceVersion ?? resourceVersion;
         this.#take(object, type === 'DELETED');
+        this.#reselect(object, type === 'DELETED');
       }
       this.#worked();
       await this.#pause(SHORTEST_PAUSE_MS);
@@ -142,7 +167,7 @@ export class ObjectWatch<T> {
     }
     if (status === 403 && !this.isForbidden) {
       this.isForbidden = true;
-      this.#entries.forEach(entry => this.#wake(entry));
+      this.#all().forEach(entry => this.#wake(entry));
     }
     this.#become('connecting');
   }
@@ -151,10 +176,33 @@ export class ObjectWatch<T> {
   #become(state: 'connecting' | 'live') {
     if (this.#state !== state) {
       this.#state = state;
-      for (const entry of this.#entries.values()) {
-        entry.known = undefined;
-        entry.changes++;
-        this.#wake(entry);
+      this.#all().forEach(entry => this.#invalidate(entry));
+    }
+  }
+
+  #all(): Array<Entry<unknown>> {
+    return [...this.#entries.values(), ...this.#selections.values()];
+  }
+
+  #invalidate(entry: Entry<unknown>) {
+    entry.known = undefined;
+    entry.changes++;
+    this.#wake(entry);
+  }
+
+  /** A selection is listed again only when an object enters or leaves it. */
+  #reselect({ metadata }: KubeObject, isDeleted: boolean) {
+    for (const selection of this.#selections.values()) {
+      if (selection.namespace === metadata.namespace) {
+        const matches =
+          !isDeleted &&
+          !metadata.deletionTimestamp &&
+          matchesLabels(selection.selector, metadata.labels);
+        if (
+          matches !== Boolean(selection.known?.state?.includes(metadata.name))
+        ) {
+          this.#invalidate(selection);
+        }
       }
     }
   }
@@ -184,7 +232,7 @@ export class ObjectWatch<T> {
     }
   }
 
-  #wake(entry: Entry<T>) {
+  #wake(entry: Entry<unknown>) {
     this.#due.add(entry);
     if (!this.#isWaking) {
       void this.#wakeAll();
@@ -207,17 +255,26 @@ export class ObjectWatch<T> {
 
   /** Forgets what nobody asks for any more. */
   #isNeeded(): boolean {
-    for (const [key, { askedAt }] of this.#entries) {
-      if (performance.now() - askedAt > FORGOTTEN_MS) {
-        this.#entries.delete(key);
+    for (const entries of [this.#entries, this.#selections]) {
+      for (const [key, { askedAt }] of entries) {
+        if (performance.now() - askedAt > FORGOTTEN_MS) {
+          entries.delete(key);
+        }
       }
     }
-    return this.#entries.size > 0 && !this.options.signal.aborted;
+    return (
+      this.#entries.size + this.#selections.size > 0 &&
+      !this.options.signal.aborted
+    );
   }
 
   async #pause(ms: number) {
     await sleep(ms, undefined, { signal: this.options.signal }).catch(() => {});
   }
+}
+
+function newEntry(): Entry<never> {
+  return { changes: 0, askedAt: 0, conditions: new Map() };
 }
 
 function keyOf({ namespace, name }: { namespace?: string; name: string }) {

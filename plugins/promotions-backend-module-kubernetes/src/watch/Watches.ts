@@ -7,6 +7,11 @@ import { ObjectWatch, WatchedKind } from './ObjectWatch';
 /** Beyond these, objects are read at the interval of their conditions. */
 const MOST_OF_NAMESPACES = 100;
 
+type Context<T> = Pick<
+  SourceContext<T>,
+  'config' | 'outbound' | 'signal' | 'watch'
+>;
+
 /** One watch for each cluster and kind; where that is forbidden, for each namespace. */
 export class Watches {
   readonly #ofClusters = new Map<string, ObjectWatch<unknown>>();
@@ -14,16 +19,13 @@ export class Watches {
   readonly #stopped = new AbortController();
 
   constructor(
-    private readonly clusters: Pick<Clusters, 'reach' | 'configured'>,
+    readonly clusters: Pick<Clusters, 'reach' | 'configured'>,
     private readonly logger: LoggerService,
   ) {}
 
   /** @returns undefined where there is no such object */
   async read<T>(
-    context: Pick<
-      SourceContext<ObjectPlace>,
-      'config' | 'outbound' | 'signal' | 'watch'
-    >,
+    context: Context<ObjectPlace>,
     watched: WatchedKind<T>,
   ): Promise<T | undefined> {
     const { cluster, namespace, name } = context.config;
@@ -37,18 +39,49 @@ export class Watches {
       const object = await granted.get<KubeObject>(watched.kind, name);
       return object && watched.stateOf(object);
     };
-    if (!context.watch) {
-      return get();
-    }
-    const whole = this.#watch(watched, cluster);
-    const watch = whole?.isForbidden
-      ? this.#watch(watched, cluster, namespace)
-      : whole;
-    return watch ? watch.read({ namespace, name }, context.watch, get) : get();
+    const watch = context.watch && this.#watchFor(watched, context.config);
+    return watch && context.watch
+      ? watch.read({ namespace, name }, context.watch, get)
+      : get();
+  }
+
+  /** The names of the objects with these labels. Each still needs its grant. */
+  async select<T>(
+    context: Context<Omit<ObjectPlace, 'name'> & { selector: string }>,
+    watched: WatchedKind<T>,
+  ): Promise<string[]> {
+    const { cluster, namespace, selector } = context.config;
+    const granted = await this.clusters.reach(context, {
+      cluster,
+      namespace,
+      selector,
+    });
+    const list = async () => {
+      const { items } = await granted.list(watched.kind, {
+        labelSelector: selector,
+      });
+      return items
+        .filter(({ metadata }) => !metadata.deletionTimestamp)
+        .map(({ metadata }) => metadata.name);
+    };
+    const watch = context.watch && this.#watchFor(watched, context.config);
+    return watch && context.watch
+      ? watch.select({ namespace, selector }, context.watch, list)
+      : list();
   }
 
   stop() {
     this.#stopped.abort();
+  }
+
+  #watchFor<T>(
+    watched: WatchedKind<T>,
+    { cluster, namespace }: Omit<ObjectPlace, 'name'>,
+  ) {
+    const whole = this.#watch(watched, cluster);
+    return whole?.isForbidden
+      ? this.#watch(watched, cluster, namespace)
+      : whole;
   }
 
   #watch<T>(watched: WatchedKind<T>, cluster: string, namespace?: string) {

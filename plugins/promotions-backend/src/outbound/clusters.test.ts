@@ -1,4 +1,5 @@
 import { entity, outbounds } from './__testUtils__/outbounds';
+import { touchesCluster } from './clusters';
 
 describe('a grant of clusters', () => {
   const clusters = [
@@ -29,6 +30,16 @@ describe('a grant of clusters', () => {
       ).toBe(refusal);
     },
   );
+
+  it('lets a selector list the namespace, which an owner of names does not own', () => {
+    const place = { cluster: 'hub', namespace: 'argocd', selector: 'a=b' };
+    const refusal = granting.reachFor(entity).cluster!;
+    expect(refusal(place)).toBeUndefined();
+    expect(refusal({ ...place, namespace: 'other' })).toBeDefined();
+    expect(refusal({ ...place, name: 'bank' })).toBeDefined();
+    expect(touchesCluster(clusters[1], place)).toBe(false);
+    expect(touchesCluster({ cluster: 'hub' }, place)).toBe(true);
+  });
 
   it('has to name its namespaces', () => {
     expect(() =>

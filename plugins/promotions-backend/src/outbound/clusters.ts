@@ -27,25 +27,32 @@ export const ownedCluster = z.strictObject({
 /** Nobody grants `kube-system` by leaving something out. */
 export const grantedCluster = ownedCluster.extend({ namespaces: patterns });
 
-/** Whether anything of the place lies in the part: enough to be owned. */
+/**
+ * Whether anything of the place lies in the part: enough to be owned. The names
+ * that a selector matches are checked when they are known.
+ */
 export function touchesCluster(
   part: ClusterPart,
   place: ClusterPlace,
 ): boolean {
+  return overlaps(part, place, place.selector === undefined);
+}
+
+/** Whether all of the place lies in the part: needed to be granted. */
+export function coversCluster(part: ClusterPart, place: ClusterPlace): boolean {
+  return overlaps(part, place, place.selector !== undefined);
+}
+
+/** @param unnamed - the result if the part has `names` and the place has none */
+function overlaps(part: ClusterPart, place: ClusterPlace, unnamed: boolean) {
   const among = (all: string[] | undefined, name: string) =>
     all?.some(pattern => matchesGlob(pattern, name)) ?? true;
   return (
     matchesGlob(part.cluster, place.cluster) &&
     among(part.namespaces, place.namespace) &&
-    (place.name === undefined || among(part.names, place.name))
-  );
-}
-
-/** Whether all of the place lies in the part: needed to be granted. */
-export function coversCluster(part: ClusterPart, place: ClusterPlace): boolean {
-  return (
-    touchesCluster(part, place) &&
-    (place.name !== undefined || part.names === undefined)
+    (place.name === undefined
+      ? unnamed || part.names === undefined
+      : among(part.names, place.name))
   );
 }
 

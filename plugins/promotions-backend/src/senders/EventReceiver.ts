@@ -14,8 +14,9 @@ import { Engine } from '../engine/createEngine';
 import { audited } from '../router/audit';
 import { canonicalRef } from '../router/entityRef';
 import { refuseHostileJson } from '../router/hostileJson';
+import type { RevisionMatcher } from '../watch/RevisionMatcher';
 import { EventRefusedError } from './errors';
-import { CheckedReading, readFormat, SentEvent } from './formats';
+import { CheckedReading, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from './RateLimit';
 import { EventFormat, KnownSender } from './Sender';
 
@@ -44,6 +45,7 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
 /** What an {@link EventReceiver} needs. */
 export interface EventReceiverOptions {
   engine: Pick<Engine, 'acceptEvent'>;
+  matcher: Pick<RevisionMatcher, 'selectFor'>;
   auditor: AuditorService;
   now: () => Date;
   limits?: Partial<EventLimits>;
@@ -116,10 +118,32 @@ export class EventReceiver {
     if ('ignored' in read) {
       return { status: 202, message: read.ignored };
     }
-    return this.#audited(sender, read, event => {
-      this.#assertRecent(event);
-      return this.#take(sender, event);
+    return this.#audited(sender, read, async sent => {
+      this.#assertRecent(sent);
+      const event = 'event' in read && (await this.resolve(sender, read));
+      return event
+        ? this.#take(sender, event)
+        : { status: 202, message: 'No reported revision matches a promotion.' };
     });
+  }
+
+  /** Picks the revision of an event that has several candidates. */
+  async resolve(
+    sender: EventSender,
+    { event, candidates }: ReadEvent<SentEvent>,
+  ): Promise<SentEvent | undefined> {
+    if (!candidates) {
+      return event;
+    }
+    const { entityRef } = event;
+    return this.options.matcher.selectFor(
+      sender,
+      {
+        ...event,
+        entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
+      },
+      candidates,
+    );
   }
 
   /**

@@ -17,6 +17,7 @@ interface ReportedRow {
   at: Millis;
   received_at: Millis;
   reports: string | null;
+  sender: string | null;
 }
 
 /**
@@ -89,6 +90,7 @@ export async function readReported(
       't.at',
       't.received_at',
       't.reports',
+      't.sender',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
   return places.map((_, index) => {
@@ -100,6 +102,7 @@ export async function readReported(
         at: toIso(row.at),
         receivedAt: toIso(row.received_at),
         reports: fromOptionalJson(row.reports),
+        sender: row.sender ?? undefined,
       }
     );
   });

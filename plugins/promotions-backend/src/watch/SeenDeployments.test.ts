@@ -1,3 +1,4 @@
+import { NotAllowedError } from '@backstage/errors';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { Reported } from '../store/Store';
@@ -31,17 +32,23 @@ function seen(revisions: string[]) {
   };
 }
 
-function setUp() {
+function setUp(refusal?: Error) {
   const told: Reported[] = [];
   const deployments = new SeenDeployments(
     { readReported: async () => [told.at(-1)] },
     {
-      async observe(_sender, { revision = '', phase, at }) {
-        told.push({ revision, phase, at, receivedAt: at });
+      async observe({ name: sender }, { revision = '', phase, at }) {
+        if (refusal) {
+          throw refusal;
+        }
+        told.push({ revision, phase, at, receivedAt: at, sender });
         return { status: 202, message: '' };
       },
     },
-    async () => undefined,
+    {
+      select: async (_, { revisions }) => revisions,
+      isCurrent: async (_, [{ revision }]) => revision === 'current',
+    },
   );
   const see = async (cached: string[], real = cached) => {
     await deployments.take(
@@ -118,5 +125,40 @@ describe('a deployment that a condition sees', () => {
         source,
       }).map(one => one.reportsFor),
     ).toEqual(['eu', undefined, 'us']);
+  });
+});
+
+describe("a step's health check", () => {
+  const check = {
+    ...asked,
+    askedBy: 'step' as const,
+    pipelineId: 'shop',
+    reportsFor: 'eu',
+  };
+
+  it('reports for a target until another sender does', async () => {
+    const { deployments, told } = setUp();
+    await deployments.take(check, async () => seen(['a']));
+    await deployments.take(check, async () => seen(['b']));
+    told[1].sender = 'ci';
+    await deployments.take(check, async () => seen(['c']));
+    expect(told.map(({ revision }) => revision)).toEqual(['a', 'b']);
+  });
+
+  it('keeps its status if the environment accepts only other senders', async () => {
+    const { deployments } = setUp(new NotAllowedError());
+    const answer = await deployments.take(check, async () => seen(['a']));
+    expect(answer.asked).toMatchObject({ report: { status: 'True' } });
+  });
+
+  it.each([
+    ['current', 'False'],
+    ['other', 'Unknown'],
+  ])('about the %s revision is %s', async (revision, status) => {
+    const answer = await setUp().deployments.take(check, async () => ({
+      askedAt: new Date(),
+      asked: { report: { status: 'False', about: [{ revision }] } },
+    }));
+    expect(answer.asked).toMatchObject({ report: { status } });
   });
 });

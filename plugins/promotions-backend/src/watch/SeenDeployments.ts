@@ -1,8 +1,5 @@
-import {
-  Pipeline,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
-import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
+import { NotAllowedError } from '@backstage/errors';
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import DataLoader from 'dataloader';
 import { after, isReported, repeats } from '../senders/asking/News';
 import { EventReceiver } from '../senders/EventReceiver';
@@ -11,9 +8,9 @@ import { messageOf as eventMessage } from '../senders/formats/text';
 import { Reported, Store } from '../store/Store';
 import { messageOf } from '../support/messageOf';
 import { AskContext, askSource } from './askSource';
-import { failedAmong } from './failedAmong';
 import { StageWatch } from './healthChecks';
 import type { Probe } from './probes';
+import type { RevisionMatcher } from './RevisionMatcher';
 
 interface Answer {
   askedAt: Date;
@@ -51,10 +48,12 @@ export function withReporters(
       able.find(one => one.stage === asked.stage && targetOf(one) === name);
     const target = targetOf(asked);
     if (!target) {
-      return {
-        ...asked,
-        couldReportFor: targets.filter(name => !reporterOf(name)),
-      };
+      return asked.askedBy === 'step'
+        ? asked
+        : {
+            ...asked,
+            couldReportFor: targets.filter(name => !reporterOf(name)),
+          };
     }
     return reporterOf(target) === asked
       ? { ...asked, reportsFor: target }
@@ -94,9 +93,7 @@ export class SeenDeployments {
   constructor(
     store: Pick<Store, 'readReported'>,
     private readonly receiver: Pick<EventReceiver, 'observe'>,
-    private readonly snapshotOf: (
-      pipelineId: string,
-    ) => Promise<PipelineSnapshot | undefined>,
+    private readonly matcher: Pick<RevisionMatcher, 'select' | 'isCurrent'>,
   ) {
     this.#known = new DataLoader(places => store.readReported([...places]), {
       cache: false,
@@ -109,6 +106,13 @@ export class SeenDeployments {
     probe: Probe,
     ask: (fresh: boolean) => Promise<Answer>,
   ): Promise<Answer> {
+    return this.#ifCurrent(probe, await this.#report(probe, ask));
+  }
+
+  async #report(
+    probe: Probe,
+    ask: (fresh: boolean) => Promise<Answer>,
+  ): Promise<Answer> {
     const first = await ask(false);
     const { pipelineId, stage, reportsFor: target } = probe;
     if (!target) {
@@ -116,12 +120,12 @@ export class SeenDeployments {
     }
     const place = { pipelineId, stage, target };
     try {
-      if (!(await this.#news(place, first))) {
+      if (!(await this.#news(probe, place, first))) {
         return first;
       }
       // The cache of this replica may be behind what another has reported.
       const confirmed = await ask(true);
-      const news = await this.#news(place, confirmed);
+      const news = await this.#news(probe, place, confirmed);
       if (news) {
         // The grants of the pipeline have let the source look there.
         const sender = {
@@ -138,6 +142,10 @@ export class SeenDeployments {
       }
       return confirmed;
     } catch (error) {
+      // The environment accepts other senders only, which then report instead.
+      if (probe.askedBy === 'step' && error instanceof NotAllowedError) {
+        return first;
+      }
       return {
         ...first,
         asked: {
@@ -151,30 +159,57 @@ export class SeenDeployments {
     this.#told.delete(pipelineId);
   }
 
-  async #revisionsOf(
-    place: Place,
-    { revisions, phase, suspects }: SeenDeployment,
-    now: Date,
-  ): Promise<string[]> {
-    if (phase !== 'Failed' || !suspects?.length) {
-      return revisions;
+  /** Discards a status that is about another version than the stage should run. */
+  async #ifCurrent(probe: Probe, answer: Answer): Promise<Answer> {
+    const { asked } = answer;
+    if ('error' in asked || !asked.report.about) {
+      return answer;
     }
-    const snapshot = await this.snapshotOf(place.pipelineId);
-    const failed = snapshot && failedAmong(snapshot, place, suspects, now);
-    return failed ? [failed] : [];
+    const { pipelineId, stage, watch } = probe;
+    const { about, deployment } = asked.report;
+    const isCurrent = await this.matcher.isCurrent(
+      { pipelineId, stage, target: watch.target },
+      about,
+      watch.config,
+    );
+    if (isCurrent) {
+      return answer;
+    }
+    const revisions = about.map(({ revision }) => revision).join(' and ');
+    const report = {
+      status: 'Unknown',
+      reason: 'OtherRevision',
+      message:
+        isCurrent === undefined
+          ? `Checking whether ${revisions} contains the promoted commit.`
+          : `The deployed revision ${revisions} is not the promoted one.`,
+      deployment,
+    };
+    return { ...answer, asked: { report } };
   }
 
-  async #news(place: Place, { asked, askedAt }: Answer) {
+  async #news(
+    { askedBy, watch }: Probe,
+    place: Place,
+    { asked, askedAt }: Answer,
+  ) {
     if ('error' in asked || !asked.report.deployment) {
       return undefined;
     }
     const { pipelineId, stage, target } = place;
     const { deployment, message = '', url } = asked.report;
-    const revisions = await this.#revisionsOf(place, deployment, askedAt);
+    const revisions = await this.matcher.select(place, deployment);
     if (revisions.length === 0) {
       return undefined;
     }
     const known = await this.#known.load(place);
+    // A step's health check leaves a target to the events that report for it.
+    if (
+      askedBy === 'step' &&
+      known?.sender?.startsWith(`${watch.uses}:`) === false
+    ) {
+      return undefined;
+    }
     const events = revisions.map(
       (revision): SentEvent =>
         after(

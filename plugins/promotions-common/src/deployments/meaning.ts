@@ -9,7 +9,7 @@ import {
   Stage,
 } from '../model';
 
-/** Where something was reported. */
+/** Where something was reported. @public */
 export interface ReportedPlace {
   stage: Stage;
   target: string;
@@ -22,6 +22,8 @@ export interface ReportedPlace {
  * - several, of which nobody can say which it is;
  * - nothing yet, as long as the history of its repository is not looked up;
  * - nothing that anybody knows.
+ *
+ * @public
  */
 export type Meaning =
   | { kind: 'freight'; freight: FreightWithStatus; also: FreightWithStatus[] }
@@ -45,6 +47,8 @@ export interface HistoryQuestion {
 /**
  * What promotions left outside for this place says most, then the artifacts of
  * freight, then the history of the repository.
+ *
+ * @public
  */
 export function meaningOf(
   snapshot: PipelineSnapshot,
@@ -62,7 +66,7 @@ export function meaningOf(
 /**
  * What promotions have left for a target, newest first.
  *
- * @internal
+ * @public
  */
 export function leftFor(
   { left = [] }: Pick<PipelineSnapshot, 'left'>,

@@ -6,9 +6,10 @@
  * @public
  */
 export function repositoryName(url: string): string {
-  if (!URL.canParse(url)) {
+  const address = url.replace(/^[\w.-]+@([\w.-]+):/, 'ssh://$1/');
+  if (!URL.canParse(address)) {
     return url;
   }
-  const { host, pathname } = new URL(url);
+  const { host, pathname } = new URL(address);
   return pathname.replace(/^\/+|(\.git)?\/*$/g, '') || host;
 }

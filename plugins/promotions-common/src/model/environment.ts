@@ -50,6 +50,8 @@ export interface ClusterPlace {
   namespace: string;
   /** Of the one object; absent: anything in the namespace. */
   name?: string;
+  /** Instead of `name`: objects are listed by label, then reached by name. */
+  selector?: string;
 }
 
 const clusterPart: Schema<ClusterPart> = z.object(clusterPartFields);

@@ -1,45 +1,75 @@
 import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenDeployment } from '../sources';
+import { ArgoCdFacts } from './argocdFacts';
+import { ArgoCdState, argoCdState } from './argocdState';
 
-/** What an Application says, whether it is sent, polled or watched. @public */
-export interface ArgoCdFacts {
-  /** Of the last operation. */
-  phase?: string | null;
-  sync?: string | null;
-  health?: string | null;
-  revision?: string | null;
-  revisions?: string[] | null;
-  images?: string[] | null;
+export * from './argocdFacts';
+export * from './argocdState';
+
+/** The phase of the deployment, if the facts report one. @public */
+export function argoCdPhase(
+  facts: ArgoCdFacts,
+): DeploymentEvent['phase'] | undefined {
+  return argoCdState(facts).deployment?.phase;
 }
 
 /**
- * A sync that went through is a deployment once the application is healthy;
- * one without an operation is judged by its state alone.
+ * Selects the revisions to report. `unclear` is set instead if a successful
+ * deployment has no single version for an entry of `revisionFrom`.
  *
  * @public
  */
-export function argoCdPhase({
-  phase,
-  sync,
-  health,
-}: ArgoCdFacts): DeploymentEvent['phase'] | undefined {
-  if (phase === 'Failed' || phase === 'Error') {
-    return 'Failed';
+export function argoCdDeployment(
+  { deployment }: ArgoCdState,
+  revisionFrom: string | string[] = 'revision',
+): {
+  deployment?: Omit<SeenDeployment, 'place'>;
+  unclear?: { from: string; found: string[] };
+} {
+  if (!deployment) {
+    return {};
   }
-  if (phase === 'Running' || phase === 'Terminating') {
-    return 'Started';
+  const { phase, sources, isUnmapped, isIncomplete } = deployment;
+  const revisions = sources.map(({ revision }) => revision);
+  if (revisionFrom === 'revision' && (sources.length > 1 || isUnmapped)) {
+    const likeliest = revisions.find(commitOf) ?? revisions[0];
+    return {
+      deployment: { phase, revisions: isUnmapped ? [] : [likeliest], sources },
+    };
   }
-  if (phase !== 'Succeeded' && sync !== 'Synced') {
-    return undefined;
+  const selected = [revisionFrom].flat().map(from => {
+    const select = (images: string[]) =>
+      argoCdRevisions({ revisions, images }, from);
+    const { found: running, image } = select(deployment.images);
+    const synced = select(deployment.syncedImages).found;
+    const found = synced.length === 1 ? synced : running;
+    const mayBeOld = isIncomplete || (phase === 'Started' && found !== synced);
+    return {
+      from,
+      found,
+      isClear: found.length === 1 && !(image && mayBeOld),
+      // Old pods run beside those that fail. A sync can fail before any is new.
+      suspects: image
+        ? [...synced, ...(running.length > 1 ? running : [])]
+        : [],
+    };
+  });
+  const unclear = selected.find(({ isClear }) => !isClear);
+  if (!unclear) {
+    return {
+      deployment: { phase, revisions: selected.flatMap(({ found }) => found) },
+    };
   }
-  switch (health) {
-    case 'Healthy':
-      return 'Succeeded';
-    case 'Degraded':
-    case 'Missing':
-      return 'Failed';
-    default:
-      return 'Started';
+  if (phase === 'Failed') {
+    const suspects = [...selected.flatMap(one => one.suspects), ...revisions];
+    return {
+      deployment: { phase, revisions: [], suspects: [...new Set(suspects)] },
+    };
   }
+  return phase === 'Succeeded'
+    ? { unclear: { from: unclear.from, found: unclear.found } }
+    : {};
 }
 
 const OF_SOURCE = /^revisions\.(\d{1,2})$/;

@@ -140,7 +140,12 @@ export function contextOf(
     trace: options.trace,
     freightRequests: stage.freight,
     freight: facts.freight,
+    left: pass.steps
+      .slice(0, options.index)
+      .filter(({ target }) => !target || !step.target || target === step.target)
+      .flatMap(({ left = [] }) => left),
   });
+  const outbound = host.outbound(facts, beforeEffect);
   const context: StepContext<unknown> = {
     ...copies,
     config: options.config,
@@ -159,7 +164,16 @@ export function contextOf(
     withoutSecrets: value => options.mask.json(value),
     replay: options.replay,
     beforeEffect,
-    outbound: host.outbound(facts, beforeEffect),
+    outbound,
+    commitsIn: async query => {
+      const { signal, logger } = context;
+      const found = await Promise.all(
+        (host.histories ?? []).map(history =>
+          history.held({ ...query, outbound, signal, logger }),
+        ),
+      );
+      return found.flat();
+    },
   };
   setHolder(context, host.holder);
   return context;

@@ -32,7 +32,7 @@ export interface SenderAskerOptions {
     'findDeclared' | 'readDeclared' | 'readReported' | 'noteAsked'
   >;
   environments?: () => Promise<Environments>;
-  receiver: Pick<EventReceiver, 'observe'>;
+  receiver: Pick<EventReceiver, 'observe' | 'resolve'>;
   now: () => Date;
   logger: LoggerService;
 }
@@ -112,7 +112,11 @@ export class SenderAsker {
       if (index % TURN === 0) {
         await nextTurn();
       }
-      told.push(...eventsIn(body, sender));
+      const read = eventIn(body, sender);
+      const event = read && (await this.options.receiver.resolve(sender, read));
+      if (event) {
+        told.push(event);
+      }
     }
     for await (const news of this.#news.of(sender, told, askedAt)) {
       signal?.throwIfAborted();
@@ -151,20 +155,21 @@ function isAsked(sender: KnownSender): sender is AskedSender {
 }
 
 /** Most of what runs in a cluster is nothing of promotions. */
-function eventsIn(body: unknown, sender: KnownSender): SentEvent[] {
+function eventIn(body: unknown, sender: KnownSender) {
   try {
     const read = readFormat(sender.format, body, sender);
     if ('ignored' in read) {
-      return [];
+      return undefined;
     }
     const { entityRef } = read.event;
-    return [
-      {
+    return {
+      ...read,
+      event: {
         ...read.event,
         entityRef: entityRef && canonicalRef(entityRef, 'entityRef'),
       },
-    ];
+    };
   } catch {
-    return [];
+    return undefined;
   }
 }

@@ -64,6 +64,46 @@ describeSqlite('asking Argo CD', databases => {
     options?: Parameters<typeof askable>[3],
   ) => askable(await databases.create(), 'argocd', answer, options);
 
+  it('reads an Application in full to tell a dry run from a sync', async () => {
+    const { metadata, status } = application('2.0.0');
+    const state = {
+      ...status.operationState,
+      finishedAt: '2026-01-10T12:00:00Z',
+    };
+    const sync = { status: 'OutOfSync' };
+    let dryRun = true;
+    const whole = () => ({
+      ...state,
+      operation: { sync: { dryRun } },
+      syncResult: { revision: '2.0.0' },
+    });
+    const api = await argoCd(({ path }) =>
+      applications(
+        path.includes('fields=')
+          ? { metadata, status: { ...status, sync, operationState: state } }
+          : {
+              metadata,
+              spec: {},
+              status: { ...status, sync, operationState: whole() },
+            },
+      ),
+    );
+    expect(await api.ask()).toBeUndefined();
+    dryRun = false;
+    expect(await api.ask()).toBe('Succeeded 2.0.0');
+  });
+
+  it('reports the source that matches a version', async () => {
+    const { metadata, status } = application('');
+    const operation = { sync: { revisions: ['a'.repeat(40), '1.0.0'] } };
+    const operationState = { phase: 'Succeeded', operation };
+    const api = await argoCd(() =>
+      applications({ metadata, status: { ...status, operationState } }),
+    );
+    await api.freight('1.0.0');
+    expect(await api.ask()).toBe('Succeeded 1.0.0');
+  });
+
   it('heeds what was reported since as the newer', async () => {
     const api = await argoCd(() => applications(application('1.0.0')));
     const report = (revision: string, at: number) =>

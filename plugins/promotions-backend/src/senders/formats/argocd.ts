@@ -1,8 +1,7 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
 import {
-  argoCdPhase,
-  argoCdRevisions,
+  argoCdDeployment,
+  argoCdState,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { parseAs } from '../../router/parse';
@@ -17,71 +16,131 @@ const objectName = z.string().min(1).max(253);
 
 /** Templates write what there is not as an empty text, or as null. */
 const text = z.string().nullish();
+const texts = z.array(z.string()).nullish();
+const flag = z.boolean().nullish();
 
-/** What the template of our documentation makes Argo CD send. */
+/** How long after a sync the comparison that follows it is expected. */
+const COMPARISON_MS = 30_000;
+
+/** The body of the documented template. Older templates send fewer fields. */
 const argoCdEvent = z.looseObject({
   application: objectName,
   namespace: objectName.default('argocd'),
   at: z.string(),
-  /** Of the last operation: `Running`, `Succeeded`, `Failed`, `Error`. */
   phase: text,
+  message: text,
+  finishedAt: text,
+  revision: text,
+  revisions: texts,
+  dryRun: flag,
+  partial: flag,
+  results: z
+    .array(
+      z.object({
+        status: text,
+        images: texts,
+        hookType: text,
+        hookPhase: text,
+      }),
+    )
+    .nullish(),
+  requested: flag,
   sync: text,
+  comparedRevisions: texts,
+  reconciledAt: text,
   health: text,
   healthSince: text,
-  revision: text,
-  revisions: z.array(z.string()).nullish(),
-  images: z.array(z.string()).nullish(),
-  message: text,
+  images: texts,
+  repositories: texts,
+  conditions: z.array(z.object({ type: z.string(), message: text })).nullish(),
+  hydrator: z
+    .object({
+      lastSuccessfulOperation: z
+        .object({ drySHA: text, hydratedSHA: text })
+        .nullish(),
+      currentOperation: z
+        .object({ phase: text, message: text, drySHA: text })
+        .nullish(),
+    })
+    .nullish(),
   url: text,
   metadata: z.record(z.string(), z.string().nullish()).nullish(),
 });
 
 type ArgoCdEvent = z.output<typeof argoCdEvent>;
 
-/** Reads what Argo CD's notifications send by the documented template. */
+/**
+ * Reads a notification of Argo CD.
+ *
+ * @throws ServiceUnavailableError if Argo CD has to send it again
+ */
 export function readArgoCd(body: unknown, sender: KnownSender): Reading {
   const event = parseAs(argoCdEvent, body);
-  const phase = argoCdPhase(event);
-  if (!phase) {
+  const { application: name, namespace, finishedAt, at } = event;
+  const state = argoCdState({
+    ...event,
+    // Older templates do not say when Argo CD assessed the health.
+    healthSince: event.reconciledAt ? event.healthSince : at,
+  });
+  // No trigger fires again when such a state is decided.
+  const isUndecided = state.deployment
+    ? state.undecidedUntil && !event.reconciledAt
+    : event.phase === 'Succeeded' &&
+      typeof event.dryRun !== 'boolean' &&
+      Date.parse(at) - Date.parse(finishedAt ?? '') < COMPARISON_MS;
+  if (isUndecided) {
+    throw new ServiceUnavailableError(
+      `Application ${name} has just been synced. Send the event again when Argo CD has assessed it.`,
+    );
+  }
+  if (!state.deployment) {
     return {
-      ignored: `Application ${event.application} is ${
-        event.sync || 'in an unknown state'
-      }, which does not report a deployment.`,
+      ignored: `Application ${name} reports no deployment: it ${state.description}`,
     };
   }
-  const { application: name, namespace } = event;
   const { revisionFrom, ...place } = placeOf(
     sender,
     { kind: 'Application', namespace, name },
     given(event.metadata ?? {}),
   );
-  const revision = revisionOf(event, phase, revisionFrom);
-  if (!revision) {
+  const { deployment, unclear } = argoCdDeployment(state, revisionFrom);
+  if (unclear?.from.startsWith('image:')) {
+    throw imageError(name, unclear.from.replace('image:', ''), unclear.found);
+  }
+  const { revisions = [], suspects, sources } = deployment ?? {};
+  const revision = revisions[0] ?? suspects?.[0] ?? sources?.[0]?.revision;
+  if (!deployment || !revision) {
     return { ignored: `Application ${name} reports no revision.` };
   }
+  const { phase } = deployment;
   return {
     event: {
       ...place,
-      // What is told again is told at another instant, but has the same ones.
-      id: stableId(event.healthSince ? { ...event, at: undefined } : event),
-      at: event.at,
+      id: idOf(event, phase),
+      at,
       revision,
       phase,
       // Without `argocdUrl` in the context there is only the path.
       url: URL.canParse(event.url ?? '') ? event.url! : undefined,
-      message: messageOf(reasonOf(event, phase)) || undefined,
+      message:
+        messageOf(
+          phase === 'Failed'
+            ? `Application ${name} ${state.description}`
+            : event.message ?? '',
+        ) || undefined,
     },
+    ...((suspects || sources) && { candidates: deployment }),
   };
 }
 
-/** A sync that went through does not say why the deployment failed. */
-function reasonOf(
-  { phase: operation, health, message }: ArgoCdEvent,
-  phase: DeploymentEvent['phase'],
-): string {
-  return phase === 'Failed' && !['Failed', 'Error'].includes(operation ?? '')
-    ? `the application is ${health}`
-    : message ?? '';
+/** A repeated notification keeps its id, if it says since when its state holds. */
+function idOf(event: ArgoCdEvent, phase: string): string {
+  return stableId(
+    event.healthSince
+      ? { ...event, at: undefined, reconciledAt: undefined }
+      : event,
+    phase,
+  );
 }
 
 function given(
@@ -94,41 +153,15 @@ function given(
   );
 }
 
-/** @throws EventRefusedError where the mapping asks for what it cannot have */
-function revisionOf(
-  event: ArgoCdEvent,
-  phase: DeploymentEvent['phase'],
-  from = 'revision',
-): string | undefined {
-  const { found, image } = argoCdRevisions(event, from);
-  if (image) {
-    return phase === 'Started' ? undefined : versionOf(event, image, found);
-  }
-  return found[0];
-}
-
-/**
- * The version of an image that runs.
- *
- * @throws ServiceUnavailableError while it is not decided
- */
-function versionOf(
-  event: ArgoCdEvent,
-  repository: string,
-  versions: string[],
-): string {
-  if (versions.length === 0) {
-    throw new EventRefusedError(
-      `Application ${event.application} runs no image ${repository} with a tag or digest, which the mapping needs for the revision.`,
-      422,
-    );
-  }
-  if (versions.length > 1) {
-    throw new ServiceUnavailableError(
-      `Application ${event.application} still runs ${versions.join(
-        ' and ',
-      )} of image ${repository}. Send the event again when only one is left.`,
-    );
-  }
-  return versions[0];
+function imageError(name: string, repository: string, versions: string[]) {
+  return versions.length === 0
+    ? new EventRefusedError(
+        `Application ${name} runs no image ${repository} with a tag or digest, which the mapping needs for the revision.`,
+        422,
+      )
+    : new ServiceUnavailableError(
+        `Application ${name} still runs ${versions.join(
+          ' and ',
+        )} of image ${repository}. Send the event again when only one is left.`,
+      );
 }

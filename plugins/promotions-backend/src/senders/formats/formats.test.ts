@@ -295,7 +295,6 @@ describe('a notification of Argo CD', () => {
     ['Succeeded', 'Synced', 'Missing', 'Failed'],
     ['', 'Synced', 'Healthy', 'Succeeded'],
     [null, 'Synced', 'Degraded', 'Failed'],
-    ['Succeeded', 'OutOfSync', 'Healthy', 'Succeeded'],
   ])('%s, %s and %s is %s', (phase, sync, health, expected) => {
     expect(argoCd(application({ phase, sync, health }))).toMatchObject({
       phase: expected,
@@ -307,7 +306,7 @@ describe('a notification of Argo CD', () => {
     const told = (health: string) =>
       argoCd(application({ phase: 'Succeeded', health, message }));
     expect(told('Degraded')).toMatchObject({
-      message: 'the application is Degraded',
+      message: 'Application podinfo-prod is Degraded and Synced.',
     });
     expect(told('Healthy')).toMatchObject({ message });
   });

@@ -4,6 +4,7 @@ import {
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
 import { parseAs } from '../../router/parse';
+import type { SeenRevisions } from '../../watch/RevisionMatcher';
 import { EventFormat, KnownSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';
@@ -13,11 +14,17 @@ export type SentEvent = OperationTypes<
   typeof operations.receiveDeploymentEvent
 >['body'];
 
+export interface ReadEvent<TEvent> {
+  event: TEvent;
+  /** Set if the revision to report depends on the stage's promotions. */
+  candidates?: SeenRevisions;
+}
+
 /** What a body says: a deployment event, which is still to be checked, or nothing of one. */
-export type Reading = { event: unknown } | { ignored: string };
+export type Reading = ReadEvent<unknown> | { ignored: string };
 
 /** The same of an event that is what it should be. */
-export type CheckedReading = { event: SentEvent } | { ignored: string };
+export type CheckedReading = ReadEvent<SentEvent> | { ignored: string };
 
 const READERS: Record<
   EventFormat,
@@ -64,7 +71,9 @@ export function readFormat(
 ): CheckedReading {
   assertNoOther(format, body, sender);
   const read = READERS[format](body, sender);
-  return 'ignored' in read ? read : { event: checkedEvent(read.event) };
+  return 'ignored' in read
+    ? read
+    : { ...read, event: checkedEvent(read.event) };
 }
 
 /** @throws InputError that names the field */

@@ -18,7 +18,7 @@ export interface DeclaredPipeline {
 export type Reported = Pick<
   TargetState,
   'revision' | 'phase' | 'at' | 'receivedAt' | 'reports'
->;
+> & { sender?: string };
 
 /** Whether the controller of a sender can be asked. */
 export interface AskedSender {

@@ -1,0 +1,54 @@
+import {
+  ConditionReport,
+  SeenDeployment,
+} from '@promotions/backstage-plugin-promotions-node';
+
+/** The report of one match of a selector. */
+export interface Match {
+  report: ConditionReport;
+  /** The repositories and charts that the Application deploys. */
+  origin: string;
+}
+
+/** The worst status of all matches, and a deployment if they agree on one. */
+export function combine(matches: Match[]): ConditionReport {
+  const reports = matches.map(({ report }) => report);
+  const worst =
+    reports.find(({ status }) => status === 'False') ??
+    reports.find(one => one.status === 'Unknown' && !one.provisional) ??
+    reports.find(({ status }) => status === 'Unknown') ??
+    reports[0];
+  return {
+    ...worst,
+    ...(worst.status === 'True' &&
+      reports.length > 1 && {
+        message: `All ${reports.length} Applications are Healthy.`,
+      }),
+    deployment: deploymentOf(matches),
+  };
+}
+
+function deploymentOf(matches: Match[]): SeenDeployment | undefined {
+  const all = matches.map(({ report }) => report.deployment);
+  const revisionsOf = (one?: SeenDeployment) =>
+    one?.sources ?? one?.revisions.map(revision => ({ revision })) ?? [];
+  const unfinished =
+    all.find(one => one?.phase === 'Failed') ??
+    all.find(one => one?.phase === 'Started');
+  if (unfinished) {
+    return unfinished;
+  }
+  const byOrigin = new Map<string, string>();
+  for (const [index, { origin }] of matches.entries()) {
+    const revisions = revisionsOf(all[index])
+      .map(({ revision }) => revision)
+      .join();
+    if (!all[index] || (byOrigin.get(origin) ?? revisions) !== revisions) {
+      return undefined;
+    }
+    byOrigin.set(origin, revisions);
+  }
+  return byOrigin.size === 1
+    ? all[0]
+    : all[0] && { ...all[0], sources: all.flatMap(revisionsOf) };
+}

@@ -1,0 +1,128 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Application, revisionsOf, sourcesOf } from './application';
+import { SyncContext } from './context';
+import { expectationsOf, findMissing } from './promoted';
+import { hasUpdates } from './update';
+
+/** Why an Application must not be synced now. */
+export interface Obstacle {
+  /** `refresh`: the comparison may be outdated, so another one may help. */
+  action: 'wait' | 'refresh' | 'fail';
+  message: string;
+}
+
+/** The step's settings, or those of the Application's enabled automation. */
+export function pruningOf({ spec }: Application, { config }: SyncContext) {
+  const { automated } = spec?.syncPolicy ?? {};
+  const policy = automated?.enabled === false ? undefined : automated;
+  return {
+    prune: config.prune ?? policy?.prune ?? false,
+    allowEmpty: config.allowEmpty ?? policy?.allowEmpty ?? false,
+  };
+}
+
+/** Whether the step has to see a new comparison before it syncs. */
+export function needsInspection(
+  application: Application,
+  context: SyncContext,
+): boolean {
+  return (
+    pruningOf(application, context).prune ||
+    application.spec?.sourceHydrator !== undefined ||
+    expectationsOf(application, context).length > 0
+  );
+}
+
+export function emptyMessage(revisions: string[]): string {
+  return `${revisions.join(
+    ' and ',
+  )} has no resources, so a sync will wipe out all resources. Fix the source, or set \`allowEmpty: true\`.`;
+}
+
+/** Checks the revisions that Argo CD compared last. */
+export async function inspect(
+  application: Application,
+  context: SyncContext,
+): Promise<Obstacle | undefined> {
+  const { spec, status = {} } = application;
+  const { sync, conditions, resources = [] } = status;
+  const compared = revisionsOf(sync);
+  const hydration = await inspectHydration(application, context);
+  if (hydration) {
+    return hydration;
+  }
+  if (sync?.status !== 'Synced' && sync?.status !== 'OutOfSync') {
+    const error = conditions?.find(({ type }) => type.endsWith('Error'));
+    return refresh(error?.message ?? 'Argo CD cannot compare it.');
+  }
+  if (!hasUpdates(sourcesOf(sync.comparedTo), context.config.sources ?? [])) {
+    return refresh('Argo CD compares other sources than this step has set.');
+  }
+  const revisions = spec?.sourceHydrator
+    ? [status.sourceHydrator?.lastSuccessfulOperation?.drySHA ?? '']
+    : compared;
+  const missing = await findMissing(
+    expectationsOf(application, context),
+    revisions,
+    context,
+  );
+  if (missing) {
+    return refresh(
+      `its source is at ${revisions.join(
+        ' and ',
+      )}, which does not contain the promoted revision ${missing}. Check its targetRevision, or set \`revision: false\`.`,
+    );
+  }
+  // Unlike Argo CD's own check, hooks do not count as what remains.
+  const managed = resources.filter(({ hook }) => !hook);
+  const isEmpty = managed.length > 0 && managed.every(r => r.requiresPruning);
+  return isEmpty && !pruningOf(application, context).allowEmpty
+    ? { action: 'fail', message: emptyMessage(compared) }
+    : undefined;
+}
+
+async function inspectHydration(
+  { spec, status = {} }: Application,
+  context: SyncContext,
+): Promise<Obstacle | undefined> {
+  if (!spec?.sourceHydrator) {
+    return undefined;
+  }
+  const { drySource, hydrateTo } = spec.sourceHydrator;
+  const { currentOperation, lastSuccessfulOperation } =
+    status.sourceHydrator ?? {};
+  if (currentOperation?.phase === 'Hydrating') {
+    return { action: 'wait', message: 'It is being hydrated.' };
+  }
+  if (currentOperation?.phase !== 'Hydrated') {
+    return refresh(currentOperation?.message ?? 'it has not been hydrated.');
+  }
+  const { hydratedSHA } = lastSuccessfulOperation ?? {};
+  const [commit = ''] = revisionsOf(status.sync);
+  if (!hydratedSHA || hydratedSHA === commit) {
+    return undefined;
+  }
+  if (!hydrateTo) {
+    return refresh(`its branch is not at the hydrated commit ${hydratedSHA}.`);
+  }
+  const isMerged =
+    context.config.revision === false ||
+    (commitOf(commit) &&
+      (
+        await context.commitsIn?.({
+          repository: drySource.repoURL,
+          commit,
+          among: [hydratedSHA],
+        })
+      )?.length);
+  return isMerged
+    ? undefined
+    : {
+        action: 'wait',
+        message: `The hydrated commit ${hydratedSHA} is not merged yet.`,
+      };
+}
+
+function refresh(message: string): Obstacle {
+  return { action: 'refresh', message };
+}

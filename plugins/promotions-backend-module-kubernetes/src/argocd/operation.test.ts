@@ -1,0 +1,231 @@
+import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { Application, REFRESH } from './application';
+import { SyncContext } from './context';
+import { healthCheckOf } from './healthCheck';
+import { cancellation, nextMove } from './operation';
+
+const [OLD, OURS, LATER] = ['a', 'b', 'c'].map(digit => digit.repeat(40));
+const source = {
+  repoURL: 'git@git.example.com:shop/deploy.git',
+  targetRevision: 'main',
+};
+const repository = 'https://git.example.com/shop/deploy';
+const pushed = { left: [{ revision: OURS, repository, branch: 'main' }] };
+const PRUNING = { syncPolicy: { automated: { prune: true } } };
+const REFRESHED = { refreshes: 1 };
+const EXHAUSTED = { refreshes: 5 };
+
+type Status = Application['status'];
+
+function app(spec: Application['spec'] = {}, status: Status = {}): Application {
+  return {
+    metadata: { name: 'shop', annotations: { 'promotions.update': 'true' } },
+    spec: { source, ...spec },
+    status: { ...at(OURS), resources: [{}], ...status },
+  };
+}
+
+function at(revision: string) {
+  return { sync: { status: 'OutOfSync', revision, comparedTo: { source } } };
+}
+
+function step(config: Partial<SyncContext['config']> = {}, more = {}) {
+  return createMockStepContext({
+    config: { cluster: 'main', namespace: 'argocd', name: 'shop', ...config },
+    ...more,
+  });
+}
+
+const syncs = (sync: object) => ({ patch: { operation: { sync } } });
+const fails = (text: string) => ({
+  status: 'Failed',
+  message: expect.stringContaining(text),
+});
+const own = {
+  initiatedBy: { username: `promotions/${step().idempotencyKey}` },
+};
+
+describe('pruning', () => {
+  it.each([
+    [undefined, undefined, false],
+    [{ prune: true }, undefined, true],
+    [{ prune: true, enabled: false }, undefined, false],
+    [{ prune: true }, false, false],
+    [undefined, true, true],
+  ])(
+    'with automation %j and prune: %s is %s',
+    async (automated, set, prune) => {
+      const application = app({ syncPolicy: { automated } });
+      expect(
+        await nextMove(application, step({ prune: set }), REFRESHED),
+      ).toMatchObject(syncs({ prune }));
+    },
+  );
+
+  it('refreshes first, and then syncs only the inspected revision', async () => {
+    const retry = { limit: 2, refresh: true };
+    const application = app({ syncPolicy: { ...PRUNING.syncPolicy, retry } });
+    const annotations = { [REFRESH]: 'normal' };
+    expect(await nextMove(application, step(), undefined)).toMatchObject({
+      patch: { metadata: { annotations } },
+      attempt: REFRESHED,
+    });
+    const refreshing = { ...application, metadata: { name: 'a', annotations } };
+    expect(await nextMove(refreshing, step(), REFRESHED)).not.toHaveProperty(
+      'patch',
+    );
+    expect(await nextMove(application, step(), REFRESHED)).toMatchObject({
+      patch: {
+        operation: {
+          sync: { revision: OURS, source },
+          retry: { limit: 2, refresh: false },
+        },
+      },
+    });
+  });
+
+  it('refuses to leave nothing or only a hook, unless that is allowed', async () => {
+    const status = { resources: [{ requiresPruning: true }, { hook: true }] };
+    const allowing = { syncPolicy: { automated: { allowEmpty: true } } };
+    const move = (spec: object, config: object) =>
+      nextMove(app(spec, status), step(config), REFRESHED);
+    expect(await move(PRUNING, {})).toEqual(fails('wipe out all resources'));
+    expect(await move(PRUNING, { allowEmpty: true })).toMatchObject(syncs({}));
+    expect(await move(allowing, { prune: true })).toMatchObject(syncs({}));
+  });
+
+  it('fails if an empty source left the old version running', async () => {
+    const syncResult = { resources: [{ status: 'PruneSkipped' }] };
+    const operationState = { phase: 'Succeeded', operation: own, syncResult };
+    expect(
+      await nextMove(app({}, { operationState }), step(), undefined),
+    ).toEqual(fails('Nothing was applied'));
+  });
+
+  it("fails with Argo CD's reason if the source cannot be compared", async () => {
+    const application = app(PRUNING, {
+      sync: { status: 'Unknown' },
+      conditions: [{ type: 'ComparisonError', message: 'no such path' }],
+    });
+    expect(await nextMove(application, step(), EXHAUSTED)).toEqual(
+      fails('no such path'),
+    );
+  });
+});
+
+describe('a sync window', () => {
+  it.each([
+    ['person', false],
+    ['policy', true],
+    ['service', true],
+  ])(
+    'sees a promotion by a %s as automated: %s',
+    async (trigger, automated) => {
+      expect(
+        await nextMove(app(), step({}, { promotion: { trigger } }), undefined),
+      ).toMatchObject({ patch: { operation: { initiatedBy: { automated } } } });
+    },
+  );
+
+  it('is the reason for waiting, and does not keep an aborted sync', async () => {
+    const message = 'Sync operation blocked by sync window';
+    const operationState = { phase: 'Running', operation: own, message };
+    const blocked = { ...app({}, { operationState }), operation: own };
+    expect(await nextMove(blocked, step(), undefined)).toMatchObject({
+      status: 'Running',
+      message: expect.stringContaining(message),
+    });
+    expect(cancellation(blocked, step())).toMatchObject({ operation: null });
+  });
+});
+
+describe('the promoted revision', () => {
+  const chart = { repoURL: 'charts.example.com', chart: 'shop' };
+  const hydrated = (drySHA: string, phase = 'Hydrated') =>
+    app(
+      { sourceHydrator: { drySource: source } },
+      {
+        ...at(LATER),
+        sourceHydrator: {
+          currentOperation: { phase, message: 'bad values' },
+          lastSuccessfulOperation: { drySHA, hydratedSHA: LATER },
+        },
+      },
+    );
+  const missing = fails(`does not contain the promoted revision ${OURS}`);
+
+  it.each<[string, Application, object]>([
+    ['is the source', app(), syncs({ revision: OURS })],
+    ['is not in the source', app({}, at(OLD)), missing],
+    ['is below a later commit', app({}, at(LATER)), syncs({ revision: LATER })],
+    [
+      'is the second source',
+      app(
+        { sources: [chart, source] },
+        { sync: { status: 'OutOfSync', revisions: ['1.0.0', OURS] } },
+      ),
+      syncs({ revisions: ['1.0.0', OURS] }),
+    ],
+    ['is hydrated', hydrated(OURS), syncs({ revision: LATER })],
+    ['is not hydrated', hydrated(OLD), missing],
+    ['fails to hydrate', hydrated(OLD, 'Failed'), fails('bad values')],
+    [
+      'is for another repository',
+      app({ source: { repoURL: 'https://git.example.com/other' } }, at(OLD)),
+      syncs({}),
+    ],
+  ])('%s', async (_, application, expected) => {
+    const commitsIn: SyncContext['commitsIn'] = async ({ commit, among }) =>
+      commit === LATER ? among : [];
+    const context = step({}, { ...pushed, commitsIn });
+    expect(await nextMove(application, context, EXHAUSTED)).toMatchObject(
+      expected,
+    );
+  });
+
+  it('can be stated, or not checked', async () => {
+    const move = (revision: string | false) =>
+      nextMove(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
+    expect(await move('1.2.0')).toEqual(fails('promoted revision 1.2.0'));
+    expect(await move(OLD)).toMatchObject(syncs({ revision: OLD }));
+    expect(await move(false)).toMatchObject(syncs({}));
+  });
+
+  it('is not synced again after the automated sync, unless that was earlier', async () => {
+    const finishedAt = '2026-01-10T12:00:00Z';
+    const syncResult = { revision: OURS };
+    const operationState = { phase: 'Succeeded', finishedAt, syncResult };
+    const move = (previousSync?: string) =>
+      nextMove(app({}, { operationState }), step({}, pushed), {
+        ...REFRESHED,
+        previousSync,
+      });
+    expect(await move()).toEqual({ status: 'Succeeded', revisions: [OURS] });
+    expect(await move(finishedAt)).toMatchObject(syncs({ revision: OURS }));
+  });
+});
+
+describe('the health check', () => {
+  it('blocks, is bound to the synced revision, and differs by cluster', () => {
+    const check = healthCheckOf(app(), [LATER], step({}, pushed));
+    expect(check).toMatchObject({
+      blocking: true,
+      with: { name: 'shop', promoted: { revisions: [LATER] } },
+    });
+    expect(healthCheckOf(app(), [], step({ cluster: 'us' })).type).not.toBe(
+      check.type,
+    );
+  });
+
+  it('stores no secret', () => {
+    const context = step(
+      { sources: [{ parameters: { tag: '2', token: 'hidden' } }] },
+      { withoutSecrets: (text: string) => text.replace('hidden', '***') },
+    );
+    expect(healthCheckOf(app(), [OLD], context).with?.promoted).toEqual({
+      revisions: [],
+      sources: [{ parameters: { tag: '2' } }],
+      reportAs: 'tag=2',
+    });
+  });
+});

@@ -1,0 +1,105 @@
+import {
+  argoCdDeployment,
+  ConditionReport,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import {
+  controllerText,
+  ObjectPlace,
+  revisionFromField,
+  seenAt,
+} from '../watch/objects';
+import { ApplicationState } from './state';
+import { hasUpdates, sourceUpdate } from './update';
+
+export const reportFields = {
+  revisionFrom: revisionFromField(
+    /^(revision|revisions\.\d{1,2}|image:\S+)$/,
+    'must be revision, revisions.<number> or image:<repository>',
+  ),
+  synced: z
+    .boolean()
+    .optional()
+    .describe('Whether it is False while the Application is OutOfSync.'),
+  promoted: z
+    .strictObject({
+      revisions: z.array(z.string()).optional(),
+      sources: z.array(sourceUpdate).optional(),
+      reportAs: z.string().optional(),
+    })
+    .optional()
+    .describe('Set by steps: it is Unknown while something else is deployed.'),
+};
+
+export type ReportConfig = ObjectPlace &
+  z.output<z.ZodObject<typeof reportFields>>;
+
+export function applicationReport(
+  state: ApplicationState,
+  config: ReportConfig,
+): ConditionReport {
+  const { applied } = state;
+  const { revisions = [], sources = [] } = config.promoted ?? {};
+  if (!hasUpdates(applied?.sources ?? [], sources)) {
+    return otherRevision(config);
+  }
+  const report = reportOf(state, config);
+  if (revisions.every(revision => applied?.revisions.includes(revision))) {
+    return report;
+  }
+  // A later commit may still contain the promoted one, which the backend checks.
+  return applied
+    ? {
+        ...report,
+        about: applied.revisions.map((revision, index) => ({
+          revision: applied.drySHA ?? revision,
+          repository: controllerText(applied.sources[index]?.repoURL),
+        })),
+      }
+    : otherRevision(config);
+}
+
+function reportOf(
+  state: ApplicationState,
+  config: ReportConfig,
+): ConditionReport {
+  const { name, synced, promoted } = config;
+  const { status, reason, provisional } = state;
+  const report = {
+    ...(synced && status === 'True' && state.isOutOfSync
+      ? { status: 'False', reason: 'OutOfSync' }
+      : { status, reason }),
+    message: controllerText(`Application ${name} ${state.description}`),
+    ...(provisional && { provisional }),
+  };
+  if (promoted?.reportAs) {
+    const { phase, isIncomplete } = state.deployment ?? {};
+    return phase && !isIncomplete
+      ? { ...report, deployment: seenAt(config, phase, [promoted.reportAs]) }
+      : report;
+  }
+  const { deployment, unclear } = argoCdDeployment(state, config.revisionFrom);
+  if (unclear) {
+    return {
+      status: 'Unknown',
+      reason: 'RevisionUnclear',
+      message: `Application ${name} has ${
+        unclear.found.join(' and ') || 'nothing'
+      } for ${unclear.from}, but revisionFrom needs exactly one version.`,
+    };
+  }
+  return deployment
+    ? {
+        ...report,
+        deployment: { ...seenAt(config, deployment.phase, []), ...deployment },
+      }
+    : report;
+}
+
+function otherRevision({ name }: ObjectPlace): ConditionReport {
+  return {
+    status: 'Unknown',
+    reason: 'OtherRevision',
+    message: `Application ${name} does not run what was promoted.`,
+  };
+}

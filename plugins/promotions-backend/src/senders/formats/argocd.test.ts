@@ -1,0 +1,40 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import { application, aSender } from '../__testUtils__/bodies';
+import { readArgoCd } from './argocd';
+
+const read = (fields: Record<string, unknown>, revisionFrom?: string) =>
+  readArgoCd(application(fields), aSender({ mappings: [{ revisionFrom }] }));
+const justNow = { finishedAt: '2026-12-01T11:59:58Z' };
+
+describe('a notification from a template without dryRun', () => {
+  it('is ignored while the Application is OutOfSync', () => {
+    expect(read({ sync: 'OutOfSync' })).toHaveProperty('ignored');
+  });
+
+  it.each([{ sync: 'OutOfSync' }, { health: 'Degraded' }])(
+    'is requested again if it has %j right after a sync',
+    fields => {
+      expect(() => read({ ...fields, ...justNow })).toThrow(
+        ServiceUnavailableError,
+      );
+    },
+  );
+});
+
+describe('a notification', () => {
+  it('does not blame the running image for a failed sync', () => {
+    const results = [{ hookType: 'PreSync', images: ['r/shop:2'] }];
+    expect(
+      read(
+        { phase: 'Failed', revision: 'b', images: ['r/shop:1'], results },
+        'image:r/shop',
+      ),
+    ).toMatchObject({ candidates: { revisions: [], suspects: ['2', 'b'] } });
+  });
+
+  it('offers all sources to be matched', () => {
+    expect(read({ revisions: ['1.0.0', 'b'] })).toMatchObject({
+      candidates: { sources: [{ revision: '1.0.0' }, { revision: 'b' }] },
+    });
+  });
+});

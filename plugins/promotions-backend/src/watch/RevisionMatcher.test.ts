@@ -1,0 +1,96 @@
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
+import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
+import { DeclaredPipelines } from '../engine/events/DeclaredPipelines';
+import { RevisionMatcher } from './RevisionMatcher';
+
+const [OURS, NEXT, LATER, OTHER] = [...'abcd'].map(digit => digit.repeat(40));
+const repository = 'https://git.example.com/shop/deploy.git';
+const version = (n: number) =>
+  freight(n, {
+    artifacts: [{ kind: 'generic', name: 'shop', version: `${n}.0.0` }],
+  });
+const [first, second] = [1, 2].map(version);
+const pushed = (revision: string, { id }: { id: string }) => ({
+  promotionId: id,
+  stage: 'dev',
+  freight: id,
+  revision,
+  repository,
+});
+
+describeSqlite('a revision matcher', databases => {
+  /** The stage runs 1.0.0. The promotion of 2.0.0 pushed a commit and failed. */
+  async function setUp(more: Partial<PipelineSnapshot> = {}) {
+    const { store, id } = await storeWithPipeline(databases);
+    const snapshot = {
+      ...(await store.readSnapshot(id)),
+      freight: [second, first],
+      current: [
+        { stage: 'dev', origin: first.origin, freight: first.id, since: at(0) },
+      ],
+      left: [pushed(NEXT, second), pushed(OURS, first)],
+      ...more,
+    } as PipelineSnapshot;
+    const searched: string[] = [];
+    const matcher = new RevisionMatcher({
+      snapshotOf: async () => snapshot,
+      pipelines: new DeclaredPipelines(store),
+      searchHistory: (_, { commit }) => searched.push(commit),
+      now: () => new Date(at(0)),
+    });
+    const place = { pipelineId: id, stage: 'dev', target: 'dev' };
+    return {
+      searched,
+      select: (sources: DeployedSource[], revisions = ['any']) =>
+        matcher.select(place, { phase: 'Succeeded', sources, revisions }),
+      isCurrent: (revision: string) =>
+        matcher.isCurrent(place, [{ revision }], 1),
+    };
+  }
+  const sources = (...all: string[]) => all.map(revision => ({ revision }));
+
+  it('prefers the pushed commit to a chart with the version of some freight', async () => {
+    const { select } = await setUp();
+    expect(await select(sources('2.0.0', OURS))).toEqual([OURS]);
+    expect(await select(sources('2.0.0', LATER))).toEqual([LATER]);
+  });
+
+  it('finds a later commit by its repository', async () => {
+    const { select } = await setUp();
+    expect(
+      await select([
+        { revision: OTHER, repository: 'https://git.example.com/charts' },
+        { revision: LATER, repository: 'git@git.example.com:shop/deploy' },
+      ]),
+    ).toEqual([LATER]);
+  });
+
+  it('selects the chart if steps push nothing', async () => {
+    const { select } = await setUp({ left: [] });
+    expect(await select(sources(OTHER, '2.0.0'))).toEqual(['2.0.0']);
+    expect(await select(sources('9.0.0', OTHER))).toEqual(['9.0.0']);
+  });
+
+  it('reports a hydrated commit only if a promotion left it', async () => {
+    const { select } = await setUp();
+    expect(await select(sources(OTHER), [])).toEqual([]);
+    expect(await select(sources(OURS), [])).toEqual([OURS]);
+  });
+
+  it.each([
+    ['contains the promoted one', [OURS], true],
+    ['contains a later promotion', [NEXT, OURS], false],
+    ['reverts the promoted one', [], false],
+  ])('takes a commit that %s as current: %j %s', async (_, held, expected) => {
+    const { isCurrent } = await setUp({ histories: { [LATER]: held } });
+    expect(await isCurrent(LATER)).toBe(expected);
+  });
+
+  it('searches the history of an unknown commit', async () => {
+    const { isCurrent, searched } = await setUp();
+    expect(await isCurrent(LATER)).toBeUndefined();
+    expect(searched).toEqual([LATER]);
+  });
+});

@@ -1,0 +1,277 @@
+import { isDeepStrictEqual } from 'node:util';
+import { DeployedSource, SeenDeployment } from '../sources';
+import { ArgoCdFacts } from './argocdFacts';
+
+/**
+ * The health of what an Application runs and, separately, how its last
+ * deployment went.
+ *
+ * @public
+ */
+export interface ArgoCdState {
+  status: 'True' | 'False' | 'Unknown';
+  reason: string;
+  /** Continues "Application shop …". */
+  description: string;
+  /** ISO 8601: a comparison at or after this time will decide the state. */
+  undecidedUntil?: string;
+  deployment?: {
+    phase: SeenDeployment['phase'];
+    /** With the hydrator, the dry commit. */
+    sources: DeployedSource[];
+    /** The sources hold a hydrated commit whose dry commit is unknown. */
+    isUnmapped?: boolean;
+    /** The operation has not succeeded, so `images` may be the previous ones. */
+    isIncomplete?: boolean;
+    images: string[];
+    /** Images in the manifests of the operation. */
+    syncedImages: string[];
+  };
+}
+
+type Health = Omit<ArgoCdState, 'deployment'>;
+
+/** Workloads keep the Degraded status of the previous revision for a moment. */
+const SETTLE_MS = 30_000;
+
+const COMPARISON_ERRORS = [
+  'ComparisonError',
+  'InvalidSpecError',
+  'UnknownError',
+];
+
+/**
+ * Interprets the status of an Application. It uses the controller's timestamps
+ * and no clock, so the same facts always give the same state.
+ *
+ * @public
+ */
+export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
+  const operation = operationPhase(facts);
+  if (operation === 'Running') {
+    return {
+      ...syncing(facts),
+      deployment: deploymentOf(facts, 'Started', syncedRevisions(facts), true),
+    };
+  }
+  if (facts.requested) {
+    return syncing(facts);
+  }
+  if (operation === 'Succeeded' && isAssessedBeforeSync(facts)) {
+    return { ...syncing(facts), undecidedUntil: after(facts.finishedAt, 1000) };
+  }
+  const health = healthOf(facts, operation);
+  const failure = failureOf(facts, operation);
+  if (failure) {
+    return {
+      ...health,
+      description: `${health.description} ${failure.message}`,
+      deployment: deploymentOf(facts, 'Failed', failure.revisions, true),
+    };
+  }
+  const isSynced = facts.sync === 'Synced';
+  // Without `dryRun`, only the sync status shows that anything was applied.
+  const wasApplied = operation === 'Succeeded' && facts.dryRun === false;
+  const phase = phaseOf(health);
+  if (!phase || !(isSynced || wasApplied)) {
+    return health;
+  }
+  // A commit that changes no manifest is Synced without any operation.
+  const compared = isSynced ? comparedRevisions(facts) : [];
+  const isSyncOnly = compared.length === 0 && !facts.dryRun && !facts.partial;
+  return {
+    ...health,
+    deployment: deploymentOf(
+      facts,
+      phase,
+      isSyncOnly ? syncedRevisions(facts) : compared,
+    ),
+  };
+}
+
+/** The phase of the last operation, if it deployed the whole Application. */
+function operationPhase(facts: ArgoCdFacts) {
+  const { phase, dryRun, partial, sync, results } = facts;
+  if (dryRun || partial) {
+    return undefined;
+  }
+  if (phase === 'Running' || phase === 'Terminating') {
+    return 'Running';
+  }
+  if (!isFailure(phase)) {
+    return phase === 'Succeeded' ? phase : undefined;
+  }
+  // After a revert there is nothing to sync, so no operation replaces the
+  // failed one. But no commit fixes a hook that failed after all was applied.
+  const compared = comparedRevisions(facts);
+  const isReverted =
+    sync === 'Synced' &&
+    compared.length > 0 &&
+    !isDeepStrictEqual(compared, syncedRevisions(facts)) &&
+    !results?.some(
+      one => one.hookType === 'PostSync' && isFailure(one.hookPhase),
+    );
+  return isReverted ? undefined : 'Failed';
+}
+
+function syncing({ phase, message }: ArgoCdFacts): Health {
+  const progress = phase === 'Running' ? message ?? '' : '';
+  return unknown('Syncing', `is being synced. ${progress}`.trim());
+}
+
+/** Syncs and comparisons run in separate loops, so health lags behind a sync. */
+function isAssessedBeforeSync({ reconciledAt, finishedAt, sync }: ArgoCdFacts) {
+  if (!reconciledAt || !finishedAt) {
+    return false;
+  }
+  // Times are whole seconds, and a quick sync ends in the second of the
+  // comparison that started it.
+  return sync === 'Synced'
+    ? reconciledAt < finishedAt
+    : reconciledAt <= finishedAt;
+}
+
+function healthOf(facts: ArgoCdFacts, operation?: string): Health {
+  const { health, sync, conditions, finishedAt } = facts;
+  const errors = (conditions ?? []).filter(({ type }) =>
+    COMPARISON_ERRORS.includes(type),
+  );
+  // Argo CD still assesses the live resources if only the source is unreadable.
+  const fatal = errors.find(
+    ({ message }) => !message?.startsWith('Failed to load target state'),
+  );
+  if (fatal) {
+    return unknown(fatal.type, `cannot be assessed: ${fatal.message}`);
+  }
+  if (!health) {
+    return unknown('Pending', 'has not been reconciled by Argo CD yet.');
+  }
+  const description = errors.length
+    ? `is ${health}. ${errors[0].message}`
+    : `is ${health} and ${sync}.`;
+  if (health === 'Degraded' && operation === 'Succeeded' && finishedAt) {
+    const settled = after(finishedAt, SETTLE_MS) ?? '';
+    const times = [facts.reconciledAt, facts.healthSince];
+    if (!times.some(time => (after(time, 0) ?? '') >= settled)) {
+      return {
+        ...unknown('Settling', 'is Degraded right after a sync.'),
+        undecidedUntil: settled,
+      };
+    }
+  }
+  // Resources that a commit adds are missing until that commit is synced.
+  const isLost =
+    health === 'Missing' &&
+    (sync === 'Synced' ||
+      (operation === 'Succeeded' &&
+        isDeepStrictEqual(comparedRevisions(facts), syncedRevisions(facts))));
+  if (health === 'Degraded' || isLost) {
+    return { status: 'False', reason: health, description };
+  }
+  return health === 'Healthy'
+    ? { status: 'True', reason: health, description }
+    : unknown(health, description);
+}
+
+/** A synced revision is deployed once it is healthy. */
+function phaseOf({ status, reason }: Health) {
+  if (status !== 'Unknown') {
+    return status === 'True' ? 'Succeeded' : 'Failed';
+  }
+  return ['Missing', ...COMPARISON_ERRORS].includes(reason)
+    ? undefined
+    : 'Started';
+}
+
+/** Why the newest revision did not arrive. */
+function failureOf(facts: ArgoCdFacts, operation?: string) {
+  const { currentOperation: hydration, lastSuccessfulOperation: hydrated } =
+    facts.hydrator ?? {};
+  if (
+    hydration?.phase === 'Failed' &&
+    hydration.drySHA &&
+    hydration.drySHA !== hydrated?.drySHA
+  ) {
+    return {
+      revisions: [hydration.drySHA],
+      message: `Hydration failed: ${hydration.message}`,
+    };
+  }
+  // The condition can outlast the revision that it names.
+  const compared = comparedRevisions(facts);
+  const refusal = facts.conditions?.find(
+    ({ type, message }) =>
+      type === 'SyncError' &&
+      message?.startsWith(`Skipping sync attempt to [${compared.join(' ')}]`),
+  );
+  if (refusal) {
+    return { revisions: compared, message: refusal.message };
+  }
+  return operation === 'Failed'
+    ? {
+        revisions: syncedRevisions(facts),
+        message: `The sync failed: ${facts.message ?? facts.phase}`,
+      }
+    : undefined;
+}
+
+function deploymentOf(
+  facts: ArgoCdFacts,
+  phase: SeenDeployment['phase'],
+  revisions: string[],
+  isIncomplete = false,
+): ArgoCdState['deployment'] {
+  const { hydrator, repositories, results, dryRun, partial } = facts;
+  const { drySHA, hydratedSHA } = hydrator?.lastSuccessfulOperation ?? {};
+  const dry = [drySHA, hydrator?.currentOperation?.drySHA];
+  const sources = revisions.map((revision, index) => ({
+    revision: revision === hydratedSHA && drySHA ? drySHA : revision,
+    repository: repositories?.[index] || undefined,
+  }));
+  const isApplied = facts.phase === 'Succeeded' && !dryRun && !partial;
+  const syncedImages = (results ?? [])
+    .filter(({ hookType, status }) =>
+      isIncomplete
+        ? !dryRun
+        : isApplied && !hookType && !status?.startsWith('Prune'),
+    )
+    .flatMap(({ images }) => images ?? []);
+  return {
+    phase,
+    sources,
+    isUnmapped: Boolean(drySHA) && !dry.includes(sources[0]?.revision),
+    isIncomplete,
+    images: facts.images ?? [],
+    // Somebody may have changed the live image since.
+    syncedImages: [...new Set(syncedImages)].filter(
+      image =>
+        isIncomplete ||
+        facts.sync === 'Synced' ||
+        facts.images?.includes(image),
+    ),
+  };
+}
+
+function syncedRevisions({ revision, revisions }: ArgoCdFacts): string[] {
+  if (revisions?.length) {
+    return revisions;
+  }
+  return revision ? [revision] : [];
+}
+
+function comparedRevisions(facts: ArgoCdFacts): string[] {
+  return facts.comparedRevisions?.filter(Boolean) ?? [];
+}
+
+function isFailure(phase?: string | null): boolean {
+  return phase === 'Failed' || phase === 'Error';
+}
+
+function unknown(reason: string, description: string): Health {
+  return { status: 'Unknown', reason, description };
+}
+
+function after(time: string | null | undefined, ms: number) {
+  const parsed = Date.parse(time ?? '');
+  return Number.isNaN(parsed) ? undefined : new Date(parsed + ms).toISOString();
+}
