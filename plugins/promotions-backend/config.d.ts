@@ -306,6 +306,11 @@ export interface Config {
       autoPromotion?: boolean;
       /** Whether to roll back automatically. Default: not specified. */
       autoRollback?: boolean;
+      /**
+       * How long a failure must last before an automatic rollback, such as 5m.
+       * At most 24h. Default: 1m.
+       */
+      rollbackGracePeriod?: string | number;
       /** Gates as in a pipeline document, each with a name. */
       gates?: object[];
     }>;

@@ -32,6 +32,12 @@ export function registerPromote(
               'Freight of other origins that goes with it, or none goes',
             ),
           reason: z.string().optional().describe('Reason, for the timeline'),
+          rollback: z
+            .boolean()
+            .optional()
+            .describe(
+              'True to roll back. False refuses to replace a newer version',
+            ),
           dryRun: z.boolean().optional(),
           request: z.boolean().optional(),
           idempotencyKey: z

@@ -90,6 +90,16 @@ export function decisionSchema(z: ActionsZod) {
         url: optionalText(),
       }),
     ),
+    warnings: z
+      .array(
+        z.object({
+          kind: z.string(),
+          stage: optionalText(),
+          message: z.string(),
+        }),
+      )
+      .optional()
+      .describe('Reasons for caution. Show them to a person before promoting'),
     nextChangeAt: z
       .string()
       .nullable()

@@ -4,6 +4,7 @@ import {
   FreezeScope,
   NAME_HELP,
   NAME_PATTERN,
+  parseDuration,
   parseGates,
   ParseGatesOptions,
   parseTimeWindows,
@@ -24,6 +25,7 @@ export type PolicyFields = Pick<
   | 'environments'
   | 'autoPromotion'
   | 'autoRollback'
+  | 'rollbackGracePeriod'
   | 'gates'
 >;
 
@@ -62,15 +64,47 @@ const scope = {
   environments: z.array(environmentName).min(1).max(100).optional(),
 };
 
+const MAX_GRACE_PERIOD_MS = 24 * 60 * 60_000;
+
+/** The API returns milliseconds, so a number is accepted too. */
+const gracePeriod = z
+  .union([z.number(), z.string()])
+  .transform((value, context) => {
+    try {
+      return typeof value === 'number' ? value : parseDuration(value);
+    } catch (error) {
+      context.addIssue({ code: 'custom', message: (error as Error).message });
+      return z.NEVER;
+    }
+  })
+  .refine(ms => ms >= 0 && ms <= MAX_GRACE_PERIOD_MS, {
+    error: 'must be between 0s and 24h',
+  })
+  .refine(ms => ms === 0 || (ms >= 1000 && Number.isInteger(ms)), {
+    error: 'must be 0s or at least 1s. Add a unit, as in 30s or 5m',
+  });
+
 const policySchema = z
   .strictObject({
     ...scope,
     description: z.string().max(1000).optional(),
     autoPromotion: z.boolean().optional(),
     autoRollback: z.boolean().optional(),
+    rollbackGracePeriod: gracePeriod.optional(),
     gates: z.unknown().optional(),
   })
-  .superRefine(({ name, autoPromotion, autoRollback, gates }, context) => {
+  .superRefine((policy, context) => {
+    const { name, autoPromotion, autoRollback, gates } = policy;
+    if (
+      policy.rollbackGracePeriod !== undefined &&
+      autoRollback === undefined
+    ) {
+      context.addIssue({
+        code: 'custom',
+        path: ['rollbackGracePeriod'],
+        message: 'has no effect without autoRollback in the same policy',
+      });
+    }
     if (name === RESERVED) {
       context.addIssue({
         code: 'custom',

@@ -90,6 +90,20 @@ describe('the configuration', () => {
       'promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and write `autoPromotion: true`',
     ],
     [
+      {
+        policies: [{ name: 'a', autoRollback: true, rollbackGracePeriod: 30 }],
+      },
+      'promotions.policies[0].rollbackGracePeriod: must be 0s or at least 1s',
+    ],
+    [
+      {
+        policies: [
+          { name: 'a', autoPromotion: true, rollbackGracePeriod: '1m' },
+        ],
+      },
+      'promotions.policies[0].rollbackGracePeriod: has no effect without autoRollback',
+    ],
+    [
       { policies: [{ name: 'a' }] },
       'promotions.policies[0]: must set at least one of autoPromotion',
     ],
@@ -258,6 +272,7 @@ describe('policies and freezes of the configuration', () => {
         description: 'Production asks people.',
         labels: { risk: 'high' },
         autoRollback: true,
+        rollbackGracePeriod: '5m',
         gates: [
           { name: 'release', approval: { from: ['group:release'], count: 2 } },
         ],
@@ -321,7 +336,11 @@ describe('policies and freezes of the configuration', () => {
     expect(rules(component('podinfo'), 'prod', { risk: 'high' })).toMatchObject(
       {
         autoPromotion: { enabled: false },
-        autoRollback: { enabled: true, policy: 'careful' },
+        autoRollback: {
+          enabled: true,
+          policy: 'careful',
+          gracePeriod: 300_000,
+        },
         mandatoryGates: [
           {
             policy: 'careful',

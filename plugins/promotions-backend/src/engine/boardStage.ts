@@ -6,6 +6,7 @@ import {
   comparePending,
   createDecider,
   decideStepApproval,
+  formatDuration,
   freightVersion,
   instantName,
   isControlFlow,
@@ -21,7 +22,10 @@ import {
   suggestRollback,
   toldHere,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPromotionEnded,
+  healthTypes,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './changePipeline';
 import { BoardPermissions, Viewer } from './callers';
 import { newestFirst } from './lookUp';
@@ -74,7 +78,10 @@ export function buildStage(options: {
     run,
     tasks: snapshot.tasks.filter(task => task.runId === run?.id),
     conditions: here(snapshot.conditions),
-    healthy: stage.healthy,
+    healthy: healthTypes(
+      stage,
+      here(snapshot.current).flatMap(({ healthChecks = [] }) => healthChecks),
+    ),
     promotion: running && withOutcome(running),
     queue: promotions
       .filter(p => p.phase === 'Pending')
@@ -209,12 +216,19 @@ function autoRollbackView(
       message: 'There is no version to roll back.',
     };
   }
-  const { enabled = false, policy } = of(snapshot.autoRollback, stage) ?? {};
+  const {
+    enabled = false,
+    policy,
+    gracePeriod = 0,
+  } = of(snapshot.autoRollback, stage) ?? {};
   if (enabled) {
+    const lasting =
+      gracePeriod > 0 ? ` for ${formatDuration(gracePeriod)}` : '';
     return {
       enabled,
       policy,
-      message: `If the current version of ${stage.name} fails or loses its health, the policy ${policy} rolls back to the version that was verified there last.`,
+      gracePeriod,
+      message: `If a release fails or is unhealthy${lasting}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
     };
   }
   return {

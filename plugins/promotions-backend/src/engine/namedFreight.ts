@@ -22,8 +22,9 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
   const promotions = [stage.promotion, stage.lastPromotion, ...stage.queue];
   return [
     ...stage.current.map(current => current.freight),
-    ...stage.targets.map(target => target.state?.freight),
+    ...stage.targets.flatMap(({ state }) => [state?.freight, state?.running]),
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
+    ...promotions.flatMap(promotion => promotion?.rollback?.from ?? []),
     stage.run?.freight,
     stage.autoPromotion.candidate,
     ...[stage.suggestion, stage.rollback]

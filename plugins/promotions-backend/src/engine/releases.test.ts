@@ -69,12 +69,20 @@ describeEachDatabase('a release', databases => {
 
   it('that was taken back says so, and no earlier release of the same version does', async () => {
     const setup = await createTestEngine(databases, {
-      policies: [aPolicy('safe', { stages: ['dev'], autoRollback: true })],
+      policies: [
+        aPolicy('safe', {
+          stages: ['dev'],
+          autoRollback: true,
+          rollbackGracePeriod: 0,
+        }),
+      ],
     });
+    const good = await setup.freight('1.0.0');
     const bad = await setup.freight('2.0.0');
-    const good = await setup.freight('3.0.0');
+    const newest = await setup.freight('3.0.0');
     const first = await release(setup, bad, '2.0.0');
-    const second = await release(setup, good, '3.0.0');
+    const second = await release(setup, newest, '3.0.0');
+    const manual = await release(setup, good, '1.0.0');
     const third = await release(setup, bad, '2.0.0', 'Failed');
     await setup.settle();
     const [{ id: back }] = await setup.promotions('dev');
@@ -88,12 +96,13 @@ describeEachDatabase('a release', databases => {
       [first]: 'Succeeded',
       // A person went from it to an older version.
       [second]: 'RolledBack',
+      [manual]: 'Succeeded',
       [third]: 'RolledBack',
       [back]: 'Deploying',
     });
     expect((await setup.engine.getPromotion(third)).outcome).toMatchObject({
       state: 'RolledBack',
-      message: expect.stringContaining('failed in dev'),
+      message: expect.stringContaining('failed to deploy to dev'),
     });
   });
 

@@ -10,7 +10,11 @@ import {
   TestEngine,
 } from '@promotions/testkit/engine';
 
-const rollback = aPolicy('safe', { stages: ['dev'], autoRollback: true });
+const rollback = aPolicy('safe', {
+  stages: ['dev'],
+  autoRollback: true,
+  rollbackGracePeriod: 0,
+});
 
 /** Freight of that version is promoted to dev and reported there. */
 async function deploy(
@@ -114,7 +118,7 @@ describeEachDatabase('automatic rollback', databases => {
       phase: 'Running',
     });
 
-    // It was verified there, and is offered again only where nothing else is.
+    // It was verified there, but is not offered again.
     const board = async () =>
       (await boardStages(setup)).find(({ name }) => name === 'dev');
     await setup.finish('dev');
@@ -123,11 +127,11 @@ describeEachDatabase('automatic rollback', databases => {
     expect((await board())?.failures).toMatchObject([
       {
         freight: bad,
-        what: 'deployment',
-        message: expect.stringContaining('has lost its health in dev'),
+        what: 'health',
+        message: expect.stringContaining('is unhealthy in dev'),
       },
     ]);
-    expect((await board())?.suggestion?.freight).toBe(bad);
+    expect((await board())?.suggestion?.freight).toBe(good);
     const fixed = await setup.freight('3.0.0');
     expect((await board())?.suggestion?.freight).toBe(fixed);
   });

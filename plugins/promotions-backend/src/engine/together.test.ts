@@ -231,7 +231,11 @@ describeEachDatabase('freight that goes together', databases => {
   it('is named as a whole in notifications, each of which is sent once', async () => {
     const setup = await setUp(
       { targets: [{ name: 'dev' }] },
-      { policies: [aPolicy('all', { autoRollback: true })] },
+      {
+        policies: [
+          aPolicy('all', { autoRollback: true, rollbackGracePeriod: 0 }),
+        ],
+      },
     );
     const recorder = new OutboxRecorder(setup.access);
     try {
@@ -250,13 +254,14 @@ describeEachDatabase('freight that goes together', databases => {
         recorder.notifications.map(
           ({ payload }) => payload.title.split(': ')[1],
         );
-      await until(async () => titles().length >= 6);
+      await until(async () => titles().length >= 7);
       expect(titles().sort()).toEqual([
         'The promotion of app 2 and chart 2 to dev failed.',
         'The promotion of app 2 and chart 2 to dev succeeded.',
         'app 1 and chart 1 failed in dev.',
         'app 3 and chart 3 failed in dev.',
         'dev could not be rolled back from app 1 and chart 1.',
+        'dev could not be rolled back from app 3 and chart 3.',
         'dev is rolled back to app 2 and chart 2.',
       ]);
     } finally {
@@ -319,7 +324,13 @@ describeEachDatabase('freight that goes together', databases => {
     const setup = await setUp(
       { targets: [{ name: 'dev' }], gates: [{ expression: SAME }] },
       {
-        policies: [aPolicy('all', { autoPromotion: true, autoRollback: true })],
+        policies: [
+          aPolicy('all', {
+            autoPromotion: true,
+            autoRollback: true,
+            rollbackGracePeriod: 0,
+          }),
+        ],
       },
     );
     const good = await setup.pair('1.0.0');

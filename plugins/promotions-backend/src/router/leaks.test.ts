@@ -110,7 +110,8 @@ function askedOf({
       })),
       ...inEach(stage => ({
         params: pipeline,
-        body: { stage, freight: 'old-otter' },
+        // A rollback would end the requests that later calls need.
+        body: { stage, freight: 'old-otter', rollback: false },
       })),
       ...inEach(stage => ({
         params: pipeline,

@@ -140,6 +140,8 @@ const AUDITED_FIELDS = [
   'phase',
   'position',
   'reason',
+  'rollback',
+  'rollbackGracePeriod',
   'request',
   'selection',
   'stage',

@@ -93,6 +93,9 @@ function itemsOf(
       freight,
       ({ liftedRejections = [] }) => liftedRejections,
     ),
+    rollbackMarks: ofEach(freight, ({ rolledBackFrom = {} }) =>
+      byStage(rolledBackFrom),
+    ),
     runs: snapshot.runs,
     tasks: snapshot.tasks,
     promotions: snapshot.promotions,

@@ -10,6 +10,7 @@ import {
   clearings,
   liftedRejections,
   rejections,
+  rollbackMarks,
   verifications,
 } from './tables/freightStatus';
 import { stays } from './tables/stays';
@@ -17,7 +18,12 @@ import { Row, Table } from './tables/Table';
 import { Part, readTogether } from './readTogether';
 
 type StatusParts = Record<
-  'stays' | 'verifications' | 'clearings' | 'rejections' | 'liftedRejections',
+  | 'stays'
+  | 'verifications'
+  | 'clearings'
+  | 'rejections'
+  | 'liftedRejections'
+  | 'rollbackMarks',
   Part<Row>
 >;
 
@@ -41,6 +47,7 @@ export function partsOfStatus(
     clearings: clearings.of(tx, pipelineId, freight),
     rejections: rejections.of(tx, pipelineId, freight),
     liftedRejections: liftedRejections.of(tx, pipelineId, freight),
+    rollbackMarks: rollbackMarks.of(tx, pipelineId, freight),
   };
 }
 
@@ -77,6 +84,7 @@ export function* toWithStatus(
   const cleared = yield* byFreight(clearings, rows.clearings);
   const rejected = yield* byFreight(rejections, rows.rejections);
   const lifted = yield* byFreight(liftedRejections, rows.liftedRejections);
+  const rolledBack = yield* byFreight(rollbackMarks, rows.rollbackMarks);
   return yield* eachInTurn(freight, one => ({
     ...one,
     status: compact({
@@ -84,6 +92,9 @@ export function* toWithStatus(
       verifiedIn: byStage(verified.get(one.id)),
       clearedFor: byStage(cleared.get(one.id)),
       rejections: rejected.get(one.id) ?? [],
+      rolledBackFrom: rolledBack.has(one.id)
+        ? byStage(rolledBack.get(one.id))
+        : undefined,
       liftedRejections: lifted.get(one.id),
     }) satisfies FreightStatus,
   }));

@@ -21,6 +21,7 @@ export interface PolicyRow extends RuleRow {
   description: string | null;
   auto_promotion: boolean | number | null;
   auto_rollback: boolean | number | null;
+  rollback_grace_ms: number | null;
   gates: string;
   position: number;
 }
@@ -35,6 +36,7 @@ export function partOfPolicies(tx: Knex): Part<PolicyRow> {
       'description',
       'auto_promotion',
       'auto_rollback',
+      'rollback_grace_ms',
       'gates',
       'position',
     ],
@@ -133,6 +135,7 @@ function toRow(policy: Policy): PolicyRow {
     description: policy.description ?? null,
     auto_promotion: policy.autoPromotion ?? null,
     auto_rollback: policy.autoRollback ?? null,
+    rollback_grace_ms: policy.rollbackGracePeriod ?? null,
     gates: toJson(policy.gates),
     position: policy.position,
   };
@@ -144,6 +147,7 @@ function toPolicy(row: PolicyRow): Policy {
     description: optional(row.description),
     autoPromotion: toFlag(row.auto_promotion),
     autoRollback: toFlag(row.auto_rollback),
+    rollbackGracePeriod: optional(row.rollback_grace_ms),
     gates: fromJson<Gate[]>(row.gates),
     position: row.position,
   });

@@ -11,6 +11,7 @@ const KEPT = [
   'clearings',
   'rejections',
   'liftedRejections',
+  'rollbackMarks',
   'runs',
   'targets',
 ] as const;

@@ -10,6 +10,10 @@ import { Row } from './tables/Table';
 const IN_FLIGHT = "phase in ('Pending', 'Running')";
 const ENDED = "phase not in ('Pending', 'Running')";
 const ENDED_ROLLBACK = `${ENDED} and rollback_of is not null`;
+const INTERRUPTED = 'desired_state is not null';
+
+/** Number of earlier releases of each stage that a snapshot always has. */
+const EARLIER_RELEASES = 3;
 
 /** @internal */
 export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
@@ -18,8 +22,8 @@ export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
 }
 
 /**
- * The newest of each stage that has ended, the newest of each stage that went
- * back to earlier freight, and the newest of each stage and freight, of the
+ * The newest of each stage that has ended, the newest automatic rollback and the
+ * newest interrupted promotion of each stage, and the newest of each stage and freight, of the
  * freight given or all. Sets are not found by their members: of them as many of
  * the newest are read as there is freight.
  *
@@ -77,7 +81,12 @@ export function partOfEnded(
       tx
         .from(ofEachFreight)
         .select('id')
-        .union([ofEachStage(ENDED), ofEachStage(ENDED_ROLLBACK), ...sets]),
+        .union([
+          ofEachStage(ENDED),
+          ofEachStage(ENDED_ROLLBACK),
+          ofEachStage(INTERRUPTED),
+          ...sets,
+        ]),
     ),
   };
 }
@@ -85,4 +94,32 @@ export function partOfEnded(
 /** Newest first. @internal */
 export function toEnded(rows: Row[]): Promotion[] {
   return promotions.fromRows(rows).reverse();
+}
+
+/**
+ * Returns the ids of the freight that each stage received before its latest
+ * promotion, so that it can be rolled back however old that freight is.
+ *
+ * @internal
+ */
+export async function readEarlierReleases(
+  tx: Knex,
+  pipelineId: string,
+  stages: string[],
+): Promise<string[]> {
+  const releases = Array.from({ length: EARLIER_RELEASES }, (_, n) =>
+    tx('promotions as earlier')
+      .where('earlier.pipeline_id', pipelineId)
+      .whereRaw('earlier.stage = each_stage.value')
+      .whereRaw("earlier.finished_at is not null and phase = 'Succeeded'")
+      .orderByRaw('earlier.finished_at desc, earlier.id desc')
+      .limit(1, INLINE_LIMIT)
+      .offset(n + 1, INLINE_LIMIT)
+      .select('earlier.freight_key')
+      .as(`release_${n}`),
+  );
+  const rows: Array<Record<string, string | null>> = await tx
+    .from(tableOfKeys(tx, 'each_stage', stages))
+    .select(releases);
+  return rows.flatMap(Object.values).flatMap(key => key?.split(',') ?? []);
 }

@@ -13,6 +13,8 @@ import { toEntityFilter } from './entityFilter';
 import { matchesGlob } from './glob';
 import { selectsEntity, selectsStage } from './selection';
 
+const DEFAULT_GRACE_PERIOD_MS = 60_000;
+
 /**
  * What administrators say about one stage of one entity.
  *
@@ -63,8 +65,8 @@ export function rulesForEntity(options: {
   return stage => {
     const matching = policies.filter(policy => coversStage(policy, stage));
     return {
-      autoPromotion: firstThatSays(matching, 'autoPromotion'),
-      autoRollback: firstThatSays(matching, 'autoRollback'),
+      autoPromotion: autoPromotionOf(matching),
+      autoRollback: autoRollbackOf(matching),
       mandatoryGates: matching.flatMap(policy =>
         policy.gates.map(gate => ({ policy: policy.name, gate })),
       ),
@@ -109,12 +111,18 @@ function coversStage(scope: FreezeScope, stage: RuledStage): boolean {
   );
 }
 
-function firstThatSays(
-  policies: readonly Policy[],
-  what: 'autoPromotion' | 'autoRollback',
-): AutoPromotion {
-  const decides = policies.find(policy => policy[what] !== undefined);
-  return decides
-    ? { enabled: decides[what] === true, policy: decides.name }
+function autoPromotionOf(policies: readonly Policy[]): AutoPromotion {
+  const policy = policies.find(each => each.autoPromotion !== undefined);
+  return policy
+    ? { enabled: policy.autoPromotion === true, policy: policy.name }
     : { enabled: false };
+}
+
+function autoRollbackOf(policies: readonly Policy[]): AutoRollback {
+  const policy = policies.find(each => each.autoRollback !== undefined);
+  if (!policy?.autoRollback) {
+    return { enabled: false, ...(policy && { policy: policy.name }) };
+  }
+  const { name, rollbackGracePeriod = DEFAULT_GRACE_PERIOD_MS } = policy;
+  return { enabled: true, policy: name, gracePeriod: rollbackGracePeriod };
 }

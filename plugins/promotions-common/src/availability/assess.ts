@@ -34,6 +34,8 @@ export interface AvailabilityFacts {
   /** Who took the last rejection back, where nothing rejects it any more. */
   lifted?: LiftedRejection;
   clearing?: Clearing;
+  /** When the stage itself verified it, if only that makes it available. */
+  verifiedHereAt?: string;
   upstream?: UpstreamFacts;
   soak?: SoakFacts;
 }
@@ -42,7 +44,7 @@ type LiftedRejection = NonNullable<FreightStatus['liftedRejections']>[number];
 
 /**
  * The rule of availability: origin, rejected, cleared, upstream, soak, in this
- * order. The one place where it is decided.
+ * order. Freight that the stage has verified needs neither upstream nor soak.
  */
 export function assessAvailability(
   stage: Stage,
@@ -66,6 +68,12 @@ export function assessAvailability(
     facts.available = true;
     facts.availableFrom = Math.min(facts.availableFrom, toMillis(clearing.at));
     facts.clearing = clearing;
+  }
+  const verified = own(status.verifiedIn, stage.name);
+  if (verified && !facts.available) {
+    facts.available = true;
+    facts.availableFrom = toMillis(verified.verifiedAt);
+    facts.verifiedHereAt = verified.verifiedAt;
   }
   const lifted = lastLifted(status.liftedRejections?.filter(isHere));
   if (lifted) {

@@ -57,6 +57,11 @@ export function availabilityRequirements(
     if (soaks) {
       requirements.push(cleared('soak', stage, facts, clearing));
     }
+  } else if (facts.verifiedHereAt !== undefined) {
+    requirements.push(verifiedHere('upstream', stage, facts.verifiedHereAt));
+    if (soaks) {
+      requirements.push(verifiedHere('soak', stage, facts.verifiedHereAt));
+    }
   } else {
     requirements.push(
       upstream
@@ -161,6 +166,15 @@ function cleared(
     since: toInstant(Math.min(availableFrom, toMillis(clearing.at))),
     details: { clearing: { ...clearing } },
   };
+}
+
+function verifiedHere(
+  id: 'upstream' | 'soak',
+  stage: Stage,
+  since: string,
+): Requirement {
+  const message = `Not required: ${stage.name} has already verified it.`;
+  return { id, kind: id, status: 'Met', message, since };
 }
 
 function direct(

@@ -1,6 +1,7 @@
 import { createDecider, Decider } from '../decision';
 import { createEligibility } from '../decision/decide';
 import { SnapshotIndex, snapshotIndex } from '../decision/SnapshotIndex';
+import { freightVersion } from '../freight';
 import {
   Decision,
   FreightWithStatus,
@@ -9,6 +10,7 @@ import {
   Stage,
 } from '../model';
 import { mayOvertake } from '../steps/superseding';
+import { listed } from '../support/sentences';
 import { compareInstants, compareText } from '../time/instant';
 
 /**
@@ -60,6 +62,18 @@ export class Selection {
     const current = this.current(origin);
     const end = current ? sorted.indexOf(current) : -1;
     return end < 0 ? sorted : sorted.slice(0, end);
+  }
+
+  /** Explains that the freight was rolled back; undefined if it was not. */
+  whySuspect(freight: FreightWithStatus): string | undefined {
+    const stages = this.index
+      .rollbacks(freight)
+      .map(({ stage }) => (this.#hidden?.has(stage) ? 'another stage' : stage));
+    return stages.length > 0
+      ? `${freightVersion(freight)} was rolled back in ${listed([
+          ...new Set(stages),
+        ])}.`
+      : undefined;
   }
 
   /** The decision, only if it is Eligible. Most freight is told apart cheaply. */

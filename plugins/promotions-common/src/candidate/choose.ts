@@ -22,11 +22,25 @@ export function chooseFreight(
     : newestFreight(selection, request.origin);
 }
 
-/** The newest eligible freight, never older than what the stage runs. */
+/**
+ * The newest eligible freight, never older than what the stage runs. Freight
+ * that other stages have rolled back is skipped. Freight that this stage has
+ * rolled back remains the choice, so that no older version takes its place.
+ */
 function newestFreight(selection: Selection, origin: string): Choice {
-  const { stage } = selection;
+  const { index, stage } = selection;
   const current = selection.current(origin);
-  const newer = selection.newer(origin);
+  const [latest] = selection.newer(origin);
+  const newer = selection.newer(origin).filter(freight => {
+    const rollbacks = index.rollbacks(freight);
+    return (
+      rollbacks.length === 0 ||
+      rollbacks.some(each => each.stage === stage.name)
+    );
+  });
+  if (latest && newer.length === 0) {
+    return { freight: current, message: selection.whySuspect(latest) ?? '' };
+  }
   for (const freight of newer) {
     if (selection.eligible(freight)) {
       return {

@@ -171,19 +171,37 @@ describe('what a stage went back from', () => {
     verification: 'Succeeded',
     promotionTasks: 'Succeeded',
   });
-  const back = (minutes: number) =>
-    aPromotion('prod', 'f1', 'Succeeded', {
-      rollbackOf: 'f3',
-      reason: 'It has lost its health.',
-      createdAt: minutesAgo(minutes),
-    });
+  const mark = {
+    at: minutesAgo(5),
+    by: 'policy:safe',
+    promotionId: 'back',
+    reason: 'It is unhealthy.',
+    cause: 'health',
+  } as const;
+  const rolledBack = (currentlyIn = {}) => ({
+    runs: [healthy],
+    freight: [
+      old,
+      mid,
+      {
+        ...fresh,
+        status: {
+          ...fresh.status,
+          currentlyIn,
+          rolledBackFrom: { prod: mark },
+        },
+      },
+    ],
+  });
 
   it('has failed there, until it is promoted again', () => {
-    expect(failures({ runs: [healthy], promotions: [back(5)] })).toMatchObject([
-      { freight: 'f3', at: minutesAgo(5), message: 'It has lost its health.' },
+    expect(failures(rolledBack())).toMatchObject([
+      { freight: 'f3', at: mark.at, what: 'health', message: mark.reason },
     ]);
-    expect(suggested({ runs: [healthy], promotions: [back(5)] })).toBe('f2');
-    expect(failures({ runs: [healthy], promotions: [back(20)] })).toEqual([]);
+    expect(suggested(rolledBack())).toBe('f2');
+    expect(failures(rolledBack({ prod: { since: minutesAgo(1) } }))).toEqual(
+      [],
+    );
   });
 });
 

@@ -8,13 +8,14 @@ import {
   Stage,
   StageRun,
 } from '../model';
+import { hasReturned } from '../state/rollbacks';
+import { personName } from '../support/sentences';
 import { compareInstants, compareText } from '../time/instant';
 import { newestAsked } from './Selection';
-import { takenBackBy } from './takenBack';
 
 /**
  * Freight whose latest attempt in a stage failed, newest failure first; also
- * what the stage went back from on its own. What was only asked for, or was
+ * what the stage was rolled back from. What was only asked for, or was
  * aborted, is no attempt; one that runs may yet end well.
  *
  * @public
@@ -30,6 +31,9 @@ export function stageFailures(
     ...snapshot.runs
       .filter(run => run.stage === stage.name)
       .map(run => run.freight),
+    ...snapshot.freight
+      .filter(({ status }) => status.rolledBackFrom !== undefined)
+      .map(({ id }) => id),
   ]);
   return [...tried]
     .flatMap(id => {
@@ -87,35 +91,29 @@ function failureOf(
   }
   return run && hasRunFailed(run, freight.status)
     ? failureOfRun(index, run)
-    : lossOf(index, stage, freight, { attempt, run });
+    : rollbackOf(index, stage, freight, { attempt, run });
 }
 
-/** It was deployed, and lost its health later: the stage went back from it. */
-function lossOf(
+function rollbackOf(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
   { attempt, run }: { attempt?: Promotion; run?: StageRun },
 ): StageFailure | undefined {
-  const since = run?.startedAt ?? attempt?.finishedAt;
-  const [rollback] = index
-    .promotions(stage.name)
-    .filter(
-      one =>
-        takenBackBy(index, one).includes(freight.id) &&
-        (since === undefined || compareInstants(one.createdAt, since) > 0),
-    )
-    .sort(newestAsked);
-  return (
-    rollback && {
-      freight: freight.id,
-      at: rollback.createdAt,
-      ...(attempt && { promotionId: attempt.id }),
-      ...(run && { runId: run.id }),
-      what: 'deployment',
-      message: rollback.reason ?? 'It lost its health.',
-    }
-  );
+  const rollback = index
+    .rollbacks(freight)
+    .find(each => each.stage === stage.name);
+  return rollback && !hasReturned(freight.status, stage.name)
+    ? {
+        freight: freight.id,
+        at: rollback.at,
+        ...(attempt && { promotionId: attempt.id }),
+        ...(run && { runId: run.id }),
+        what: rollback.cause ?? 'rollback',
+        message:
+          rollback.reason ?? `Rolled back by ${personName(rollback.by)}.`,
+      }
+    : undefined;
 }
 
 const WHAT = {

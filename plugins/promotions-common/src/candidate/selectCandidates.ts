@@ -44,8 +44,8 @@ export interface Candidate {
  *
  * It is passed over, in this order, when no policy promotes to the stage, a
  * person holds it, a promotion is in flight, nothing is eligible, the stage
- * runs it already, the newest attempt with it did not succeed, or it failed in
- * the stage after that.
+ * runs it already, the newest attempt with it did not succeed, it failed in
+ * the stage after that, or it was rolled back.
  *
  * @public
  */
@@ -231,10 +231,14 @@ function behind(
     };
   }
   const run = index.newestRun(stage.name, freight.id);
-  return run && hasRunFailed(run, freight.status)
-    ? {
-        reason: 'failed',
-        message: `${version} failed in ${stage.name}, so it is not promoted there again automatically.`,
-      }
-    : undefined;
+  if (run && hasRunFailed(run, freight.status)) {
+    return {
+      reason: 'failed',
+      message: `${version} failed in ${stage.name}, so it is not promoted there again automatically.`,
+    };
+  }
+  const suspect = selection.whySuspect(freight);
+  return suspect === undefined
+    ? undefined
+    : { reason: 'failed', message: `${suspect} Only a person can promote it.` };
 }

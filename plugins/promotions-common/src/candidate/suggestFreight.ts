@@ -15,7 +15,7 @@ import { upToDate, whyNot } from './whyNot';
 export interface Suggestion {
   freight: FreightWithStatus;
   decision: Decision;
-  /** The stage runs it already, and nothing is newer. */
+  /** The stage runs it already, and nothing newer can be recommended. */
   current: boolean;
   /** One sentence for a person. */
   message: string;
@@ -26,8 +26,8 @@ export interface Suggestion {
  * freight that may enter it and is newer than what it runs; where nothing may,
  * the newest one that can be requested; else the newest one, whose decision
  * says why not; where nothing is newer, what the stage runs. What failed there
- * last is named only where nothing else is newer. Undefined when there is no
- * freight that it requests. A stage with `together` offers its next set.
+ * last is named only where nothing else is newer, and what was rolled back never
+ * is. Undefined when there is no such freight. A stage with `together` offers its next set.
  *
  * @public
  */
@@ -53,9 +53,10 @@ export function suggestFreight(options: {
     return { freight, decision, current: false, message };
   }
   const origins = stage.freight.map(({ origin }) => origin);
+  const all = inOrder(origins.map(origin => selection.newer(origin)));
   const newer = withoutFailed(
     options,
-    inOrder(origins.map(origin => selection.newer(origin))),
+    all.filter(freight => !selection.index.isSuspect(freight)),
   );
   for (const freight of newer) {
     const decision = selection.eligible(freight);
@@ -77,7 +78,8 @@ export function suggestFreight(options: {
       freight,
       decision: selection.decide(freight),
       current: true,
-      message: upToDate(freight, stage),
+      message:
+        (all[0] && selection.whySuspect(all[0])) ?? upToDate(freight, stage),
     }
   );
 }

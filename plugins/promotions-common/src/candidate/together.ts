@@ -7,7 +7,8 @@ import { own } from '../support/own';
  * The set that a stage with `together` takes next: of each origin the newest
  * that has come as far as the stage, or what its upstream runs, unless it is
  * there already. Whether it may enter plays no part: to fall back to older
- * freight of one origin would make a mix that nobody has tried.
+ * freight of one origin would make a mix that nobody has tried. Freight that was
+ * rolled back is skipped.
  *
  * @internal
  */
@@ -49,9 +50,13 @@ function newestOfEach(
     const current = runsIn(stage.name);
     if (sources.selection === 'MatchUpstream') {
       const upstream = runsIn(sources.stages[0]);
-      return upstream && upstream !== current ? upstream : [];
+      return upstream && upstream !== current && !index.isSuspect(upstream)
+        ? upstream
+        : [];
     }
-    const newest = index.newestFirst(origin).find(reaches);
+    const newest = index
+      .newestFirst(origin)
+      .find(one => reaches(one) && !index.isSuspect(one));
     return newest && (!current || compareFreight(newest, current) < 0)
       ? newest
       : [];

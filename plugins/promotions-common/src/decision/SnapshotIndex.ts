@@ -9,9 +9,11 @@ import {
   Override,
   PipelineSnapshot,
   Promotion,
+  RollbackMark,
   Stage,
   StageRun,
 } from '../model';
+import { markOf, rolledBackBy } from '../state/rollbacks';
 import { compareText } from '../time/instant';
 import { Approvers, resolveApprovers } from './approvers';
 import {
@@ -36,6 +38,7 @@ export class SnapshotIndex {
   readonly #conditions: Lookup<Condition[]>;
   readonly #promotions: Lookup<Promotion[]>;
   readonly #inFlight: () => StageGroups<Promotion>;
+  readonly #waitingRollbacks: Lookup<Promotion[]>;
   readonly #runs: () => StageGroups<StageRun>;
   readonly #approvals: () => StageGroups<Approval>;
   readonly #overrides: () => StageGroups<Override>;
@@ -76,6 +79,12 @@ export class SnapshotIndex {
           ({ freight }) => freight,
         ),
     );
+    this.#waitingRollbacks = once(() =>
+      groups(
+        snapshot.promotions.filter(({ phase }) => phase === 'Pending'),
+        rolledBackBy,
+      ),
+    );
     this.#runs = once(() => new StageGroups(snapshot.runs, itsFreight));
     this.#approvals = once(() => approvalsByFreight(snapshot.approvals));
     this.#overrides = once(
@@ -105,7 +114,7 @@ export class SnapshotIndex {
 
   /**
    * Tells what freight is certainly not available to the stage: what no
-   * upstream has verified, and nobody has cleared.
+   * upstream, nor the stage itself, has verified, and nobody has cleared.
    */
   reaching(stage: Stage): (freight: FreightWithStatus) => boolean {
     const { verified, cleared } = letThrough(this.snapshot.freight);
@@ -114,6 +123,7 @@ export class SnapshotIndex {
       direct: sources.direct,
       sets: [
         cleared.get(stage.name),
+        verified.get(stage.name),
         ...sources.stages.map(name => verified.get(name)),
       ].flatMap(set => set ?? []),
     }));
@@ -143,6 +153,24 @@ export class SnapshotIndex {
   /** Those of the freight into the stage that are pending or run. */
   inFlight(stage: string, freight: string): readonly Promotion[] {
     return this.#inFlight().get(stage)?.get(freight) ?? [];
+  }
+
+  /** Rollbacks from the freight, including those that have not started yet. */
+  rollbacks({ id, status }: FreightWithStatus): readonly StageRollback[] {
+    const waiting = this.#waitingRollbacks().get(id);
+    if (!waiting && !status.rolledBackFrom) {
+      return [];
+    }
+    const marks = new Map([
+      ...(waiting ?? []).map(one => [one.stage, markOf(one)] as const),
+      ...Object.entries(status.rolledBackFrom ?? {}),
+    ]);
+    return [...marks].map(([stage, mark]) => ({ ...mark, stage }));
+  }
+
+  /** Whether any stage was rolled back from the freight, or is about to be. */
+  isSuspect(freight: FreightWithStatus): boolean {
+    return this.rollbacks(freight).length > 0;
   }
 
   /** What followed when the freight was last promoted to the stage. */
@@ -194,6 +222,10 @@ export class SnapshotIndex {
       .sort((a, b) => a.expiry - b.expiry);
     return this.#expiring;
   }
+}
+
+export interface StageRollback extends RollbackMark {
+  stage: string;
 }
 
 /** A condition, and when it expires in milliseconds since 1970. */

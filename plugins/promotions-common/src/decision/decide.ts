@@ -5,6 +5,7 @@ import { FreightQuestions, stageQuestions } from './evaluate';
 import { hideStages } from './hideStages';
 import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
+import { warningsOf } from './warnings';
 
 /**
  * Answers for one snapshot and one instant.
@@ -77,6 +78,7 @@ export function createDecider(
       at: atInstant,
       verdict,
       requirements,
+      ...warningsOf(index, freight),
       nextChangeAt: nextChange(requirements),
       eligibleAt:
         verdict === 'Eligible'
@@ -134,7 +136,7 @@ function freightQuestions(
   requestedBy: string | undefined,
   actor: string | undefined,
 ): FreightQuestions {
-  const questions = stageQuestions(index, stage);
+  const questions = stageQuestions(index, stage, freight);
   const requester = questions.asksPeople
     ? requestedBy ??
       requesterOf(index.snapshot, stage.name, freight.id) ??

@@ -3,6 +3,7 @@ import { availabilityRequirements } from '../availability/requirements';
 import { EVALUATION_CLASSES, GateQuestion } from '../gates/GateRule';
 import { FreightWithStatus, Override, Requirement, Stage } from '../model';
 import { GateAsker, Purpose } from './GateAsker';
+import { isReturn, onReturn } from './returning';
 import { SharedGates } from './SharedGates';
 import { SnapshotIndex } from './SnapshotIndex';
 import { ruledGates } from './stageGates';
@@ -21,23 +22,29 @@ export interface StageQuestions {
   asksPeople: boolean;
 }
 
-/** Kept with the snapshot, so that what is the same for all is asked once. */
-const known = new WeakMap<SnapshotIndex, Map<Stage, StageQuestions>>();
+type QuestionCache = WeakMap<SnapshotIndex, Map<Stage, StageQuestions>>;
 
-/** What is asked of all freight that would enter the stage. */
+/** Cached with the snapshot, so that shared gates are evaluated once. */
+const forward: QuestionCache = new WeakMap();
+const back: QuestionCache = new WeakMap();
+
+/** Returns the gates that the freight must pass to enter the stage. */
 export function stageQuestions(
   index: SnapshotIndex,
   stage: Stage,
+  freight: FreightWithStatus,
 ): StageQuestions {
-  let ofIndex = known.get(index);
+  const returns = isReturn(index, stage, freight);
+  const cache = returns ? back : forward;
+  let ofIndex = cache.get(index);
   if (!ofIndex) {
     ofIndex = new Map();
-    known.set(index, ofIndex);
+    cache.set(index, ofIndex);
   }
   let questions = ofIndex.get(stage);
   if (!questions) {
     const gates = ruledGates(index.snapshot, stage).map(
-      gate => new GateAsker(gate),
+      gate => new GateAsker(returns ? onReturn(gate) : gate),
     );
     questions = {
       index,

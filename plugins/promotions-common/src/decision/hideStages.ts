@@ -22,6 +22,8 @@ const SENTENCES: Record<Requirement['status'], string> = {
     'It is not evaluated yet. It depends on a stage that you may not see.',
 };
 
+const HIDDEN_ROLLBACK = 'Rolled back in a stage that you may not see.';
+
 /**
  * A decision for somebody who may not see all stages: what depends on a hidden
  * one is still there, but does not name it. What is told nothing new is given
@@ -41,9 +43,17 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
   const requirements = decision.requirements.map(requirement =>
     withoutStages(requirement, isHidden),
   );
-  return requirements.every((each, n) => each === decision.requirements[n])
+  const warnings = decision.warnings?.map(warning =>
+    warning.stage !== undefined && isHidden({ stage: warning.stage })
+      ? { kind: warning.kind, message: HIDDEN_ROLLBACK }
+      : warning,
+  );
+  const isSame = <T>(shown: T[] = [], all: T[] = []) =>
+    shown.every((each, n) => each === all[n]);
+  return isSame(requirements, decision.requirements) &&
+    isSame(warnings, decision.warnings)
     ? decision
-    : { ...decision, requirements };
+    : { ...decision, requirements, ...(warnings && { warnings }) };
 }
 
 function withoutStages(

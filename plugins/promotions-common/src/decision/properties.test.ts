@@ -18,7 +18,7 @@ const decideAt = ({ snapshot, stage, freight }: World, at: number) =>
 /** The requirements of a decision, without its slow search for `eligibleAt`. */
 const requirementsAt = ({ snapshot, stage, freight }: World, at: number) =>
   new FreightQuestions(
-    stageQuestions(snapshotIndex(snapshot), stage),
+    stageQuestions(snapshotIndex(snapshot), stage, freight),
     freight,
     undefined,
   ).requirementsAt(at, 'tell');

@@ -3,4 +3,4 @@ export * from './changes';
 export * from './impossible';
 export type { HistoryQuestion } from './meaning';
 export { hasArrived } from './arrived';
-export { driftOf, reportAbout } from './reports';
+export { driftOf, reportAbout, runningOn } from './reports';

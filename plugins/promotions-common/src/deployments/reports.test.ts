@@ -111,9 +111,9 @@ describe('a report to a stage of one origin', () => {
   const report = target('a1');
 
   it('is what is known then', () => {
-    expect(heard(undefined, report)).toBe(report);
-    expect(heard(target('a0', { at: minutesAgo(6) }), report)).toBe(report);
-    expect(heard(target('a0'), report)).toBe(report);
+    expect(heard(undefined, report)).toEqual(report);
+    expect(heard(target('a0', { at: minutesAgo(6) }), report)).toEqual(report);
+    expect(heard(target('a0'), report)).toEqual(report);
   });
 
   it('changes nothing where something newer is known', () => {
@@ -123,8 +123,11 @@ describe('a report to a stage of one origin', () => {
   it('of a start comes before any other of the same instant', () => {
     const start = target('a1', { phase: 'Started' });
     expect(heard(report, start)).toBeUndefined();
-    expect(heard(target('a1', { at: minutesAgo(6) }), start)).toBe(start);
-    expect(heard(target('a0'), start)).toBe(start);
+    expect(heard(target('a1', { at: minutesAgo(6) }), start)).toEqual({
+      ...start,
+      running: 'a1',
+    });
+    expect(heard(target('a0'), start)).toEqual({ ...start, running: 'a0' });
   });
 });
 

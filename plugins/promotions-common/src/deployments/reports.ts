@@ -21,6 +21,47 @@ export function reportAbout(
 }
 
 /**
+ * Returns the id of the freight that the target runs, if it is known. A
+ * deployment that is in progress or has failed leaves the earlier one running.
+ *
+ * @param origin - Defaults to the origin of the newest report.
+ * @public
+ */
+export function runningOn(
+  target: TargetState,
+  origin?: string,
+): string | undefined {
+  if (runsUnknownRevision(target)) {
+    return undefined;
+  }
+  const { reports = [] } = target;
+  const report =
+    origin === undefined
+      ? reports.find(() => target.freight === undefined) ?? target
+      : reports.find(one => one.origin === origin) ??
+        (reports.length === 0 ? target : undefined);
+  return report && deployedBy(report);
+}
+
+/** Returns false if the target has since deployed something else. @internal */
+export function mayStillRun(target: TargetState, freight: string): boolean {
+  return (
+    !runsUnknownRevision(target) &&
+    [target, ...(target.reports ?? [])].some(
+      report => report.freight === freight || report.running === freight,
+    )
+  );
+}
+
+function runsUnknownRevision({ phase, freight, drift }: TargetState): boolean {
+  return phase === 'Succeeded' && freight === undefined && drift;
+}
+
+function deployedBy({ phase, freight, running }: TargetReport) {
+  return phase === 'Succeeded' ? freight : running;
+}
+
+/**
  * The report by which the target has drifted.
  *
  * @public
@@ -73,7 +114,16 @@ export function withReport(options: {
   report: TargetState;
   origin: string | undefined;
 }): TargetState | undefined {
-  const { stage, known, report, origin } = options;
+  const { stage, known, origin } = options;
+  const { running: _earlier, ...reported } = options.report;
+  const running =
+    known && reported.phase !== 'Succeeded'
+      ? runningOn(
+          { ...known, reports: reportsOf(known, options.freight) },
+          origin,
+        )
+      : undefined;
+  const report = running === undefined ? reported : { ...reported, running };
   const requested = stage.freight.map(request => request.origin);
   if (requested.length < 2 && origin !== undefined) {
     return known && isOvertaken(known, report) ? undefined : report;

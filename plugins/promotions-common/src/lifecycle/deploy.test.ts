@@ -51,6 +51,23 @@ describe('the deploy phase', () => {
     });
   });
 
+  it.each([
+    ['Open', 'f1', 'Progressing'],
+    ['Closed', 'f1', 'Failed'],
+    ['Closed', 'f0', 'Progressing'],
+  ])(
+    'with a failed target and a pull request that is %s for %s is %s',
+    (reason, freight, state) => {
+      const type = 'PullRequestOpen';
+      expect(
+        deploy({
+          targets: [target('eu', 'Failed'), target('ap', 'Succeeded')],
+          conditions: [healthy({ type, target: 'us', reason, freight })],
+        }).state,
+      ).toBe(state);
+    },
+  );
+
   it('waits until enough targets report the freight', () => {
     expect(deploy({ targets: [target('eu', 'Succeeded')] })).toEqual({
       state: 'Progressing',
@@ -293,5 +310,55 @@ describe('the deploy phase', () => {
         conditions: [healthy({ type: 'SmokeTest' })],
       }).state,
     ).toBe('Succeeded');
+  });
+});
+
+describe('the health that the deploy phase waits for', () => {
+  const eu = [target('eu', 'Succeeded')];
+
+  it('must be about the version that was promoted', () => {
+    const stateWith = (freight: string) =>
+      deploy({
+        stage: { healthy: ['Healthy'], requiredTargets: 1 },
+        targets: eu,
+        conditions: [healthy({ freight })],
+      }).state;
+    expect(stateWith('f0')).toBe('Progressing');
+    expect(stateWith('f1')).toBe('Succeeded');
+  });
+
+  it('is that of the targets that have deployed it', () => {
+    const stateWith = (targets: TargetState[]) =>
+      deploy({
+        stage: {
+          healthy: ['Healthy'],
+          requiredTargets: 1,
+          conditions: ['eu', 'us'].map(name => ({
+            ...watchHealthy,
+            target: name,
+          })),
+        },
+        targets,
+        conditions: [
+          healthy({ target: 'eu' }),
+          healthy({ target: 'us', status: 'False' }),
+        ],
+      }).state;
+    expect(stateWith(eu)).toBe('Succeeded');
+    expect(stateWith([...eu, target('us', 'Succeeded')])).toBe('Progressing');
+  });
+
+  it('includes the blocking checks of steps', () => {
+    const stateWith = (blocking: boolean) =>
+      evaluateDeploy({
+        stage: stage({ requiredTargets: 1 }),
+        freight: 'f1',
+        since: ENTERED,
+        targets: eu,
+        conditions: [healthy({ status: 'Unknown' })],
+        healthChecks: [{ ...watchHealthy, blocking }],
+      }).state;
+    expect(stateWith(true)).toBe('Progressing');
+    expect(stateWith(false)).toBe('Succeeded');
   });
 });

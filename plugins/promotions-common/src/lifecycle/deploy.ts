@@ -1,4 +1,4 @@
-import { reportAbout } from '../deployments/reports';
+import { mayStillRun, reportAbout } from '../deployments/reports';
 import {
   Condition,
   ConditionWatch,
@@ -6,6 +6,7 @@ import {
   TargetState,
   TaskState,
 } from '../model';
+import { healthTypes } from './health';
 
 /** @public */
 export interface DeployOutcome {
@@ -18,9 +19,9 @@ export interface DeployOutcome {
 
 /**
  * State of the deploy phase: enough targets report the freight as deployed,
- * and then the conditions named in `healthy` hold. A condition counts only if
- * it was observed after the targets reported, so that the health of the
- * version before does not speak for the new one.
+ * and then the health conditions hold. A condition counts only if it is about
+ * this freight and was observed after the targets reported. Targets that have
+ * not deployed the freight yet do not have to be healthy.
  *
  * @param options - `since` is when the freight entered the stage
  * @public
@@ -28,28 +29,61 @@ export interface DeployOutcome {
 export function evaluateDeploy(options: {
   stage: Stage;
   freight: string;
+  /** Ids of the freight of other origins that the stage has. */
+  alongside?: string[];
   since: string;
   targets: TargetState[];
   conditions: Condition[];
   /** What is watched beside the conditions of the stage, while the freight is there. */
   healthChecks?: ConditionWatch[];
 }): DeployOutcome {
-  const { stage, healthChecks = [] } = options;
+  const { stage, freight, alongside = [], healthChecks = [] } = options;
   const deployed = evaluateTargets(options);
   if (deployed.state !== 'Succeeded') {
     return deployed;
   }
-  const conditions = options.conditions.filter(c => c.stage === stage.name);
-  const watches = [...stage.conditions, ...healthChecks];
+  const arrived = options.targets
+    .filter(state => state.stage === stage.name)
+    .filter(state => reportAbout(state, freight)?.phase === 'Succeeded')
+    .map(({ target }) => target);
+  const facts: HealthFacts = {
+    watches: [...stage.conditions, ...healthChecks],
+    conditions: options.conditions.filter(c => c.stage === stage.name),
+    arrived,
+    versions: [freight, ...alongside],
+  };
   let healthySince = deployed.since;
-  for (const type of stage.healthy) {
-    const health = evaluateHealth(watches, type, deployed, conditions);
+  for (const type of healthTypes(stage, healthChecks)) {
+    const health = evaluateHealth(type, deployed, facts);
     if (health.state !== 'Succeeded') {
       return health;
     }
     healthySince = later(healthySince, health.since);
   }
   return { ...deployed, since: healthySince };
+}
+
+/**
+ * Explains that too few targets still run freight that was deployed. Returns
+ * undefined while enough of them do.
+ *
+ * @internal
+ */
+export function whyReplaced(
+  stage: Stage,
+  freight: string,
+  targets: TargetState[],
+): string | undefined {
+  const replaced = targets.filter(
+    state =>
+      state.stage === stage.name &&
+      stage.targets.some(({ name }) => name === state.target) &&
+      !mayStillRun(state, freight),
+  );
+  const [first] = replaced;
+  return first && stage.targets.length - replaced.length < stage.requiredTargets
+    ? `Verification is paused: ${first.target} reports ${first.revision} instead of this version.`
+    : undefined;
 }
 
 /**
@@ -64,8 +98,10 @@ export function evaluateTargets(options: {
   /** When it came, or is to have come, there. */
   since: string;
   targets: TargetState[];
+  /** A target whose pull request was closed is not waited for after a failure. */
+  conditions?: Condition[];
 }): DeployOutcome {
-  const { stage, freight, since, targets: all } = options;
+  const { stage, freight, since, targets: all, conditions = [] } = options;
   if (stage.targets.length === 0) {
     return {
       state: 'Succeeded',
@@ -95,7 +131,20 @@ export function evaluateTargets(options: {
       since: later(since, succeeded[required - 1]?.receivedAt ?? since),
     };
   }
-  if (stage.targets.length - failed.length < required) {
+  const declined = stage.targets.filter(
+    ({ name }) =>
+      !reported.some(({ target }) => target === name) &&
+      conditions.some(
+        c =>
+          c.type === 'PullRequestOpen' &&
+          c.reason === 'Closed' &&
+          c.stage === stage.name &&
+          c.target === name &&
+          c.freight === freight,
+      ),
+  );
+  const possible = stage.targets.length - failed.length - declined.length;
+  if (failed.length > 0 && possible < required) {
     const why = failed
       .map(target =>
         target.message ? `${target.target} (${target.message})` : target.target,
@@ -114,56 +163,51 @@ export function evaluateTargets(options: {
   };
 }
 
+interface HealthFacts {
+  watches: ConditionWatch[];
+  conditions: Condition[];
+  /** Names of the targets that have deployed the freight. */
+  arrived: string[];
+  /** Ids of the freight that a result may be about. */
+  versions: string[];
+}
+
 function evaluateHealth(
-  watches: ConditionWatch[],
   type: string,
   deployed: DeployOutcome,
-  conditions: Condition[],
+  { watches, conditions, arrived, versions }: HealthFacts,
 ): DeployOutcome {
-  const { since: deployedAt } = deployed;
-  const watched = [
-    ...new Set(
-      watches.filter(watch => watch.type === type).map(watch => watch.target),
-    ),
-  ];
-  const reported = conditions.filter(c => c.type === type);
-  const places = watched.length
-    ? watched
-    : [...new Set(reported.map(c => c.target))];
-  const relevant = places.map(place => ({
-    place,
-    condition: reported.find(c => c.target === place),
-  }));
-  const holding = relevant.flatMap(({ condition }) =>
-    condition?.status === 'True' && condition.observedAt >= deployedAt
-      ? [condition]
-      : [],
-  );
-  if (holding.length > 0 && holding.length === relevant.length) {
-    return {
-      ...deployed,
-      since: holding.map(c => c.lastTransitionAt).reduce(later, deployedAt),
-    };
+  const ofType = <T extends { type: string }>(all: T[]) =>
+    all.filter(each => each.type === type);
+  const reported = ofType(conditions);
+  const watched = ofType(watches);
+  const all = (watched.length > 0 ? watched : reported).map(c => c.target);
+  const due = all.filter(place => !place || arrived.includes(place));
+  const places = due.length > 0 ? due : [all[0], ...all.slice(1)];
+  let { since } = deployed;
+  for (const place of places) {
+    const condition = reported.find(
+      ({ target, observedAt, freight }) =>
+        target === place &&
+        observedAt >= deployed.since &&
+        (freight === undefined || versions.includes(freight)),
+    );
+    if (condition?.status !== 'True') {
+      const message = describeMissing(type, place, condition);
+      return { state: 'Progressing', message, since: deployed.since };
+    }
+    since = later(since, condition.lastTransitionAt);
   }
-  const missing = relevant.find(
-    ({ condition }) => !holding.some(held => held === condition),
-  );
-  return {
-    state: 'Progressing',
-    message: describeMissing(type, missing, deployedAt),
-    since: deployedAt,
-  };
+  return { ...deployed, since };
 }
 
 function describeMissing(
   type: string,
-  missing: { place?: string; condition?: Condition } | undefined,
-  deployedAt: string,
+  place: string | undefined,
+  condition: Condition | undefined,
 ): string {
-  const where = missing?.place ? ` in ${missing.place}` : '';
-  const condition = missing?.condition;
-  // What was known before is about what the stage ran then.
-  if (!condition || condition.observedAt < deployedAt) {
+  const where = place ? ` in ${place}` : '';
+  if (!condition) {
     return `Waiting for a new report of ${type}${where}.`;
   }
   // It is put into brackets, where a sentence needs no full stop.

@@ -1,4 +1,4 @@
-export * from './deploy';
+export { type DeployOutcome, evaluateDeploy, evaluateTargets } from './deploy';
 export * from './phase';
 export * from './release';
 export * from './rerun';

@@ -5,6 +5,7 @@ import {
   StageRun,
   TaskPhase,
 } from '../model';
+import { supersededBy } from '../steps/superseding';
 import { personName } from '../support/sentences';
 import { hasPassed } from './phase';
 
@@ -50,13 +51,16 @@ export function presentPhase(run: StageRun): 'deploy' | TaskPhase {
  * @public
  */
 export function releaseOutcome(options: {
-  promotion: Pick<Promotion, 'phase' | 'message'>;
+  promotion: Pick<Promotion, 'phase' | 'message' | 'abortRequestedBy'>;
   /** What followed from it. */
   run?: StageRun;
   /** The promotion that took the stage back from it: why a policy did, or who did. */
   rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }): ReleaseOutcome {
   const { promotion, run, rollback } = options;
+  if (promotion.phase === 'Aborted' && supersededBy(promotion) !== undefined) {
+    return told('Superseded', promotion.message);
+  }
   if (promotion.phase !== 'Succeeded' || !run) {
     return told(BEFORE_RUN[promotion.phase], promotion.message);
   }

@@ -9,7 +9,7 @@ import {
   TaskDefinition,
   TaskPhase,
 } from '../model';
-import { evaluateDeploy } from './deploy';
+import { evaluateDeploy, whyReplaced } from './deploy';
 import { aggregateRun, hasPassed, PhaseOutcome } from './phase';
 import { assessTasks, failsFast, TASK_PHASES, tasksOf } from './tasks';
 
@@ -43,12 +43,25 @@ export function evaluateRun(options: {
   conditions: Condition[];
   /** What is watched beside the conditions of the stage, while the freight is there. */
   healthChecks?: ConditionWatch[];
+  /** Ids of the freight of other origins that the stage has. */
+  alongside?: string[];
   tasks: StageTask[];
   now: Date;
 }): RunOutcome {
   const { run, stage } = options;
   if (isRunOver(run)) {
     return { run, messages: {} };
+  }
+  // Tasks that run against another version say nothing about this one.
+  const replaced =
+    hasPassed(run.deploy) &&
+    !hasPassed(run.verification) &&
+    whyReplaced(stage, run.freight, options.targets);
+  if (replaced) {
+    return {
+      run: { ...run, message: replaced },
+      messages: { verification: replaced },
+    };
   }
   const now = options.now.toISOString();
   const phases: PhaseOutcome[] = [];
@@ -112,7 +125,8 @@ export function evaluateRun(options: {
   }
   if (overall === 'Progressing') {
     delete next.finishedAt;
-  } else {
+  } else if (overall !== run.state || run.finishedAt === undefined) {
+    // A failure that is reported again keeps the time at which it began.
     next.finishedAt = since ?? now;
   }
   return { run: next, messages, verifiedAt, begins };

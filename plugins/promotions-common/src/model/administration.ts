@@ -56,6 +56,12 @@ export const policyFields = {
   autoRollback: flag
     .optional()
     .describe('Left out: it says nothing about automatic rollback.'),
+  rollbackGracePeriod: z
+    .number()
+    .optional()
+    .describe(
+      'Milliseconds that a failure must last before an automatic rollback. Defaults to one minute.',
+    ),
   gates: z.array(gateSchema),
   position: z
     .number()

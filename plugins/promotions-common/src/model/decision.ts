@@ -120,6 +120,18 @@ export const memberDecisionFields = {
   requirements: z
     .array(requirement)
     .describe('All of them, in the order in which they were asked.'),
+  warnings: z
+    .array(
+      z.object({
+        kind: z.enum(['rolledBack']),
+        stage: text.optional().describe('Absent if you may not see it.'),
+        message: text,
+      }),
+    )
+    .optional()
+    .describe(
+      'Reasons for caution that do not change the verdict. Policies do not promote freight that has any.',
+    ),
   nextChangeAt: timestamp
     .nullable()
     .describe(

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { approvalSchema } from './clearance';
 import { Fields, jsonObject, Schema, text, texts, timestamp } from './fields';
+import { rollbackMarkSchema } from './rollback';
 
 /**
  * What is promoted. See `freightId` for how a freight gets its identity.
@@ -151,6 +152,9 @@ export const freightStatusFields = {
         verifiedAt: timestamp,
         longestSoakMs: z.number(),
         leftAt: timestamp.optional(),
+        environment: text
+          .optional()
+          .describe('The environment of the stage at its latest verification.'),
       }),
     )
     .describe(
@@ -160,6 +164,12 @@ export const freightStatusFields = {
     .record(z.string(), z.object(clearingFields))
     .describe('Stages that somebody let it into past upstream and soak.'),
   rejections: z.array(z.object(rejectionFields)),
+  rolledBackFrom: z
+    .record(z.string(), rollbackMarkSchema)
+    .optional()
+    .describe(
+      'Stages that were rolled back from this freight. An entry ends when the freight is promoted to that stage and verified again.',
+    ),
   approvals: z
     .array(approvalSchema)
     .optional()

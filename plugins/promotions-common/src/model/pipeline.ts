@@ -121,6 +121,11 @@ export const conditionWatchFields = {
   ttl: z
     .number()
     .describe('Milliseconds after which the last observation expires.'),
+  blocking: flag
+    .optional()
+    .describe(
+      'Set by a step: the condition is part of the health of the stage, and verification waits for it.',
+    ),
   until: text
     .optional()
     .describe('The status that ends it. Then nobody is asked again.'),

@@ -4,6 +4,7 @@ import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 import { madeByStepsSchema } from './made';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { releaseOutcomeSchema } from './release';
+import { rollbackSchema } from './rollback';
 
 /** @public */
 export const promotionPhaseSchema = z.enum([
@@ -93,7 +94,7 @@ export const stepRecordFields = {
   left: z
     .array(outsideRevision)
     .optional()
-    .describe('What it has left outside, once it has succeeded.'),
+    .describe('Revisions that the step has written.'),
 };
 
 /**
@@ -164,7 +165,16 @@ export const promotionFields = {
   rollbackOf: text
     .optional()
     .describe(
-      'Id of the freight whose loss of health it answers by going back.',
+      'Of an automatic rollback: id of the freight that failed. `rollback` has the details.',
+    ),
+  rollback: rollbackSchema
+    .optional()
+    .describe('Present if the promotion is meant to take the stage back.'),
+  desiredState: z
+    .enum(['Changed', 'Unknown'])
+    .optional()
+    .describe(
+      'Of a promotion that ended without success: whether its steps had already changed what the stage should run. Absent if they had not.',
     ),
   decision: decisionSchema.describe(
     'The decision that let it in; of a request, the one at its creation.',

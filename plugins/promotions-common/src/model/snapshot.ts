@@ -40,7 +40,10 @@ export interface AutoPromotion {
  *
  * @public
  */
-export type AutoRollback = AutoPromotion;
+export interface AutoRollback extends AutoPromotion {
+  /** Milliseconds that a failure must last. Defaults to 0. */
+  gracePeriod?: number;
+}
 
 /**
  * Everything about one pipeline that a decision, a board or a pass needs.

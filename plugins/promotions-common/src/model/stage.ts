@@ -16,6 +16,11 @@ export const targetReportFields = {
   freight: text
     .optional()
     .describe('The freight that the revision names, if it is known.'),
+  running: text
+    .optional()
+    .describe(
+      'While the phase is not `Succeeded`: the freight that the target last deployed successfully, if it is known.',
+    ),
   drift: flag.describe(
     'The revision is unknown, or was not promoted to this stage. With several origins: so it is for anything that the target has.',
   ),

@@ -15,6 +15,7 @@ import { PassContext } from './context';
 import { planControlFlow } from './controlFlow';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
+import { planOutdated } from './outdated';
 import { planRollback } from './rollback';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
@@ -32,6 +33,7 @@ const PARTS = [
   planTargets,
   planStageRuns,
   planControlFlow,
+  planOutdated,
   planRollback,
   planAutomatic,
   planStarts,

@@ -5,6 +5,7 @@ import {
   Promotion,
   PromotionPlan,
   PromotionTrigger,
+  Rollback,
   Stage,
   StepDefinition,
 } from '../model';
@@ -32,6 +33,7 @@ export function newPromotion(options: {
   reason?: string;
   /** Id of the freight that it takes the stage back from. */
   rollbackOf?: string;
+  rollback?: Rollback;
   now: Date;
 }): NewPromotion {
   const members = [options.freight, ...(options.with ?? [])];
@@ -50,6 +52,7 @@ export function newPromotion(options: {
       environment: options.stage.environment,
     }),
     ...(options.rollbackOf !== undefined && { rollbackOf: options.rollbackOf }),
+    ...(options.rollback && { rollback: options.rollback }),
     decision: options.decision,
   };
   const plan: PromotionPlan = {

@@ -66,6 +66,9 @@ export function runOn(
       targets,
       conditions: snapshot.conditions,
       healthChecks,
+      alongside: snapshot.current
+        .filter(entry => entry.stage === stage.name)
+        .map(entry => entry.freight),
       tasks,
       now,
     });

@@ -63,8 +63,10 @@ export function targetsOfSet(
       succeeded.length === set.length
         ? succeeded[0]
         : reports.find(({ phase }) => phase === 'Failed');
-    return deciding
-      ? { ...deciding, stage: state.stage, target: state.target, freight }
-      : [];
+    if (deciding) {
+      return { ...deciding, stage: state.stage, target: state.target, freight };
+    }
+    // A target that has only a part of the set must not count as deployed.
+    return reportAbout(state, freight) ? [] : state;
   });
 }

@@ -12,6 +12,7 @@ import {
   TargetState,
   TaskPhase,
 } from '../model';
+import { hasReturned } from '../state/rollbacks';
 import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { ENGINE_ACTOR, isRunOf, PassContext } from './context';
@@ -228,8 +229,19 @@ function verify(
     return;
   }
   const again = isVerifiedIn(freight.status, stage);
-  if (!again) {
-    changes.verified.push({ stage, freight: id, at: verifiedAt });
+  const { environment } = run;
+  if (
+    !again ||
+    hasReturned(freight.status, stage) ||
+    (environment !== undefined &&
+      environment !== freight.status.verifiedIn[stage].environment)
+  ) {
+    changes.verified.push({
+      stage,
+      freight: id,
+      at: verifiedAt,
+      ...(environment !== undefined && { environment }),
+    });
   } else if (run.round === 1) {
     return;
   }

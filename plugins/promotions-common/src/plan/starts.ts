@@ -7,6 +7,7 @@ import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
 import { gateOf, isOpen } from './gates';
 import { comparePending } from './promotions';
+import { holdAfterRollback } from './rollback';
 
 /**
  * Starts at most one pending promotion a stage. The decision is taken again,
@@ -62,6 +63,7 @@ export function planStarts(context: PassContext): PassChanges {
           )} to ${stage} started.`,
           data: { decision },
         });
+        holdAfterRollback(context, promotion, changes);
         continue;
       }
       if (

@@ -191,3 +191,18 @@ describe('freight that was promoted without anything to change', () => {
     expect(snapshot.targets).toMatchObject([{ target: 'eu', freight: 'f1' }]);
   });
 });
+
+describe('a promotion that finds its change already pushed', () => {
+  const retried = (reported: string) =>
+    pass(
+      world({
+        left: [pushed({ unchanged: true }), pushed({ promotionId: 'failed' })],
+        targets: [said({ freight: reported, receivedAt: minutesAgo(600) })],
+      }),
+    ).changes.verified;
+
+  it('is not verified while the target still runs the earlier version', () => {
+    expect(retried('f0')).toEqual([]);
+    expect(retried('f1')).toHaveLength(1);
+  });
+});

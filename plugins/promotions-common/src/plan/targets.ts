@@ -1,4 +1,4 @@
-import { hasArrived } from '../deployments/arrived';
+import { hasArrived, isStillOnItsWay } from '../deployments/arrived';
 import {
   HistoryQuestion,
   leftFor,
@@ -163,6 +163,7 @@ function arrival(
     const at = now.toISOString();
     const state =
       left &&
+      !isStillOnItsWay(snapshot, { stage, target }, left, known) &&
       withReport({
         stage,
         freight: snapshot.freight,

@@ -5,6 +5,7 @@ import { compareInstants } from '../time/instant';
 import { askInstants } from './asks';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
+import { graceInstants } from './rollback';
 import { historyQuestions } from './targets';
 import { Watched } from './watched';
 
@@ -32,8 +33,8 @@ export interface Waking {
  * The earliest instant at which a pass could find something to do without
  * anything else having happened: a decision that matters changes on its own, a
  * condition expires, an external system is to be asked again, people may be
- * known, or be asked, again, a verification has taken too long, or a repository
- * is to be asked again.
+ * known, or be asked, again, a verification has taken too long, a grace period
+ * ends, or a repository is to be asked again.
  *
  * @internal
  */
@@ -58,6 +59,7 @@ export function waking(
     ...askInstants(context, watched),
     ...peopleInstants(context, watched),
     ...timeouts(context),
+    ...graceInstants(context),
     ...historyInstants(context),
     ...observedInstants(context, watched),
   ];

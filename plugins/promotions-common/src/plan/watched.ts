@@ -198,12 +198,13 @@ function movingFreight(
     return [];
   }
   const current = index.freight(index.current(stage.name, origin) ?? '');
+  const trusted = requested.filter(freight => !index.isSuspect(freight));
   if (request.sources.selection === 'MatchUpstream') {
-    return requested.filter(
+    return trusted.filter(
       freight => freight.id !== current?.id && runsInUpstream(request, freight),
     );
   }
-  return requested.filter(
+  return trusted.filter(
     freight => !current || compareFreight(freight, current) < 0,
   );
 }

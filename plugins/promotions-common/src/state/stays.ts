@@ -9,6 +9,7 @@ import {
 } from '../model';
 import { compareInstants } from '../time/instant';
 import { append, EndedStay } from './appended';
+import { hasReturned } from './rollbacks';
 
 /** Freight that enters a stage. @public */
 export interface Entry extends CurrentFreight {
@@ -23,6 +24,8 @@ export interface Verified {
   stage: string;
   freight: string;
   at: string;
+  /** The environment that the freight was deployed to. */
+  environment?: string;
 }
 
 /** Freight that has been nowhere yet. @public */
@@ -82,7 +85,7 @@ class StaysInStages {
     }
   }
 
-  verify({ stage, freight, at }: Verified) {
+  verify({ stage, freight, at, environment }: Verified) {
     this.#edit(freight, status => {
       const earlier = this.#earlier.get(keyOf(stage, freight));
       status.verifiedIn[stage] ??= {
@@ -90,6 +93,16 @@ class StaysInStages {
         longestSoakMs: earlier?.longestMs ?? 0,
         ...(earlier && { leftAt: earlier.leftAt }),
       };
+      if (environment !== undefined) {
+        status.verifiedIn[stage] = { ...status.verifiedIn[stage], environment };
+      }
+      if (hasReturned(status, stage)) {
+        const { [stage]: _over, ...others } = status.rolledBackFrom ?? {};
+        status.rolledBackFrom = others;
+        if (Object.keys(others).length === 0) {
+          delete status.rolledBackFrom;
+        }
+      }
     });
   }
 

@@ -8,6 +8,7 @@ import {
   StageTask,
 } from '../model';
 import { append, NewPromotion, NewTask, SettledEvent } from './appended';
+import { withRollbackMarks } from './rollbacks';
 import { put, updateEach } from './lists';
 
 /** What an update leaves out, or undefined, stays as it was. @public */
@@ -21,6 +22,7 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'startedAt'
       | 'finishedAt'
       | 'decision'
+      | 'desiredState'
     >
   > & {
     /** Names of the locks that it takes with its start. */
@@ -63,7 +65,8 @@ export function withNewPromotions<S extends PipelineSnapshot>(
 
 /**
  * A promotion that has ended never changes. What starts takes its locks, what
- * ends releases them, and the overrides that came with it.
+ * ends releases them, and the overrides that came with it. A rollback marks the
+ * freight that it leaves when it starts.
  *
  * @public
  */
@@ -86,8 +89,13 @@ export function withPromotionUpdates<S extends PipelineSnapshot>(
   );
   const isOver = ({ promotionId }: Override) =>
     promotionId !== undefined && ended.has(promotionId);
+  const started = promotions.filter(
+    ({ id, phase }) =>
+      phase === 'Running' &&
+      updates.some(update => update.id === id && update.phase === phase),
+  );
   return {
-    ...snapshot,
+    ...started.reduce(withRollbackMarks, snapshot),
     promotions,
     locks: locksAfter(snapshot, updates, ended),
     overrides: snapshot.overrides.some(isOver)

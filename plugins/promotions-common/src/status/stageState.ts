@@ -100,7 +100,9 @@ export function unhealthyCondition(stage: StageFacts): Condition | undefined {
     condition =>
       // Others are facts, as which phase a product is in.
       (stage.healthy ?? [condition.type]).includes(condition.type) &&
-      stage.current.length > 0 &&
+      stage.current.some(
+        ({ freight }) => (condition.freight ?? freight) === freight,
+      ) &&
       isFailing(condition),
   );
 }

@@ -151,6 +151,24 @@ describe('who asked for a promotion', () => {
       },
     });
   });
+
+  it('is notified that a newer version superseded it', () => {
+    const superseded = promotion({
+      phase: 'Aborted',
+      abortRequestedBy: 'promotion:p2',
+      message: 'Superseded by v1.4.3.',
+    });
+    const byEngine = entry('promotion.aborted', { actor: 'promotions' });
+    expect(
+      tell('promotion-ended', byEngine, { promotion: superseded }),
+    ).toMatchObject({
+      recipients: { entityRef: ['user:default/ada'] },
+      payload: {
+        title: 'podinfo: The promotion of v1.4.2 to prod was superseded.',
+        description: 'Superseded by v1.4.3.',
+      },
+    });
+  });
 });
 
 describe('the owners', () => {
@@ -194,7 +212,7 @@ describe('the owners', () => {
       'rolled-back',
       entry('rollback.refused'),
       'podinfo: prod could not be rolled back from v1.4.2.',
-      'Promote a version that works.',
+      'Action required: investigate, then promote a version that works.',
     ],
     [
       'drift',

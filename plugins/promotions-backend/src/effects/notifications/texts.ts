@@ -1,4 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** What a notification says, beside why. */
 export interface Text {
@@ -28,7 +29,22 @@ const setSucceeded: Of = (set, stage) => ({
   title: `The promotion of ${set} to ${stage} succeeded.`,
 });
 
-export function promotionEndedText({ phase, freight }: Promotion): Of {
+const superseded: Of = (version, stage) => ({
+  title: `The promotion of ${version} to ${stage} was superseded.`,
+});
+
+const rolledBack: Of = (version, stage) => ({
+  title: `${stage} was rolled back to ${version}.`,
+});
+
+export function promotionEndedText(promotion: Promotion): Of {
+  const { phase, freight, rollback } = promotion;
+  if (phase === 'Aborted' && supersededBy(promotion) !== undefined) {
+    return superseded;
+  }
+  if (phase === 'Succeeded' && rollback) {
+    return rolledBack;
+  }
   return phase === 'Succeeded' && freight.length > 1
     ? setSucceeded
     : ENDED[phase] ?? failed;
@@ -64,7 +80,7 @@ export const rolledBackText: Of = (version, stage) => ({
 
 export const notRolledBackText: Of = (version, stage) => ({
   title: `${stage} could not be rolled back from ${version}.`,
-  next: 'Promote a version that works.',
+  next: 'Action required: investigate, then promote a version that works.',
 });
 
 export const driftText: Of = (version, stage) => ({

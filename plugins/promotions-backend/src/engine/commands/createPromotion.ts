@@ -44,6 +44,7 @@ import {
 } from './existingPromotion';
 import { assertSeen, doneMeanwhile } from './unseen';
 import { holdAfter } from './holds';
+import { rollbackIntent } from './rollbackIntent';
 
 /**
  * Asks for freight to be promoted into a stage. The road is the same for
@@ -182,6 +183,7 @@ function create(options: {
     trigger: actor.kind,
     requestedBy: actor.ref,
     reason: options.request.reason,
+    rollback: rollbackIntent(snapshot, members, options.request),
     now,
   });
   const after = withNewPromotions(snapshot, [
@@ -203,7 +205,7 @@ function create(options: {
           } was requested. It starts as soon as ${
             others.length > 0 ? 'all of them' : 'the version'
           } may enter.`,
-    data: { reason, decision },
+    data: { reason, decision, rollback: created.promotion.rollback },
   });
   return {
     next: members.reduce(

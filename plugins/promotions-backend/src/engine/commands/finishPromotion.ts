@@ -32,6 +32,7 @@ export async function finishPromotion(
   phase: PromotionPhase,
   message?: string,
   healthChecks: ConditionWatch[] = [],
+  desiredState?: Promotion['desiredState'],
 ): Promise<void> {
   const { id, pipelineId } = promotion;
   const finish = (snapshot: EngineSnapshot, now: Date) => {
@@ -43,6 +44,7 @@ export async function finishPromotion(
         id,
         phase,
         finishedAt: at,
+        desiredState,
         // It may have succeeded before it could be superseded.
         message: message ?? (known?.message ? '' : undefined),
       },

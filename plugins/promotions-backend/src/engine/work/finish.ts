@@ -61,7 +61,10 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
     phase,
     message,
     healthChecks: healthChecksOf(pass),
-    desiredState: phase === 'Succeeded' ? undefined : desiredStateAfter(pass),
+    desiredState:
+      phase === 'Succeeded'
+        ? undefined
+        : desiredStateAfter(pass.steps, uses => host.runner(uses)),
   });
   // Nobody waits for that. What is left by a crash goes at the next start.
   try {

@@ -62,6 +62,7 @@ const healthChecks = z
         every: z.int().min(MIN_INTERVAL).optional(),
         timeout: z.int().min(MIN_TIMEOUT).optional(),
         ttl: z.int().min(MIN_INTERVAL).optional(),
+        blocking: z.boolean().optional(),
         until: z.string().min(1).optional(),
         about: z.string().max(LONGEST).optional(),
       })

@@ -39,6 +39,7 @@ const answer = z.union([
     message: z.string().optional(),
     output: z.unknown().optional(),
     conditions: z.unknown().optional(),
+    left: z.unknown().optional(),
     retryAfterMs: z.number().nonnegative(),
     redoFrom: z.string().optional(),
   }),
@@ -63,30 +64,26 @@ export function parseStepResult(
       `The runner of '${runner.uses}' did not return a valid result.`,
     );
   }
-  const { message, output, conditions, ...rest } = parsed.data;
+  const { message, output, conditions, left, ...rest } = parsed.data;
   const text = message && (mask?.text(message) ?? message);
   const json =
     output === undefined
       ? undefined
       : parseOutput(output, runner, maxOutputBytes);
   const told = parseConditions(conditions, runner.uses);
+  const revisions = parseLeft(left, runner.uses);
   const common = {
     ...(text !== undefined && { message: shorten(withoutMarks(text)) }),
     ...(json !== undefined && { output: mask?.json(json) ?? json }),
     ...(told && { conditions: mask?.json(told) ?? told }),
+    ...(revisions && { left: mask?.json(revisions) ?? revisions }),
   };
   if (rest.status === 'Running') {
     return { ...rest, ...common };
   }
-  const { healthChecks, left, ...ended } = rest;
+  const { healthChecks, ...ended } = rest;
   const watched = parseHealthChecks(healthChecks, runner.uses, mask);
-  const revisions = parseLeft(left, runner.uses);
-  return {
-    ...ended,
-    ...common,
-    ...(watched && { healthChecks: watched }),
-    ...(revisions && { left: mask?.json(revisions) ?? revisions }),
-  };
+  return { ...ended, ...common, ...(watched && { healthChecks: watched }) };
 }
 
 function parseOutput(

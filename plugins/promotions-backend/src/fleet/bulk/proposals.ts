@@ -41,7 +41,7 @@ const OFFERS = {
 export function toPromote(here: Situation): Proposal {
   const next = suggestFreight(here);
   if (!next || next.current) {
-    return nothing(here, 'There is no newer version.');
+    return nothing(here, 'There is no newer version that is recommended.');
   }
   const proposal = promotion(here, next.decision);
   const failures = stageFailures(here.snapshot, here.stage);

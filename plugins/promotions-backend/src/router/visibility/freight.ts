@@ -20,6 +20,9 @@ export function narrowFreight<F extends FreightWithStatus>(
     verifiedIn: keep(status.verifiedIn),
     clearedFor: keep(status.clearedFor),
     rejections: status.rejections.filter(isSeen),
+    ...(status.rolledBackFrom && {
+      rolledBackFrom: keep(status.rolledBackFrom),
+    }),
     ...(status.approvals && { approvals: status.approvals.filter(isSeen) }),
     ...(status.liftedRejections && {
       liftedRejections: status.liftedRejections.filter(isSeen),

@@ -2,6 +2,7 @@ import {
   Clearing,
   FreightStatus,
   Rejection,
+  RollbackMark,
 } from '@promotions/backstage-plugin-promotions-common';
 import { FreightInStage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { instant, number, text } from './column';
@@ -28,6 +29,7 @@ export const verifications = new Table<
     verifiedAt: instant('verified_at'),
     longestSoakMs: number('longest_soak_ms'),
     leftAt: instant('left_at'),
+    environment: text('environment'),
   },
 });
 
@@ -40,6 +42,20 @@ export const clearings = new Table<FreightInStage & Clearing>({
     reason: text('reason'),
     by: text('cleared_by'),
     at: instant('cleared_at'),
+  },
+});
+
+export const rollbackMarks = new Table<FreightInStage & RollbackMark>({
+  name: 'rollback_marks',
+  key: ['freight', 'stage'],
+  columns: {
+    freight: text('freight_id'),
+    stage: text('stage'),
+    at: instant('rolled_back_at'),
+    by: text('rolled_back_by'),
+    promotionId: text('promotion_id'),
+    reason: text('reason'),
+    cause: text('cause'),
   },
 });
 

@@ -6,6 +6,7 @@ import {
   clearings,
   liftedRejections,
   rejections,
+  rollbackMarks,
   verifications,
 } from './freightStatus';
 import { holds } from './holds';
@@ -34,6 +35,7 @@ export const TABLES = {
   clearings,
   rejections,
   liftedRejections,
+  rollbackMarks,
   runs,
   tasks,
   promotions,

@@ -21,6 +21,8 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     finishedAt: instant('finished_at'),
     abortRequestedBy: text('abort_requested_by'),
     rollbackOf: text('rollback_of'),
+    rollback: json('rollback_details'),
+    desiredState: text('desired_state'),
     environment: text('environment'),
     decision: json('decision'),
   },

@@ -47,6 +47,12 @@ export const policyRequestFields = {
   autoRollback: flag
     .optional()
     .describe('Left out: it says nothing about automatic rollback.'),
+  rollbackGracePeriod: z
+    .union([z.string().max(50), z.number()])
+    .optional()
+    .describe(
+      'How long a failure must last before an automatic rollback: a duration such as `5m`, or milliseconds. Defaults to one minute.',
+    ),
   gates: z
     .array(
       jsonOf<unknown>({

@@ -76,6 +76,10 @@ export type AutoPromotionView = Fields<typeof autoPromotionViewFields>;
 export const autoRollbackViewFields = {
   enabled: flag,
   policy: text.optional(),
+  gracePeriod: z
+    .number()
+    .optional()
+    .describe('Milliseconds that a failure must last.'),
   message: text,
 };
 

@@ -7,6 +7,8 @@ export const failureKindSchema = z.enum([
   'deployment',
   'verification',
   'tasks',
+  'health',
+  'rollback',
 ]);
 
 /** What of a release has failed. @public */
@@ -18,7 +20,9 @@ export const stageFailureFields = {
   at: timestamp,
   promotionId: text.optional(),
   runId: text.optional(),
-  what: failureKindSchema.describe('`tasks`: a promotion task that blocks.'),
+  what: failureKindSchema.describe(
+    '`promotion` and `deployment`: it failed to arrive. `tasks`: a blocking promotion task failed. `health`: it was rolled back because it became unhealthy. `rollback`: it was rolled back on request.',
+  ),
   message: text.describe('Why, in sentences.'),
   url: text.optional().describe('Where to read more.'),
 };

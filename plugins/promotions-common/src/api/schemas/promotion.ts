@@ -30,6 +30,11 @@ export const createPromotionFields = {
     .describe(
       'All that the stage ran, or that was on its way there, when you looked. Refuse to replace, or to queue behind, other freight of the same origin; where the freight has arrived since, answer `existing`.',
     ),
+  rollback: flag
+    .optional()
+    .describe(
+      'True: the promotion is a rollback from whatever the stage has or is receiving. False: refuse it if the stage has a newer version. By default, promoting an older version is a rollback.',
+    ),
   dryRun: flag.optional().describe('Decide and answer, but create nothing.'),
   request: flag
     .optional()

@@ -1,7 +1,14 @@
 import { upstreamsOf } from '../../availability/upstreams';
+import type { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { hasRunFailed } from '../../lifecycle';
 import { hasFailure } from '../../lifecycle/tasks';
-import { NoUpstreamFailureGate, PipelineSnapshot, StageRun } from '../../model';
+import {
+  FreightWithStatus,
+  NoUpstreamFailureGate,
+  PipelineSnapshot,
+  Stage,
+  StageRun,
+} from '../../model';
 import { listed } from '../../support/sentences';
 import { compareText } from '../../time/instant';
 import { GateAnswer, GateRule } from '../GateRule';
@@ -14,14 +21,13 @@ const MET: GateAnswer = Object.freeze({
 /**
  * Met while the freight has failed in no stage that it may come from, even
  * where others have verified it. What failed and succeeded later has not; what
- * is being run again is waited for.
+ * is being run again is waited for. A rollback in any earlier stage, however far
+ * upstream, counts as a failure.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
   evaluate(_gate, { index, stage, freight }) {
-    const upstreams = stage.freight
-      .filter(({ origin }) => origin === freight.origin)
-      .flatMap(request => upstreamsOf(request).stages);
+    const upstreams = upstreamNames(stage, freight.origin);
     const failed: StageRun[] = [];
     const again: StageRun[] = [];
     for (const upstream of upstreams) {
@@ -52,6 +58,19 @@ export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
         details: { failed: failed.map(detailsOf) },
       };
     }
+    const rollbacks = upstreamRollbacks(index, stage, freight);
+    if (rollbacks.length > 0) {
+      const who = rollbacks.map(rollback => rollback.stage);
+      return {
+        status: 'Unmet',
+        message: `It was rolled back in ${listed(
+          who,
+        )}. Promote it there again.`,
+        since: rollbacks.map(({ at }) => at).sort(compareText)[0],
+        who,
+        details: { rolledBack: rollbacks },
+      };
+    }
     return again.length > 0
       ? {
           status: 'Waiting',
@@ -62,6 +81,31 @@ export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
       : MET;
   },
 };
+
+function upstreamNames(stage: Stage | undefined, origin: string): string[] {
+  return (stage?.freight ?? [])
+    .filter(request => request.origin === origin)
+    .flatMap(request => upstreamsOf(request).stages);
+}
+
+function upstreamRollbacks(
+  index: SnapshotIndex,
+  stage: Stage,
+  freight: FreightWithStatus,
+) {
+  const rollbacks = index.rollbacks(freight);
+  if (rollbacks.length === 0) {
+    return rollbacks;
+  }
+  const earlier = new Set(upstreamNames(stage, freight.origin));
+  // A set also visits the entries that are added during the loop.
+  for (const name of earlier) {
+    upstreamNames(index.stage(name), freight.origin).forEach(further =>
+      earlier.add(further),
+    );
+  }
+  return rollbacks.filter(rollback => earlier.has(rollback.stage));
+}
 
 /** Those of its present round. */
 function tasksOfRun({ tasks }: PipelineSnapshot, { id, round }: StageRun) {

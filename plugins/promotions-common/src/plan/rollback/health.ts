@@ -1,62 +1,183 @@
+import { driftOf, reportAbout, runningOn } from '../../deployments/reports';
+import { setNameIn } from '../../freight/name';
+import { currentSets } from '../../freight/together';
+import { hasPassed } from '../../lifecycle';
+import { healthTypes } from '../../lifecycle/health';
 import {
   Condition,
   CurrentFreight,
   PipelineSnapshot,
   Stage,
+  TargetState,
 } from '../../model';
-import { hasPassed } from '../../lifecycle';
 import { sentence } from '../../support/sentences';
+import { compareInstants } from '../../time/instant';
 import { isRunOf } from '../context';
+import { interruptedPromotions, lastSuccessAt, touches } from './history';
+import type { Incident } from './incidents';
 
 /**
- * Why freight is bad for the stage that runs it, as it follows its name: its
- * run failed, or a condition that had to hold for it to be deployed is `False`
- * now. That nothing is known is no loss, nor that a person ended the run, who
- * sees to it. Undefined: it is not bad.
- *
- * @internal
+ * Finds a health condition that is `False` for freight that has arrived. Prefers
+ * one that is certainly about that freight, then the one that has lasted longest.
  */
-export function lossOf(
+export function healthFailure(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+): Incident | undefined {
+  const sets = currentSets(snapshot.current, stage).sort(([a], [b]) =>
+    compareInstants(b.since, a.since),
+  );
+  const checks = sets.flat().flatMap(({ healthChecks = [] }) => healthChecks);
+  const types = healthTypes(stage, checks);
+  const watches = [...stage.conditions, ...checks];
+  const isDeclared = ({ type, target }: Condition) =>
+    watches.some(watch => watch.type === type)
+      ? watches.some(watch => watch.type === type && watch.target === target)
+      : target === undefined || stage.targets.some(t => t.name === target);
+  const [worst] = snapshot.conditions
+    .filter(
+      condition =>
+        condition.stage === stage.name &&
+        condition.status === 'False' &&
+        types.includes(condition.type) &&
+        isDeclared(condition),
+    )
+    .flatMap(condition => {
+      const entries = sets.find(set =>
+        set.some(entry => isAbout(snapshot, stage, entry, condition)),
+      );
+      return entries ? incidentOf(snapshot, stage, entries, condition) : [];
+    })
+    .sort(
+      (a, b) =>
+        Number(a.doubt !== undefined) - Number(b.doubt !== undefined) ||
+        compareInstants(a.evidence.since, b.evidence.since),
+    );
+  return worst;
+}
+
+/**
+ * Whether the result is about the entry's freight, or about freight that an
+ * interrupted promotion left in its place. A result that names no version is
+ * attributed to the latest change.
+ */
+function isAbout(
   snapshot: PipelineSnapshot,
   stage: Stage,
   entry: CurrentFreight,
-): string | undefined {
-  const run = snapshot.runs.find(candidate => isRunOf(candidate, entry));
-  if (run?.state === 'Failed' && run.abortedBy === undefined) {
-    return `failed in ${stage.name}. ${run.message}`.trim();
-  }
-  // It was healthy then.
-  if (!run || run.state === 'Superseded' || !hasPassed(run.deploy)) {
-    return undefined;
-  }
-  const lost = snapshot.conditions.find(
-    condition =>
-      condition.stage === stage.name &&
-      condition.status === 'False' &&
-      stage.healthy.includes(condition.type) &&
-      isAbout(stage, entry, condition),
+  { freight = entry.freight }: Condition,
+): boolean {
+  return (
+    freight === entry.freight ||
+    interruptedPromotions(snapshot, stage).some(
+      promotion =>
+        promotion.freight.includes(freight) &&
+        touches(snapshot, promotion, entry),
+    )
   );
-  if (!lost) {
-    return undefined;
-  }
-  const where = lost.target ? ` in ${lost.target}` : '';
-  const told = lost.message ?? lost.reason;
-  return `has lost its health in ${stage.name}: ${lost.type}${where} is False${
-    told ? `. ${sentence(told)}` : '.'
-  }`;
 }
 
-/** Of places that the stage has no more, or other freight, it tells nothing. */
-function isAbout(
+function incidentOf(
+  snapshot: PipelineSnapshot,
   stage: Stage,
-  entry: CurrentFreight,
-  { type, target, freight }: Condition,
-): boolean {
-  const watched = [...stage.conditions, ...(entry.healthChecks ?? [])].filter(
-    watch => watch.type === type,
+  entries: CurrentFreight[],
+  condition: Condition,
+): Incident[] {
+  const [entry] = entries;
+  const run = snapshot.runs.find(each => isRunOf(each, entry));
+  if (!run || run.state === 'Superseded') {
+    return [];
+  }
+  const targets = snapshot.targets.filter(
+    state =>
+      state.stage === stage.name &&
+      stage.targets.some(({ name }) => name === state.target) &&
+      (condition.target ?? state.target) === state.target,
   );
-  const declared = watched.length
-    ? watched.some(watch => watch.target === target)
-    : target === undefined || stage.targets.some(({ name }) => name === target);
-  return declared && (freight === undefined || freight === entry.freight);
+  const arrival = hasPassed(run.deploy)
+    ? entry.since
+    : arrivedAt(stage, targets, condition.freight ?? entry.freight, condition);
+  if (arrival === undefined) {
+    return [];
+  }
+  const from = entries.map(({ freight }) => freight);
+  const { type, target, freight = entry.freight } = condition;
+  const name = setNameIn(snapshot, from.includes(freight) ? from : [freight]);
+  const detail = condition.message ?? condition.reason;
+  const message = `${name} is unhealthy in ${stage.name}: ${type}${
+    target ? ` in ${target}` : ''
+  } is False.${detail ? ` ${sentence(detail)}` : ''}`;
+  const since = failingSince(snapshot, stage, condition, [
+    entry.since,
+    arrival,
+  ]);
+  const doubt = whyInDoubt(targets, entry);
+  return [
+    {
+      entries,
+      from,
+      evidence: { cause: 'health', since, message, runId: run.id, condition },
+      ...(doubt !== undefined && { doubt }),
+    },
+  ];
+}
+
+/**
+ * When freight that has never been healthy arrived on the condition's targets.
+ * Undefined until it has, and until the condition is observed after that.
+ */
+function arrivedAt(
+  { requiredTargets }: Stage,
+  targets: TargetState[],
+  freight: string,
+  { target, observedAt }: Condition,
+): string | undefined {
+  const arrivals = targets
+    .flatMap(state => reportAbout(state, freight) ?? [])
+    .filter(({ phase }) => phase === 'Succeeded')
+    .map(({ receivedAt }) => receivedAt)
+    .sort(compareInstants);
+  const at: string | undefined = arrivals[target ? 0 : requiredTargets - 1];
+  return at && compareInstants(observedAt, at) >= 0 ? at : undefined;
+}
+
+/** Time during which something else ran does not count against the freight. */
+function failingSince(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  condition: Condition,
+  notBefore: string[],
+): string {
+  // `Drifted` is written whenever a target reports another revision.
+  const revisionChanges = snapshot.conditions
+    .filter(each => each.stage === stage.name && each.type === 'Drifted')
+    .filter(({ target }) => (condition.target ?? target) === target)
+    .map(({ observedAt }) => observedAt);
+  return [
+    ...revisionChanges,
+    ...notBefore,
+    lastSuccessAt(snapshot, stage) ?? '',
+  ]
+    .filter(Boolean)
+    .reduce(
+      (latest, at) => (compareInstants(at, latest) > 0 ? at : latest),
+      condition.lastTransitionAt,
+    );
+}
+
+/** Explains that a condition of these targets may describe another version. */
+function whyInDoubt(
+  targets: TargetState[],
+  { freight, origin }: CurrentFreight,
+): string | undefined {
+  const drifted = targets.find(driftOf);
+  if (drifted) {
+    const { revision } = driftOf(drifted) ?? drifted;
+    return `${drifted.target} reports ${revision}, so the cause may be another version.`;
+  }
+  const behind = targets.find(state => runningOn(state, origin) !== freight);
+  return (
+    behind &&
+    `${behind.target} has not deployed this version, so the cause may be another one.`
+  );
 }

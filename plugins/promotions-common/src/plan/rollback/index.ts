@@ -1,2 +1,3 @@
-export { planRollback } from './rollback';
+export { incidentsOf } from './incidents';
+export { graceInstants, holdAfterRollback, planRollback } from './rollback';
 export * from './suggestRollback';

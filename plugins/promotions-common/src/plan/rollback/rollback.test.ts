@@ -73,6 +73,15 @@ const unwell = aCondition('prod', 'Healthy', 'False', {
   message: 'GET /healthz answered 503.',
 });
 
+const evidence = {
+  cause: 'health',
+  since: minutesAgo(30),
+  message:
+    'alias-f3 is unhealthy in prod: Healthy is False. GET /healthz answered 503.',
+  runId: 'r3',
+  condition: unwell,
+};
+
 /** prod runs f3 since half an hour; f1 and then f2 were verified there before. */
 function prod(overrides: Partial<PipelineSnapshot> = {}): PipelineSnapshot {
   const stage = promotedStage('prod', { targets: [] });
@@ -154,8 +163,8 @@ describe('automatic rollback', () => {
       );
       expect(kinds(back)).toEqual([
         'promotion.created',
-        'hold.set',
         'promotion.started',
+        'hold.set',
       ]);
       expect(back.changes.timeline[0].data).toMatchObject({
         policy: 'safe',
@@ -167,11 +176,11 @@ describe('automatic rollback', () => {
   it('tells what it does, and that it holds the stage', () => {
     const { changes } = pass(prod());
     const [{ promotion }] = changes.promotionsCreated;
-    const message =
-      'prod is rolled back from alias-f3 to alias-f2. alias-f3 has lost its health in prod: Healthy is False. GET /healthz answered 503.';
+    const message = `prod is rolled back from alias-f3 to alias-f2. ${evidence.message}`;
+    expect(promotion.rollback).toEqual({ from: ['f3'], evidence });
     const about = { at: minutesAgo(0), actor: 'policy:safe', stage: 'prod' };
     const [hold] = changes.holdsSet;
-    expect(changes.timeline.slice(0, 2)).toEqual([
+    expect([changes.timeline[0], changes.timeline[2]]).toEqual([
       {
         ...about,
         kind: 'promotion.created',
@@ -181,6 +190,7 @@ describe('automatic rollback', () => {
         data: {
           policy: 'safe',
           rollbackOf: 'f3',
+          evidence,
           decision: promotion.decision,
         },
       },
@@ -195,7 +205,7 @@ describe('automatic rollback', () => {
           origin: 'app',
           by: 'policy:safe',
           at: minutesAgo(0),
-          reason: message,
+          reason: evidence.message,
         },
       },
     ]);
@@ -206,15 +216,14 @@ describe('automatic rollback', () => {
         message,
       }),
     );
-    expect(hold).toEqual(changes.timeline[1].data);
+    expect(hold).toEqual(changes.timeline[2].data);
   });
 
   it('tells why it does not, once', () => {
     const manual = prod();
     manual.pipeline.stages[0].promotion.manual = true;
     const refused = pass(manual);
-    const message =
-      'alias-f3 has lost its health in prod: Healthy is False. GET /healthz answered 503. It is not rolled back: The pipeline document allows only people to promote to prod.';
+    const message = `${evidence.message} It is not rolled back. The pipeline document allows only people to promote to prod.`;
     expect(refused.changes.timeline).toEqual([
       {
         at: minutesAgo(0),
@@ -223,7 +232,7 @@ describe('automatic rollback', () => {
         stage: 'prod',
         freight: 'f3',
         message,
-        data: { policy: 'safe' },
+        data: { policy: 'safe', evidence },
       },
     ]);
     expect(refused.changes.conditions).toContainEqual(
@@ -242,14 +251,25 @@ describe('automatic rollback', () => {
     const back = pass(
       prod({
         current: [runs('prod', 'f3', since)],
-        runs: [{ ...failed, deploy: 'Succeeded', startedAt: since }],
+        runs: [
+          {
+            ...failed,
+            deploy: 'Succeeded',
+            verification: 'Failed',
+            startedAt: since,
+          },
+        ],
       }),
     );
     expect(created(back)).toHaveLength(1);
     const ended = {
       ...back.snapshot,
       holds: [],
-      promotions: [],
+      promotions: back.snapshot.promotions.map(promotion => ({
+        ...promotion,
+        phase: 'Aborted' as const,
+        finishedAt: since,
+      })),
     };
     expect(created(pass(ended))).toEqual([]);
   });
@@ -308,8 +328,8 @@ describe('automatic rollback', () => {
       ...back,
       holds: [],
       promotions: [aPromotion('prod', 'f3', 'Succeeded')],
-      current: [runs('prod', 'f3', minutesAgo(-5))],
-      runs: [aRun({ startedAt: minutesAgo(-5) })],
+      current: [runs('prod', 'f3', minutesAgo(2))],
+      runs: [aRun({ startedAt: minutesAgo(2) })],
     });
     expect(created(pass(again))).toHaveLength(1);
   });
@@ -395,11 +415,18 @@ describe('automatic rollback', () => {
     expect(created(pass(snapshot)).map(p => p.freight)).toEqual([['f1']]);
   });
 
-  it('does not go back to what it came from', () => {
+  it('does not go back a second time, and notifies people instead', () => {
     const snapshot = prod({
       promotions: [aPromotion('prod', 'f3', 'Succeeded', { rollbackOf: 'f2' })],
     });
-    expect(created(pass(snapshot)).map(p => p.freight)).toEqual([['f1']]);
+    const refused = pass(snapshot);
+    expect(created(refused)).toEqual([]);
+    expect(refused.changes.timeline).toMatchObject([
+      {
+        kind: 'rollback.refused',
+        message: expect.stringContaining('already been rolled back once'),
+      },
+    ]);
   });
 
   it('waits for people where the stage asks them', () => {
@@ -423,7 +450,7 @@ describe('automatic rollback', () => {
     expect(over.snapshot.promotions).toEqual([
       expect.objectContaining({
         phase: 'Aborted',
-        message: expect.stringContaining('alias-f3 is no longer current in'),
+        message: 'Superseded by alias-f4.',
       }),
     ]);
   });
@@ -475,13 +502,16 @@ describe('automatic rollback', () => {
   });
 
   it('is made after all when what kept it out is gone', () => {
-    const snapshot = prod();
-    snapshot.pipeline.stages[0].gates = [
-      { kind: 'expression', name: 'never', expression: 'false' },
-    ];
-    const refused = pass(snapshot);
+    const gate = {
+      kind: 'expression',
+      name: 'no',
+      expression: 'false',
+    } as const;
+    const refused = pass(
+      prod({ mandatoryGates: { prod: [{ policy: 'strict', gate }] } }),
+    );
     expect(refused.changes.timeline[0].message).toContain('false is false');
-    const open = { ...refused.snapshot, pipeline: prod().pipeline };
+    const open = { ...refused.snapshot, mandatoryGates: {} };
     expect(created(pass(open))).toHaveLength(1);
   });
 
@@ -490,6 +520,7 @@ describe('automatic rollback', () => {
     const onward = pass({
       ...back,
       holds: [],
+      promotions: [],
       current: [runs('prod', 'f2', minutesAgo(0))],
     });
     expect(onward.changes.conditions).toContainEqual(

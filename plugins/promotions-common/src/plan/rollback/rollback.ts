@@ -1,22 +1,38 @@
-import { originName, versionIn } from '../../freight';
+import { snapshotIndex } from '../../decision/SnapshotIndex';
+import { originName } from '../../freight';
 import { namesOfChange } from '../../freight/name';
-import { currentSets, toldMembers } from '../../freight/together';
-import { Condition, Hold, isControlFlow } from '../../model';
+import { toldMembers } from '../../freight/together';
+import {
+  AutoRollback,
+  CurrentFreight,
+  isControlFlow,
+  Promotion,
+  Stage,
+} from '../../model';
+import { hasPromotionEnded } from '../../state';
+import { rolledBackBy } from '../../state/rollbacks';
 import { own } from '../../support/own';
+import { formatDuration } from '../../time';
+import { toInstant, toMillis } from '../../time/instant';
 import { noChanges, PassChanges } from '../changes';
 import { PassContext, policyActor } from '../context';
 import { newPromotion } from '../promotions';
-import { lossOf } from './health';
-import { outcome, rolledBack } from './outcome';
-import { endOutdated } from './endOutdated';
-import { Stay } from './Stay';
+import { touches } from './history';
+import { Incident, incidentsOf } from './incidents';
+import { newRollbackStatus, rollbackStatus } from './status';
 import { WayBack, wayBack } from './wayBack';
 
+/** An incident in a stage that a policy rolls back. */
+interface Case {
+  context: PassContext;
+  stage: Stage;
+  policy: AutoRollback;
+  incident: Incident;
+}
+
 /**
- * Takes freight that failed in a stage, or lost its health there, back to what
- * was verified there last, where a policy says so: once for each stay of the
- * freight. It holds the stage, so that no policy promotes the same freight
- * again. What came of it is told by the condition `RolledBack`.
+ * Rolls a stage back once a failure has lasted for the policy's grace period,
+ * or reports why it does not. The `RolledBack` condition shows the outcome.
  *
  * @internal
  */
@@ -24,53 +40,127 @@ export function planRollback(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot } = context;
   for (const stage of snapshot.pipeline.stages.filter(s => !isControlFlow(s))) {
-    const policy = own(snapshot.autoRollback, stage.name);
-    const by = policyActor(policy?.policy);
-    const name = policy?.policy;
-    for (const set of currentSets(snapshot.current, stage)) {
-      const stays = set.map(
-        (entry): Stay => ({ context, stage, entry, policy: name, by, changes }),
-      );
-      stays.forEach(endOutdated);
-      if (policy?.enabled) {
-        planStays(stays);
-      }
-    }
+    const cases = casesOf(context, stage);
+    cases.forEach(each => planCase(each, changes));
+    const affected = cases.flatMap(({ incident }) => incident.entries);
+    snapshot.current
+      .filter(entry => entry.stage === stage.name && !affected.includes(entry))
+      .forEach(entry => closeStatus(context, stage, entry, changes));
   }
   return changes;
 }
 
-/** What came together goes back together, whichever of it is bad. */
-function planStays(stays: Stay[]) {
-  const [stay] = stays;
-  const { context, stage } = stay;
-  const told = rolledBack(stay);
-  const loss = stays
-    .map(({ entry }) => lossOf(context.snapshot, stage, entry))
-    .find(Boolean);
-  if (!loss || told?.status === 'True' || promotionRuns(stay)) {
-    return;
-  }
-  const back = wayBack(...stays);
-  if ('why' in back) {
-    tellOnce(stays, told, loss, back.why);
-  } else {
-    rollBack(stays, { ...back, loss });
+/** Returns the instants at which grace periods end. @internal */
+export function graceInstants(context: PassContext): string[] {
+  return context.snapshot.pipeline.stages
+    .flatMap(stage => casesOf(context, stage))
+    .map(dueAt)
+    .filter(at => at > context.now.getTime())
+    .map(toInstant);
+}
+
+/**
+ * Holds the stage when an automatic rollback starts, so that a policy does not
+ * promote the next version into an incident.
+ *
+ * @internal
+ */
+export function holdAfterRollback(
+  { snapshot, now }: PassContext,
+  promotion: Promotion,
+  changes: PassChanges,
+) {
+  const { stage, requestedBy: by, rollbackOf, reason } = promotion;
+  const at = now.toISOString();
+  for (const { id, origin } of snapshot.freight) {
+    if (rollbackOf !== undefined && promotion.freight.includes(id)) {
+      const hold = { stage, origin, by, at, reason };
+      changes.holdsSet.push(hold);
+      changes.timeline.push({
+        at,
+        actor: by,
+        stage,
+        kind: 'hold.set',
+        freight: rollbackOf,
+        message: `There is a hold on ${stage}: policies do not promote versions of ${originName(
+          origin,
+        )} there until it is lifted.`,
+        data: { ...hold },
+      });
+    }
   }
 }
 
-function rollBack(stays: Stay[], back: WayBack & { loss: string }) {
-  const [{ context, stage, entry, policy, by, changes }] = stays;
-  const { snapshot, now } = context;
-  const { members, decision, loss } = back;
-  const [freight, ...others] = members;
-  const at = now.toISOString();
-  const [bad, good] = namesOfChange(
-    snapshot,
-    stays.map(stay => stay.entry.freight),
-    members.map(({ id }) => id),
+function casesOf(context: PassContext, stage: Stage): Case[] {
+  const { snapshot } = context;
+  const policy = own(snapshot.autoRollback, stage.name);
+  const promotions = snapshotIndex(snapshot).promotions(stage.name);
+  // A running promotion is about to change what the stage runs.
+  if (
+    !policy?.enabled ||
+    isControlFlow(stage) ||
+    promotions.some(({ phase }) => phase === 'Running')
+  ) {
+    return [];
+  }
+  return incidentsOf(snapshot, stage)
+    .filter(({ entries }) => !entries.some(e => isRollingBack(context, e)))
+    .map(incident => ({ context, stage, policy, incident }));
+}
+
+function isRollingBack({ snapshot }: PassContext, entry: CurrentFreight) {
+  return snapshotIndex(snapshot)
+    .promotions(entry.stage)
+    .some(
+      promotion =>
+        !hasPromotionEnded(promotion) &&
+        rolledBackBy(promotion).length > 0 &&
+        touches(snapshot, promotion, entry),
+    );
+}
+
+function planCase(each: Case, changes: PassChanges) {
+  const { context, stage, policy, incident } = each;
+  const isDue = dueAt(each) <= context.now.getTime();
+  const back = wayBack(context, stage, incident, policyActor(policy.policy));
+  if ('why' in back) {
+    if (isDue) {
+      refuse(each, back.why, changes);
+    }
+  } else if (isDue && isConfirmed(each)) {
+    rollBack(each, back, changes);
+  } else {
+    const grace = formatDuration(policy.gracePeriod ?? 0);
+    const message = `${incident.evidence.message} ${stage.name} is rolled back if this lasts for ${grace}.`;
+    setStatus(each, 'GracePeriod', message, changes);
+  }
+}
+
+function dueAt({ policy, incident }: Case): number {
+  return toMillis(incident.evidence.since) + (policy.gracePeriod ?? 0);
+}
+
+/** A polled condition must be observed again: one sample shows no duration. */
+function isConfirmed(each: Case): boolean {
+  const { condition } = each.incident.evidence;
+  return (
+    condition === undefined ||
+    !/^(probe|step):/.test(condition.source) ||
+    toMillis(condition.observedAt) >= dueAt(each)
   );
-  const reason = `${others.length > 0 ? 'The set of ' : ''}${bad} ${loss}`;
+}
+
+function rollBack(
+  each: Case,
+  { members, decision }: WayBack,
+  changes: PassChanges,
+) {
+  const { context, stage, policy, incident } = each;
+  const { snapshot, now } = context;
+  const { from, evidence } = incident;
+  const [freight, ...others] = members;
+  const [rollbackOf] = from;
+  const requestedBy = policyActor(policy.policy);
   const created = newPromotion({
     id: context.newId(),
     pipelineId: snapshot.pipelineId,
@@ -80,82 +170,96 @@ function rollBack(stays: Stay[], back: WayBack & { loss: string }) {
     current: snapshot.current,
     decision,
     trigger: 'policy',
-    requestedBy: by,
-    reason,
-    rollbackOf: entry.freight,
+    requestedBy,
+    reason: evidence.message,
+    rollbackOf,
+    rollback: { from, evidence },
     now,
   });
-  const message = `${stage.name} is rolled back from ${bad} to ${good}. ${reason}`;
+  const [bad, good] = namesOfChange(snapshot, from, created.promotion.freight);
+  const message = `${stage.name} is rolled back from ${bad} to ${good}. ${evidence.message}`;
   changes.promotionsCreated.push(created);
   changes.timeline.push({
-    at,
-    actor: by,
+    at: now.toISOString(),
+    actor: requestedBy,
     stage: stage.name,
     kind: 'promotion.created',
     freight: freight.id,
     promotionId: created.promotion.id,
     message,
-    data: { policy, rollbackOf: entry.freight, decision },
+    data: { policy: policy.policy, rollbackOf, evidence, decision },
   });
-  stays.forEach(stay => holdBack(stay, message));
+  setStatus(each, 'Promoted', message, changes);
 }
 
-function holdBack(stay: Stay, message: string) {
-  const { context, stage, entry, by, changes } = stay;
-  const at = context.now.toISOString();
-  const hold: Hold = {
-    stage: stage.name,
-    origin: entry.origin,
-    by,
-    at,
-    reason: message,
-  };
-  changes.holdsSet.push(hold);
-  changes.conditions.push(outcome(stay, 'True', 'Promoted', message));
-  changes.timeline.push({
-    at,
-    actor: by,
-    stage: stage.name,
-    kind: 'hold.set',
-    freight: entry.freight,
-    message: `There is a hold on ${
-      stage.name
-    }: policies do not promote versions of ${originName(
-      entry.origin,
-    )} there until it is lifted.`,
-    data: { ...hold },
-  });
+/** Notifies people once per incident. Every pass tries again. */
+function refuse(each: Case, why: string, changes: PassChanges) {
+  const { context, stage, policy, incident } = each;
+  const { evidence, entries, from } = incident;
+  const message = `${evidence.message} It is not rolled back. ${why}`;
+  if (setStatus(each, 'NotPossible', message, changes)) {
+    changes.timeline.push({
+      at: context.now.toISOString(),
+      kind: 'rollback.refused',
+      actor: policyActor(policy.policy),
+      stage: stage.name,
+      freight: from[0],
+      message,
+      data: { policy: policy.policy, evidence, ...toldMembers(entries) },
+    });
+  }
 }
 
-/** Told once for each stay, and tried again by each pass. */
-function tellOnce(
-  stays: Stay[],
-  told: Condition | undefined,
-  loss: string,
-  why: string,
+/** @returns whether the status has changed */
+function setStatus(
+  { context, stage, incident }: Case,
+  reason: 'GracePeriod' | 'Promoted' | 'NotPossible',
+  message: string,
+  changes: PassChanges,
+): boolean {
+  const { snapshot, now } = context;
+  const changed = incident.entries.flatMap(entry => {
+    const freight = incident.from.find(
+      id => snapshotIndex(snapshot).freight(id)?.origin === entry.origin,
+    );
+    const known = rollbackStatus(snapshot, stage, entry);
+    return known?.reason === reason && known.freight === freight
+      ? []
+      : newRollbackStatus({ stage, entry, freight, reason, message, now });
+  });
+  changes.conditions.push(...changed);
+  return changed.length > 0;
+}
+
+/** A rollback stays on display for as long as its hold does. */
+function closeStatus(
+  context: PassContext,
+  stage: Stage,
+  entry: CurrentFreight,
+  changes: PassChanges,
 ) {
-  if (told) {
+  const { snapshot, now } = context;
+  const known = rollbackStatus(snapshot, stage, entry);
+  if (!known || known.reason === 'Over') {
     return;
   }
-  const [stay] = stays;
-  const { context, stage, entry, policy, by, changes } = stay;
-  const version = versionIn(context.snapshot, entry.freight);
-  const message = `${version} ${loss} It is not rolled back: ${why}`;
-  changes.conditions.push(outcome(stay, 'False', 'NotPossible', message));
-  changes.timeline.push({
-    at: context.now.toISOString(),
-    kind: 'rollback.refused',
-    actor: by,
-    stage: stage.name,
-    freight: entry.freight,
-    message,
-    data: { policy, ...toldMembers(stays.map(each => each.entry)) },
-  });
-}
-
-/** A promotion that runs changes what the stage runs, for better or worse. */
-function promotionRuns({ context, stage }: Stay): boolean {
-  return context.snapshot.promotions.some(
-    ({ stage: of, phase }) => of === stage.name && phase === 'Running',
+  const isHeld = snapshot.holds.some(
+    hold => hold.stage === stage.name && hold.origin === entry.origin,
   );
+  if (
+    known.reason !== 'Promoted' ||
+    !(isHeld || isRollingBack(context, entry))
+  ) {
+    const { freight } = known;
+    changes.conditions.push(
+      newRollbackStatus({
+        stage,
+        entry,
+        freight,
+        reason: 'Over',
+        message: '',
+        now,
+      }),
+    );
+  }
 }

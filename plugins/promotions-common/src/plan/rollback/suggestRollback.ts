@@ -11,7 +11,7 @@ import {
 } from '../../model';
 import { compareInstants } from '../../time/instant';
 import { isRunOf } from '../context';
-import { lossOf } from './health';
+import { healthFailure } from './health';
 import { verifiedBefore } from './verifiedBefore';
 
 /**
@@ -69,7 +69,7 @@ function isBad(
   entry: CurrentFreight,
 ): boolean {
   return (
-    lossOf(snapshot, stage, entry) !== undefined ||
+    healthFailure(snapshot, stage)?.entries.includes(entry) ||
     snapshot.runs.some(run => run.state === 'Failed' && isRunOf(run, entry))
   );
 }

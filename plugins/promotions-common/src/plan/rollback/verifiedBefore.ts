@@ -1,4 +1,3 @@
-import { takenBackBy } from '../../candidate/takenBack';
 import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { compareFreight } from '../../freight';
 import { hasRunFailed } from '../../lifecycle';
@@ -11,9 +10,9 @@ import { own } from '../../support/own';
 import { compareInstants } from '../../time/instant';
 
 /**
- * Other freight that was verified in the stage, what was there last first,
- * whatever its version. Not what is rejected or has failed there since, nor
- * what the stage was rolled back from itself.
+ * Returns the other freight that the stage has verified, most recently deployed
+ * first. Leaves out freight that is rejected, has failed there since, or was
+ * rolled back anywhere.
  */
 export function verifiedBefore(
   snapshot: PipelineSnapshot,
@@ -21,9 +20,6 @@ export function verifiedBefore(
 ): FreightWithStatus[] {
   const index = snapshotIndex(snapshot);
   const { stage } = entry;
-  const left = new Set(
-    index.promotions(stage).flatMap(one => takenBackBy(index, one)),
-  );
   const lastThere = ({ status }: FreightWithStatus) => {
     const verified = own(status.verifiedIn, stage);
     return verified?.leftAt ?? verified?.verifiedAt ?? '';
@@ -37,8 +33,8 @@ export function verifiedBefore(
       freight =>
         freight.origin === entry.origin &&
         freight.id !== entry.freight &&
-        !left.has(freight.id) &&
         lastThere(freight) !== '' &&
+        !index.isSuspect(freight) &&
         !freight.status.rejections.some(
           ({ stage: of }) => of === undefined || of === stage,
         ) &&

@@ -19,8 +19,7 @@ import {
   StageRun,
 } from '../../model';
 import { runs } from '../__testUtils__/line';
-import { noChanges } from '../changes';
-import { lossOf } from './health';
+import { incidentsOf } from './incidents';
 import { wayBack } from './wayBack';
 
 const entry = runs('prod', 'bad', minutesAgo(5));
@@ -53,24 +52,26 @@ function back(
     current: [entry],
     ...more,
   });
-  const found = wayBack({
-    context: {
+  const found = wayBack(
+    {
       snapshot,
       now: NOW,
       newId: () => 'id',
       decide: createDecider(snapshot, NOW),
     },
-    stage: prod,
-    entry,
-    policy: 'safe',
-    by: 'policy:safe',
-    changes: noChanges(),
-  });
+    prod,
+    {
+      entries: [entry],
+      from: ['bad'],
+      evidence: { cause: 'verification', since: minutesAgo(2), message: '' },
+    },
+    'policy:safe',
+  );
   return 'why' in found ? found.why : found.members[0].id;
 }
 
 const NONE =
-  'There is no other version of app that was verified there and is not rejected.';
+  'prod has verified no other version of app that is not rejected or rolled back.';
 const rejected = (stage?: string) => ({
   currentlyIn: {},
   clearedFor: {},
@@ -129,13 +130,18 @@ describe('the way back of a stage', () => {
     );
   });
 
-  it('does not lead to what it was rolled back from itself', () => {
-    const from = (stage: string) => ({
-      promotions: [aPromotion(stage, 'x', 'Succeeded', { rollbackOf: 'good' })],
-    });
-    expect(back([good], from('prod'))).toBe(NONE);
-    expect(back([good], from('dev'))).toBe('good');
-  });
+  it.each(['prod', 'dev'])(
+    'skips a version that was rolled back in %s',
+    stage => {
+      const mark = { at: minutesAgo(7), by: 'policy:safe', promotionId: 'p' };
+      const suspect = {
+        ...good,
+        status: { ...good.status, rolledBackFrom: { [stage]: mark } },
+      };
+      expect(back([suspect])).toBe(NONE);
+      expect(back([suspect, verified('old', 20)])).toBe('old');
+    },
+  );
 
   it('is not taken where people promote by hand', () => {
     expect(back([good], {}, { manual: true })).toBe(
@@ -173,13 +179,13 @@ describe('the way back of a stage', () => {
     expect(pending('prod', 'x', 'Pending')).toBe('good');
   });
 
-  it('is shut by a gate that is not met, not by one that waits', () => {
-    const never: Gate = { kind: 'expression', name: 'no', expression: 'false' };
-    expect(back([good], {}, { gates: [never] })).toMatch(
-      /^alias-good may not enter it now\. .*false.*\.$/,
+  it('is blocked by an unmet gate of a policy, but not of the document', () => {
+    const gate: Gate = { kind: 'expression', name: 'no', expression: 'false' };
+    const mandatoryGates = { prod: [{ policy: 'strict', gate }] };
+    expect(back([good], { mandatoryGates })).toMatch(
+      /^alias-good is blocked\. .*false.*\.$/,
     );
-    const rest: Gate = { kind: 'wait', name: 'rest', duration: 9 * HOUR };
-    expect(back([good], {}, { gates: [rest] })).toBe('good');
+    expect(back([good], {}, { gates: [gate] })).toBe('good');
   });
 });
 
@@ -219,22 +225,26 @@ describe('freight is bad for the stage that runs it', () => {
       conditions: more.watches,
     });
     prod.healthy = ['Healthy'];
-    return lossOf(
-      aSnapshot([prod], {
-        freight: [someFreight('bad')],
-        runs: [{ ...run, ...of }],
-        conditions,
-      }),
-      prod,
-      { ...entry, ...more.entry },
-    );
+    const snapshot = aSnapshot([prod], {
+      freight: [someFreight('bad')],
+      current: [{ ...entry, ...more.entry }],
+      runs: [{ ...run, ...of }],
+      conditions,
+    });
+    return incidentsOf(snapshot, prod)[0]?.evidence.message;
   };
-  const LOST = 'has lost its health in prod: Healthy is False.';
+  const LOST = 'alias-bad is unhealthy in prod: Healthy is False.';
 
   it('once its run has failed, unless a person ended it', () => {
-    const failed = { state: 'Failed', message: 'HTTP 500.' } as const;
-    expect(loss([], failed)).toBe('failed in prod. HTTP 500.');
-    expect(loss([], { ...failed, message: '' })).toBe('failed in prod.');
+    const failed = {
+      state: 'Failed',
+      verification: 'Failed',
+      message: 'HTTP 500.',
+    } as const;
+    expect(loss([], failed)).toBe('alias-bad failed in prod. HTTP 500.');
+    expect(loss([], { ...failed, deploy: 'Failed', message: '' })).toBe(
+      'alias-bad failed to deploy to prod.',
+    );
     expect(loss([], { ...failed, abortedBy: 'user:default/ada' })).toBe(
       undefined,
     );
@@ -257,7 +267,7 @@ describe('freight is bad for the stage that runs it', () => {
     [
       'of a target',
       { target: 'us', message: 'HTTP 500' },
-      'has lost its health in prod: Healthy in us is False. HTTP 500.',
+      'alias-bad is unhealthy in prod: Healthy in us is False. HTTP 500.',
     ],
     ['of a target that is gone', { target: 'ap' }, undefined],
   ])('by a condition %s', (_which, condition, why) => {

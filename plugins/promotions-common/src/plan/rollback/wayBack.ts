@@ -1,88 +1,163 @@
 import { decideTogether } from '../../decision';
 import { stagesOfRequirement } from '../../decision/hideStages';
+import { snapshotIndex } from '../../decision/SnapshotIndex';
 import { toldHere } from '../../decision/toldHere';
+import { runningOn } from '../../deployments/reports';
 import { originName, versionsIn } from '../../freight';
-import { Decision, FreightWithStatus } from '../../model';
+import { isVerifiedIn } from '../../lifecycle';
+import {
+  CurrentFreight,
+  Decision,
+  FreightWithStatus,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
 import { compareInstants } from '../../time/instant';
+import { PassContext } from '../context';
 import { isOpen } from '../gates';
-import { Stay } from './Stay';
+import { lastRollback } from './history';
+import { hasFailedByItself, Incident } from './incidents';
 import { verifiedBefore } from './verifiedBefore';
 
-/** Freight to go back to, and the decision that lets it in. */
+/** The freight to roll back to, and the decision for it. */
 export interface WayBack {
-  /** One for each stay. */
+  /** One for each entry of the incident. */
   members: FreightWithStatus[];
   decision: Decision;
 }
 
-/** Where one stay would go back to, or why nowhere. */
-function freightBefore(stay: Stay): FreightWithStatus | { why: string } {
-  const { context, stage, entry } = stay;
-  const { snapshot } = context;
-  if (stage.promotion.manual) {
-    return {
-      why: `The pipeline document allows only people to promote to ${stage.name}.`,
-    };
-  }
-  const hold = snapshot.holds.find(
-    ({ stage: name, origin, at }) =>
-      name === stage.name &&
-      origin === entry.origin &&
-      compareInstants(at, entry.since) >= 0,
-  );
-  if (hold) {
-    return {
-      why: `There is a hold${hold.reason ? `: ${hold.reason}` : '.'}`,
-    };
-  }
-  const [freight] = verifiedBefore(snapshot, entry);
-  if (!freight) {
-    return {
-      why: `There is no other version of ${originName(
-        entry.origin,
-      )} that was verified there and is not rejected.`,
-    };
-  }
-  const [version] = versionsIn(snapshot, [freight.id, entry.freight]);
-  const waiting = snapshot.promotions.some(
-    promotion =>
-      promotion.phase === 'Pending' &&
-      promotion.stage === stage.name &&
-      promotion.freight.includes(freight.id),
-  );
-  if (waiting) {
-    return { why: `A promotion of ${version} is already pending.` };
-  }
-  return freight;
+interface Refusal {
+  why: string;
 }
 
-/** The way back for all that came together, or why there is none. */
-export function wayBack(...stays: Stay[]): WayBack | { why: string } {
-  const [{ context, stage, entry, by }] = stays;
-  const { snapshot, now } = context;
+/** Chooses where a policy rolls back to, or explains why it must not. */
+export function wayBack(
+  { snapshot, now }: PassContext,
+  stage: Stage,
+  incident: Incident,
+  requestedBy: string,
+): WayBack | Refusal {
+  const why = whyNotAutomatic(snapshot, stage, incident);
+  if (why !== undefined) {
+    return { why };
+  }
   const members: FreightWithStatus[] = [];
-  for (const before of stays.map(freightBefore)) {
-    if ('why' in before) {
-      return before;
+  for (const entry of incident.entries) {
+    const freight = lastGood(snapshot, incident, entry);
+    if (!freight) {
+      return {
+        why: `${stage.name} has verified no other version of ${originName(
+          entry.origin,
+        )} that is not rejected or rolled back.`,
+      };
     }
-    members.push(before);
+    members.push(freight);
+  }
+  const nameOf = (id: string) =>
+    versionsIn(snapshot, [id, ...incident.from])[0];
+  const index = snapshotIndex(snapshot);
+  const waiting = members.find(
+    ({ id }) => index.inFlight(stage.name, id).length > 0,
+  );
+  if (waiting) {
+    return { why: `A promotion of ${nameOf(waiting.id)} is already pending.` };
   }
   const decision = decideTogether({
     snapshot,
     stage,
     members,
     now,
-    requestedBy: by,
+    requestedBy,
   });
   if (decision.verdict !== 'Blocked') {
     return { members, decision };
   }
-  const [version] = versionsIn(snapshot, [decision.freight, entry.freight]);
   const [open] = decision.requirements.filter(isOpen);
-  // Kept without the decision, and read by people who may see this stage only.
-  const why =
+  // Stored without the decision, and read by people who may see only this stage.
+  const blocker =
     stagesOfRequirement(open).length === 0
       ? toldHere(open)
       : `The requirement ${open.id} is not met.`;
-  return { why: `${version} may not enter it now. ${why}` };
+  return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
+}
+
+function whyNotAutomatic(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  { entries, evidence, doubt }: Incident,
+): string | undefined {
+  if (stage.promotion.manual) {
+    return `The pipeline document allows only people to promote to ${stage.name}.`;
+  }
+  // Health belongs to the whole stage, so a rollback of any origin answers it.
+  const earlier = lastRollback(
+    snapshot,
+    stage,
+    evidence.cause === 'health'
+      ? snapshot.current.filter(entry => entry.stage === stage.name)
+      : entries,
+  );
+  if (earlier) {
+    return earlier.phase === 'Succeeded'
+      ? `${stage.name} has already been rolled back once.`
+      : `The rollback of ${stage.name} ended as ${earlier.phase}.`;
+  }
+  const hold = snapshot.holds.find(({ stage: name, origin, by, at }) =>
+    entries.some(
+      entry =>
+        name === stage.name &&
+        origin === entry.origin &&
+        !by.startsWith('policy:') &&
+        compareInstants(at, changedAt(snapshot, entry, evidence)) >= 0,
+    ),
+  );
+  return hold
+    ? `There is a hold${hold.reason ? `: ${hold.reason}` : '.'}`
+    : doubt;
+}
+
+/** A hold from before the release was not meant to prevent its rollback. */
+function changedAt(
+  { promotions }: PipelineSnapshot,
+  entry: CurrentFreight,
+  { promotionId }: Incident['evidence'],
+): string {
+  return (
+    promotions.find(({ id }) => id === promotionId)?.finishedAt ?? entry.since
+  );
+}
+
+/** Never goes below a version that runs, unless that version has failed. */
+function lastGood(
+  snapshot: PipelineSnapshot,
+  { from, evidence }: Incident,
+  entry: CurrentFreight,
+): FreightWithStatus | undefined {
+  const index = snapshotIndex(snapshot);
+  if (!from.includes(entry.freight)) {
+    return index.freight(entry.freight);
+  }
+  // A version that drifted in has passed no gate.
+  const wasReleased = ({ id, status }: FreightWithStatus) =>
+    isVerifiedIn(status, entry.stage) ||
+    index
+      .promotions(entry.stage)
+      .some(one => one.phase === 'Succeeded' && one.freight.includes(id));
+  const stillRunning = snapshot.targets
+    .filter(({ stage }) => stage === entry.stage)
+    .flatMap(state => index.freight(runningOn(state, entry.origin) ?? '') ?? [])
+    .filter(
+      freight =>
+        evidence.cause === 'deployment' &&
+        !from.includes(freight.id) &&
+        wasReleased(freight) &&
+        !hasFailedByItself(index.newestRun(entry.stage, freight.id)) &&
+        !index.rollbacks(freight).some(({ stage }) => stage === entry.stage),
+    );
+  const [newest] = index
+    .newestFirst(entry.origin)
+    .filter(freight => stillRunning.includes(freight));
+  return (
+    newest ?? verifiedBefore(snapshot, entry).find(f => !from.includes(f.id))
+  );
 }

@@ -1,0 +1,54 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  compareFreight,
+  CreatePromotionRequest,
+  Freight,
+  freightVersion,
+  PipelineSnapshot,
+  Rollback,
+} from '@promotions/backstage-plugin-promotions-common';
+
+/**
+ * Decides at the time of the request whether a promotion is a rollback. One that
+ * is not can never replace a newer version, however long it waits.
+ *
+ * @throws ConflictError if it would be one although the request rules that out
+ */
+export function rollbackIntent(
+  snapshot: PipelineSnapshot,
+  members: Freight[],
+  { stage, rollback }: CreatePromotionRequest,
+): Rollback | undefined {
+  const find = (ids: string[], { origin }: Freight) =>
+    snapshot.freight.find(one => one.origin === origin && ids.includes(one.id));
+  const currentIds = snapshot.current
+    .filter(entry => entry.stage === stage)
+    .map(entry => entry.freight);
+  const arrivingIds = snapshot.promotions
+    .filter(one => one.stage === stage && one.phase === 'Running')
+    .flatMap(one => one.freight);
+  const from = members.flatMap(member => {
+    const current = find(currentIds, member);
+    const replaced = [current, find(arrivingIds, member)].flatMap(other =>
+      other && other.id !== member.id ? other : [],
+    );
+    if (rollback) {
+      return replaced;
+    }
+    // Moving forward behind a newer promotion is a race, not a rollback.
+    const isForward = !current || compareFreight(member, current) < 0;
+    return isForward
+      ? []
+      : replaced.filter(other => compareFreight(other, member) < 0);
+  });
+  if (from.length > 0 && rollback === false) {
+    throw new ConflictError(
+      `${stage} has the newer version ${freightVersion(
+        from[0],
+      )}. To go back, set rollback to true.`,
+    );
+  }
+  return from.length > 0
+    ? { from: [...new Set(from.map(({ id }) => id))] }
+    : undefined;
+}

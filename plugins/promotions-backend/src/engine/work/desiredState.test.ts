@@ -1,0 +1,75 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { desiredStateAfter } from './desiredState';
+
+type Step = Pick<StepRecord, 'uses'> & Partial<StepRecord>;
+
+const left = [{ revision: 'a'.repeat(40) }];
+const clone: Step = { uses: 'git-clone' };
+const push: Step = { uses: 'git-push', left };
+const failed = { state: 'Failed' } as const;
+const skipped = { state: 'Skipped', attempts: 0 } as const;
+
+describe('the desired state after a promotion that did not succeed', () => {
+  it.each<[string, Step[], string | undefined]>([
+    [
+      'a failed clone',
+      [
+        { ...clone, ...failed },
+        { uses: 'git-push', ...skipped },
+      ],
+      undefined,
+    ],
+    [
+      'a push, and a failed sync',
+      [clone, push, { uses: 'argocd-sync', ...failed }],
+      'Changed',
+    ],
+    [
+      'a step that failed after writing',
+      [{ uses: 'argocd-update', left, ...failed }],
+      'Changed',
+    ],
+    ['a failed request', [{ uses: 'http', ...failed }], 'Unknown'],
+    [
+      'a refused approval',
+      [{ uses: 'wait-for-approval', ...failed }],
+      undefined,
+    ],
+    [
+      'a push that changed nothing',
+      [
+        { ...push, left: [{ ...left[0], unchanged: true }] },
+        { uses: 'wait', ...failed },
+      ],
+      undefined,
+    ],
+    [
+      'a pull request that was closed',
+      [push, { uses: 'git-open-pr' }, { uses: 'git-wait-for-pr', ...failed }],
+      undefined,
+    ],
+    [
+      'a pull request that was merged',
+      [
+        push,
+        { uses: 'git-open-pr' },
+        { uses: 'git-wait-for-pr', left },
+        { uses: 'http', ...failed },
+      ],
+      'Changed',
+    ],
+  ])('%s', (_, steps, expected) => {
+    const records = steps.map(
+      (step, index): StepRecord => ({
+        index,
+        id: `step-${index}`,
+        state: 'Succeeded',
+        attempts: 1,
+        consecutiveErrors: 0,
+        ...step,
+      }),
+    );
+    const runner = (uses: string) => ({ preview: uses === 'git-clone' });
+    expect(desiredStateAfter(records, runner)).toBe(expected);
+  });
+});

@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import { conditionSchema } from './condition';
+import { Fields, Schema, text, timestamp } from './fields';
+
+const cause = z.enum([
+  'promotion',
+  'deployment',
+  'verification',
+  'tasks',
+  'health',
+]);
+
+/** @public */
+export const rollbackEvidenceFields = {
+  cause: cause.describe(
+    '`promotion` and `deployment`: a new version failed to arrive. `verification`, `tasks` and `health`: the running version failed.',
+  ),
+  since: timestamp.describe('When the failure began.'),
+  message: text,
+  promotionId: text.optional().describe('The promotion that failed.'),
+  runId: text.optional().describe('The stage run of the failing version.'),
+  condition: conditionSchema
+    .optional()
+    .describe('The failing condition, as it was last observed.'),
+};
+
+/** The failure that an automatic rollback acted on. @public */
+export type RollbackEvidence = Fields<typeof rollbackEvidenceFields>;
+
+const evidence: Schema<RollbackEvidence> = z.object(rollbackEvidenceFields);
+
+/** @public */
+export const rollbackFields = {
+  from: z.array(text).describe('Ids of the freight that is rolled back.'),
+  evidence: evidence.optional().describe('Present if a policy rolls back.'),
+};
+
+/** Marks a promotion as a rollback. @public */
+export type Rollback = Fields<typeof rollbackFields>;
+
+/** @public */
+export const rollbackSchema: Schema<Rollback> = z.object(rollbackFields);
+
+/** @public */
+export const rollbackMarkFields = {
+  at: timestamp,
+  by: text.describe('Entity ref of the requester, or `policy:<name>`.'),
+  promotionId: text.describe('The promotion that rolled the stage back.'),
+  reason: text.optional(),
+  cause: cause.optional().describe('See the evidence of the promotion.'),
+};
+
+/** Records that a stage was rolled back from a freight. @public */
+export type RollbackMark = Fields<typeof rollbackMarkFields>;
+
+/** @public */
+export const rollbackMarkSchema: Schema<RollbackMark> =
+  z.object(rollbackMarkFields);

@@ -1,0 +1,131 @@
+import { snapshotIndex } from '../decision/SnapshotIndex';
+import { compareFreight, versionsIn } from '../freight';
+import { setNameIn } from '../freight/name';
+import { FreightWithStatus, Promotion } from '../model';
+import { rolledBackBy } from '../state/rollbacks';
+import { supersedingActor } from '../steps/superseding';
+import { compareInstants } from '../time/instant';
+import { noChanges, PassChanges } from './changes';
+import { ENGINE_ACTOR, PassContext } from './context';
+import { incidentsOf } from './rollback';
+
+type Ending = Required<Pick<Promotion, 'abortRequestedBy' | 'message'>>;
+
+/**
+ * Ends pending promotions that events have overtaken, whatever they wait for.
+ *
+ * @internal
+ */
+export function planOutdated(context: PassContext): PassChanges {
+  const changes = noChanges();
+  const { snapshot } = context;
+  const at = context.now.toISOString();
+  const index = snapshotIndex(snapshot);
+  for (const promotion of snapshot.promotions) {
+    if (promotion.phase !== 'Pending') {
+      continue;
+    }
+    const { id, stage, freight } = promotion;
+    const members = freight.flatMap(member => index.freight(member) ?? []);
+    const ending = [
+      ...members.map(member => overtaken(context, promotion, member)),
+      ...members.map(member => discredited(promotion, member)),
+      recovered(context, promotion),
+    ].find(Boolean);
+    if (ending) {
+      changes.promotionsUpdated.push({
+        id,
+        phase: 'Aborted',
+        finishedAt: at,
+        ...ending,
+      });
+      changes.timeline.push({
+        at,
+        kind: 'promotion.aborted',
+        actor: ENGINE_ACTOR,
+        stage,
+        freight: freight[0],
+        promotionId: id,
+        message: `The promotion of ${setNameIn(
+          snapshot,
+          freight,
+        )} to ${stage} ended before it started. ${ending.message}`,
+      });
+    }
+  }
+  return changes;
+}
+
+/**
+ * A newer version has entered the stage since the request. A rollback is
+ * overtaken by any version that it was not meant to replace.
+ */
+function overtaken(
+  { snapshot }: PassContext,
+  promotion: Promotion,
+  member: FreightWithStatus,
+): Ending | undefined {
+  const entry = snapshot.current.find(
+    ({ stage, origin }) =>
+      stage === promotion.stage && origin === member.origin,
+  );
+  const current = entry && snapshotIndex(snapshot).freight(entry.freight);
+  const from = rolledBackBy(promotion);
+  if (!current || current === member || from.includes(current.id)) {
+    return undefined;
+  }
+  const isOvertaken =
+    happenedSince(promotion, entry.since) &&
+    (from.length > 0 || compareFreight(current, member) < 0);
+  const [version] = versionsIn(snapshot, [current.id, member.id]);
+  return isOvertaken
+    ? {
+        abortRequestedBy: supersedingActor({ id: entry.promotionId ?? '' }),
+        message: `Superseded by ${version}.`,
+      }
+    : undefined;
+}
+
+/** The version was rolled back after the request. */
+function discredited(
+  promotion: Promotion,
+  { status }: FreightWithStatus,
+): Ending | undefined {
+  const isManualRollback =
+    promotion.rollback !== undefined && promotion.trigger !== 'policy';
+  const isNews = Object.values(status.rolledBackFrom ?? {}).some(
+    ({ at }) => compareInstants(at, promotion.createdAt) > 0,
+  );
+  return isNews && !isManualRollback
+    ? {
+        abortRequestedBy: ENGINE_ACTOR,
+        message:
+          'The version was rolled back after this request. Request it again if you still want it.',
+      }
+    : undefined;
+}
+
+/** The failure that an automatic rollback answers is over. */
+function recovered(
+  { snapshot }: PassContext,
+  { stage: name, rollbackOf }: Promotion,
+): Ending | undefined {
+  const stage = snapshotIndex(snapshot).stage(name);
+  return stage &&
+    rollbackOf !== undefined &&
+    !incidentsOf(snapshot, stage).some(({ from }) => from.includes(rollbackOf))
+    ? {
+        abortRequestedBy: ENGINE_ACTOR,
+        message: `The rollback is no longer needed: ${name} is not failing.`,
+      }
+    : undefined;
+}
+
+/** A policy that follows its upstream decides in the same pass as the event. */
+function happenedSince(promotion: Promotion, at: string): boolean {
+  const { createdAt, trigger, rollbackOf } = promotion;
+  const order = compareInstants(at, createdAt);
+  return trigger === 'policy' && rollbackOf === undefined
+    ? order > 0
+    : order >= 0;
+}

@@ -1,0 +1,153 @@
+import { reportAbout } from '../../deployments/reports';
+import { snapshotIndex } from '../../decision/SnapshotIndex';
+import { setNameIn } from '../../freight/name';
+import { currentSets } from '../../freight/together';
+import { failedPhase } from '../../lifecycle';
+import {
+  CurrentFreight,
+  PipelineSnapshot,
+  Promotion,
+  RollbackEvidence,
+  Stage,
+  StageRun,
+} from '../../model';
+import { compareInstants } from '../../time/instant';
+import { isRunOf } from '../context';
+import { healthFailure } from './health';
+import { interruptedPromotions, touches } from './history';
+
+/** A failure in a stage, and the versions that it concerns. */
+export interface Incident {
+  /** The current freight of the affected origins. */
+  entries: CurrentFreight[];
+  /** Ids of the freight to roll back. It need not have become current. */
+  from: string[];
+  evidence: RollbackEvidence;
+  /** Why the evidence may be about another version than the current one. */
+  doubt?: string;
+}
+
+const CAUSE = {
+  deploy: 'deployment',
+  verification: 'verification',
+  promotionTasks: 'tasks',
+} as const;
+
+/**
+ * Finds what is wrong in a stage. A version that failed to arrive is never
+ * evidence against the version that runs: while a promotion may have left the
+ * stage half changed, any failure is attributed to that promotion.
+ */
+export function incidentsOf(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+): Incident[] {
+  const interrupted = interruptedPromotions(snapshot, stage);
+  const ofRuns = currentSets(snapshot.current, stage).flatMap(
+    set => runIncident(snapshot, set, interrupted) ?? [],
+  );
+  if (ofRuns.length > 0) {
+    return ofRuns;
+  }
+  const failed = interrupted.find(
+    promotion =>
+      promotion.phase !== 'Aborted' && hasChangedStage(snapshot, promotion),
+  );
+  const unhealthy = healthFailure(snapshot, stage);
+  const evidence = failed
+    ? promotionEvidence(snapshot, failed)
+    : unhealthy?.evidence;
+  if (!evidence || interrupted.length === 0) {
+    return unhealthy ? [unhealthy] : [];
+  }
+  const entries = snapshot.current.filter(
+    entry =>
+      entry.stage === stage.name &&
+      interrupted.some(promotion => touches(snapshot, promotion, entry)),
+  );
+  const from = halfPromoted(snapshot, entries, interrupted);
+  return from.length > 0 ? [{ entries, from, evidence }] : [];
+}
+
+/** A run that a person aborted is no failure. */
+export function hasFailedByItself(run: StageRun | undefined): boolean {
+  return (
+    run !== undefined &&
+    run.abortedBy === undefined &&
+    failedPhase(run) !== undefined
+  );
+}
+
+function runIncident(
+  snapshot: PipelineSnapshot,
+  entries: CurrentFreight[],
+  interrupted: Promotion[],
+): Incident | undefined {
+  const runs = snapshot.runs.filter(run =>
+    entries.some(entry => isRunOf(run, entry)),
+  );
+  const [run] = runs;
+  if (run?.state !== 'Failed' || !runs.every(hasFailedByItself)) {
+    return undefined;
+  }
+  const current = entries.map(({ freight }) => freight);
+  const cause = CAUSE[failedPhase(run) ?? 'verification'];
+  const what = cause === 'deployment' ? 'failed to deploy to' : 'failed in';
+  return {
+    entries,
+    from: [...current, ...halfPromoted(snapshot, entries, interrupted)],
+    evidence: {
+      cause,
+      since: run.finishedAt ?? run.startedAt,
+      message: `${setNameIn(snapshot, current)} ${what} ${run.stage}. ${
+        run.message
+      }`.trim(),
+      runId: run.id,
+    },
+  };
+}
+
+function hasChangedStage(
+  { targets }: PipelineSnapshot,
+  { desiredState, stage, freight, startedAt = '' }: Promotion,
+): boolean {
+  return (
+    desiredState === 'Changed' ||
+    targets.some(
+      target =>
+        target.stage === stage &&
+        compareInstants(target.receivedAt, startedAt) >= 0 &&
+        freight.some(id => reportAbout(target, id)),
+    )
+  );
+}
+
+function promotionEvidence(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): RollbackEvidence {
+  const { id, stage, freight, message = '' } = promotion;
+  const name = setNameIn(snapshot, freight);
+  return {
+    cause: 'promotion',
+    since: promotion.finishedAt ?? promotion.createdAt,
+    message:
+      `The promotion of ${name} failed after it had changed ${stage}. ${message}`.trim(),
+    promotionId: id,
+  };
+}
+
+/** Freight of the entries' origins that the promotions tried to bring. */
+function halfPromoted(
+  snapshot: PipelineSnapshot,
+  entries: CurrentFreight[],
+  promotions: Promotion[],
+): string[] {
+  const index = snapshotIndex(snapshot);
+  return [...new Set(promotions.flatMap(({ freight }) => freight))].filter(id =>
+    entries.some(
+      ({ origin, freight }) =>
+        freight !== id && index.freight(id)?.origin === origin,
+    ),
+  );
+}

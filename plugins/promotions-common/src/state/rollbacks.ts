@@ -1,0 +1,62 @@
+import {
+  FreightStatus,
+  PipelineSnapshot,
+  Promotion,
+  RollbackMark,
+} from '../model';
+import { own } from '../support/own';
+import { compareInstants } from '../time/instant';
+
+/**
+ * Returns the ids of the freight that a promotion rolls back; none if it is not
+ * a rollback. Earlier releases stored only `rollbackOf`.
+ */
+export function rolledBackBy({ rollback, rollbackOf }: Promotion): string[] {
+  return rollback?.from ?? (rollbackOf === undefined ? [] : [rollbackOf]);
+}
+
+/** Returns the mark that a rollback leaves on the freight. */
+export function markOf(promotion: Promotion): RollbackMark {
+  const { id, reason, requestedBy, startedAt, createdAt } = promotion;
+  const cause = promotion.rollback?.evidence?.cause;
+  return {
+    at: startedAt ?? createdAt,
+    by: requestedBy,
+    promotionId: id,
+    ...(reason !== undefined && { reason }),
+    ...(cause && { cause }),
+  };
+}
+
+/** Marks the freight that a promotion rolls back, if any. */
+export function withRollbackMarks<S extends PipelineSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+): S {
+  const from = rolledBackBy(promotion);
+  if (from.length === 0) {
+    return snapshot;
+  }
+  const mark = { [promotion.stage]: markOf(promotion) };
+  return {
+    ...snapshot,
+    freight: snapshot.freight.map(one => {
+      if (!from.includes(one.id)) {
+        return one;
+      }
+      const rolledBackFrom = { ...one.status.rolledBackFrom, ...mark };
+      return { ...one, status: { ...one.status, rolledBackFrom } };
+    }),
+  };
+}
+
+/** Whether freight has entered a stage again after being rolled back from it. */
+export function hasReturned(status: FreightStatus, stage: string): boolean {
+  const mark = own(status.rolledBackFrom ?? {}, stage);
+  const stay = own(status.currentlyIn, stage);
+  return (
+    mark !== undefined &&
+    stay !== undefined &&
+    compareInstants(stay.since, mark.at) > 0
+  );
+}
