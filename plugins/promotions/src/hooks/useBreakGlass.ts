@@ -44,6 +44,7 @@ export function useBreakGlass(options: {
   suggestion?: Decision;
   /** Ids of what the person has seen the stage run. */
   seen: string[];
+  rollback: boolean | undefined;
   /** Without a response where there was nothing to promote. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
@@ -88,7 +89,13 @@ export function useBreakGlass(options: {
             pipelineId,
             // It waits for what is left to people and time, as a check that
             // was not asked before may need a moment.
-            { ...about, seen, override: gates, request: true },
+            {
+              ...about,
+              seen,
+              rollback: options.rollback,
+              override: gates,
+              request: true,
+            },
             { idempotencyKey },
           ),
         );

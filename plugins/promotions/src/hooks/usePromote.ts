@@ -44,6 +44,7 @@ export function usePromote(options: {
   with?: string[];
   /** Ids of what the person has seen the stage run. */
   seen: string[];
+  rollback: boolean | undefined;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
@@ -105,6 +106,7 @@ export function usePromote(options: {
             freight,
             with: others,
             seen,
+            rollback: options.rollback,
             reason: reason.trim() || undefined,
             // Who wants it to go at once hears when it cannot any more.
             ...(offer === 'request' && { request: true }),

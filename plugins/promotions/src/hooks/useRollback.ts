@@ -24,6 +24,7 @@ export function useRollback(pipelineId: string) {
       const about = {
         ...wanted,
         stage: name,
+        rollback: true,
         with: companionsIn(rollback, wanted.freight),
         // Not what is on its way: one click must not undo a fix.
         seen: current.map(({ freight }) => freight),

@@ -84,6 +84,7 @@ export async function carryOut(
       request: row.offer === 'request',
       replaces: row.replaces?.id ?? null,
       seen: row.seen,
+      rollback: action === 'rollBack',
     },
     { idempotencyKey: `${key}-${stage}-${freight}` },
   );

@@ -149,6 +149,7 @@ describe('the marks of freight', () => {
       verifiedIn: ['dev', 'staging'],
       rejected: false,
       rejectedFor: ['prod'],
+      rolledBackIn: [],
       clearedFor: ['prod'],
       approvedFor: [],
     });

@@ -2,6 +2,7 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { rolledBackIn } from './rollback';
 
 /** What has become of freight so far, stages in the order of the pipeline. */
 export interface FreightMarks {
@@ -11,6 +12,7 @@ export interface FreightMarks {
   rejected: boolean;
   /** The stages that it is rejected for, where not for all. */
   rejectedFor: string[];
+  rolledBackIn: string[];
   clearedFor: string[];
   /** Stages that people have approved it for, and nobody has rejected it. */
   approvedFor: Array<{ stage: string; by: string[] }>;
@@ -33,6 +35,7 @@ export function freightMarks(
     rejectedFor: names(stage =>
       status.rejections.some(rejection => rejection.stage === stage.name),
     ),
+    rolledBackIn: rolledBackIn(freight),
     clearedFor: names(stage => status.clearedFor[stage.name]),
     approvedFor: stages.flatMap(({ name }) => approvedFor(freight, name)),
   };

@@ -8,6 +8,7 @@ import {
   ReleaseState,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
+import { rolledBackIds } from './rollback';
 import { Tone } from './tones';
 
 /** A promotion with all that followed from it. */
@@ -86,8 +87,9 @@ export function rolledBackFrom(
   releases: readonly Release[],
   freightById: ReadonlyMap<string, Freight>,
 ): string | undefined {
-  if (promotion.rollbackOf !== undefined) {
-    return promotion.rollbackOf;
+  const recorded = rolledBackIds(promotion);
+  if (recorded) {
+    return recorded[0];
   }
   const freight = freightById.get(promotion.freight[0]);
   const before = releases

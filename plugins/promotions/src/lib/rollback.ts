@@ -1,11 +1,19 @@
-import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BoardStage,
+  compareFreight,
+  Condition,
+  Freight,
+  FreightWithStatus,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
 import { isPresentRollback } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollback as isOlder } from './artifactChanges';
 
 export { isRollback } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** What a policy has done about freight that was bad for a stage. */
 export interface RollbackOutcome {
-  kind: 'done' | 'refused';
+  kind: 'gracePeriod' | 'done' | 'refused';
   /** Id of the freight that was bad. */
   from: string | undefined;
   /** From what to what, and why; or why it was not possible. */
@@ -18,9 +26,89 @@ export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
   return conditions
     .filter(isPresentRollback)
     .map(({ status, freight, message, lastTransitionAt }) => ({
-      kind: status === 'True' ? 'done' : 'refused',
+      kind: rollbackKind(status),
       from: freight,
       message,
       at: lastTransitionAt,
     }));
+}
+
+/** Reads the status of a `RolledBack` condition that is not over. */
+export function rollbackKind(status: string): RollbackOutcome['kind'] {
+  if (status === 'Unknown') {
+    return 'gracePeriod';
+  }
+  return status === 'True' ? 'done' : 'refused';
+}
+
+/**
+ * Returns the ids of the freight that a promotion records as rolled back.
+ * Earlier releases recorded it only for automatic rollbacks.
+ */
+export function rolledBackIds({
+  rollback,
+  rollbackOf,
+}: Promotion): string[] | undefined {
+  return (
+    rollback?.from ?? (rollbackOf === undefined ? undefined : [rollbackOf])
+  );
+}
+
+/** Returns the stages that were rolled back from the freight. */
+export function rolledBackIn({ status }: FreightWithStatus): string[] {
+  return Object.keys(status.rolledBackFrom ?? {});
+}
+
+/** Returns the newest rolled-back version, if the stage has no other one to move on to. */
+export function skippedVersion(
+  stage: BoardStage,
+  freightById: ReadonlyMap<string, FreightWithStatus>,
+): FreightWithStatus | undefined {
+  const { suggestion, current, requests, controlFlow } = stage;
+  if (
+    controlFlow ||
+    (suggestion &&
+      !current.some(({ freight }) => freight === suggestion.freight))
+  ) {
+    return undefined;
+  }
+  return [...freightById.values()]
+    .filter(freight => {
+      if (rolledBackIn(freight).length === 0) {
+        return false;
+      }
+      const running = currentOf(stage, freight, freightById);
+      return running
+        ? isOlder(running, freight)
+        : requests.some(({ origin }) => origin === freight.origin);
+    })
+    .sort(compareFreight)[0];
+}
+
+/**
+ * Returns the `rollback` field of a request to promote the freight. It is
+ * undefined for a set that moves in both directions: the backend then marks
+ * only the members that are replaced by older ones.
+ */
+export function rollbackIntent(
+  stage: BoardStage,
+  ids: string[],
+  freightById: ReadonlyMap<string, Freight>,
+): boolean | undefined {
+  const goesBack = ids
+    .filter(id => !stage.current.some(({ freight }) => freight === id))
+    .flatMap(id => freightById.get(id) ?? [])
+    .map(freight => isOlder(freight, currentOf(stage, freight, freightById)));
+  return goesBack.includes(true) && goesBack.includes(false)
+    ? undefined
+    : goesBack.includes(true);
+}
+
+function currentOf(
+  stage: BoardStage,
+  { origin }: Freight,
+  freightById: ReadonlyMap<string, Freight>,
+): Freight | undefined {
+  const entry = stage.current.find(current => current.origin === origin);
+  return entry && freightById.get(entry.freight);
 }

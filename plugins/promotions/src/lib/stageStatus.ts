@@ -3,7 +3,10 @@ import {
   Condition,
   StageStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  goodStatus,
+  stageState,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { conditionTone, Tone } from './tones';
 
 export type { StageStatus };
@@ -57,11 +60,22 @@ export function hasDrift(stage: BoardStage): boolean {
   return stage.targets.some(target => target.state?.drift);
 }
 
-/** What is not healthy where nothing runs is no bad news, only no news. */
+/** Returns the freight that a condition is about, unless it is current. */
+export function otherFreightOf(
+  { current }: Pick<BoardStage, 'current'>,
+  { freight }: Pick<Condition, 'freight'>,
+): string | undefined {
+  return current.some(entry => entry.freight === freight) ? undefined : freight;
+}
+
+/** A result about another version, or a failure in an empty stage, is neutral. */
 export function stageConditionTone(
   stage: Pick<BoardStage, 'current'>,
-  condition: Pick<Condition, 'type' | 'status' | 'reason'>,
+  condition: Pick<Condition, 'type' | 'status' | 'reason' | 'freight'>,
 ): Tone {
+  if (goodStatus(condition) === 'True' && otherFreightOf(stage, condition)) {
+    return 'neutral';
+  }
   const tone = conditionTone(condition);
   return tone === 'danger' && stage.current.length === 0 ? 'neutral' : tone;
 }

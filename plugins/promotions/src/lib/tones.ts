@@ -10,9 +10,10 @@ import {
 import {
   goodStatus,
   isFailing,
+  isPresentRollback,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FreezeState } from './freezeState';
-import { isRollback } from './rollback';
+import { isRollback, rollbackKind } from './rollback';
 
 /** How something is; each has its own icon as well as its own colour. */
 export type Tone =
@@ -23,14 +24,20 @@ export type Tone =
   | 'waiting'
   | 'neutral';
 
+/** An automatic rollback that is not possible needs people. */
+export const ROLLBACK_TONES = {
+  gracePeriod: 'warning',
+  done: 'warning',
+  refused: 'danger',
+} as const;
+
 export function conditionTone(
   condition: Pick<Condition, 'type' | 'status' | 'reason'>,
 ): Tone {
   const good = goodStatus(condition);
   if (isRollback(condition)) {
-    // Taken back, or not possible; a person should look at both.
-    return condition.status === 'True' || condition.reason === 'NotPossible'
-      ? 'warning'
+    return isPresentRollback(condition)
+      ? ROLLBACK_TONES[rollbackKind(condition.status)]
       : 'neutral';
   }
   if (good === undefined) {

@@ -2,6 +2,7 @@ import {
   BoardStage,
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
+import { interruptedPromotion } from './arrival';
 import { unhealthyCondition } from './stageStatus';
 
 /** Whether the latest attempt with this freight failed in the stage. */
@@ -30,9 +31,12 @@ export function wayBack(stage: BoardStage): Decision | undefined {
 function runsBadFreight(stage: BoardStage): boolean {
   const failed = (stage.failures ?? []).some(
     ({ freight, what }) =>
-      // A promotion that failed has changed nothing about what runs.
+      // A failed promotion says nothing against the running version.
       what !== 'promotion' &&
       stage.current.some(current => current.freight === freight),
   );
-  return failed || unhealthyCondition(stage) !== undefined;
+  // After an interrupted promotion, bad health may be that of the new version.
+  const isUnhealthy =
+    unhealthyCondition(stage) !== undefined && !interruptedPromotion(stage);
+  return failed || isUnhealthy;
 }

@@ -57,6 +57,8 @@ export const boardTexts = {
     rejected: 'Rejected',
     rejectedFor: 'Rejected for {{stages}}',
     rejectedBy: 'Rejected: {{reason}}',
+    rolledBack: 'Rolled back',
+    rolledBackIn: 'Rolled back in',
     clearedFor: 'Cleared for',
     approvedFor: 'Approved for',
     approvedBy: '{{stage}} (by {{people}})',
@@ -106,6 +108,7 @@ export const boardTexts = {
     conditions: 'Conditions',
     conditionOf: '{{type}}: {{status}}',
     conditionIn: '{{type}} ({{target}}): {{status}}',
+    conditionAbout: '{{condition}} (about {{freight}})',
     showConditions: 'Show the conditions of {{stage}}',
     targets: 'Targets',
     targetsRequired: '{{required}} of {{number}} must report success',
@@ -115,6 +118,7 @@ export const boardTexts = {
       Failed: 'failed',
       none: 'no report yet',
       drift: 'not promoted',
+      running: 'runs {{freight}}',
     },
     auto: {
       on: 'Automatic',
@@ -142,6 +146,18 @@ export const boardTexts = {
     openRunOf: 'Open the promotion of {{freight}} to {{stage}}',
     lastFailed: 'The promotion of {{freight}} failed.',
     progress: 'Progress of the promotion to {{stage}}',
+  },
+  arrival: {
+    promotionFailed: 'Promotion failed: {{freight}}',
+    deployFailed: 'The deployment of {{freight}} failed.',
+    promoted: 'promoted',
+    running: '{{freight}} is still running',
+    runningOn:
+      '{{freight}} is still running on {{number}} of {{total}} targets',
+    desiredState: {
+      Changed: 'Desired state already changed to {{freight}}',
+      Unknown: 'Desired state may have changed to {{freight}}',
+    },
   },
   stageStatus: {
     passesOn: 'Passes versions on',
@@ -174,6 +190,9 @@ export const boardTexts = {
     promoteTo: 'Promote {{freight}} to {{stage}}',
     rollback: 'Roll back to {{freight}}',
     rollbackIn: 'Roll back to {{freight}} in {{stage}}',
+    restore: 'Restore {{freight}}',
+    restoreIn: 'Restore {{freight}} in {{stage}}',
+    skipped: '{{freight}} is not suggested: it was rolled back in {{stages}}.',
     lastGood: 'the last good version here',
     rollbackReason: '{{from}} is not good in {{stage}}.',
     request: 'Request {{freight}}',

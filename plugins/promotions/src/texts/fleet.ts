@@ -155,6 +155,7 @@ export const fleetTexts = {
     promotes: 'Promotes automatically',
     promotesNot: 'Does not promote automatically',
     rollsBack: 'Rolls back automatically',
+    gracePeriod: 'Grace period before a rollback: {{duration}}',
     rollsBackNot: 'Does not roll back automatically',
     gates: 'Mandatory rules',
     nothing: 'Has no effect yet',

@@ -57,15 +57,35 @@ export const historyTexts = {
     ended: {
       Aborted: 'The release was aborted',
       RolledBack: '{{stage}} was rolled back from this version',
-      Superseded: 'Another version came before this release was through',
+      Superseded: 'This release was superseded',
+    },
+    desiredState: {
+      Changed:
+        'The promotion had already changed the desired state to {{freight}}.',
+      Unknown:
+        'The promotion may have changed the desired state to {{freight}}.',
     },
     failedParts: 'What failed',
     openStage: 'Open {{stage}}',
   },
   rolledBack: {
     done: 'Rolled back from {{freight}}',
-    refused: 'Not rolled back from {{freight}}',
+    gracePeriod: 'Rolls back from {{freight}} if this lasts',
+    refused: 'Not rolled back from {{freight}}. Action required',
     pending: 'rolls the stage back from {{freight}}',
     by: 'A policy rolls {{stage}} back from {{from}} to {{freight}}.',
+    restoredBy:
+      'A policy restores {{freight}} in {{stage}} after {{from}} failed.',
+    warning: '{{freight}} was rolled back',
+    evidence: 'Evidence',
+    cause: {
+      promotion: 'Promotion failed on',
+      deployment: 'Deployment failed on',
+      verification: 'Verification failed on',
+      tasks: 'Promotion task failed on',
+      health: 'Unhealthy since',
+    },
+    observed: 'reported by {{source}} on',
+    openFailed: 'Open the failed promotion',
   },
 } as const;

@@ -15,6 +15,10 @@ export const matrixTexts = {
     behind: '{{number}} behind',
     waiting: 'Needs approval:',
     incoming: 'Coming:',
+    after: {
+      promotionFailed: 'Still on {{freight}}',
+      deployFailed: '{{freight}} did not arrive',
+    },
     stages: '1 of {{number}} stages:',
     noStage: 'No stage',
     noMatch: 'No pipeline matches',

@@ -33,6 +33,8 @@ export const pageTexts = {
       runFailed: '{{stage}} failed: {{message}}',
       failed: '{{freight}} failed in {{stage}}.',
       rolledBack: {
+        gracePeriod:
+          '{{stage}} rolls back from {{freight}} if the failure lasts.',
         done: '{{stage}} was rolled back from {{freight}}.',
         refused: '{{freight}} failed in {{stage}} and was not rolled back.',
       },

@@ -3,6 +3,7 @@ export const promotionTexts = {
   dialog: {
     promoteTitle: 'Promote {{freight}} to {{stage}}',
     rollbackTitle: 'Roll {{stage}} back to {{freight}}',
+    restoreTitle: 'Restore {{freight}} in {{stage}}',
     rollbackNotice:
       'This is a rollback: {{stage}} has a newer version now ({{current}}).',
     changes: 'What ships',
@@ -56,12 +57,20 @@ export const promotionTexts = {
     reasonHelp: 'Optional. Shown in the history.',
     together: 'Together with {{origin}}',
     togetherKeep: 'Keep {{freight}}',
+    togetherRolledBack: '{{freight}} (rolled back)',
     togetherNone: 'No version',
     togetherChanges: 'Changes of {{origin}}',
     togetherHint:
       'It is to be promoted together with versions of other origins. The changes to files include them.',
     promote: 'Promote',
     rollback: 'Roll back',
+    restore: 'Restore',
+    anyway: {
+      promote: 'Promote anyway',
+      request: 'Request anyway',
+      rollback: 'Roll back anyway',
+      restore: 'Restore anyway',
+    },
     cancel: 'Cancel',
     close: 'Close',
     refusedTitle: 'It cannot be promoted now',
@@ -126,6 +135,11 @@ export const promotionTexts = {
     decisionOfRequest: 'Decision at the request',
     abort: 'Abort',
     aborting: 'Abort requested by',
+    supersededBy: 'Superseded by',
+    newerPromotion: 'a newer promotion',
+    newerVersion: 'a newer version',
+    ended: 'Ended',
+    automatically: 'automatically',
     abortTitle: 'Abort this promotion?',
     abortHelp:
       'The running step is stopped, and no other step starts. What earlier steps have done is not undone.',

@@ -71,9 +71,12 @@ export class FakeAdministration extends FakeBoards {
   }
 
   async createPolicy(request: PolicyRequest): Promise<Policy> {
+    const grace = request.rollbackGracePeriod;
     const policy: Policy = {
       ...request,
       id: `policy-${request.name}`,
+      rollbackGracePeriod:
+        typeof grace === 'string' ? parseDuration(grace) : grace,
       stages: request.stages ?? ['*'],
       labels: request.labels ?? {},
       gates: [],

@@ -29,6 +29,10 @@ export class FakeBoards {
     return board;
   }
 
+  async getFreight(id: string, freight: string): Promise<FreightWithStatus> {
+    return this.freight(id, freight);
+  }
+
   protected changeStage(
     id: string,
     name: string,

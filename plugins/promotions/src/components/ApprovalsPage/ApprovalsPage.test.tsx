@@ -56,6 +56,16 @@ describe('the link in a request for approval', () => {
 });
 
 describe('the inbox', () => {
+  it('warns approvers of a version that was rolled back', async () => {
+    const decision = makeDecision('prod', 'calm-fox', [], {
+      warnings: [{ kind: 'rolledBack', message: 'Rolled back in staging.' }],
+    });
+    renderPage('/promotions/approvals', apiWith(makeInboxItem({ decision })));
+    const card = await item();
+    expect(card.getByText('6.6.0 was rolled back')).toBeVisible();
+    expect(card.getByText('Rolled back in staging.')).toBeVisible();
+  });
+
   it('shows what would change, who asks and how it stands', async () => {
     renderPage('/promotions/approvals', apiWith(makeInboxItem()));
     const card = await item();

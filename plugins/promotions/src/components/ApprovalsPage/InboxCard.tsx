@@ -6,6 +6,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   InboxItem,
   isStepApprovalId,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
@@ -21,8 +22,14 @@ import {
   RelativeTime,
   Sentence,
   StatusBadge,
+  useVersion,
 } from '../common';
-import { ApprovalDetails, DecisionTimes, RequirementList } from '../Decision';
+import {
+  ApprovalDetails,
+  DecisionTimes,
+  DecisionWarnings,
+  RequirementList,
+} from '../Decision';
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
 import rules from '../common/rules.module.css';
@@ -43,11 +50,13 @@ export function InboxCard(props: InboxCardProps) {
   const t = useTexts();
   const id = useId();
   const hrefOf = usePipelineHref();
+  const version = useVersion();
   const { item } = props;
   const { pipeline, stage, freight, promotion, decision } = item;
   const title = pipeline.title ?? pipeline.name;
   // Most entities have one pipeline, which is called as they are.
   const isNamesake = parseEntityRef(pipeline.entityRef).name === pipeline.name;
+  const members = [freight, ...(item.with ?? []).map(other => other.freight)];
   return (
     <Card aria-labelledby={id}>
       <CardBody>
@@ -84,6 +93,15 @@ export function InboxCard(props: InboxCardProps) {
           ) : (
             <Hint>{t('inbox.byPolicy')}</Hint>
           )}
+          <DecisionWarnings
+            decisions={memberDecisions(decision)}
+            nameOf={member =>
+              version(
+                members.find(it => it.id === member),
+                member,
+              )
+            }
+          />
           <InboxChanges item={item} />
           {item.gates.map(gate => (
             <InboxGate key={gate} {...props} gate={gate} />

@@ -5,6 +5,7 @@ import {
   FleetApi,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
+import { makeDecision } from '../../__testUtils__/build';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { BulkBar } from './BulkBar';
 import { BulkDialog } from './BulkDialog';
@@ -70,6 +71,7 @@ describe('actions in bulk', () => {
       stage: 'prod',
       freight: 'new',
       replaces: 'old',
+      rollback: false,
       seen: ['old', 'chart'],
     };
     const key = { idempotencyKey: expect.any(String) };
@@ -78,6 +80,15 @@ describe('actions in bulk', () => {
       ['b', { ...shown, request: true }, key],
       calls[0],
     ]);
+  });
+
+  it('show the warnings of a decision', async () => {
+    const decision = makeDecision('prod', 'new', [], {
+      warnings: [{ kind: 'rolledBack', message: 'Rolled back in staging.' }],
+    });
+    select([row('a', { decision })], {});
+    await press('Promote');
+    expect(await screen.findByText('Rolled back in staging.')).toBeVisible();
   });
 
   it('show progress, and can be stopped', async () => {

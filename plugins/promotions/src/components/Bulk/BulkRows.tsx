@@ -1,6 +1,9 @@
 import { useState } from 'react';
 import { Button, Checkbox, Link } from '@backstage/ui';
-import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BulkRow,
+  memberDecisions,
+} from '@promotions/backstage-plugin-promotions-common';
 import { BulkResult } from '../../hooks/useBulkRun';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useRunHref } from '../../hooks/useRunHref';
@@ -124,6 +127,9 @@ function Line(props: {
   const message =
     (result ?? row).message ??
     (gates && t('bulk.gates', { gates: gates.join(', ') }));
+  const warnings = (row.decision ? memberDecisions(row.decision) : []).flatMap(
+    own => own.warnings ?? [],
+  );
   return (
     <tr>
       <th scope="row">
@@ -152,6 +158,13 @@ function Line(props: {
           {t(`bulk.state.${state}`)}
         </StatusBadge>
         {message && <Hint>{message}</Hint>}
+        {warnings.length > 0 && (
+          <div>
+            <StatusBadge plain tone="warning">
+              {warnings.map(warning => warning.message).join(' ')}
+            </StatusBadge>
+          </div>
+        )}
         {result?.promotion && (
           <div>
             <Link

@@ -3,3 +3,4 @@ export { DecisionTimes } from './DecisionTimes';
 export { RequirementList } from './RequirementList';
 export { WhoList } from './WhoList';
 export { MemberRequirements } from './MemberRequirements';
+export { DecisionWarnings } from './DecisionWarnings';

@@ -13,7 +13,13 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { freightMarks } from '../../lib/freightMarks';
-import { ActionError, ReasonForm, StatusBadge } from '../common';
+import {
+  ActionError,
+  Actor,
+  ReasonForm,
+  RelativeTime,
+  StatusBadge,
+} from '../common';
 import styles from './FreightStrip.module.css';
 
 export interface ChosenFreightProps {
@@ -50,6 +56,17 @@ export function ChosenFreight(props: ChosenFreightProps) {
           ))}
         </ul>
       </div>
+      {Object.entries(freight.status.rolledBackFrom ?? {}).map(
+        ([stage, { by, at, reason }]) => (
+          <div key={stage} className={styles.rejection}>
+            <StatusBadge tone="warning" plain>
+              {t('freight.rolledBackIn')} {stage} {t('freight.by')}{' '}
+              <Actor actor={by} />, <RelativeTime at={at} />
+              {reason && `: ${reason}`}
+            </StatusBadge>
+          </div>
+        ),
+      )}
       {rejections.map(rejection => (
         <RejectionLine
           key={rejection.stage ?? ''}

@@ -6,26 +6,38 @@ import CheckCircleOutlineIcon from '@material-ui/icons/CheckCircleOutline';
 import LockOpenIcon from '@material-ui/icons/LockOpen';
 import HowToRegIcon from '@material-ui/icons/HowToReg';
 import PlayArrowIcon from '@material-ui/icons/PlayArrow';
+import RestoreIcon from '@material-ui/icons/Restore';
 import { useTexts } from '../../hooks/useTexts';
 import { FreightMarks } from '../../lib/freightMarks';
 import styles from './FreightStrip.module.css';
 
 /**
- * The stages that rejected, run, verified, approved or cleared freight. A stage
+ * The stages that rejected, rolled back, run, verified, approved or cleared freight. A stage
  * shows in the first chip that is true of it; the title and the spoken text say all.
  */
 export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
   const t = useTexts();
   const about = (label: string, stages: string[], details = stages) => ({
     stages,
+    chip: undefined,
     text: `${label} ${details.join(', ')}`,
+  });
+  const rejectedFor = t('freight.rejectedFor', {
+    stages: marks.rejectedFor.join(', '),
   });
   const kinds = [
     {
       tone: 'danger',
       Icon: BlockIcon,
       stages: marks.rejectedFor,
-      text: t('freight.rejectedFor', { stages: marks.rejectedFor.join(', ') }),
+      text: rejectedFor,
+      chip: rejectedFor,
+    },
+    {
+      tone: 'warning',
+      Icon: RestoreIcon,
+      ...about(t('freight.rolledBackIn'), marks.rolledBackIn),
+      chip: t('freight.rolledBack'),
     },
     {
       tone: 'info',
@@ -67,19 +79,14 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
       {marks.rejected && (
         <Chip tone="danger" Icon={BlockIcon} text={t('freight.rejected')} />
       )}
-      {kinds.map(({ tone, Icon, stages, text }, index) => {
+      {kinds.map(({ tone, Icon, stages, text, chip }, index) => {
         const own = stages.filter(
           stage =>
             kinds.findIndex(kind => kind.stages.includes(stage)) === index,
         );
         return (
           own.length > 0 && (
-            <Chip
-              key={text}
-              tone={tone}
-              Icon={Icon}
-              text={tone === 'danger' ? text : few(own)}
-            />
+            <Chip key={text} tone={tone} Icon={Icon} text={chip ?? few(own)} />
           )
         );
       })}

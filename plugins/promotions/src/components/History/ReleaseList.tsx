@@ -32,7 +32,10 @@ export function ReleaseList(props: {
   const all = data?.items ?? [];
   useNamedFreight(
     live,
-    all.flatMap(({ promotion }) => promotion.freight),
+    all.flatMap(({ promotion }) => [
+      ...promotion.freight,
+      ...(promotion.rollback?.from ?? []),
+    ]),
   );
   if (loading) {
     return <Loading heights={[44, 44, 44]} />;

@@ -38,6 +38,18 @@ describe('the matrix', () => {
     );
   });
 
+  it.each([
+    ['promotionFailed', 'Promotion failed Still on 1.0.0'],
+    ['deployFailed', 'Deployment failed 1.0.0 did not arrive'],
+  ] as const)(
+    'says what became of the current version: %s',
+    async (state, name) => {
+      const live = makeMatrixStage('live', { state });
+      await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
+      expect(screen.getByRole('link', { name })).toBeVisible();
+    },
+  );
+
   it('takes every filter from the address, and clears them', async () => {
     const fleet = await open(
       undefined,

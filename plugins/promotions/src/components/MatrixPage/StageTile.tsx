@@ -34,6 +34,7 @@ export function StageTile(props: {
     .sort()
     .at(-1);
   const behind = behindOf(stage);
+  const versionLabel = versionLabelOf(t, stage);
   const note = newsOf(t, cell.stages);
   const href = props.hrefOf({
     stage: stage.name,
@@ -52,7 +53,7 @@ export function StageTile(props: {
           <EnvironmentMark environment={props.environment} />
         </div>
       )}
-      {since && (
+      {since && !versionLabel && (
         <div className={styles.line}>
           <span className={styles.version}>{versionsOf(stage.current)}</span>{' '}
           <small>
@@ -70,6 +71,7 @@ export function StageTile(props: {
           </small>
         )}
       </div>
+      {versionLabel && <div className={styles.news}>{versionLabel}</div>}
       {note && <div className={styles.news}>{note}</div>}
       {!note && cell.stages.length > 1 && (
         <small>
@@ -79,6 +81,21 @@ export function StageTile(props: {
       )}
     </Link>
   );
+}
+
+/**
+ * After a failure to arrive, a bare version above the status would mislead: a
+ * failed promotion leaves the previous version current, and after a failed
+ * deployment the current version is not the one that runs.
+ */
+function versionLabelOf(
+  t: Texts,
+  { state, current }: MatrixStage,
+): string | undefined {
+  return current.length > 0 &&
+    (state === 'promotionFailed' || state === 'deployFailed')
+    ? t(`matrix.after.${state}`, { freight: versionsOf(current) })
+    : undefined;
 }
 
 function newsOf(t: Texts, stages: MatrixStage[]): string | undefined {
@@ -94,7 +111,7 @@ function newsOf(t: Texts, stages: MatrixStage[]): string | undefined {
 function summaryOf(t: Texts, stage: MatrixStage): string {
   return [
     stage.name,
-    versionsOf(stage.current),
+    versionLabelOf(t, stage) ?? versionsOf(stage.current),
     t(`stageStatus.${stage.state}`),
     newsOf(t, [stage]),
   ]

@@ -1,5 +1,6 @@
 import { Link } from '@backstage/ui';
 import { Board, Freight } from '@promotions/backstage-plugin-promotions-common';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
 import { alikeStages } from '../../lib/groups';
 import { layoutStages } from '../../lib/layers';
@@ -15,6 +16,7 @@ export function StageLine(props: {
 }) {
   const t = useTexts();
   const version = useVersion();
+  const label = useStatusLabel();
   const { board, freightById } = props;
   const byName = new Map(board.stages.map(stage => [stage.name, stage]));
   const ordered = layoutStages(board.stages)
@@ -56,7 +58,7 @@ export function StageLine(props: {
                   {name}
                 </span>
                 <StatusBadge tone={tone} plain>
-                  {t(`stageStatus.${status}`)}
+                  {label(stage, id => version(freightById.get(id), id, all))}
                 </StatusBadge>
               </>
             ) : (

@@ -19,6 +19,7 @@ describe('the policies', () => {
         labels: { risk: 'high' },
         autoPromotion: false,
         autoRollback: true,
+        rollbackGracePeriod: 300_000,
         gates: [makeApprovalGate().gate],
         source: 'database',
       }),
@@ -39,6 +40,9 @@ describe('the policies', () => {
     const eyes = policy('four-eyes');
     expect(eyes.getByText('Does not promote automatically')).toBeVisible();
     expect(eyes.getByText('Rolls back automatically')).toBeVisible();
+    expect(
+      eyes.getByText('Grace period before a rollback: 5 min'),
+    ).toBeVisible();
     expect(eyes.getByText(/^release:/)).toHaveTextContent(
       /^release: 2 approvals of .*release/,
     );

@@ -1,6 +1,8 @@
 import { Card, CardBody, Text } from '@backstage/ui';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
+import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
+import { durationText } from '../../lib/time';
 import { Hint } from '../common';
 import { GateText } from '../Gates';
 import { ScopeFacts } from '../ScopeFacts';
@@ -9,11 +11,13 @@ import styles from '../common/rules.module.css';
 /** One policy, and what it says. */
 export function PolicyCard(props: { policy: Policy }) {
   const t = useTexts();
+  const language = useLanguage();
   const { policy } = props;
   const { name, description, autoPromotion, autoRollback, gates } = policy;
   const silent =
     autoPromotion === undefined &&
     autoRollback === undefined &&
+    policy.rollbackGracePeriod === undefined &&
     gates.length === 0;
   return (
     <Card aria-label={name}>
@@ -36,6 +40,13 @@ export function PolicyCard(props: { policy: Policy }) {
                 {t(
                   autoRollback ? 'policies.rollsBack' : 'policies.rollsBackNot',
                 )}
+              </li>
+            )}
+            {policy.rollbackGracePeriod !== undefined && (
+              <li>
+                {t('policies.gracePeriod', {
+                  duration: durationText(policy.rollbackGracePeriod, language),
+                })}
               </li>
             )}
             {gates.length > 0 && (

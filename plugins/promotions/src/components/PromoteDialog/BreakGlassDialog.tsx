@@ -11,13 +11,17 @@ import {
   BoardStage,
   CreatePromotionResponse,
   Freight,
+  FreightWithStatus,
+  memberDecisions,
   freightVersion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';
-import { ActionError, Dialog, Loading, Problem } from '../common';
+import { rollbackIntent } from '../../lib/rollback';
+import { ActionError, Dialog, Loading, Problem, useVersion } from '../common';
+import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
@@ -35,7 +39,7 @@ export interface BreakGlassDialogProps {
   with?: string[];
   /** Ids of what the person has seen the stage run. */
   seen: string[];
-  freightById: ReadonlyMap<string, Freight>;
+  freightById: ReadonlyMap<string, FreightWithStatus>;
   /** What the person has said already. */
   reason?: string;
   onClose(): void;
@@ -53,6 +57,7 @@ function standingInTheWay(choices: Requirement[]): string[] {
 /** Passes over gates and freezes for freight, or a set, in one stage. */
 export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const t = useTexts();
+  const version = useVersion();
   const formId = useId();
   const { pipelineId, stage, freight, onClose } = props;
   // Through a stage of control flow freight passes on its own.
@@ -69,6 +74,11 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
     mayPromote: promote,
     suggestion: stage.suggestion,
     seen: props.seen,
+    rollback: rollbackIntent(
+      stage,
+      [freight.id, ...(props.with ?? [])],
+      props.freightById,
+    ),
     onDone: props.onDone,
   });
   const { decision, busy } = glass;
@@ -121,6 +131,12 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
       <DialogBody>
         <form id={formId} className={styles.body} onSubmit={submit}>
           <Alert status="warning" icon title={t('dialog.breakGlassWarning')} />
+          {decision && (
+            <DecisionWarnings
+              decisions={memberDecisions(decision)}
+              nameOf={id => version(props.freightById.get(id), id)}
+            />
+          )}
           <WhatShips
             pipelineId={pipelineId}
             stage={stage.name}

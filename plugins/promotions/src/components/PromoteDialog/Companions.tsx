@@ -3,8 +3,10 @@ import {
   BoardStage,
   compareFreight,
   Freight,
+  FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
+import { rolledBackIn } from '../../lib/rollback';
 import { useVersion } from '../common';
 import styles from './PromoteDialog.module.css';
 import { WhatShips } from './WhatShips';
@@ -17,7 +19,7 @@ export function Companions(props: {
   stage: BoardStage;
   freight: Freight;
   with?: string[];
-  freightById: ReadonlyMap<string, Freight>;
+  freightById: ReadonlyMap<string, FreightWithStatus>;
   /** Without it they are only shown. */
   onWith?(ids: string[] | undefined): void;
   busy?: boolean;
@@ -66,7 +68,12 @@ export function Companions(props: {
                     .filter(one => one !== current || one === chosen)
                     .map(one => ({
                       value: one.id,
-                      label: version(one, one.id, all),
+                      label:
+                        rolledBackIn(one).length > 0
+                          ? t('dialog.togetherRolledBack', {
+                              freight: version(one, one.id, all),
+                            })
+                          : version(one, one.id, all),
                     })),
                 ]}
               />

@@ -99,6 +99,7 @@ describe('the dialog before a promotion', () => {
     expect(first[1]).toEqual({
       stage: 'staging',
       seen: ['id-of-quiet-heron'],
+      rollback: false,
       freight: 'id-of-calm-fox',
       reason: 'Release of the week',
     });

@@ -11,12 +11,17 @@ import {
   BoardStage,
   CreatePromotionResponse,
   Freight,
+  FreightWithStatus,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { usePromote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
+import { freightToRestore } from '../../lib/arrival';
 import { isRollback } from '../../lib/artifactChanges';
 import { canBreakGlass } from '../../lib/passing';
+import { rollbackIntent } from '../../lib/rollback';
 import { ActionError, Dialog, Loading, useVersion } from '../common';
+import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
 import { WhatHappens } from './WhatHappens';
@@ -33,7 +38,7 @@ export interface PromoteDialogProps {
   with?: string[];
   /** Ids of what the person has seen the stage run. */
   seen: string[];
-  freightById: ReadonlyMap<string, Freight>;
+  freightById: ReadonlyMap<string, FreightWithStatus>;
   onWith(ids: string[] | undefined): void;
   onClose(): void;
   onDone(response: CreatePromotionResponse): void;
@@ -47,12 +52,14 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const version = useVersion();
   const { pipelineId, stage, freight, current, onClose } = props;
   const [reason, setReason] = useState('');
+  const ids = [freight.id, ...(props.with ?? [])];
   const promote = usePromote({
     pipelineId,
     stage: stage.name,
     freight: freight.id,
     with: props.with,
     seen: props.seen,
+    rollback: rollbackIntent(stage, ids, props.freightById),
     onDone: props.onDone,
   });
   const { offer, decision, steps, busy } = promote;
@@ -68,8 +75,14 @@ export function PromoteDialog(props: PromoteDialogProps) {
   };
   const breakGlass =
     stage.permissions.override && decision && canBreakGlass(decision);
-  const verb = rollback ? 'dialog.rollback' : 'dialog.promote';
-  const title = rollback ? 'dialog.rollbackTitle' : 'dialog.promoteTitle';
+  const restorable = freightToRestore(stage, props.freightById);
+  const verb = verbOf({
+    request,
+    rollback,
+    restore: ids.every(id => restorable.includes(id)),
+  });
+  const hasWarnings =
+    decision && memberDecisions(decision).some(own => own.warnings);
 
   return (
     <Dialog
@@ -78,9 +91,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
       onOpenChange={open => !open && onClose()}
       width={680}
     >
-      <DialogHeader>
-        {t(request ? 'dialog.requestTitle' : title, names)}
-      </DialogHeader>
+      <DialogHeader>{t(`dialog.${verb}Title`, names)}</DialogHeader>
       <DialogBody>
         <div className={styles.body}>
           {rollback && current && (
@@ -91,6 +102,12 @@ export function PromoteDialog(props: PromoteDialogProps) {
                 stage: stage.name,
                 current: version(current, current.id, [freight]),
               })}
+            />
+          )}
+          {decision && (
+            <DecisionWarnings
+              decisions={memberDecisions(decision)}
+              nameOf={id => version(props.freightById.get(id), id)}
             />
           )}
           <WhatShips
@@ -151,10 +168,15 @@ export function PromoteDialog(props: PromoteDialogProps) {
             isDisabled={!decision}
             onPress={() => promote.submit(reason)}
           >
-            {t(request ? 'dialog.request' : verb)}
+            {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
           </Button>
         )}
       </DialogFooter>
     </Dialog>
   );
+}
+
+function verbOf(is: { request: boolean; rollback: boolean; restore: boolean }) {
+  const verbs = ['request', 'rollback', 'restore'] as const;
+  return verbs.find(verb => is[verb]) ?? 'promote';
 }

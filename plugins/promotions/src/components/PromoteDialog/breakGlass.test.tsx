@@ -132,6 +132,7 @@ describe('breaking glass', () => {
       {
         stage: 'prod',
         seen: ['id-of-quiet-heron'],
+        rollback: false,
         freight: 'id-of-calm-fox',
         reason: 'The shop is down',
         override: ['freeze/year-end', 'release'],

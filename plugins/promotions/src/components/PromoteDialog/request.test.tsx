@@ -59,6 +59,7 @@ describe('requesting what has to wait', () => {
     expect(create.mock.lastCall?.[1]).toEqual({
       stage: 'prod',
       seen: ['id-of-quiet-heron'],
+      rollback: false,
       freight: 'id-of-calm-fox',
       reason: 'Release of the week',
       request: true,

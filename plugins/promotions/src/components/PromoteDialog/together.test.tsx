@@ -52,6 +52,7 @@ describe('promoting versions of several origins', () => {
     expect(create.mock.lastCall?.[1]).toEqual({
       stage: 'prod',
       seen: ['id-of-quiet-heron'],
+      rollback: false,
       freight: 'id-of-calm-fox',
       with: ['id-of-new-chart'],
     });

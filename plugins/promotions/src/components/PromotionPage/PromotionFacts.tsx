@@ -1,8 +1,11 @@
 import { ReactNode } from 'react';
 import { Link } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
+import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useRunHref } from '../../hooks/useRunHref';
 import { StageNow } from '../../hooks/useStageNow';
 import { useTexts } from '../../hooks/useTexts';
+import { parseActor } from '../../lib/actors';
 import { isUnderWay, releaseOf, reportsOf } from '../../lib/release';
 import { Actor, Duration, RelativeTime } from '../common';
 import styles from './PromotionPage.module.css';
@@ -56,12 +59,33 @@ export function PromotionFacts(props: {
         {t(`run.triggers.${promotion.trigger}`)}
       </Fact>
       {reason && <Fact title={t('run.reason')}>{reason}</Fact>}
-      {abortRequestedBy && (
-        <Fact title={t('run.aborting')}>
-          <Actor actor={abortRequestedBy} />
-        </Fact>
-      )}
+      {abortRequestedBy && <AbortFact actor={abortRequestedBy} />}
     </dl>
+  );
+}
+
+/** The user, the newer promotion or the engine that ended the promotion. */
+function AbortFact({ actor }: { actor: string }) {
+  const t = useTexts();
+  const runHref = useRunHref();
+  const newer = supersededBy({ abortRequestedBy: actor });
+  if (newer !== undefined) {
+    return (
+      <Fact title={t('run.supersededBy')}>
+        {newer ? (
+          <Link href={runHref(newer)}>{t('run.newerPromotion')}</Link>
+        ) : (
+          t('run.newerVersion')
+        )}
+      </Fact>
+    );
+  }
+  return parseActor(actor).kind === 'system' ? (
+    <Fact title={t('run.ended')}>{t('run.automatically')}</Fact>
+  ) : (
+    <Fact title={t('run.aborting')}>
+      <Actor actor={actor} />
+    </Fact>
   );
 }
 

@@ -9,8 +9,8 @@ import {
 import ArrowBackIcon from '@material-ui/icons/ArrowBack';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { useDocumentTitle } from '../../hooks/useDocumentTitle';
+import { RolledBackFreight } from '../../hooks/useRolledBackFreight';
 import { useTexts } from '../../hooks/useTexts';
-import { isRollback } from '../../lib/artifactChanges';
 import { releaseOf, releaseTone } from '../../lib/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../common';
@@ -20,23 +20,20 @@ import styles from './PromotionPage.module.css';
 /** What is promoted where, how it fares, and the way back. */
 export function PromotionHead(props: {
   promotion: PromotionDetails;
+  rolledBack: RolledBackFreight[];
   onChanged(): void;
 }) {
   const t = useTexts();
   const version = useVersion();
-  const { promotion } = props;
+  const { promotion, rolledBack } = props;
   const { pipeline, phase } = promotion;
   const { state } = releaseOf(promotion, promotion.run).outcome;
   const entityRoute = useRouteRef(entityRouteRef);
   const ref = parseEntityRef(pipeline.entityRef);
   const entityHref = entityRoute?.(entityRouteParams(ref));
-  const back = promotion.replaces.find(before =>
-    promotion.freightDetails.some(
-      next => next.origin === before.origin && isRollback(next, before),
-    ),
-  );
+  const back = rolledBack.map(item => item.freight);
   const freight = promotion.freightDetails
-    .map(item => version(item, item.id, [back]))
+    .map(item => version(item, item.id, back))
     .join(', ');
   const title = t('run.title', { freight, stage: promotion.stage });
   useDocumentTitle(`${title} | ${t('nav.label')}`);
@@ -70,10 +67,14 @@ export function PromotionHead(props: {
             {t(`release.${state}`)}
           </StatusBadge>
         </span>
-        {back && (
+        {rolledBack.length > 0 && (
           <Text as="span" variant="body-medium" color="secondary">
             {t('history.backFrom', {
-              freight: version(back, back.id, promotion.freightDetails),
+              freight: rolledBack
+                .map(item =>
+                  version(item.freight, item.id, promotion.freightDetails),
+                )
+                .join(', '),
             })}
           </Text>
         )}

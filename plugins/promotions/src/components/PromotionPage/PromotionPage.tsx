@@ -5,6 +5,7 @@ import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common
 import { promotionsApiRef } from '../../api';
 import { useKeptFocus } from '../../hooks/useKeptFocus';
 import { usePromotion } from '../../hooks/usePromotion';
+import { useRolledBackFreight } from '../../hooks/useRolledBackFreight';
 import { useStageNow } from '../../hooks/useStageNow';
 import { useStageRun } from '../../hooks/useStageRun';
 import { useTexts } from '../../hooks/useTexts';
@@ -59,6 +60,7 @@ function Release(props: {
   const keptFocus = useKeptFocus();
   const now = useStageNow(data.pipeline.id, data.stage);
   const run = useStageRun(data.run?.id);
+  const rolledBack = useRolledBackFreight(data);
   const changed = () => {
     refresh();
     run.refresh();
@@ -66,11 +68,15 @@ function Release(props: {
   const failed = releaseOf(data, data.run).outcome.state === 'Failed';
   return (
     <div className={styles.page} {...keptFocus}>
-      <PromotionHead promotion={data} onChanged={refresh} />
+      <PromotionHead
+        promotion={data}
+        rolledBack={rolledBack}
+        onChanged={refresh}
+      />
       {error && (
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}
-      <RollbackNotice promotion={data} />
+      <RollbackNotice promotion={data} from={rolledBack} />
       <ReleaseNotice
         promotion={data}
         run={run.data}

@@ -12,7 +12,7 @@ import {
   reportsOf,
 } from '../../lib/release';
 import { FailedPart, releaseFailure } from '../../lib/releaseFailure';
-import { Sentence } from '../common';
+import { Sentence, useVersion } from '../common';
 import { NextActions } from './NextActions';
 import styles from './PromotionPage.module.css';
 
@@ -27,7 +27,16 @@ export function ReleaseNotice(props: {
   const t = useTexts();
   const { promotion } = props;
   const { state, message } = releaseOf(promotion, promotion.run).outcome;
+  const version = useVersion();
   const tone = releaseTone(state);
+  const desiredState =
+    promotion.desiredState &&
+    t(`release.desiredState.${promotion.desiredState}`, {
+      freight: promotion.freightDetails
+        .map(item => version(item, item.id))
+        .join(', '),
+    });
+  const details = [message, desiredState].filter(Boolean).join(' ');
   if (state === 'Succeeded') {
     return null;
   }
@@ -48,7 +57,7 @@ export function ReleaseNotice(props: {
         icon
         status={tone === 'warning' ? 'warning' : 'info'}
         title={t(`release.ended.${state}`, { stage: promotion.stage })}
-        description={message && <Sentence text={message} />}
+        description={details && <Sentence text={details} />}
       />
     );
   }
@@ -73,6 +82,7 @@ export function ReleaseNotice(props: {
               ))}
             </ul>
           )}
+          {desiredState && <p>{desiredState}</p>}
           <NextActions {...props} />
         </div>
       }

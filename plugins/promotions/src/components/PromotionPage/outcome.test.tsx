@@ -145,6 +145,7 @@ describe('how a whole release went', () => {
         stage: 'staging',
         freight: 'id-of-brave-otter',
         reason: '6.5.1 is not good in staging.',
+        rollback: true,
         seen: ['id-of-quiet-heron'],
       },
       { idempotencyKey: expect.any(String) },

@@ -161,11 +161,11 @@ export function PipelineView(props: PipelineViewProps) {
             live={live}
             selected={selected}
             decisions={decisions}
-            onPromote={(stage, freight) =>
+            onPromote={(stage, freight, others) =>
               setOffer({
                 stage: stage.name,
                 freight,
-                with: companionsIn(stage.suggestion, freight),
+                with: others ?? companionsIn(stage.suggestion, freight),
                 ...sightOf(stage),
               })
             }

@@ -132,7 +132,7 @@ describe('the tab of an entity', () => {
 
     const prod = within(await stage('prod'));
     // The worst that is true, and nothing beside it.
-    expect(prod.getByText('Promotion failed')).toBeVisible();
+    expect(prod.getByText(/^Promotion failed: \d/)).toBeVisible();
     expect(prod.getByText('git-push: the branch is protected.')).toBeVisible();
     expect(prod.queryByText(/deployed/)).not.toBeInTheDocument();
 

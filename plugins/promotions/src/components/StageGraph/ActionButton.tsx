@@ -2,7 +2,7 @@ import { useTexts } from '../../hooks/useTexts';
 import styles from './PromoteAction.module.css';
 
 export interface ActionButtonProps {
-  kind: 'promote' | 'request' | 'rollback' | 'again';
+  kind: 'promote' | 'request' | 'rollback' | 'restore' | 'again';
   /** What people call the freight. */
   freight: string;
   stage: string;
@@ -17,6 +17,7 @@ const NAMES = {
   promote: 'promoteTo',
   request: 'requestTo',
   rollback: 'rollbackIn',
+  restore: 'restoreIn',
   again: 'againIn',
 } as const;
 

@@ -2,16 +2,19 @@ import { useId } from 'react';
 import {
   BoardStage,
   Decision,
-  Freight,
+  FreightWithStatus,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
+import { freightToRestore } from '../../lib/arrival';
 import { promoteState } from '../../lib/promoteState';
+import { skippedVersion } from '../../lib/rollback';
 import { verdictTone } from '../../lib/tones';
 import { failedHere, wayBack } from '../../lib/wayBack';
 import { StatusBadge, useVersion } from '../common';
 import { ActionButton } from './ActionButton';
 import { PromoteReason } from './PromoteReason';
+import { SkippedVersion } from './SkippedVersion';
 import styles from './PromoteAction.module.css';
 
 export interface PromoteActionProps {
@@ -20,8 +23,8 @@ export interface PromoteActionProps {
   checking: boolean;
   /** Somebody has chosen the freight; else it is what the board suggests. */
   chosen: boolean;
-  freightById: ReadonlyMap<string, Freight>;
-  onPromote(stage: BoardStage, freight: string): void;
+  freightById: ReadonlyMap<string, FreightWithStatus>;
+  onPromote(stage: BoardStage, freight: string, others?: string[]): void;
   onRollback(stage: BoardStage, freight: string): void;
   onWhy(): void;
 }
@@ -49,21 +52,32 @@ export function PromoteAction(props: PromoteActionProps) {
       .map(current => freightById.get(current.freight))[0],
   });
   const isAgain = decision !== undefined && failedHere(stage, decision.freight);
-  if (
-    !chosen &&
-    !back &&
-    // The card has said so already.
-    ['current', 'nothing', 'underWay'].includes(state.kind)
-  ) {
+  const restore =
+    chosen || back || !stage.permissions.promote
+      ? []
+      : freightToRestore(stage, freightById).filter(
+          id => !stage.queue.some(pending => pending.freight.includes(id)),
+        );
+  const skipped = chosen ? undefined : skippedVersion(stage, freightById);
+  // The rest of the card shows these states already.
+  const isShown =
+    !chosen && ['current', 'nothing', 'underWay'].includes(state.kind);
+  if (isShown && !back && !skipped && restore.length === 0) {
     return null;
   }
+  const isSuspect = decision?.warnings !== undefined;
   // A green verdict would contradict what the card says of this version.
   const isTold =
     state.kind === 'current' ||
     state.kind === 'underWay' ||
-    (isAgain && state.kind === 'eligible');
+    ((isAgain || isSuspect) && state.kind === 'eligible');
   return (
     <div className={styles.action}>
+      {isSuspect && (
+        <StatusBadge tone="warning">
+          {t('rolledBack.warning', { freight: name ?? '' })}
+        </StatusBadge>
+      )}
       {chosen && decision && !isTold && (
         <StatusBadge tone={verdictTone(decision.verdict)}>
           {t(`verdict.${decision.verdict}`)}
@@ -80,25 +94,47 @@ export function PromoteAction(props: PromoteActionProps) {
           <p className={styles.reason}>{t('action.lastGood')}</p>
         </>
       )}
+      {restore.length > 0 && (
+        <ActionButton
+          kind="restore"
+          freight={restore
+            .map(id => version(freightById.get(id), id))
+            .join(', ')}
+          stage={stage.name}
+          onPress={() =>
+            props.onPromote(
+              stage,
+              restore[0],
+              restore.length > 1 ? restore.slice(1) : undefined,
+            )
+          }
+        />
+      )}
       {(state.kind === 'eligible' || state.kind === 'requestable') &&
-        decision && (
+        decision &&
+        !restore.includes(decision.freight) && (
           <ActionButton
             kind={kindOf(state, isAgain)}
             freight={namesOf(decision)}
             stage={stage.name}
-            isSecond={back !== undefined || isAgain}
+            isSecond={
+              back !== undefined || restore.length > 0 || isAgain || isSuspect
+            }
             describedBy={state.kind === 'eligible' ? undefined : reasonId}
             onPress={() => props.onPromote(stage, decision.freight)}
           />
         )}
-      <PromoteReason
-        id={reasonId}
-        state={state}
-        decision={decision}
-        freight={name}
-        stage={stage}
-        onWhy={props.onWhy}
-      />
+      {(!isShown || back) && (
+        <PromoteReason
+          id={reasonId}
+          state={state}
+          decision={decision}
+          freight={name}
+          stage={stage}
+          onWhy={props.onWhy}
+        />
+      )}
+      {skipped && <SkippedVersion freight={skipped} />}
     </div>
   );
 }

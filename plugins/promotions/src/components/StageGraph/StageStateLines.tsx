@@ -2,10 +2,14 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
+import { useStatusLabel } from '../../hooks/useStatusLabel';
 import { useTexts } from '../../hooks/useTexts';
-import { stageStatus } from '../../lib/stageStatus';
+import { rollbackOutcomes } from '../../lib/rollback';
+import { stageStatus, unhealthyCondition } from '../../lib/stageStatus';
 import { Hint, Sentence, StatusBadge, useVersionIn } from '../common';
+import { ArrivalLines } from './ArrivalLines';
 import { QueueLine } from './QueueLine';
+import { RollbackBadge } from './RollbackBadge';
 import { RunningPromotion } from './RunningPromotion';
 import styles from './StageCard.module.css';
 
@@ -18,6 +22,7 @@ export function StageStateLines(props: {
   const { stage, freightById } = props;
   const nameOf = useVersionIn(stage, freightById);
   const { status, tone, message } = stageStatus(stage);
+  const label = useStatusLabel();
   return (
     <>
       {stage.promotion && (
@@ -25,7 +30,7 @@ export function StageStateLines(props: {
       )}
       {!stage.promotion && status !== 'empty' && (
         <div className={styles.state}>
-          <StatusBadge tone={tone}>{t(`stageStatus.${status}`)}</StatusBadge>
+          <StatusBadge tone={tone}>{label(stage, nameOf)}</StatusBadge>
           {message && (
             <Hint>
               <span className={styles.clamped} title={message}>
@@ -33,6 +38,21 @@ export function StageStateLines(props: {
               </span>
             </Hint>
           )}
+          <ArrivalLines stage={stage} freightById={freightById} />
+          {status === 'promotionFailed' && unhealthyCondition(stage) && (
+            <StatusBadge tone="danger" plain>
+              {t('stageStatus.unhealthy')}
+            </StatusBadge>
+          )}
+          {rollbackOutcomes(stage.conditions)
+            .filter(({ kind }) => kind !== 'done')
+            .map(outcome => (
+              <RollbackBadge
+                key={outcome.from}
+                outcome={outcome}
+                nameOf={nameOf}
+              />
+            ))}
         </div>
       )}
       <QueueLine stage={stage} nameOf={nameOf} />

@@ -3,7 +3,8 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { FreightName, Since, useVersionIn } from '../common';
+import { failedToArrive } from '../../lib/arrival';
+import { FreightName, RelativeTime, Since, useVersionIn } from '../common';
 import styles from './StageCard.module.css';
 
 /** What the stage runs of each origin, and since when. */
@@ -29,7 +30,15 @@ export function StageVersion(props: {
           />
           <div className={styles.secondary}>
             {stage.current.length > 1 && `${current.origin}, `}
-            {t('graph.here')} <Since at={current.since} />
+            {failedToArrive(stage).includes(current.freight) ? (
+              <>
+                {t('arrival.promoted')} <RelativeTime at={current.since} />
+              </>
+            ) : (
+              <>
+                {t('graph.here')} <Since at={current.since} />
+              </>
+            )}
           </div>
         </div>
       ))}

@@ -12,7 +12,8 @@ export interface StageGraphProps {
   /** Id of the freight that the stages are to speak of. */
   selected?: string;
   decisions: StageDecisions;
-  onPromote(stage: BoardStage, freight: string): void;
+  /** `others` defaults to the rest of the suggested set. */
+  onPromote(stage: BoardStage, freight: string, others?: string[]): void;
   /** Goes back at once. */
   onRollback(stage: BoardStage, freight: string): void;
   onOpen(stage: string, view?: StageView): void;

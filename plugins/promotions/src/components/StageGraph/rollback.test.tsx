@@ -47,6 +47,7 @@ describe('a stage that runs a bad version', () => {
       'pipeline-guarded',
       {
         stage: 'prod',
+        rollback: true,
         seen: ['id-of-calm-fox'],
         freight: 'id-of-brave-otter',
         reason: '6.6.0 is not good in prod.',

@@ -21,7 +21,12 @@ import { durationText } from '../../lib/time';
 import { requirementTone } from '../../lib/tones';
 import { ApprovalForm } from '../Approvals';
 import { Hint, Loading, Problem, Sentence, StatusBadge } from '../common';
-import { ApprovalDetails, EarlyVoices, WhoList } from '../Decision';
+import {
+  ApprovalDetails,
+  DecisionWarnings,
+  EarlyVoices,
+  WhoList,
+} from '../Decision';
 import { EachMember, Member } from './EachMember';
 import styles from './StagePanel.module.css';
 
@@ -59,6 +64,10 @@ export function ApprovalsTab(props: ApprovalsTabProps) {
                 stage: stage.name,
               })}
             </Hint>
+            <DecisionWarnings
+              decisions={[member.decision]}
+              nameOf={() => member.name}
+            />
             <ul className={styles.list}>
               {askedOf(member).map(item => (
                 <AskedGate

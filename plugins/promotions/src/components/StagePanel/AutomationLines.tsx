@@ -54,9 +54,10 @@ export function AutomationLines(props: { stage: BoardStage }) {
             {t('graph.hold')} ({hold.origin}), {t('graph.holdBy')}{' '}
             <Actor actor={hold.by} />, <RelativeTime at={hold.at} />
             {/* A policy that took it back has said why above. */}
-            {hold.reason && !told.includes(hold.reason) && (
-              <span className={styles.block}>{hold.reason}</span>
-            )}
+            {hold.reason &&
+              !told.some(why => why?.includes(hold.reason ?? '')) && (
+                <span className={styles.block}>{hold.reason}</span>
+              )}
           </span>
         </p>
       ))}

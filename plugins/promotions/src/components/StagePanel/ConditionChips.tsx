@@ -2,20 +2,26 @@ import { Button, Tooltip, TooltipTrigger } from '@backstage/ui';
 import {
   BoardStage,
   Condition,
+  Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { isRollback } from '../../lib/rollback';
-import { stageConditionTone } from '../../lib/stageStatus';
-import { ToneIcon } from '../common';
+import { otherFreightOf, stageConditionTone } from '../../lib/stageStatus';
+import { ToneIcon, useVersionIn } from '../common';
 import styles from './Now.module.css';
 
 /** Said by the lines of the run already. */
 const OF_THE_RUN = new Set(['Deployed', 'Verified', 'PromotionTasks']);
 
 /** Conditions of a stage; each says its reason on hover, focus and aloud. */
-export function ConditionChips(props: { stage: BoardStage; onOpen(): void }) {
+export function ConditionChips(props: {
+  stage: BoardStage;
+  freightById: ReadonlyMap<string, Freight>;
+  onOpen(): void;
+}) {
   const t = useTexts();
   const { stage } = props;
+  const nameOf = useVersionIn(stage, props.freightById);
   const shown = stage.conditions.filter(condition => isNews(condition, stage));
   if (shown.length === 0) {
     return null;
@@ -24,9 +30,16 @@ export function ConditionChips(props: { stage: BoardStage; onOpen(): void }) {
     <ul className={styles.chips} aria-label={t('graph.conditions')}>
       {shown.map(condition => {
         const { type, status, target } = condition;
-        const label = target
+        const result = target
           ? t('graph.conditionIn', { type, status, target })
           : t('graph.conditionOf', { type, status });
+        const other = otherFreightOf(stage, condition);
+        const label = other
+          ? t('graph.conditionAbout', {
+              condition: result,
+              freight: nameOf(other),
+            })
+          : result;
         const why = reasonOf(condition);
         return (
           <li key={`${type} ${target ?? ''}`}>

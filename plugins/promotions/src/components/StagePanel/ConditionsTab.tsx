@@ -3,9 +3,10 @@ import { Button, Link } from '@backstage/ui';
 import {
   BoardStage,
   Condition,
+  Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { stageConditionTone } from '../../lib/stageStatus';
+import { otherFreightOf, stageConditionTone } from '../../lib/stageStatus';
 import {
   Hint,
   RelativeTime,
@@ -13,6 +14,7 @@ import {
   Section,
   Since,
   StatusBadge,
+  useVersionIn,
 } from '../common';
 import { ConditionHistory } from './ConditionHistory';
 import styles from './StagePanel.module.css';
@@ -21,9 +23,11 @@ import styles from './StagePanel.module.css';
 export function ConditionsTab(props: {
   pipelineId: string;
   stage: BoardStage;
+  freightById: ReadonlyMap<string, Freight>;
 }) {
   const t = useTexts();
   const { pipelineId, stage } = props;
+  const nameOf = useVersionIn(stage, props.freightById);
   if (stage.conditions.length === 0) {
     return <Hint>{t('panel.noConditions')}</Hint>;
   }
@@ -47,6 +51,7 @@ export function ConditionsTab(props: {
                   pipelineId={pipelineId}
                   stage={stage}
                   condition={condition}
+                  nameOf={nameOf}
                 />
               ))}
           </ul>
@@ -60,11 +65,13 @@ function ConditionRow(props: {
   pipelineId: string;
   stage: BoardStage;
   condition: Condition;
+  nameOf(freight: string): string;
 }) {
   const t = useTexts();
   const historyId = useId();
   const { stage, condition } = props;
   const { type, target, status, reason, message, url } = condition;
+  const other = otherFreightOf(stage, condition);
   const [open, setOpen] = useState(false);
   return (
     <li className={styles.item}>
@@ -74,6 +81,9 @@ function ConditionRow(props: {
           {status}
         </StatusBadge>
       </div>
+      {other && (
+        <p>{t('panel.aboutOther', { freight: props.nameOf(other) })}</p>
+      )}
       {(reason || message) && (
         <p>{[reason, message].filter(Boolean).join(': ')}</p>
       )}

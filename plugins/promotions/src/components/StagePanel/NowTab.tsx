@@ -25,7 +25,11 @@ export function NowTab(props: {
       <PromotionLines stage={stage} freightById={freightById} />
       <RollbackLines stage={stage} freightById={freightById} />
       <RunLines stage={stage} />
-      <ConditionChips stage={stage} onOpen={props.onConditions} />
+      <ConditionChips
+        stage={stage}
+        freightById={freightById}
+        onOpen={props.onConditions}
+      />
       {stage.targets.length > 0 && (
         <Section title={t('graph.targets')} level="h3">
           <TargetList stage={stage} freightById={freightById} />

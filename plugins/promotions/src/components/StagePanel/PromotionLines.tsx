@@ -6,9 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
+import { failedToArrive, interruptedPromotion } from '../../lib/arrival';
 import { failedPromotion } from '../../lib/stageStatus';
 import { Hint, Notice, Sentence, StatusBadge, useVersionIn } from '../common';
 import { PendingPromotion } from './PendingPromotion';
+import { ArrivalLines } from '../StageGraph/ArrivalLines';
 import { RunningPromotion } from '../StageGraph/RunningPromotion';
 import styles from './PromotionLines.module.css';
 
@@ -24,6 +26,8 @@ export function PromotionLines(props: {
   const namesOf = (promotion: Promotion) =>
     promotion.freight.map(nameOf).join(', ');
   const failed = stage.promotion ? undefined : failedPromotion(stage);
+  const undeployed = failed ? [] : failedToArrive(stage);
+  const arrival = <ArrivalLines stage={stage} freightById={freightById} />;
   return (
     <>
       {stage.promotion && (
@@ -56,6 +60,7 @@ export function PromotionLines(props: {
               <Sentence text={failed.message} />
             </Hint>
           )}
+          {arrival}
           <Link
             href={runHref(failed.id)}
             variant="body-small"
@@ -67,6 +72,19 @@ export function PromotionLines(props: {
             {t('graph.openRun')}
           </Link>
         </Notice>
+      )}
+      {undeployed.length > 0 && (
+        <Notice tone="danger">
+          <StatusBadge tone="danger" plain>
+            {t('arrival.deployFailed', {
+              freight: undeployed.map(nameOf).join(', '),
+            })}
+          </StatusBadge>
+          {arrival}
+        </Notice>
+      )}
+      {!failed && undeployed.length === 0 && interruptedPromotion(stage) && (
+        <Notice tone="warning">{arrival}</Notice>
       )}
     </>
   );

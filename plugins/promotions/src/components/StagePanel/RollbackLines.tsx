@@ -2,38 +2,26 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { useTexts } from '../../hooks/useTexts';
 import { rollbackOutcomes } from '../../lib/rollback';
-import {
-  Hint,
-  Notice,
-  RelativeTime,
-  Sentence,
-  StatusBadge,
-  useVersionIn,
-} from '../common';
+import { ROLLBACK_TONES } from '../../lib/tones';
+import { Hint, Notice, Sentence, useVersionIn } from '../common';
+import { RollbackBadge } from '../StageGraph/RollbackBadge';
 
-/** That a policy took the stage back, from what and why, or could not. */
+/** The automatic rollbacks of a stage, with their reasons. */
 export function RollbackLines(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;
 }) {
-  const t = useTexts();
   const { stage, freightById } = props;
   const nameOf = useVersionIn(stage, freightById);
   return (
     <>
-      {rollbackOutcomes(stage.conditions).map(({ kind, from, message, at }) => (
-        <Notice key={`${kind} ${from} ${at}`} tone="warning">
-          <StatusBadge tone="warning" plain>
-            {t(`rolledBack.${kind}`, {
-              freight: from ? nameOf(from) : '',
-            })}
-            , <RelativeTime at={at} />
-          </StatusBadge>
-          {message && (
+      {rollbackOutcomes(stage.conditions).map(outcome => (
+        <Notice key={outcome.from} tone={ROLLBACK_TONES[outcome.kind]}>
+          <RollbackBadge outcome={outcome} nameOf={nameOf} />
+          {outcome.message && (
             <Hint>
-              <Sentence text={message} />
+              <Sentence text={outcome.message} />
             </Hint>
           )}
         </Notice>

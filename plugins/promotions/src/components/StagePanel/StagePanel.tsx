@@ -158,6 +158,7 @@ function PanelBody(
         </TabPanel>
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
+            freightById={live.freightById}
             {...about}
             stages={board.stages}
             decision={decision}
@@ -177,7 +178,11 @@ function PanelBody(
           />
         </TabPanel>
         <TabPanel id="conditions" className={styles.panel}>
-          <ConditionsTab pipelineId={board.pipeline.id} stage={stage} />
+          <ConditionsTab
+            freightById={live.freightById}
+            pipelineId={board.pipeline.id}
+            stage={stage}
+          />
         </TabPanel>
         <TabPanel id="history" className={styles.panel}>
           <HistoryTab

@@ -39,11 +39,16 @@ export function TargetList(props: {
                   {state?.drift && `, ${t('graph.target.drift')}`}
                 </span>
               </StatusBadge>
-              {state && (!asStage || targets.length > 1) && (
+              {state && (!asStage || targets.length > 1 || state.running) && (
                 <span className={styles.revision} title={state.revision}>
                   {freight
                     ? nameOf(freight.id)
                     : state.revision.slice(0, SHORT)}
+                  {state.running &&
+                    state.running !== state.freight &&
+                    ` (${t('graph.target.running', {
+                      freight: nameOf(state.running),
+                    })})`}
                 </span>
               )}
             </li>

@@ -3,12 +3,14 @@ import { Link } from '@backstage/ui';
 import {
   BoardStage,
   Decision,
+  FreightWithStatus,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen } from '../../lib/passing';
+import { skippedVersion } from '../../lib/rollback';
 import { verdictTone } from '../../lib/tones';
 import {
   Actor,
@@ -18,7 +20,8 @@ import {
   Sentence,
   StatusBadge,
 } from '../common';
-import { DecisionTimes, RequirementList } from '../Decision';
+import { DecisionTimes, DecisionWarnings, RequirementList } from '../Decision';
+import { SkippedVersion } from '../StageGraph/SkippedVersion';
 import { EachMember, Member } from './EachMember';
 import { HoldList } from './HoldList';
 import { RequirementActions, TakeBack } from './RequirementActions';
@@ -32,6 +35,7 @@ export interface WhyTabProps {
   stages: BoardStage[];
   decision: Decision | undefined;
   members: Member[];
+  freightById: ReadonlyMap<string, FreightWithStatus>;
   /** What to call all of them. */
   name: string;
   /** The person may reject in the whole pipeline. */
@@ -44,9 +48,13 @@ export interface WhyTabProps {
 export function WhyTab(props: WhyTabProps) {
   const t = useTexts();
   const { stage, decision, name } = props;
+  const skipped = skippedVersion(stage, props.freightById);
   return (
     <>
       <HoldList {...props} />
+      {skipped && skipped.id !== decision?.freight && (
+        <SkippedVersion freight={skipped} />
+      )}
       {decision ? (
         <>
           <div className={styles.verdict}>
@@ -62,6 +70,10 @@ export function WhyTab(props: WhyTabProps) {
           <EachMember members={props.members}>
             {member => (
               <>
+                <DecisionWarnings
+                  decisions={[member.decision]}
+                  nameOf={() => member.name}
+                />
                 <ClearedBy {...props} {...member} />
                 <Failures {...props} {...member} />
                 <Requirements {...props} {...member} />
@@ -70,7 +82,7 @@ export function WhyTab(props: WhyTabProps) {
           </EachMember>
         </>
       ) : (
-        <Hint>{t('panel.whyNothing')}</Hint>
+        !skipped && <Hint>{t('panel.whyNothing')}</Hint>
       )}
       <StageActions {...props} />
     </>

@@ -5,6 +5,7 @@ import {
 import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { freightSubject } from '../../lib/freightSubject';
+import { rolledBackIds } from '../../lib/rollback';
 import styles from './common.module.css';
 
 /** What people call freight, and what is new in it. */
@@ -44,7 +45,10 @@ export function useVersionIn(
   const beside = [
     ...stage.current.map(({ freight }) => freight),
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
-    ...promotions.flatMap(promotion => promotion?.rollbackOf ?? []),
+    ...promotions.flatMap(
+      promotion => (promotion && rolledBackIds(promotion)) ?? [],
+    ),
+    ...stage.targets.flatMap(({ state }) => state?.running ?? []),
     ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
   ].map(id => freightById.get(id));
   return (id: string) => version(freightById.get(id), id, beside);

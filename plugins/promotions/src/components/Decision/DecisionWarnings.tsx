@@ -1,0 +1,35 @@
+import { Alert } from '@backstage/ui';
+import { MemberDecision } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { Sentence } from '../common';
+
+/** One alert for each version that is allowed to enter but was rolled back. */
+export function DecisionWarnings(props: {
+  decisions: MemberDecision[];
+  nameOf(freight: string): string;
+}) {
+  const t = useTexts();
+  return (
+    <>
+      {props.decisions.map(
+        ({ freight, warnings = [] }) =>
+          warnings.length > 0 && (
+            <Alert
+              key={freight}
+              role="status"
+              status="warning"
+              icon
+              title={t('rolledBack.warning', {
+                freight: props.nameOf(freight),
+              })}
+              description={
+                <Sentence
+                  text={warnings.map(({ message }) => message).join(' ')}
+                />
+              }
+            />
+          ),
+      )}
+    </>
+  );
+}

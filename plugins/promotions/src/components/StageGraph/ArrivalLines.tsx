@@ -1,0 +1,40 @@
+import {
+  BoardStage,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../hooks/useTexts';
+import { interruptedPromotion, stillRunning } from '../../lib/arrival';
+import { StatusBadge, useVersionIn } from '../common';
+
+/** The state in which a version that failed to arrive has left the stage. */
+export function ArrivalLines(props: {
+  stage: BoardStage;
+  freightById: ReadonlyMap<string, Freight>;
+}) {
+  const t = useTexts();
+  const { stage, freightById } = props;
+  const nameOf = useVersionIn(stage, freightById);
+  const interrupted = interruptedPromotion(stage);
+  return (
+    <>
+      {stillRunning(stage, freightById).map(({ freight, targets }) => (
+        <StatusBadge key={freight} tone="neutral" plain>
+          {targets === undefined
+            ? t('arrival.running', { freight: nameOf(freight) })
+            : t('arrival.runningOn', {
+                freight: nameOf(freight),
+                number: String(targets),
+                total: String(stage.targets.length),
+              })}
+        </StatusBadge>
+      ))}
+      {interrupted?.desiredState && (
+        <StatusBadge tone="warning" plain>
+          {t(`arrival.desiredState.${interrupted.desiredState}`, {
+            freight: interrupted.freight.map(nameOf).join(', '),
+          })}
+        </StatusBadge>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,182 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import {
+  BoardStage,
+  Condition,
+  Promotion,
+  TargetState,
+} from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard } from '../../__testUtils__/boards';
+import {
+  ago,
+  makeCondition,
+  makePromotion,
+  makeRun,
+  makeStage,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { openPanel } from '../../__testUtils__/openPanel';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+const NEW = 'id-of-calm-fox';
+const RUNNING = 'id-of-quiet-heron';
+
+/** prod runs 6.5.1, and 6.6.0 is the new version. */
+const apiWith = (prod: Partial<BoardStage>) =>
+  new FakePromotionsApi(guardedBoard(prod));
+
+async function card(api: FakePromotionsApi) {
+  renderOnEntity(<PromotionsTab />, api);
+  return within(await screen.findByRole('article', { name: 'prod' }));
+}
+
+const ended = (changes: Partial<Promotion> = {}) => ({
+  lastPromotion: makePromotion('prod', 'calm-fox', {
+    phase: 'Failed',
+    finishedAt: ago(1),
+    ...changes,
+  }),
+});
+
+function failedDeployment(
+  ...states: Array<Partial<TargetState>>
+): Partial<BoardStage> {
+  const {
+    current,
+    targets: [target],
+  } = makeStage('prod', 'calm-fox');
+  return {
+    current,
+    run: makeRun('prod', 'calm-fox', { state: 'Failed', deploy: 'Failed' }),
+    targets: states.map((state, index) => ({
+      ...target,
+      name: `zone-${index}`,
+      state: { ...target.state!, ...state },
+    })),
+  };
+}
+
+describe('a failed promotion', () => {
+  it('names the version that failed and the one that still runs', async () => {
+    const prod = await card(apiWith(ended()));
+    expect(prod.getByText('Promotion failed: 6.6.0')).toBeVisible();
+    expect(prod.getByText('6.5.1 is still running')).toBeVisible();
+    expect(prod.queryByText(/Desired state|Restore|Not healthy/)).toBeNull();
+  });
+
+  it('does not hide that the running version is unhealthy', async () => {
+    const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
+    const prod = await card(apiWith({ ...ended(), conditions }));
+    expect(prod.getByText('Not healthy')).toBeVisible();
+  });
+
+  it('offers to restore the current version if it changed the desired state', async () => {
+    const api = apiWith(ended({ desiredState: 'Changed' }));
+    const create = jest.spyOn(api, 'createPromotion');
+    const prod = await card(api);
+    expect(
+      prod.getByText('Desired state already changed to 6.6.0'),
+    ).toBeVisible();
+    await userEvent.click(
+      prod.getByRole('button', { name: 'Restore 6.5.1 in prod' }),
+    );
+    await screen.findByText('Steps that will run');
+    await userEvent.click(screen.getByRole('button', { name: 'Restore' }));
+    expect(create).toHaveBeenLastCalledWith(
+      'pipeline-guarded',
+      expect.objectContaining({ freight: RUNNING, rollback: false }),
+      expect.anything(),
+    );
+  });
+
+  it('does not claim what runs if neither steps nor targets can tell', async () => {
+    const prod = await card(
+      apiWith({ ...ended({ desiredState: 'Unknown' }), targets: [] }),
+    );
+    expect(
+      prod.getByText('Desired state may have changed to 6.6.0'),
+    ).toBeVisible();
+    expect(prod.queryByText(/still running/)).toBeNull();
+  });
+});
+
+it('offers a restore after an abort that changed the desired state', async () => {
+  const prod = await card(
+    apiWith(ended({ phase: 'Aborted', desiredState: 'Changed' })),
+  );
+  expect(prod.getByText('Restore 6.5.1')).toBeVisible();
+});
+
+describe('a failed deployment', () => {
+  const failed = { phase: 'Failed', running: RUNNING } as const;
+
+  it('names the version that still runs on the card', async () => {
+    const prod = await card(apiWith(failedDeployment(failed, {})));
+    expect(prod.getByText('Deployment failed')).toBeVisible();
+    expect(
+      prod.getByText('6.5.1 is still running on 1 of 2 targets'),
+    ).toBeVisible();
+    expect(prod.queryByText(/^here/)).toBeNull();
+  });
+
+  it('names both versions in the panel', async () => {
+    const panel = await openPanel(apiWith(failedDeployment(failed)), 'prod', {
+      view: 'Now',
+    });
+    expect(panel.getByText('The deployment of 6.6.0 failed.')).toBeVisible();
+    expect(panel.getByText('6.5.1 is still running')).toBeVisible();
+    expect(panel.getByText('6.6.0 (runs 6.5.1)')).toBeVisible();
+  });
+});
+
+it('names the version of a condition that is not about the current one', async () => {
+  const conditions = [
+    makeCondition('prod', 'Healthy', { status: 'False', freight: NEW }),
+  ];
+  const panel = await openPanel(apiWith({ conditions }), 'prod', {
+    view: 'Now',
+  });
+  const chip = panel.getByRole('button', {
+    name: /^Healthy: False \(about 6.6.0\)/,
+  });
+  expect(chip).toHaveAttribute('data-tone', 'neutral');
+  expect(panel.getByText('Verified')).toBeVisible();
+  await userEvent.click(chip);
+  expect(await panel.findByText(/^About 6.6.0, which is not/)).toBeVisible();
+});
+
+describe('an automatic rollback', () => {
+  const withStatus = (changes: Partial<Condition>) =>
+    apiWith({
+      conditions: [
+        makeCondition('prod', 'RolledBack', { freight: RUNNING, ...changes }),
+      ],
+    });
+
+  it.each([
+    [
+      'GracePeriod',
+      'Unknown',
+      'Rolls back from 6.5.1 if this lasts',
+      'warning',
+    ],
+    [
+      'NotPossible',
+      'False',
+      'Not rolled back from 6.5.1. Action required',
+      'danger',
+    ],
+  ])('shows %s on the card', async (reason, status, text, tone) => {
+    const prod = await card(withStatus({ reason, status }));
+    expect(prod.getByText(text).closest('[data-tone]')).toHaveAttribute(
+      'data-tone',
+      tone,
+    );
+  });
+
+  it('shows nothing once it is over', async () => {
+    const prod = await card(withStatus({ reason: 'Over', status: 'False' }));
+    expect(prod.queryByText(/roll(s|ed) back/i)).toBeNull();
+  });
+});

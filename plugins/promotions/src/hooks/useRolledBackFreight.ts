@@ -1,0 +1,51 @@
+import { useEffect, useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import {
+  Freight,
+  PromotionDetails,
+} from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../api';
+import { isRollback } from '../lib/artifactChanges';
+import { rolledBackIds } from '../lib/rollback';
+
+export interface RolledBackFreight {
+  id: string;
+  /** Absent while it loads, and if it cannot be loaded. */
+  freight?: Freight;
+}
+
+/**
+ * Returns the freight that a promotion rolls back. Freight that never became
+ * current is not part of the promotion's details, and is fetched.
+ */
+export function useRolledBackFreight(
+  promotion: PromotionDetails,
+): RolledBackFreight[] {
+  const api = useApi(promotionsApiRef);
+  const { pipelineId, replaces, freightDetails } = promotion;
+  const [fetched, setFetched] = useState<Freight[]>([]);
+  const ids =
+    rolledBackIds(promotion) ??
+    replaces
+      .filter(before =>
+        freightDetails.some(
+          next => next.origin === before.origin && isRollback(next, before),
+        ),
+      )
+      .map(({ id }) => id);
+  const all = ids.map(id => ({
+    id,
+    freight: [...replaces, ...fetched].find(known => known.id === id),
+  }));
+  const missing = all.find(({ freight }) => !freight)?.id;
+  useEffect(() => {
+    if (missing) {
+      api.getFreight?.(pipelineId, missing).then(
+        found => setFetched(known => [...known, found]),
+        // The page shows its id instead.
+        () => undefined,
+      );
+    }
+  }, [api, pipelineId, missing]);
+  return all;
+}

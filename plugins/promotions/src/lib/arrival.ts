@@ -1,0 +1,85 @@
+import {
+  BoardStage,
+  Freight,
+  Promotion,
+  TargetReport,
+} from '@promotions/backstage-plugin-promotions-common';
+import { countBy } from './countBy';
+import { failedPromotion, stageStatus } from './stageStatus';
+
+type FreightById = ReadonlyMap<string, Freight>;
+
+/** Returns the ids of the freight whose promotion or deployment has failed. */
+export function failedToArrive(stage: BoardStage): string[] {
+  switch (stageStatus(stage).status) {
+    case 'promotionFailed':
+      return failedPromotion(stage)?.freight ?? [];
+    case 'deployFailed':
+      return stage.run ? [stage.run.freight] : [];
+    default:
+      return [];
+  }
+}
+
+/**
+ * Returns the last promotion if it failed or was aborted after it may have
+ * changed the desired state, and nothing has entered the stage since.
+ */
+export function interruptedPromotion(stage: BoardStage): Promotion | undefined {
+  const { promotion, lastPromotion: last, current } = stage;
+  if (promotion || !last?.desiredState) {
+    return undefined;
+  }
+  const ended = last.finishedAt ?? last.createdAt;
+  return current.some(({ since }) => since > ended) ? undefined : last;
+}
+
+/** Returns the current freight that undoes an interrupted promotion if it is promoted again. */
+export function freightToRestore(
+  stage: BoardStage,
+  freightById: FreightById,
+): string[] {
+  const origins = originsOf(interruptedPromotion(stage)?.freight, freightById);
+  return stage.current
+    .filter(({ origin }) => origins.includes(origin))
+    .map(({ freight }) => freight);
+}
+
+export interface RunningFreight {
+  freight: string;
+  /** The number of targets that run it. Absent if the whole stage does. */
+  targets?: number;
+}
+
+/** Returns the freight that runs in place of the freight that failed to arrive. */
+export function stillRunning(
+  stage: BoardStage,
+  freightById: FreightById,
+): RunningFreight[] {
+  const failed = failedToArrive(stage);
+  const origins = originsOf(failed, freightById);
+  const isPredecessor = (id: string | undefined): id is string =>
+    id !== undefined &&
+    !failed.includes(id) &&
+    origins.some(origin => origin === freightById.get(id)?.origin);
+  const states = stage.targets.flatMap(({ state }) => state ?? []);
+  if (states.length === 0) {
+    const current = interruptedPromotion(stage) ? [] : stage.current;
+    return current
+      .filter(({ freight }) => isPredecessor(freight))
+      .map(({ freight }) => ({ freight }));
+  }
+  const running = states
+    .flatMap((state): TargetReport[] => state.reports ?? [state])
+    .map(report =>
+      report.phase === 'Succeeded' ? report.freight : report.running,
+    )
+    .filter(isPredecessor);
+  return countBy(running, id => id).map(([freight, targets]) =>
+    targets < stage.targets.length ? { freight, targets } : { freight },
+  );
+}
+
+function originsOf(ids: string[] = [], freightById: FreightById): string[] {
+  return ids.flatMap(id => freightById.get(id)?.origin ?? []);
+}
