@@ -30,6 +30,7 @@ export {
 } from './candidate/decideForApprovers';
 export { healthTypes } from './lifecycle/health';
 export { leadingRun } from './plan/runsTogether';
+export * from './releasePlan';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';
 export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';

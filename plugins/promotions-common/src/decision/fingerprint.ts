@@ -37,7 +37,8 @@ export function freezeFingerprint(
   return fingerprint({ windows, entities, stages, labels, selection });
 }
 
-function fingerprint(value: unknown): string {
+/** Returns the SHA-256, in hex, of the value's canonical JSON. */
+export function fingerprint(value: unknown): string {
   const text = JSON.stringify(value, withSortedKeys);
   return bytesToHex(sha256(new TextEncoder().encode(text)));
 }

@@ -6,6 +6,29 @@ import { Fields, Schema, text, timestamp } from './fields';
  */
 
 /** @public */
+export const planChangeFields = {
+  path: text.describe(
+    'What changed, such as `steps.update.with.value` or `freight.metadata.region`.',
+  ),
+  before: text
+    .optional()
+    .describe('The earlier value as JSON, shortened. Absent if it was added.'),
+  after: text
+    .optional()
+    .describe('The later value as JSON, shortened. Absent if it was removed.'),
+};
+
+/**
+ * One difference between two plans of a release.
+ *
+ * @public
+ */
+export type PlanChange = Fields<typeof planChangeFields>;
+
+/** @public */
+export const planChangeSchema: Schema<PlanChange> = z.object(planChangeFields);
+
+/** @public */
 export const approvalFields = {
   stage: text,
   freight: text.describe('Id of the freight.'),

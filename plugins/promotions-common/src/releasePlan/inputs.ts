@@ -1,0 +1,94 @@
+import { ExpressionError, templateExpressions } from '../expression';
+import { pathsOf } from '../expression/uses';
+import { Stage } from '../model';
+import { bundlesAround, isCondition } from '../steps/scope';
+import { PromotionFacts, promotionVariables } from '../steps/variables';
+import { keptByText } from '../support/kept';
+import { own } from '../support/own';
+import { declaredSteps } from './definition';
+
+/** Variables whose values can change after an approval. */
+const MUTABLE_VARIABLES = ['freight', 'entity', 'pipeline', 'stage'];
+
+const MAX_CACHED_EXPRESSIONS = 2_000;
+
+/** A variable, followed by the names of members. */
+export type InputPath = readonly string[];
+
+const pathsIn = keptByText(MAX_CACHED_EXPRESSIONS, expression =>
+  MUTABLE_VARIABLES.filter(variable => expression.includes(variable)).flatMap(
+    variable => pathsOf(expression, variable).map(path => [variable, ...path]),
+  ),
+);
+
+/**
+ * Returns what the expressions of a stage's steps, tasks and vars read. A path
+ * ends at an object that is used whole or indexed by a computed key.
+ */
+export function inputPathsOf(stage: Stage): InputPath[] {
+  const tasks = [
+    ...(stage.verification?.tasks ?? []),
+    ...(stage.promotionTasks ?? []),
+  ];
+  const steps = [...declaredSteps(stage), ...tasks.flatMap(one => one.steps)];
+  const bundles = steps.flatMap(bundlesAround);
+  const expressions = new Set([
+    ...[
+      stage.promotion.vars,
+      ...steps.map(step => step.with),
+      ...bundles.map(bundle => bundle.parameters),
+    ].flatMap(expressionsIn),
+    ...[...steps, ...bundles].map(one => one.if).filter(isCondition),
+  ]);
+  const paths = [...expressions].flatMap(pathsIn);
+  return [...new Map(paths.map(path => [nameOf(path), path])).values()];
+}
+
+function expressionsIn(template: unknown): string[] {
+  try {
+    return templateExpressions(template).map(({ expression }) => expression);
+  } catch (error) {
+    if (error instanceof ExpressionError) {
+      // A template that cannot be parsed fails its step, so it reads nothing.
+      return [];
+    }
+    throw error;
+  }
+}
+
+/** Returns the artifacts, and the value at each path, keyed by its name. */
+export function inputsOf(
+  stage: Stage,
+  paths: readonly InputPath[],
+  facts: PromotionFacts,
+): Record<string, unknown> {
+  const variables =
+    paths.length > 0 &&
+    promotionVariables({ plan: { stage }, steps: [], facts });
+  return {
+    artifacts: facts.freight[0].artifacts,
+    inputs: Object.fromEntries(
+      paths.map(path => [nameOf(path), path.reduce(memberOf, variables)]),
+    ),
+  };
+}
+
+/** Anything but a plain object counts as a whole. */
+function memberOf(value: unknown, name: string): unknown {
+  return isRecord(value) ? own(value, name) : value;
+}
+
+export function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** The path as an expression; different paths have different names. */
+function nameOf([variable, ...members]: InputPath): string {
+  return members.reduce(
+    (name, member) =>
+      /^\w+$/.test(member)
+        ? `${name}.${member}`
+        : `${name}[${JSON.stringify(member)}]`,
+    variable,
+  );
+}
