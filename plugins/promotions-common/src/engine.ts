@@ -29,7 +29,14 @@ export {
   setForApprovers,
 } from './candidate/decideForApprovers';
 export { healthTypes } from './lifecycle/health';
+export { plannedWork } from './plan/promotions';
 export { leadingRun } from './plan/runsTogether';
+export {
+  authorizeTasks,
+  changedInputRefusal,
+  type PlannedTask,
+  planTasks,
+} from './plan/taskAuthorization';
 export * from './releasePlan';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';

@@ -112,6 +112,12 @@ export async function withRules(
   return {
     ...snapshot,
     memberships,
+    environmentReporters: Object.fromEntries(
+      environments.all.map(({ name, owns: { senders, targets } }) => [
+        name,
+        { senders, targets },
+      ]),
+    ),
     autoPromotion: ofEach('autoPromotion'),
     autoRollback: ofEach('autoRollback'),
     mandatoryGates,

@@ -3,6 +3,7 @@ import {
   freightApprovePermission,
   freightCreatePermission,
   freightRejectPermission,
+  Rejection,
   operations,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Router } from 'express';
@@ -127,7 +128,11 @@ export function addFreightRoutes(
     operations.liftRejection,
     async ({ caller, params, query }) => {
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
-      await assertMayReject(caller, pipeline, query.stage);
+      const freight = await store.getFreight(pipeline.id, query.freight);
+      const rejection = freight?.status.rejections.find(
+        ({ stage }) => stage === query.stage,
+      );
+      await assertMayLift(caller, pipeline, query.stage, rejection);
       await engine.liftRejection(pipeline.id, query, caller.actor);
       return { status: 204 };
     },
@@ -176,6 +181,33 @@ export async function assertMayReject(
   if (!may.every(Boolean)) {
     throw new NotAllowedError(
       `You may not do this for the whole pipeline: you need the permission ${freightRejectPermission.name} in each of its stages.`,
+    );
+  }
+}
+
+/**
+ * The caller also needs the permission in the environments that the rejection
+ * was made for, even if the document has since renamed or dropped their stages.
+ */
+async function assertMayLift(
+  caller: Caller,
+  pipeline: VisiblePipeline,
+  stage: string | undefined,
+  rejection: Rejection | undefined,
+): Promise<void> {
+  const { summary, allStages, view } = pipeline;
+  const isRemoved =
+    rejection?.stage !== undefined &&
+    view.sees(rejection.stage) &&
+    !allStages.some(({ name }) => name === stage);
+  await assertMayReject(caller, pipeline, isRemoved ? undefined : stage);
+  for (const environment of rejection?.environments ?? []) {
+    const there = allStages.filter(each => each.environment === environment);
+    const successor = there.find(({ name }) => name === stage) ?? there[0];
+    await caller.assertInStage(
+      freightRejectPermission,
+      summary,
+      successor ?? { name: stage ?? environment, labels: {}, environment },
     );
   }
 }

@@ -7,6 +7,7 @@ import { freightOfEvents, partOfEvents, toPendingEvents } from './events';
 import { partOfFreezes, toFreezes } from './freezes';
 import { partOfOverrides } from './overrides';
 import { PipelineRow, SUMMARY_COLUMNS, toSummary } from './pipelines';
+import { readPlanParts } from './planParts';
 import { toLocks } from './locks';
 import { partOfPolicies, toPolicies } from './policies';
 import { readPromotedRevisions } from './promotedRevisions';
@@ -100,6 +101,7 @@ export async function readSnapshot(
   const inFlight = promotions.fromRows(first.inFlight);
   const targets = TABLES.targets.fromRows(first.targets);
   const left =
+    options.withLeft ||
     events.length > 0 ||
     inFlight.some(({ phase }) => phase === 'Running') ||
     targets.some(({ freight }) => freight === undefined)
@@ -118,6 +120,7 @@ export async function readSnapshot(
       ...inFlight.flatMap(p => [...p.freight, ...(p.rollback?.from ?? [])]),
       ...targets.flatMap(({ running }) => running ?? []),
       ...(await readEarlierReleases(tx, id, stages)),
+      ...(await TABLES.rejections.of(tx, id).rows.pluck('freight_id')),
       ...(left ?? []).map(one => one.freight),
       ...(await freightOfEvents(tx, id, events)),
       ...first.passed.map(({ freight_id: passed }) => String(passed)),
@@ -145,6 +148,7 @@ export async function readSnapshot(
     ]),
     locks: partOfAskedLocks(tx, id, asked),
   });
+  const facts = await inTurns(toFacts(rows));
   return {
     summary: toSummary(row),
     wakeAt: toOptionalIso(row.wake_at) ?? null,
@@ -164,7 +168,8 @@ export async function readSnapshot(
     tasks: toTasks(rows.tasks),
     events,
     targets,
-    ...(await inTurns(toFacts(rows))),
+    ...facts,
+    ...(await readPlanParts(tx, id, [...facts.approvals, ...facts.overrides])),
     promotions: [...inFlight, ...toEnded(rows.ended)],
     ...(left && { left }),
     asking: [

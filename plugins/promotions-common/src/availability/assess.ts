@@ -3,11 +3,11 @@ import {
   FreightRequest,
   FreightStatus,
   FreightWithStatus,
-  Rejection,
   Stage,
 } from '../model';
 import { own } from '../support/own';
 import { compareInstants, toMillis } from '../time/instant';
+import { ApplyingRejection, isRejectedFor, Rejections } from './rejections';
 import { assessSoak, SoakFacts } from './soak';
 import { UpstreamProgress, upstreamsOf } from './upstreams';
 
@@ -30,7 +30,7 @@ export interface AvailabilityFacts {
    */
   availableFrom: number;
   request?: FreightRequest;
-  rejection?: Rejection;
+  rejection?: ApplyingRejection;
   /** Who took the last rejection back, where nothing rejects it any more. */
   lifted?: LiftedRejection;
   clearing?: Clearing;
@@ -45,11 +45,14 @@ type LiftedRejection = NonNullable<FreightStatus['liftedRejections']>[number];
 /**
  * The rule of availability: origin, rejected, cleared, upstream, soak, in this
  * order. Freight that the stage has verified needs neither upstream nor soak.
+ *
+ * @param rejections - Of the pipeline. Without it, only the freight's own count.
  */
 export function assessAvailability(
   stage: Stage,
   freight: FreightWithStatus,
   now: number,
+  rejections?: Rejections,
 ): AvailabilityFacts {
   const request = stage.freight.find(({ origin }) => origin === freight.origin);
   if (!request) {
@@ -58,7 +61,9 @@ export function assessAvailability(
   const { status } = freight;
   const isHere = (about: { stage?: string }) =>
     about.stage === undefined || about.stage === stage.name;
-  const rejection = status.rejections.find(isHere);
+  const rejection = rejections
+    ? rejections.find(stage, freight)
+    : status.rejections.find(each => isRejectedFor(stage, each));
   if (rejection) {
     return { available: false, availableFrom: Infinity, request, rejection };
   }

@@ -3,13 +3,13 @@ import {
   Clearing,
   FreightRequest,
   FreightWithStatus,
-  Rejection,
   Requirement,
   Stage,
 } from '../model';
 import { listed, personName, sentence } from '../support/sentences';
 import { toInstant, toMillis } from '../time/instant';
 import { AvailabilityFacts, UpstreamFacts } from './assess';
+import { ApplyingRejection } from './rejections';
 import { soakRequirement } from './soakRequirement';
 import { UpstreamProgress } from './upstreams';
 
@@ -133,18 +133,19 @@ function notRejected(lifted: AvailabilityFacts['lifted']): Requirement {
     : NEVER_REJECTED;
 }
 
-function rejected(rejection: Rejection): Requirement {
+function rejected({ of, ...rejection }: ApplyingRejection): Requirement {
   const where = rejection.stage ?? 'the whole pipeline';
   const who = personName(rejection.by);
+  const what = of ? `the same artifacts (${of.alias})` : 'it';
   return {
     id: 'rejected',
     kind: 'rejected',
     status: 'Unmet',
-    message: `${who} rejected it for ${where}: ${sentence(
+    message: `${who} rejected ${what} for ${where}: ${sentence(
       rejection.reason,
     )} It cannot enter until the rejection is withdrawn.`,
     since: rejection.at,
-    details: { ...rejection },
+    details: { ...rejection, ...(of && { freight: of.id }) },
   };
 }
 

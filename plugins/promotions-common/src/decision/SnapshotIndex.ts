@@ -1,3 +1,4 @@
+import { Rejections } from '../availability/rejections';
 import { expiryOf } from '../conditions';
 import {
   Approval,
@@ -31,6 +32,9 @@ import { groups, StageGroups } from './StageGroups';
  */
 export class SnapshotIndex {
   readonly snapshot: PipelineSnapshot;
+  /** Names of the stages that have runs, including removed ones. */
+  readonly stagesWithRuns: () => string[];
+  readonly rejections: () => Rejections;
   readonly #stages: Lookup<Stage>;
   readonly #freight: Lookup<FreightWithStatus>;
   readonly #newestFirst: Lookup<FreightWithStatus[]>;
@@ -53,6 +57,12 @@ export class SnapshotIndex {
     this.#stages = once(
       () => new Map(snapshot.pipeline.stages.map(stage => [stage.name, stage])),
     );
+    this.rejections = once(
+      () => new Rejections(snapshot.freight, snapshot.pipeline.stages),
+    );
+    this.stagesWithRuns = once(() => [
+      ...new Set(snapshot.runs.map(({ stage }) => stage)),
+    ]);
     this.#freight = once(() => freightById(snapshot.freight));
     this.#newestFirst = once(() => newestByOrigin(snapshot.freight));
     this.#current = once(

@@ -394,7 +394,7 @@ describe('many decisions', () => {
     }
   };
 
-  it('search the conditions of a snapshot once, and never its freight', () => {
+  it('search the conditions and the freight of a snapshot once', () => {
     const reads = { freight: 0, conditions: 0 };
     const snapshot = aSnapshot(stages);
     Object.defineProperties(snapshot, {
@@ -412,7 +412,7 @@ describe('many decisions', () => {
       },
     });
     decideAll(snapshot);
-    expect(reads).toEqual({ freight: 0, conditions: 1 });
+    expect(reads).toEqual({ freight: 1, conditions: 1 });
   });
 
   it('of 20 stages and 500 freight take a few microseconds each', () => {

@@ -2,7 +2,9 @@ import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
 import { EVALUATION_CLASSES, GateQuestion } from '../gates/GateRule';
 import { FreightWithStatus, Override, Requirement, Stage } from '../model';
+import { isStale } from '../releasePlan/binding';
 import { GateAsker, Purpose } from './GateAsker';
+import { withStaleOverrides } from './overrides';
 import { isReturn, onReturn } from './returning';
 import { SharedGates } from './SharedGates';
 import { SnapshotIndex } from './SnapshotIndex';
@@ -76,6 +78,7 @@ export class FreightQuestions {
   readonly #freight: FreightWithStatus;
   readonly #requestedBy: string | undefined;
   readonly #overrides: readonly Override[] | undefined;
+  readonly #staleOverrides: readonly Override[] | undefined;
 
   /** @param requestedBy - Entity ref of who asks for the promotion. */
   constructor(
@@ -87,7 +90,10 @@ export class FreightQuestions {
     this.#freight = freight;
     this.#requestedBy = requestedBy;
     const { index, stage } = questions;
-    this.#overrides = index.overrides(stage.name)?.get(freight.id);
+    const overrides = index.overrides(stage.name)?.get(freight.id);
+    const stale = overrides?.filter(one => isStale(index.snapshot, one));
+    this.#overrides = overrides?.filter(one => !stale?.includes(one));
+    this.#staleOverrides = stale;
   }
 
   /**
@@ -101,9 +107,9 @@ export class FreightQuestions {
    * was said at another instant.
    */
   requirementsAt(now: number, purpose: Purpose): Requirement[] {
-    const { stage, gates } = this.#questions;
+    const { index, stage, gates } = this.#questions;
     const freight = this.#freight;
-    const facts = assessAvailability(stage, freight, now);
+    const facts = assessAvailability(stage, freight, now, index.rejections());
     const requirements = availabilityRequirements(stage, freight, facts, now);
     if (gates.length === 0) {
       return requirements;
@@ -127,7 +133,16 @@ export class FreightQuestions {
       met =
         met &&
         (requirement.status === 'Met' || requirement.status === 'Overridden');
-      requirements.push(requirement);
+      requirements.push(
+        this.#staleOverrides && purpose === 'tell'
+          ? withStaleOverrides(
+              requirement,
+              asker.gate,
+              this.#staleOverrides,
+              question,
+            )
+          : requirement,
+      );
     }
     return requirements;
   }
@@ -138,13 +153,18 @@ export class FreightQuestions {
    * since all have to be met.
    */
   isEligibleAt(now: number): boolean {
-    const { stage, quickestFirst } = this.#questions;
+    const { index, stage, quickestFirst } = this.#questions;
     // Since when it is available matters to none of these.
     const question = this.#question(now, Infinity);
     if (!this.#passes(quickestFirst.known, question)) {
       return false;
     }
-    const facts = assessAvailability(stage, this.#freight, now);
+    const facts = assessAvailability(
+      stage,
+      this.#freight,
+      now,
+      index.rejections(),
+    );
     question.availableFrom = facts.availableFrom;
     return facts.available && this.#passes(quickestFirst.rest, question);
   }

@@ -86,11 +86,12 @@ const NAMED: Record<
   (details: Details, who: string[]) => NamedStage[]
 > = {
   origin: NOTHING,
-  rejected: NOTHING,
+  rejected: ({ stage }) => asStages(stage === undefined ? [] : [stage]),
   freeze: NOTHING,
   approval: NOTHING,
   window: NOTHING,
   wait: NOTHING,
+  verifiedIn: NOTHING,
   upstream: ({ verified, missing }) =>
     [verified, missing].flatMap(list => asStages(list)),
   soak: ({ perStage }) => asStages(Object.keys(perStage ?? {})),

@@ -9,6 +9,7 @@ const READINESS: RequirementKind[] = [
   'condition',
   'dependency',
   'noUpstreamFailure',
+  'verifiedIn',
   'wait',
 ];
 

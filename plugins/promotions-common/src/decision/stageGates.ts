@@ -95,12 +95,13 @@ function unique(id: string, taken: Set<string>): string {
 }
 
 function ofGate(id: string, gate: Gate, policy?: string): RuledGate {
+  const rule = ruleOf(gate);
   return {
     id,
     kind: gate.kind,
     gate,
     ...(policy === undefined ? {} : { policy }),
-    ...ruled(gate, ruleOf(gate)),
+    ...ruled(gate, policy === undefined ? rule : rule.mandatory ?? rule),
     // Hashing is left to who asks for it.
     get fingerprint() {
       return gateFingerprint(gate);

@@ -64,6 +64,11 @@ export interface GateRule<TAsked> {
   sameForAllFreight?(asked: TAsked): boolean;
   evaluate(asked: TAsked, question: GateQuestion): GateAnswer;
   /**
+   * The rule for a gate that a policy adds, if this one takes its subject from
+   * the document, whose editor could then make it trivially true.
+   */
+  mandatory?: GateRule<TAsked>;
+  /**
    * The same without words, where these take long: what is asked at thousands
    * of instants to find the one that people are told. Left out: `evaluate`.
    */

@@ -8,6 +8,7 @@ import { GateKind } from './GateKind';
 import { GateRule } from './GateRule';
 import { lockKind } from './lock';
 import { noUpstreamFailureKind } from './noUpstreamFailure';
+import { verifiedInKind } from './verifiedIn';
 import { waitKind } from './wait';
 import { windowKind } from './window';
 
@@ -27,6 +28,7 @@ export const gateKinds = {
   dependency: dependencyKind,
   check: checkKind,
   noUpstreamFailure: noUpstreamFailureKind,
+  verifiedIn: verifiedInKind,
 } satisfies { [TKind in Gate['kind']]: GateKind<GateOf<TKind>> };
 
 /** The names of all kinds. */

@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { approvalFields, approvalSchema, overrideSchema } from './clearance';
+import {
+  approvalFields,
+  approvalSchema,
+  overrideFields,
+  overrideSchema,
+  planChangeSchema,
+} from './clearance';
 import { Fields, jsonObject, Schema, text, timestamp } from './fields';
 
 /** @public */
@@ -30,10 +36,13 @@ export const requirementKindSchema = z.enum([
   'dependency',
   'check',
   'noUpstreamFailure',
+  'verifiedIn',
 ]);
 
 /** @public */
 export type RequirementKind = z.infer<typeof requirementKindSchema>;
+
+const planChanges = z.array(planChangeSchema);
 
 /** @public */
 export const approvalProgressFields = {
@@ -47,7 +56,15 @@ export const approvalProgressFields = {
     .array(approvalSchema)
     .describe('Latest decisions of people that count and are rejections.'),
   ignored: z
-    .array(z.object({ ...approvalFields, why: text }))
+    .array(
+      z.object({
+        ...approvalFields,
+        why: text,
+        changes: planChanges
+          .optional()
+          .describe('For a stale approval: how the plan has changed since.'),
+      }),
+    )
     .describe('Approvals that do not count, with a sentence that says why.'),
   unknown: z
     .array(text)
@@ -89,6 +106,15 @@ export const requirementFields = {
   override: overrideSchema
     .optional()
     .describe('What passes it over; present where it is Overridden.'),
+  staleOverrides: z
+    .array(z.object({ ...overrideFields, changes: planChanges }))
+    .optional()
+    .describe('Overrides that no longer apply because the plan has changed.'),
+  runningPlanChanges: planChanges
+    .optional()
+    .describe(
+      'For a step that waits for approval: how the running plan (`after`) differs from the current document and inputs (`before`).',
+    ),
   approval: approvalProgress
     .optional()
     .describe('What there is to know of an approval.'),
@@ -116,6 +142,11 @@ export const memberDecisionFields = {
   stage: text,
   freight: text,
   at: timestamp.describe('The instant that it was taken for.'),
+  plan: text
+    .optional()
+    .describe(
+      'Digest of the plan, to send with an approval. Present where a decision is about one freight and has approvals.',
+    ),
   verdict: verdictSchema,
   requirements: z
     .array(requirement)

@@ -1,6 +1,14 @@
 import { z } from 'zod';
 import { approvalSchema } from './clearance';
-import { Fields, jsonObject, Schema, text, texts, timestamp } from './fields';
+import {
+  Fields,
+  flag,
+  jsonObject,
+  Schema,
+  text,
+  texts,
+  timestamp,
+} from './fields';
 import { rollbackMarkSchema } from './rollback';
 
 /**
@@ -122,6 +130,12 @@ export const rejectionFields = {
   stage: text
     .optional()
     .describe('The one stage; the whole pipeline if absent.'),
+  environments: z
+    .array(text)
+    .optional()
+    .describe(
+      'The environments of those stages at the time. It also applies to every other stage in them.',
+    ),
   reason: text,
   by: text,
   at: timestamp,
@@ -155,6 +169,9 @@ export const freightStatusFields = {
         environment: text
           .optional()
           .describe('The environment of the stage at its latest verification.'),
+        deployed: flag
+          .optional()
+          .describe('True if it was shown to have reached that environment.'),
       }),
     )
     .describe(

@@ -13,13 +13,16 @@ export type Gate =
   | LockGate
   | DependencyGate
   | CheckGate
-  | NoUpstreamFailureGate;
+  | NoUpstreamFailureGate
+  | VerifiedInGate;
 
 /** @public */
 export interface ConditionGate {
   kind: 'condition';
   name: string;
   stage: string;
+  /** The environment that the stage must have deployed its version to. */
+  environment?: string;
   type: string;
   target?: string;
   equals?: string;
@@ -146,4 +149,17 @@ export interface CheckGate {
 export interface NoUpstreamFailureGate {
   kind: 'noUpstreamFailure';
   name: string;
+}
+
+/**
+ * Requires a route through an environment.
+ *
+ * @public
+ */
+export interface VerifiedInGate {
+  kind: 'verifiedIn';
+  name: string;
+  environment: string;
+  /** Milliseconds that the freight must have been there. */
+  soak: number;
 }

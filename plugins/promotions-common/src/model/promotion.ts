@@ -162,6 +162,9 @@ export const promotionFields = {
   environment: text
     .optional()
     .describe('The environment of the stage when it was requested.'),
+  planDigest: text
+    .optional()
+    .describe('Identifies the steps, tasks and approval gates that it stores.'),
   rollbackOf: text
     .optional()
     .describe(
@@ -170,6 +173,9 @@ export const promotionFields = {
   rollback: rollbackSchema
     .optional()
     .describe('Present if the promotion is meant to take the stage back.'),
+  wroteToEnvironment: flag
+    .optional()
+    .describe('True if a step changed a place that the environment owns.'),
   desiredState: z
     .enum(['Changed', 'Unknown'])
     .optional()
@@ -207,7 +213,8 @@ export interface PromotionWithSteps extends Promotion {
 }
 
 /**
- * The part of a pipeline that a promotion keeps as of its creation.
+ * The part of a pipeline that a promotion stores at its creation. It is
+ * replaced at the start if approvals or overrides cover a newer plan.
  *
  * @public
  */

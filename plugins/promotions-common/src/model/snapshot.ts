@@ -7,6 +7,7 @@ import {
   HeldLock,
   Override,
   PeopleDirectory,
+  StoredPlanPart,
 } from './clearance';
 import { Condition } from './condition';
 import { FreightWithStatus } from './freight';
@@ -20,6 +21,7 @@ import {
   StageRun,
   StageTask,
   TargetState,
+  TaskAuthorization,
 } from './stage';
 import { PendingEvent } from './event';
 
@@ -65,6 +67,8 @@ export interface PipelineSnapshot {
   runs: StageRun[];
   /** Those of the present round of the runs that are in progress, or of what is current. */
   tasks: StageTask[];
+  /** Optional. Defaults to none. */
+  taskAuthorizations?: TaskAuthorization[];
   /** Deployment events that were taken in and not looked at yet, in the order in which they came. */
   events: PendingEvent[];
   targets: TargetState[];
@@ -89,12 +93,19 @@ export interface PipelineSnapshot {
   mandatoryGates: Record<string, MandatoryGate[]>;
   /** Stage name to the freezes that are meant for it. */
   freezes: Record<string, Freeze[]>;
+  /** Environment name to the patterns of the senders and targets that it owns. */
+  environmentReporters?: Record<
+    string,
+    { senders: string[]; targets: string[] }
+  >;
   /** Each person's latest decision about each gate. */
   approvals: Approval[];
   /** Steps under way that ask people; left out: there are none. */
   asking?: AskingStep[];
   /** All that were not revoked; they may have expired. */
   overrides: Override[];
+  /** The plans that the approvals and overrides were given for. */
+  planParts?: StoredPlanPart[];
   /** Who holds the locks that gates of this pipeline ask for. */
   locks: HeldLock[];
   /** What external systems have answered. */

@@ -13,9 +13,11 @@ import {
   TaskPhase,
 } from '../model';
 import { hasReturned } from '../state/rollbacks';
+import { own } from '../support/own';
 import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { ENGINE_ACTOR, isRunOf, PassContext } from './context';
+import { hasReachedEnvironment } from './reachedEnvironment';
 import { RunProgress, runOn } from './runOn';
 import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
@@ -124,8 +126,8 @@ function planSet(
 }
 
 /**
- * Its tasks are made of the document as it is when they begin. They may reach
- * what the stage belonged to when somebody promoted to it, and no more.
+ * The tasks of a run may reach only the environment that the stage belonged to
+ * when the promotion was requested.
  */
 function startRun(
   context: PassContext,
@@ -230,17 +232,18 @@ function verify(
   }
   const again = isVerifiedIn(freight.status, stage);
   const { environment } = run;
-  if (
-    !again ||
-    hasReturned(freight.status, stage) ||
-    (environment !== undefined &&
-      environment !== freight.status.verifiedIn[stage].environment)
-  ) {
+  const known = own(freight.status.verifiedIn, stage);
+  const isSamePlace = environment === known?.environment;
+  const deployed =
+    (isSamePlace && known?.deployed) || hasReachedEnvironment(snapshot, run);
+  const isNewPlace =
+    environment !== undefined && !(isSamePlace && deployed === known?.deployed);
+  if (!again || isNewPlace || hasReturned(freight.status, stage)) {
     changes.verified.push({
       stage,
       freight: id,
       at: verifiedAt,
-      ...(environment !== undefined && { environment }),
+      ...(environment !== undefined && { environment, deployed }),
     });
   } else if (run.round === 1) {
     return;

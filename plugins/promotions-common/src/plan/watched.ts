@@ -121,6 +121,7 @@ function watchNextSet(
         stage,
         watched.freight,
         now.getTime(),
+        snapshotIndex(snapshot).rejections(),
       );
       return { ...watched, next: available, checked: available };
     });
@@ -165,6 +166,7 @@ function watchMoving(
       stage,
       freight,
       now,
+      snapshotIndex(context.snapshot).rejections(),
     );
     if (availableFrom === Infinity || pending.has(freight.id)) {
       continue;

@@ -26,6 +26,8 @@ export interface Verified {
   at: string;
   /** The environment that the freight was deployed to. */
   environment?: string;
+  /** Whether it was shown to have reached that environment. */
+  deployed?: boolean;
 }
 
 /** Freight that has been nowhere yet. @public */
@@ -85,7 +87,7 @@ class StaysInStages {
     }
   }
 
-  verify({ stage, freight, at, environment }: Verified) {
+  verify({ stage, freight, at, environment, deployed }: Verified) {
     this.#edit(freight, status => {
       const earlier = this.#earlier.get(keyOf(stage, freight));
       status.verifiedIn[stage] ??= {
@@ -94,7 +96,11 @@ class StaysInStages {
         ...(earlier && { leftAt: earlier.leftAt }),
       };
       if (environment !== undefined) {
-        status.verifiedIn[stage] = { ...status.verifiedIn[stage], environment };
+        status.verifiedIn[stage] = {
+          ...status.verifiedIn[stage],
+          environment,
+          deployed,
+        };
       }
       if (hasReturned(status, stage)) {
         const { [stage]: _over, ...others } = status.rolledBackFrom ?? {};

@@ -22,7 +22,9 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'startedAt'
       | 'finishedAt'
       | 'decision'
+      | 'planDigest'
       | 'desiredState'
+      | 'wroteToEnvironment'
     >
   > & {
     /** Names of the locks that it takes with its start. */

@@ -24,6 +24,7 @@ export const stageTexts = {
     lock: 'Lock {{name}}',
     dependency: 'Dependency {{name}}',
     check: 'Check {{name}}',
+    verifiedIn: 'Route {{name}}',
     noUpstreamFailure: 'Has not failed in earlier stages',
     since: 'since',
     changes: 'can change',
@@ -200,6 +201,9 @@ export const stageTexts = {
       'the last promotion of related entities ({{relation}}) to {{stage}} has succeeded',
     constraint: 'with a version in {{constraint}}',
     checkGate: 'checks {{uses}}',
+    verifiedInGate: 'verified in the environment {{environment}}',
+    verifiedInGateSoak:
+      'verified in the environment {{environment}}, and there for {{duration}}',
     noUpstreamFailureGate:
       'the same version has not failed in an earlier stage',
     conditionGate: '{{type}} of {{stage}}',

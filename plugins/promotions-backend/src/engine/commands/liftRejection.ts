@@ -24,7 +24,9 @@ export async function liftRejection(
       const about = stage ? ` for ${stage}` : '';
       if (!freight.status.rejections.some(r => r.stage === stage)) {
         throw new NotFoundError(
-          `${freightVersion(freight)} is not rejected${about}.`,
+          `${freightVersion(
+            freight,
+          )} has no rejection of its own${about}. Name the version and the stage that were rejected.`,
         );
       }
       const at = now.toISOString();

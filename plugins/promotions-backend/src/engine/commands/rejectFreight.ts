@@ -10,7 +10,7 @@ import { changePipeline, PipelineAccess } from '../changePipeline';
 import { Actor } from '../callers';
 import { findFreight, findStage } from '../lookUp';
 
-/** Keeps freight out of one stage, or out of all. */
+/** Keeps freight out of one stage and its environment, or out of all. */
 export async function rejectFreight(
   access: PipelineAccess,
   pipelineId: string,
@@ -23,9 +23,10 @@ export async function rejectFreight(
     pipelineId,
     (snapshot, now) => {
       const freight = findFreight(snapshot, request.freight);
-      if (stage !== undefined) {
-        findStage(snapshot, stage);
-      }
+      const stages =
+        stage === undefined
+          ? snapshot.pipeline.stages
+          : [findStage(snapshot, stage)];
       const isRepeated = freight.status.rejections.some(
         it => it.stage === stage && it.by === actor.ref && it.reason === reason,
       );
@@ -33,7 +34,21 @@ export async function rejectFreight(
         return { result: undefined };
       }
       const at = now.toISOString();
-      const rejection = { stage, reason, by: actor.ref, at };
+      // It replaces an earlier one for the same stage, and must not narrow that.
+      const earlier = freight.status.rejections.find(it => it.stage === stage);
+      const environments = [
+        ...new Set([
+          ...(earlier?.environments ?? []),
+          ...stages.flatMap(({ environment }) => environment ?? []),
+        ]),
+      ];
+      const rejection = {
+        stage,
+        ...(environments.length > 0 && { environments }),
+        reason,
+        by: actor.ref,
+        at,
+      };
       return {
         next: tell(withRejection(snapshot, freight.id, rejection), {
           at,

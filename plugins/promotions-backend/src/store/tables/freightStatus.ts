@@ -5,7 +5,7 @@ import {
   RollbackMark,
 } from '@promotions/backstage-plugin-promotions-common';
 import { FreightInStage } from '@promotions/backstage-plugin-promotions-common/engine';
-import { instant, number, text } from './column';
+import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
 
 /*
@@ -30,6 +30,7 @@ export const verifications = new Table<
     longestSoakMs: number('longest_soak_ms'),
     leftAt: instant('left_at'),
     environment: text('environment'),
+    deployed: flag('deployed'),
   },
 });
 
@@ -66,6 +67,7 @@ export const rejections = new Table<OfFreight<Rejection>>({
     freight: text('freight_id'),
     stage: text('stage', EVERY_STAGE),
     reason: text('reason'),
+    environments: json('environments'),
     by: text('rejected_by'),
     at: instant('rejected_at'),
   },

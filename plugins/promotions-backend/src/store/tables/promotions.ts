@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { instant, json, number, text } from './column';
+import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
 
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
@@ -23,7 +23,9 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     rollbackOf: text('rollback_of'),
     rollback: json('rollback_details'),
     desiredState: text('desired_state'),
+    wroteToEnvironment: flag('wrote_to_environment'),
     environment: text('environment'),
+    planDigest: text('plan_digest'),
     decision: json('decision'),
   },
 });

@@ -9,6 +9,7 @@ import {
   LockGate,
   NoUpstreamFailureGate,
   TimeWindow,
+  VerifiedInGate,
   WaitGate,
   WindowGate,
 } from '../../model';
@@ -19,6 +20,7 @@ const conditionGateSchema = schemaOf<ConditionGate>()(
     kind: z.literal('condition'),
     name: z.string(),
     stage: z.string(),
+    environment: z.string().optional(),
     type: z.string(),
     target: z.string().optional(),
     equals: z.string().optional(),
@@ -113,6 +115,15 @@ const noUpstreamFailureGateSchema = schemaOf<NoUpstreamFailureGate>()(
   z.object({ kind: z.literal('noUpstreamFailure'), name: z.string() }),
 );
 
+const verifiedInGateSchema = schemaOf<VerifiedInGate>()(
+  z.object({
+    kind: z.literal('verifiedIn'),
+    name: z.string(),
+    environment: z.string(),
+    soak: z.number(),
+  }),
+);
+
 /** @internal */
 export const gateSchema = schemaOf<Gate>()(
   z.discriminatedUnion('kind', [
@@ -125,5 +136,6 @@ export const gateSchema = schemaOf<Gate>()(
     dependencyGateSchema,
     checkGateSchema,
     noUpstreamFailureGateSchema,
+    verifiedInGateSchema,
   ]),
 );

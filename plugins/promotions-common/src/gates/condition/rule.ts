@@ -20,6 +20,13 @@ export const conditionRule: GateRule<ConditionGate> = {
   class: 'state',
   sameForAllFreight: ({ sameFreight }) => !sameFreight,
   evaluate(gate, question) {
+    if (!isInEnvironment(gate, question)) {
+      return {
+        status: 'Unmet',
+        message: `${gate.stage} runs no verified version in the environment ${gate.environment}.`,
+        who: [gate.stage],
+      };
+    }
     const asked = subjects(gate, question);
     const answerAt = (now: number) =>
       worst(
@@ -44,6 +51,23 @@ export const conditionRule: GateRule<ConditionGate> = {
       : { ...answer, until: toInstant(until) };
   },
 };
+
+function isInEnvironment(
+  { stage, environment }: ConditionGate,
+  { index }: GateQuestion,
+): boolean {
+  return (
+    environment === undefined ||
+    (index.stage(stage)?.environment === environment &&
+      index.snapshot.current.some(entry => {
+        const { verifiedIn = {} } = index.freight(entry.freight)?.status ?? {};
+        const verified = entry.stage === stage && own(verifiedIn, stage);
+        return (
+          verified && verified.deployed && verified.environment === environment
+        );
+      }))
+  );
+}
 
 /** When what is said about the condition may change by itself. */
 function changes(

@@ -22,6 +22,9 @@ export function isComparedStatus(path: Path): boolean {
 export const conditionGateSchema = z
   .strictObject({
     stage: nameField('Stage of the condition.'),
+    environment: nameField(
+      'Environment that the stage must have deployed its version to. Use it in policies, because any stage can take any name.',
+    ).optional(),
     type: conditionTypeField('Name of the condition, such as `Healthy`.'),
     target: nameField(
       'Target of the condition. Default: the whole stage.',

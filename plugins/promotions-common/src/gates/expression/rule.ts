@@ -27,7 +27,7 @@ const ABOUT_FREIGHT = ['freight', 'upstream'];
  * Met when the CEL expression is true. What cannot be evaluated, or is not a
  * boolean, is Unmet and says so: gates fail closed.
  */
-export const expressionRule: GateRule<ExpressionGate> = {
+const rule: GateRule<ExpressionGate> = {
   class: 'static',
   sameForAllFreight: ({ expression }) => !isAboutFreight(expression),
   evaluate(gate, question) {
@@ -42,6 +42,29 @@ export const expressionRule: GateRule<ExpressionGate> = {
     return until === undefined
       ? answer
       : { ...answer, until: toInstant(until) };
+  },
+};
+
+export const expressionRule: GateRule<ExpressionGate> = {
+  ...rule,
+  mandatory: {
+    ...rule,
+    evaluate(gate, question) {
+      const { expression } = gate;
+      const { stage, freight } = question;
+      const hasUpstream = stage.freight.some(
+        ({ origin, sources }) =>
+          origin === freight.origin && sources.stages.length > 0,
+      );
+      // `upstream.all(…)` is true of no stages.
+      return hasUpstream || !variablesOf(expression).has('upstream')
+        ? rule.evaluate(gate, question)
+        : {
+            status: 'Unmet',
+            message: `The expression ${expression} needs an upstream stage, but ${stage.name} has none.`,
+            details: { expression },
+          };
+    },
   },
 };
 

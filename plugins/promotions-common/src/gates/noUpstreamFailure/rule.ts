@@ -1,17 +1,16 @@
 import { upstreamsOf } from '../../availability/upstreams';
-import type { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { hasRunFailed } from '../../lifecycle';
 import { hasFailure } from '../../lifecycle/tasks';
 import {
-  FreightWithStatus,
   NoUpstreamFailureGate,
   PipelineSnapshot,
   Stage,
   StageRun,
 } from '../../model';
+import { own } from '../../support/own';
 import { listed } from '../../support/sentences';
 import { compareText } from '../../time/instant';
-import { GateAnswer, GateRule } from '../GateRule';
+import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 
 const MET: GateAnswer = Object.freeze({
   status: 'Met',
@@ -22,65 +21,86 @@ const MET: GateAnswer = Object.freeze({
  * Met while the freight has failed in no stage that it may come from, even
  * where others have verified it. What failed and succeeded later has not; what
  * is being run again is waited for. A rollback in any earlier stage, however far
- * upstream, counts as a failure.
+ * upstream, counts as a failure. As a mandatory gate, it counts all stages.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
-  evaluate(_gate, { index, stage, freight }) {
-    const upstreams = upstreamNames(stage, freight.origin);
-    const failed: StageRun[] = [];
-    const again: StageRun[] = [];
-    for (const upstream of upstreams) {
-      const run = index.newestRun(upstream, freight.id);
-      if (!run) {
-        continue;
-      }
-      const isUnderWay = run.state === 'Progressing';
-      if (
-        hasRunFailed(run, freight.status) ||
-        (isUnderWay && hasFailure(tasksOfRun(index.snapshot, run)))
-      ) {
-        failed.push(run);
-      } else if (isUnderWay && run.round > 1) {
-        again.push(run);
-      }
-    }
-    if (failed.length > 0) {
-      return {
-        status: 'Unmet',
-        message: `It has failed in ${listed(
-          namesOf(failed),
-        )}. Promote or verify it there again.`,
-        since: failed
-          .map(({ finishedAt, startedAt }) => finishedAt ?? startedAt)
-          .sort(compareText)[0],
-        who: namesOf(failed),
-        details: { failed: failed.map(detailsOf) },
-      };
-    }
-    const rollbacks = upstreamRollbacks(index, stage, freight);
-    if (rollbacks.length > 0) {
-      const who = rollbacks.map(rollback => rollback.stage);
-      return {
-        status: 'Unmet',
-        message: `It was rolled back in ${listed(
-          who,
-        )}. Promote it there again.`,
-        since: rollbacks.map(({ at }) => at).sort(compareText)[0],
-        who,
-        details: { rolledBack: rollbacks },
-      };
-    }
-    return again.length > 0
-      ? {
-          status: 'Waiting',
-          message: `Its tasks in ${listed(namesOf(again))} are running again.`,
-          who: namesOf(again),
-          details: { again: again.map(detailsOf) },
-        }
-      : MET;
+  evaluate: (_gate, question) =>
+    evaluateIn(
+      question,
+      upstreamNames(question.stage, question.freight.origin),
+      () => allUpstreams(question),
+    ),
+  mandatory: {
+    class: 'state',
+    evaluate(_gate, question) {
+      const stages = otherStages(question);
+      return evaluateIn(question, stages, () => stages);
+    },
   },
 };
+
+/**
+ * @param upstreams - the stages in which a failed run counts
+ * @param earlier - the stages in which a rollback counts
+ */
+function evaluateIn(
+  { index, freight }: GateQuestion,
+  upstreams: string[],
+  earlier: () => string[],
+): GateAnswer {
+  const failed: StageRun[] = [];
+  const again: StageRun[] = [];
+  for (const upstream of upstreams) {
+    const run = index.newestRun(upstream, freight.id);
+    if (!run) {
+      continue;
+    }
+    const isUnderWay = run.state === 'Progressing';
+    if (
+      hasRunFailed(run, freight.status) ||
+      (isUnderWay && hasFailure(tasksOfRun(index.snapshot, run)))
+    ) {
+      failed.push(run);
+    } else if (isUnderWay && run.round > 1) {
+      again.push(run);
+    }
+  }
+  if (failed.length > 0) {
+    return {
+      status: 'Unmet',
+      message: `It has failed in ${listed(
+        namesOf(failed),
+      )}. Promote or verify it there again.`,
+      since: failed
+        .map(({ finishedAt, startedAt }) => finishedAt ?? startedAt)
+        .sort(compareText)[0],
+      who: namesOf(failed),
+      details: { failed: failed.map(detailsOf) },
+    };
+  }
+  const rollbacks = index
+    .rollbacks(freight)
+    .filter(rollback => earlier().includes(rollback.stage));
+  if (rollbacks.length > 0) {
+    const who = rollbacks.map(rollback => rollback.stage);
+    return {
+      status: 'Unmet',
+      message: `It was rolled back in ${listed(who)}. Promote it there again.`,
+      since: rollbacks.map(({ at }) => at).sort(compareText)[0],
+      who,
+      details: { rolledBack: rollbacks },
+    };
+  }
+  return again.length > 0
+    ? {
+        status: 'Waiting',
+        message: `Its tasks in ${listed(namesOf(again))} are running again.`,
+        who: namesOf(again),
+        details: { again: again.map(detailsOf) },
+      }
+    : MET;
+}
 
 function upstreamNames(stage: Stage | undefined, origin: string): string[] {
   return (stage?.freight ?? [])
@@ -88,15 +108,7 @@ function upstreamNames(stage: Stage | undefined, origin: string): string[] {
     .flatMap(request => upstreamsOf(request).stages);
 }
 
-function upstreamRollbacks(
-  index: SnapshotIndex,
-  stage: Stage,
-  freight: FreightWithStatus,
-) {
-  const rollbacks = index.rollbacks(freight);
-  if (rollbacks.length === 0) {
-    return rollbacks;
-  }
+function allUpstreams({ index, stage, freight }: GateQuestion): string[] {
   const earlier = new Set(upstreamNames(stage, freight.origin));
   // A set also visits the entries that are added during the loop.
   for (const name of earlier) {
@@ -104,7 +116,33 @@ function upstreamRollbacks(
       earlier.add(further),
     );
   }
-  return rollbacks.filter(rollback => earlier.has(rollback.stage));
+  return [...earlier];
+}
+
+/**
+ * Every other stage that has had the freight, even if it has been renamed or
+ * removed. Two stages that have this gate and have both failed would block each
+ * other for ever, so they may try again.
+ */
+function otherStages(question: GateQuestion): string[] {
+  const { index, stage, freight } = question;
+  const { mandatoryGates } = index.snapshot;
+  const tried = new Set([
+    ...index.stagesWithRuns(),
+    ...index.rollbacks(freight).map(rollback => rollback.stage),
+  ]);
+  const ownRun = index.newestRun(stage.name, freight.id);
+  const isRetry =
+    (ownRun !== undefined && hasRunFailed(ownRun, freight.status)) ||
+    index.rollbacks(freight).some(rollback => rollback.stage === stage.name);
+  const isPeer = (name: string) =>
+    !allUpstreams(question).includes(name) &&
+    own(mandatoryGates, name)?.some(
+      ({ gate }) => gate.kind === 'noUpstreamFailure',
+    );
+  return [...tried].filter(
+    name => name !== stage.name && !(isRetry && isPeer(name)),
+  );
 }
 
 /** Those of its present round. */

@@ -1,7 +1,7 @@
 import { WaitGate } from '../../model';
 import { roughly } from '../../support/sentences';
-import { toInstant } from '../../time/instant';
-import { GateRule } from '../GateRule';
+import { toInstant, toMillis } from '../../time/instant';
+import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 
 /**
  * Met when so much time has passed since the freight became available to the
@@ -9,30 +9,51 @@ import { GateRule } from '../GateRule';
  */
 export const waitRule: GateRule<WaitGate> = {
   class: 'static',
-  evaluate({ duration }, { availableFrom, now }) {
-    const asked = roughly(duration);
-    if (availableFrom === Infinity) {
-      return {
-        status: 'NotEvaluated',
-        message: `The wait of ${asked} starts when it becomes available.`,
-      };
-    }
-    const until = toInstant(availableFrom + duration);
-    if (availableFrom + duration <= now) {
-      return {
-        status: 'Met',
-        message: `It has been available for ${asked} or longer.`,
-        since: until,
-      };
-    }
-    return {
-      status: 'Waiting',
-      message:
-        availableFrom > now
-          ? `The wait of ${asked} starts when it becomes available.`
-          : `It has not been available for ${asked} yet.`,
-      since: toInstant(Math.min(availableFrom, now)),
-      until,
-    };
+  evaluate,
+  mandatory: {
+    class: 'static',
+    evaluate: (gate, question) =>
+      evaluate(gate, { ...question, availableFrom: notBefore(question) }),
   },
 };
+
+/** Taking the freight from an earlier stage must not shorten the wait. */
+function notBefore({ stage, freight, availableFrom }: GateQuestion): number {
+  const elsewhere = Object.values(freight.status.verifiedIn)
+    .filter(
+      ({ environment = stage.environment }) =>
+        environment !== stage.environment,
+    )
+    .map(({ verifiedAt }) => toMillis(verifiedAt));
+  return Math.max(availableFrom, ...elsewhere);
+}
+
+function evaluate(
+  { duration }: WaitGate,
+  { availableFrom, now }: GateQuestion,
+): GateAnswer {
+  const asked = roughly(duration);
+  if (availableFrom === Infinity) {
+    return {
+      status: 'NotEvaluated',
+      message: `The wait of ${asked} starts when it becomes available.`,
+    };
+  }
+  const until = toInstant(availableFrom + duration);
+  if (availableFrom + duration <= now) {
+    return {
+      status: 'Met',
+      message: `It has been available for ${asked} or longer.`,
+      since: until,
+    };
+  }
+  return {
+    status: 'Waiting',
+    message:
+      availableFrom > now
+        ? `The wait of ${asked} starts when it becomes available.`
+        : `It has not been available for ${asked} yet.`,
+    since: toInstant(Math.min(availableFrom, now)),
+    until,
+  };
+}

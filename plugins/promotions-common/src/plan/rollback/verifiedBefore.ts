@@ -28,6 +28,10 @@ export function verifiedBefore(
     const run = index.newestRun(stage, id);
     return run !== undefined && hasRunFailed(run, status);
   };
+  const declared = index.stage(stage);
+  const isRejected = (freight: FreightWithStatus) =>
+    declared !== undefined &&
+    index.rejections().find(declared, freight) !== undefined;
   return snapshot.freight
     .filter(
       freight =>
@@ -35,9 +39,7 @@ export function verifiedBefore(
         freight.id !== entry.freight &&
         lastThere(freight) !== '' &&
         !index.isSuspect(freight) &&
-        !freight.status.rejections.some(
-          ({ stage: of }) => of === undefined || of === stage,
-        ) &&
+        !isRejected(freight) &&
         !hasFailed(freight),
     )
     .sort(

@@ -51,6 +51,13 @@ function GateWords(props: { gate: Gate }): ReactNode {
       return t('configuration.waitGate', {
         duration: durationText(gate.duration, language),
       });
+    case 'verifiedIn':
+      return gate.soak > 0
+        ? t('configuration.verifiedInGateSoak', {
+            environment: gate.environment,
+            duration: durationText(gate.soak, language),
+          })
+        : t('configuration.verifiedInGate', { environment: gate.environment });
     case 'lock':
       return t('configuration.lockGate', { lock: gate.lock });
     case 'dependency':

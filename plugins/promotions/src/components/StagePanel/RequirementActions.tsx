@@ -42,7 +42,10 @@ export function RequirementActions(props: {
   if (requirement.kind !== 'rejected' || !freight) {
     return null;
   }
-  const lift = (of: string | undefined) => (
+  // The rejection may be of another stage of the environment, or of a copy.
+  const rejected: { stage?: string; freight?: string } =
+    requirement.details ?? {};
+  const lift = (of: string | undefined, id = freight.id) => (
     <TakeBack
       label={t('panel.liftRejection')}
       name={
@@ -51,12 +54,14 @@ export function RequirementActions(props: {
           : t('panel.liftRejectionOfAll', { freight: name })
       }
       failed={t('panel.failed')}
-      action={() =>
-        api.liftRejection(pipelineId, { stage: of, freight: freight.id })
-      }
+      action={() => api.liftRejection(pipelineId, { stage: of, freight: id })}
       onChanged={props.onChanged}
     />
   );
+  if (rejected.freight ?? (rejected.stage && rejected.stage !== stage.name)) {
+    const mayLift = rejected.stage ? stage.permissions.reject : props.rejectAll;
+    return mayLift ? lift(rejected.stage, rejected.freight) : null;
+  }
   const { rejections } = freight.status;
   return (
     <>

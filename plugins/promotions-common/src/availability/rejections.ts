@@ -1,0 +1,73 @@
+import { artifactKeys, shipsAllOf } from '../freight/sameRelease';
+import { FreightWithStatus, Rejection, Stage } from '../model';
+import { groups } from '../decision/StageGroups';
+
+/** A rejection that keeps freight out of a stage. */
+export interface ApplyingRejection extends Rejection {
+  /** The freight that was rejected, if it is another one with the same artifacts. */
+  of?: FreightWithStatus;
+}
+
+/** Whether a rejection names the stage or its environment. */
+export function isRejectedFor(stage: Stage, rejection: Rejection): boolean {
+  const { stage: name = stage.name, environments = [] } = rejection;
+  return (
+    name === stage.name ||
+    (stage.environment !== undefined &&
+      environments.includes(stage.environment))
+  );
+}
+
+/** Finds rejections by artifact and environment, so that renaming escapes none. */
+export class Rejections {
+  readonly #byKey: Map<string, FreightWithStatus[]>;
+  readonly #stages: readonly Stage[];
+
+  constructor(freight: readonly FreightWithStatus[], stages: readonly Stage[]) {
+    const rejected = freight.filter(
+      ({ status }) => status.rejections.length > 0,
+    );
+    this.#byKey = groups(rejected, one => artifactKeys(one).flat());
+    this.#stages = stages;
+  }
+
+  find(
+    stage: Stage,
+    freight: FreightWithStatus,
+  ): ApplyingRejection | undefined {
+    const applies = (rejection: Rejection) =>
+      isRejectedFor(stage, rejection) ||
+      this.#mayBeRenamedTo(stage, freight, rejection);
+    const own = freight.status.rejections.find(applies);
+    if (own || this.#byKey.size === 0) {
+      return own;
+    }
+    for (const key of artifactKeys(freight).flat()) {
+      for (const other of this.#byKey.get(key) ?? []) {
+        const rejection =
+          other.id !== freight.id &&
+          shipsAllOf(freight, other) &&
+          other.status.rejections.find(applies);
+        if (rejection) {
+          return { ...rejection, of: other };
+        }
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * If neither the stage nor the environment of a rejection is left, any stage
+   * that has not had the freight may be its successor.
+   */
+  #mayBeRenamedTo(
+    stage: Stage,
+    { status }: FreightWithStatus,
+    rejection: Rejection,
+  ): boolean {
+    return (
+      !Object.hasOwn(status.verifiedIn, stage.name) &&
+      !this.#stages.some(other => isRejectedFor(other, rejection))
+    );
+  }
+}

@@ -1,0 +1,78 @@
+import { someFreight } from '../__testUtils__/builders';
+import { Artifact } from '../model';
+import { shipsAllOf } from './sameRelease';
+
+const image = (more: object = {}): Artifact => ({
+  kind: 'image',
+  name: 'app',
+  repository: 'docker.io/shop/app',
+  tag: '1.0.0',
+  digest: 'sha256:aa',
+  ...more,
+});
+const generic = (name: string, version: string): Artifact => ({
+  kind: 'generic',
+  name,
+  version,
+});
+const commit: Artifact = {
+  kind: 'commit',
+  name: 'source',
+  repository: 'https://git.example.com/app',
+  commit: 'c'.repeat(40),
+};
+
+describe('freight ships all of a rejected one', () => {
+  it.each<[string, Artifact[], Artifact[], boolean]>([
+    ['under another tag', [image()], [image({ tag: 'fixed' })], true],
+    ['in another registry', [image()], [image({ repository: 'r.io/x' })], true],
+    [
+      'in another spelling',
+      [image()],
+      [
+        image({
+          name: 'x',
+          repository: 'shop/app',
+          tag: 'v1.0.0',
+          digest: undefined,
+        }),
+      ],
+      true,
+    ],
+    [
+      'with a made-up digest',
+      [image()],
+      [image({ digest: 'sha256:bb' })],
+      true,
+    ],
+    ['with more', [image()], [image(), generic('chart', '1')], true],
+    ['without its commit', [image(), commit], [image()], true],
+    ['with a tag on its commit', [commit], [{ ...commit, tag: 'v2' }], true],
+    ['with a prefix', [generic('app', '1.0')], [generic('app', 'v1.0')], true],
+    [
+      'not with another build of a moving tag',
+      [image({ tag: 'main' })],
+      [image({ tag: 'main', digest: 'sha256:bb' })],
+      false,
+    ],
+    [
+      'not with a fix for one part',
+      [generic('app', '1'), generic('chart', '1')],
+      [generic('app', '2'), generic('chart', '1')],
+      false,
+    ],
+    [
+      'not with the same number',
+      [generic('app', '1')],
+      [generic('db', '1')],
+      false,
+    ],
+  ])('%s', (_, rejected, other, expected) => {
+    expect(
+      shipsAllOf(
+        someFreight('b', { origin: 'hotfix', artifacts: other }),
+        someFreight('a', { artifacts: rejected }),
+      ),
+    ).toBe(expected);
+  });
+});

@@ -1,0 +1,77 @@
+import { Artifact, Freight } from '../model';
+import { fullImageName } from '../search/terms';
+import { plainVersion } from './revision';
+import { readVersion } from './version';
+
+const cache = new WeakMap<readonly Artifact[], string[][]>();
+
+/**
+ * Returns, for each artifact of the freight, the keys that identify it however
+ * it is spelled. Two artifacts are the same if they share a key.
+ */
+export function artifactKeys(freight: Freight): string[][] {
+  let keys = cache.get(freight.artifacts);
+  if (!keys) {
+    keys = freight.artifacts.map(artifact => keysOf(artifact, freight));
+    cache.set(freight.artifacts, keys);
+  }
+  return keys;
+}
+
+/**
+ * Whether the freight ships everything that the other one does, under any
+ * origin, name or spelling. The commit that something was built from is not
+ * required: leaving it out does not change what is deployed.
+ */
+export function shipsAllOf(freight: Freight, other: Freight): boolean {
+  const own = new Set(artifactKeys(freight).flat());
+  const hasBuilds = other.artifacts.some(({ kind }) => kind !== 'commit');
+  return artifactKeys(other).every(
+    (keys, n) =>
+      (hasBuilds && other.artifacts[n].kind === 'commit') ||
+      keys.some(key => own.has(key)),
+  );
+}
+
+function keysOf(artifact: Artifact, { origin, artifacts }: Freight): string[] {
+  const key = (...parts: string[]) => JSON.stringify([artifact.kind, ...parts]);
+  switch (artifact.kind) {
+    case 'image': {
+      const { repository, tag, digest } = artifact;
+      // A tag such as `main` moves, so it names a build only without a digest.
+      const namesBuild = tag && (!digest || readVersion(tag));
+      return [
+        ...(digest ? [key(digest.toLowerCase())] : []),
+        ...(namesBuild ? [key(fullImageName(repository), plain(tag))] : []),
+      ];
+    }
+    case 'chart':
+      return [
+        key(
+          plainAddress(artifact.repository),
+          artifact.name,
+          plain(artifact.version),
+        ),
+        ...(artifacts.length === 1
+          ? [key(origin, plain(artifact.version))]
+          : []),
+      ];
+    case 'commit':
+      return [key(artifact.commit.toLowerCase())];
+    default: {
+      const version = plain(artifact.version);
+      return [
+        key('name', artifact.name.toLowerCase(), version),
+        ...(artifacts.length === 1 ? [key('origin', origin, version)] : []),
+      ];
+    }
+  }
+}
+
+function plain(version: string): string {
+  return plainVersion(version.trim()).toLowerCase();
+}
+
+function plainAddress(address: string): string {
+  return address.toLowerCase().replace(/^[a-z]+:\/\/|\/+$/g, '');
+}

@@ -1,0 +1,56 @@
+import { assessSoak } from '../../availability/soak';
+import { VerifiedInGate } from '../../model';
+import { roughly } from '../../support/sentences';
+import { toInstant } from '../../time/instant';
+import { GateRule } from '../GateRule';
+
+/**
+ * Met once a stage has deployed the freight to the environment, verified it,
+ * and run it for the soak time. Reads only what was recorded at the
+ * verification, so a later edit of the document changes nothing.
+ */
+export const verifiedInRule: GateRule<VerifiedInGate> = {
+  class: 'static',
+  evaluate({ environment, soak }, { freight: { status }, now }) {
+    const claimed = Object.entries(status.verifiedIn).filter(
+      ([, verification]) => verification.environment === environment,
+    );
+    const stages = claimed
+      .filter(([, { deployed }]) => deployed)
+      .map(([stage]) => stage);
+    const details = { environment };
+    if (stages.length === 0) {
+      return {
+        status: 'Unmet',
+        message:
+          claimed.length > 0
+            ? `A stage of ${environment} has verified it, but has not deployed it to a place that ${environment} owns.`
+            : `Not verified in the environment ${environment}.`,
+        details,
+      };
+    }
+    const { enoughAt, countsFrom } = assessSoak(stages, 1, soak, status, now);
+    if (enoughAt <= now) {
+      return {
+        status: 'Met',
+        message: `Verified in the environment ${environment}.`,
+        since: toInstant(Math.min(countsFrom, now)),
+        details,
+      };
+    }
+    return enoughAt === Infinity
+      ? {
+          status: 'Unmet',
+          message: `It left ${environment} before the soak time of ${roughly(
+            soak,
+          )} was over. Promote it there again.`,
+          details,
+        }
+      : {
+          status: 'Waiting',
+          message: `Soaking in ${environment} for ${roughly(soak)}.`,
+          until: toInstant(enoughAt),
+          details,
+        };
+  },
+};
