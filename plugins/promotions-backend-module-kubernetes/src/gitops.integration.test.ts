@@ -230,8 +230,8 @@ describe('the argocd condition', () => {
     running.push(watches);
     const source = argoCdCondition(watches);
     const place = { cluster: 'test', namespace };
-    const context = createMockSourceContext({
-      config: source.schema.parse({ ...place, ...config }),
+    const context = createMockSourceContext(source, {
+      config: { ...place, ...config },
       outbound: createMockOutbound({ clusters: [place] }),
       watch: { key: 'shop', changed: () => probe() },
     });

@@ -31,7 +31,7 @@ export function argoCdCondition(watches: Watches) {
     schema: z
       .strictObject({ ...selectionFields, ...reportFields })
       .refine(...NAME_OR_SELECTOR),
-    needs: needsSelection,
+    needs: config => needsSelection(config),
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;

@@ -17,7 +17,7 @@ export function argoCdSync(clusters: Clusters) {
       output,
     },
     defaults,
-    needs: needsSelection,
+    needs: config => needsSelection(config),
     run: context => sync(clusters, context),
     withdraw: context => stopSync(clusters, context),
   });
@@ -38,7 +38,7 @@ export function argoCdUpdate(clusters: Clusters) {
       output,
     },
     defaults,
-    needs: needsSelection,
+    needs: config => needsSelection(config),
     run: context => sync(clusters, context),
     withdraw: context => stopSync(clusters, context),
   });

@@ -82,11 +82,12 @@ async function syncAll(
   }
   assertMatches(config, applications.length);
   const assertAllowed = async (application: Application) => {
-    await clusters.reach(context, {
+    const place = {
       cluster: config.cluster,
       namespace: config.namespace,
       name: application.metadata.name,
-    });
+    };
+    await context.outbound.cluster?.(place, { write: true });
     assertConsent('Application', application, context);
     if (config.sources) {
       updatedSpec(application, config.sources);

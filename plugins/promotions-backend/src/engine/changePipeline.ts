@@ -7,6 +7,7 @@ import {
   Wait,
   Waking,
 } from '@promotions/backstage-plugin-promotions-common';
+import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
 import { changesBetween, isEnding } from '../store/difference';
@@ -19,6 +20,7 @@ import {
   RulesAccess,
   withRules,
 } from './rules';
+import { startedWork } from './startedWork';
 import { withTraces } from './traces';
 import { Holder } from './work/holder';
 import type { DeploymentReporter } from '../forges/DeploymentReporter';
@@ -64,6 +66,8 @@ interface ReadOptions {
   freight?: string[];
   /** Nothing is decided from it that is written. */
   toShow?: boolean;
+  /** Reads `left` even if no report waits to be matched. */
+  withLeft?: boolean;
 }
 
 /**
@@ -136,7 +140,9 @@ export async function changePipeline<T>(
     // Reading may have waited for the catalog: what is decided is for when it
     // is known, so that nothing which has expired meanwhile counts.
     const now = access.now();
-    const { next = before, result } = await decide(before, now);
+    // During a rolling upgrade, old replicas store approvals without a plan.
+    const bound = withMissingPlans(before);
+    const { next = bound, result } = await decide(bound, now);
     const pass =
       before.summary.state === 'Archived'
         ? undefined
@@ -165,6 +171,7 @@ export async function changePipeline<T>(
         before.revision,
         {
           ...traced,
+          ...startedWork(after, changes),
           ...(stepsWoken.length > 0 && { stepsWoken }),
           ...(forgeReports && { forgeReports }),
           holder,

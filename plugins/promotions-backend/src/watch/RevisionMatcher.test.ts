@@ -1,7 +1,13 @@
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { at, freight, storeWithPipeline } from '@promotions/testkit/fixtures';
+import {
+  at,
+  freight,
+  pipeline,
+  stage,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
 import { DeclaredPipelines } from '../engine/events/DeclaredPipelines';
 import { RevisionMatcher } from './RevisionMatcher';
 
@@ -65,6 +71,28 @@ describeSqlite('a revision matcher', databases => {
         { revision: LATER, repository: 'git@git.example.com:shop/deploy' },
       ]),
     ).toEqual([LATER]);
+  });
+
+  it('prefers the commit to an unrelated chart before the first push', async () => {
+    const dev = stage('dev');
+    const push = { id: 'push', uses: 'git-push', with: {} };
+    dev.promotion.steps = [{ ...push, continueOnError: false, retry: {} }];
+    const { select } = await setUp({
+      left: [],
+      pipeline: pipeline({ stages: [dev] }),
+    });
+    expect(await select(sources('2.0.0', OTHER))).toEqual([OTHER]);
+  });
+
+  it('prefers a promoted chart to the commit that asks for it', async () => {
+    const chart = { kind: 'chart', name: 'shop', repository } as const;
+    const { select } = await setUp({
+      freight: [second, first].map((one, index) => ({
+        ...one,
+        artifacts: [{ ...chart, version: `${2 - index}.0.0` }],
+      })) as PipelineSnapshot['freight'],
+    });
+    expect(await select(sources('1.0.0', NEXT))).toEqual(['1.0.0']);
   });
 
   it('selects the chart if steps push nothing', async () => {

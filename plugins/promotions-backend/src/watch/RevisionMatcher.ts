@@ -164,7 +164,7 @@ export function createRevisionMatcher(
   histories?: Pick<Histories, 'ask'>,
 ): RevisionMatcher {
   return new RevisionMatcher({
-    snapshotOf: id => readSnapshotIfDeclared(access, id),
+    snapshotOf: id => readSnapshotIfDeclared(access, id, { withLeft: true }),
     pipelines: new DeclaredPipelines(access.store),
     searchHistory: (id, question) => histories?.ask(id, [question]),
     now: access.now,

@@ -1,4 +1,5 @@
 import {
+  Freight,
   PipelineSnapshot,
   PromotedRevision,
   repositoryName,
@@ -6,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   commitOf,
+  freightMatchesRevision,
   leftFor,
   meaningOf,
   outsideLikeness,
@@ -17,8 +19,8 @@ import {
 
 /**
  * Selects the sources that identify the deployed version, at most one for each
- * origin. What promotions wrote comes first, because the version of an
- * unrelated chart can equal that of some freight.
+ * origin. Promoted charts and what promotions wrote come first, because the
+ * version of an unrelated chart can equal that of an image.
  */
 export function promotedSources(
   snapshot: PipelineSnapshot,
@@ -31,25 +33,46 @@ export function promotedSources(
   if (revisions.length === 0) {
     return left.flatMap(one => exact(one)?.revision ?? []).slice(0, 1);
   }
-  const originOf = (id: string) =>
-    snapshot.freight.find(freight => freight.id === id)?.origin;
-  const written = place.stage.freight.flatMap(({ origin }) =>
-    left
-      .filter(({ freight }) => originOf(freight) === origin)
-      .flatMap(one => exact(one) ?? inRepository(sources, one) ?? [])
-      .slice(0, 1),
-  );
+  const written = place.stage.freight.flatMap(({ origin }) => {
+    const freight = snapshot.freight.filter(one => one.origin === origin);
+    return (
+      sources.find(source => isChartOfOne(freight, source)) ??
+      left
+        .filter(one => freight.some(({ id }) => id === one.freight))
+        .flatMap(one => exact(one) ?? inRepository(sources, one) ?? [])
+        .slice(0, 1)
+    );
+  });
   if (written.length > 0) {
     return [...new Set(written.map(({ revision }) => revision))];
   }
   const meaning = (kind: string) =>
     sources.find(one => meaningOf(snapshot, place, one.revision).kind === kind);
-  // The controller may read a mirror of the repository that steps push to.
-  const mirrored = left.some(({ repository }) => repository)
-    ? sources.find(({ revision }) => commitOf(revision))
-    : undefined;
-  const source = mirrored ?? meaning('freight') ?? meaning('open');
+  // Older notifications name no repository, and nothing is left before the
+  // first push.
+  const pushes = place.stage.promotion.steps.some(
+    ({ uses }) => uses === 'git-push',
+  );
+  const pushed = sources
+    .filter(({ revision }) => commitOf(revision))
+    .find(({ repository }) =>
+      left.length === 0
+        ? pushes
+        : !repository && left.some(one => one.repository),
+    );
+  const source = pushed ?? meaning('freight') ?? meaning('open');
   return [(source ?? sources[0]).revision];
+}
+
+/** A pushed commit may only ask a parent application for this chart version. */
+function isChartOfOne(freight: Freight[], { revision }: DeployedSource) {
+  const having = freight.filter(({ artifacts }) =>
+    freightMatchesRevision(
+      { artifacts: artifacts.filter(({ kind }) => kind === 'chart') },
+      revision,
+    ),
+  );
+  return having.length === 1;
 }
 
 function inRepository(

@@ -145,7 +145,7 @@ export function contextOf(
       .filter(({ target }) => !target || !step.target || target === step.target)
       .flatMap(({ left = [] }) => left),
   });
-  const outbound = host.outbound(facts, beforeEffect);
+  const outbound = host.outbound(facts, beforeEffect, task?.readOnly);
   const context: StepContext<unknown> = {
     ...copies,
     config: options.config,

@@ -189,6 +189,8 @@ export interface PipelineStore {
       freight?: string[];
       administrationGates?: Gate[];
       toShow?: boolean;
+      /** Reads `left` even if no report waits to be matched. */
+      withLeft?: boolean;
     },
   ): Promise<StoredSnapshot | undefined>;
   /**
@@ -196,6 +198,8 @@ export interface PipelineStore {
    * `readSnapshot`.
    */
   readWatched(id: string): Promise<WatchedSnapshot | undefined>;
+  /** By pipeline id: freight whose approvals or overrides lack a plan. */
+  listFreightWithoutPlans(now: Date): Promise<Map<string, string[]>>;
   /**
    * Writes all changes if the pipeline still has the revision, and raises it;
    * else nothing. Answers of checks and overrides that have not counted for
