@@ -1,15 +1,11 @@
 import {
   isTerminal,
-  StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Cluster, Clusters } from '../cluster';
-import { assertConsent, notFound, ObjectPlace } from '../watch/objects';
-import { DeployingKind, FLUX_KINDS, FluxObject, Reference } from './objects';
-
-type Context = StepContext<
-  ObjectPlace & { kind: DeployingKind; source: boolean }
->;
+import { assertConsent, notFound } from '../watch/objects';
+import { ReconcileContext } from './context';
+import { FLUX_KINDS, FluxObject, Reference } from './objects';
 
 /** An object that is to be reconciled. */
 export interface Link {
@@ -20,7 +16,7 @@ export interface Link {
 }
 
 /** A repository, a chart and its release. */
-const LONGEST = 3;
+const MAX_LENGTH = 3;
 
 /**
  * The object of the step, after the sources that it is made from.
@@ -29,14 +25,14 @@ const LONGEST = 3;
  */
 export async function chainOf(
   clusters: Clusters,
-  context: Context,
+  context: ReconcileContext,
 ): Promise<Link[]> {
   const { config } = context;
   const chain = [await linkOf(clusters, context, config)];
   assertConsent(config.kind, chain[0].object, context);
   try {
     let source = config.source && sourceOf(chain[0].object);
-    while (source && chain.length < LONGEST) {
+    while (source && chain.length < MAX_LENGTH) {
       chain.unshift(await linkOf(clusters, context, source));
       source = sourceOf(chain[0].object);
     }
@@ -53,9 +49,58 @@ export async function chainOf(
   return chain.filter(({ object }) => object.spec?.type !== 'oci');
 }
 
-async function linkOf(
+/** The GitRepository of a Kustomization, if it has one that the stage may read. */
+export async function readGitSource(
   clusters: Clusters,
-  context: Context,
+  context: ReconcileContext,
+  kustomization: FluxObject,
+): Promise<Link | undefined> {
+  const source = sourceOf(kustomization);
+  return source?.kind === 'GitRepository'
+    ? read(clusters, context, source).catch(unlessTerminal)
+    : undefined;
+}
+
+/** The Kustomization that applies an object, if there is one that the stage may read. */
+export async function readOwner(
+  clusters: Clusters,
+  context: ReconcileContext,
+  { metadata: { labels = {} } }: FluxObject,
+): Promise<Link | undefined> {
+  const name = labels['kustomize.toolkit.fluxcd.io/name'];
+  const namespace = labels['kustomize.toolkit.fluxcd.io/namespace'];
+  return name && namespace
+    ? read(clusters, context, { kind: 'Kustomization', namespace, name }).catch(
+        unlessTerminal,
+      )
+    : undefined;
+}
+
+/** @throws TerminalError if Flux would ignore a request to reconcile it */
+export function assertActive({ called, object }: Link) {
+  if (object.spec?.suspend) {
+    throw new TerminalError(
+      `${called} is suspended. Resume it, and promote again.`,
+    );
+  }
+}
+
+function unlessTerminal(error: unknown): undefined {
+  if (!isTerminal(error)) {
+    throw error;
+  }
+  return undefined;
+}
+
+async function linkOf(...args: Parameters<typeof read>): Promise<Link> {
+  const link = await read(...args);
+  assertActive(link);
+  return link;
+}
+
+async function read(
+  clusters: Clusters,
+  context: ReconcileContext,
   { kind, namespace, name }: Required<Reference>,
 ): Promise<Link> {
   const called = `${kind} ${namespace}/${name}`;
@@ -67,11 +112,6 @@ async function linkOf(
   const object = await cluster.get<FluxObject>(FLUX_KINDS[kind], name);
   if (!object || object.metadata.deletionTimestamp) {
     throw new TerminalError(notFound(kind, place).message);
-  }
-  if (object.spec?.suspend) {
-    throw new TerminalError(
-      `${called} is suspended. Resume it, and promote again.`,
-    );
   }
   return { kind, called, object, cluster };
 }

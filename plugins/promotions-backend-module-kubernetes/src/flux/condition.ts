@@ -22,7 +22,16 @@ const schema = z.strictObject({
     ),
     'must be revision, originRevision, app-version, oci-digest, or a path such as values.image.tag that ends in tag, version or digest',
   ),
+  promoted: z
+    .strictObject({
+      revisions: z.array(z.string()).optional(),
+      reportAs: z.string().optional(),
+    })
+    .optional()
+    .describe('Set by steps: it is Unknown while something else is deployed.'),
 });
+
+export type FluxConditionConfig = z.output<typeof schema>;
 
 export function fluxCondition(watches: Watches) {
   return createConditionSource({
@@ -38,16 +47,19 @@ export function fluxCondition(watches: Watches) {
         kind: FLUX_KINDS[kind],
         stateOf: object => fluxState(kind, object),
       });
-      return state
-        ? fluxReport(state, context.config)
-        : notFound(kind, context.config);
+      if (!state) {
+        return notFound(kind, context.config);
+      }
+      return context.config.promoted
+        ? promotedReport(state, context.config)
+        : fluxReport(state, context.config);
     },
   });
 }
 
 export function fluxReport(
   { report, deployed }: FluxState,
-  config: z.output<typeof schema>,
+  config: FluxConditionConfig,
 ): ConditionReport {
   if (!deployed) {
     return report;
@@ -74,4 +86,34 @@ export function fluxReport(
         ).join(', ')}.`,
       }
     : report;
+}
+
+/**
+ * The health check of a step. Its revision has arrived, so any later failure to
+ * deploy is that of another revision and is not reported.
+ */
+export function promotedReport(
+  { report, applied, isUntouched }: FluxState,
+  config: FluxConditionConfig,
+): ConditionReport {
+  if (!applied) {
+    return report;
+  }
+  const { revisions: promoted = [], reportAs } = config.promoted ?? {};
+  const running = [config.revisionFrom]
+    .flat()
+    .flatMap(from => applied[from] ?? []);
+  const isExact = promoted.every(revision => running.includes(revision));
+  return {
+    ...(isUntouched && promoted.length > 0
+      ? {
+          status: 'True',
+          reason: 'LaterRevisionFailed',
+          message: `${applied.revision} still runs. ${report.message}`,
+        }
+      : report),
+    deployment: seenAt(config, 'Succeeded', reportAs ? [reportAs] : running),
+    // A later commit may still contain the promoted one, which the backend checks.
+    ...(!isExact && { about: running.map(revision => ({ revision })) }),
+  };
 }

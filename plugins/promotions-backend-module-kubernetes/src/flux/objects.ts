@@ -42,6 +42,7 @@ export interface FluxObject extends KubeObject {
   spec?: {
     suspend?: boolean;
     type?: string;
+    url?: string;
     sourceRef?: Reference;
     chartRef?: Reference;
     values?: unknown;
@@ -50,9 +51,13 @@ export interface FluxObject extends KubeObject {
     observedGeneration?: number;
     conditions?: FluxCondition[];
     lastHandledReconcileAt?: string;
+    lastAttemptedRevision?: string;
     lastAppliedRevision?: string;
+    lastAppliedOriginRevision?: string;
+    artifact?: { revision?: string };
     lastAttemptedConfigDigest?: string;
     history?: Array<{
+      chartVersion?: string;
       status?: string;
       configDigest?: string;
       testHooks?: Record<string, { phase?: string } | null>;

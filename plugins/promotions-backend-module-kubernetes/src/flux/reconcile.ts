@@ -1,104 +1,178 @@
 import {
   createStepRunner,
-  StepContext,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters, patiently } from '../cluster';
-import { controllerText, needsObject } from '../watch/objects';
-import { chainOf, Link } from './chain';
-import { currentCondition, FLUX_KINDS, fluxFields } from './objects';
+import { needsObject } from '../watch/objects';
+import { chainOf, Link, readGitSource, readOwner } from './chain';
+import { reconcileConfig, ReconcileContext } from './context';
+import { healthCheckOf } from './healthCheck';
+import {
+  deploymentObstacle,
+  Obstacle,
+  ownerObstacle,
+  sourceObstacle,
+} from './obstacles';
+import { promotedCheck, pushedRepository } from './promoted';
+import { request, retry } from './requests';
 import { fluxState } from './state';
 
-const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
-const ASK_AGAIN_MS = 2_000;
-
-const config = z.strictObject({
-  ...fluxFields,
-  source: z
-    .boolean()
-    .default(true)
-    .describe('Whether its source is fetched first.'),
-});
+const POLL_MS = 2_000;
 
 const output = z.object({
   revision: z.string().optional(),
   reconciled: z.array(z.string()).default([]),
-  /** The object that is waited for. */
   requested: z.string().optional(),
+  retriedAt: z.string().optional(),
+  /** The promoted commit, once a Kustomization has applied it to the HelmRelease. */
+  ownerCommit: z.string().optional(),
 });
+
+type Progress = z.output<typeof output>;
+type Result = StepResult<Progress>;
 
 export function fluxReconcile(clusters: Clusters) {
   return createStepRunner({
     uses: 'flux-reconcile',
     description: 'Has Flux reconcile a Kustomization or HelmRelease now.',
-    schema: { config, output },
+    schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
-    run: context =>
-      patiently(context, async () =>
-        reconcile(context, await chainOf(clusters, context)),
-      ),
+    run: context => patiently(context, () => reconcile(clusters, context)),
   });
 }
 
-/** One after the other. Where the progress is lost, asking again does no harm. */
+/** Reconciles the sources, then the object. If the progress is lost, repeating a request is harmless. */
 async function reconcile(
-  context: StepContext<z.output<typeof config>>,
-  chain: Link[],
-): Promise<StepResult<z.output<typeof output>>> {
-  const { reconciled, requested } = output.parse(context.lastOutput ?? {});
-  const token = `${context.startedAt} ${context.idempotencyKey}`;
-  for (const link of chain.filter(one => !reconciled.includes(one.called))) {
-    const { kind, called, object, cluster } = link;
-    const waiting = (why = '') => ({
-      status: 'Running' as const,
-      message: `Waiting for Flux to reconcile ${called}. ${why}`.trim(),
-      output: { reconciled, requested: called },
-      retryAfterMs: ASK_AGAIN_MS,
-    });
-    const newest = object.metadata.annotations?.[REQUESTED_AT];
-    if (requested !== called || !newest) {
-      await cluster.patch(FLUX_KINDS[kind], object.metadata.name, {
-        metadata: { annotations: { [REQUESTED_AT]: token } },
-      });
-      return waiting();
+  clusters: Clusters,
+  context: ReconcileContext,
+): Promise<Result> {
+  const { kind, revision, healthCheck } = context.config;
+  const chain = await chainOf(clusters, context);
+  const last = chain[chain.length - 1];
+  const progress = output.parse(context.lastOutput ?? {});
+  if (kind === 'HelmRelease' && !progress.requested) {
+    const result = await awaitOwner(clusters, context, last, progress);
+    if (result) {
+      return result;
     }
-    // Many share a source: a request that has replaced this one is as good.
-    const isHandled = [token, newest].includes(
-      object.status?.lastHandledReconcileAt ?? '',
-    );
-    const ready = currentCondition(object, 'Ready');
-    if (!isHandled || !ready) {
-      return waiting();
-    }
-    if (ready.status !== 'True') {
-      const why = controllerText(ready.message);
-      return hasFailed(link)
-        ? {
-            status: 'Failed',
-            terminal: true,
-            message: `${called} failed: ${why}`,
-          }
-        : waiting(why);
-    }
-    reconciled.push(called);
   }
-  const { object, called } = chain[chain.length - 1];
-  const revision = fluxState(context.config.kind, object).deployed?.revisions
-    .revision;
+  const findMissing = await checkOf(clusters, context, chain);
+  for (const link of chain) {
+    if (progress.reconciled.includes(link.called)) {
+      continue;
+    }
+    const obstacle =
+      (await request(link, context, progress)) ??
+      (link === last
+        ? await deploymentObstacle(kind, link, findMissing, chain.length > 1)
+        : await sourceObstacle(link, sourceCheckOf(link, context)));
+    if (obstacle?.action === 'retry') {
+      await retry(link, context, progress);
+    }
+    if (obstacle) {
+      return resultOf(link, obstacle, progress);
+    }
+    progress.reconciled.push(link.called);
+  }
+  const found = {
+    inObject: findMissing !== undefined,
+    inOwner: progress.ownerCommit,
+  };
+  const isUnchecked =
+    context.left?.length &&
+    revision !== false &&
+    !found.inObject &&
+    !found.inOwner;
   return {
     status: 'Succeeded',
-    message: `Reconciled ${called}.`,
-    output: { revision, reconciled },
+    message: `Reconciled ${last.called}.${
+      isUnchecked
+        ? ' Its revision was not checked; set `revision` to check it.'
+        : ''
+    }`,
+    output: {
+      revision: fluxState(kind, last.object).applied?.revision,
+      reconciled: progress.reconciled,
+    },
+    healthChecks:
+      healthCheck === false
+        ? undefined
+        : [healthCheckOf(last.object, found, context)],
   };
 }
 
-/** Sources and releases are tried again until they stall. A Kustomization is without end. */
-function hasFailed({ kind, object }: Link): boolean {
-  return (
-    currentCondition(object, 'Stalled')?.status === 'True' ||
-    (kind === 'Kustomization' &&
-      fluxState(kind, object).deployed?.phase === 'Failed')
-  );
+/** A HelmRelease names no commit, so the step waits for the Kustomization that applies it. */
+async function awaitOwner(
+  clusters: Clusters,
+  context: ReconcileContext,
+  release: Link,
+  progress: Progress,
+): Promise<Result | undefined> {
+  if (context.config.revision !== undefined || !context.left?.length) {
+    return undefined;
+  }
+  const owner = await readOwner(clusters, context, release.object);
+  const source =
+    owner && (await readGitSource(clusters, context, owner.object));
+  const findMissing = source && sourceCheckOf(source, context);
+  if (!findMissing) {
+    return undefined;
+  }
+  const obstacle = await ownerObstacle(owner, findMissing);
+  if (obstacle) {
+    return resultOf(owner, obstacle, progress);
+  }
+  // Without a revision to search, the check returns the promoted commit.
+  progress.ownerCommit = await findMissing();
+  return undefined;
+}
+
+/** The check for the revision of the step's own object. */
+async function checkOf(
+  clusters: Clusters,
+  context: ReconcileContext,
+  chain: Link[],
+) {
+  const { object } = chain[chain.length - 1];
+  if (object.spec?.sourceRef?.kind !== 'GitRepository') {
+    return promotedCheck(context, {});
+  }
+  const source =
+    chain.at(-2) ?? (await readGitSource(clusters, context, object));
+  const revision = object.status?.lastAppliedRevision;
+  return source
+    ? sourceCheckOf(source, context)
+    : promotedCheck(context, {
+        url: pushedRepository(context, revision),
+        revision,
+      });
+}
+
+function sourceCheckOf({ kind, object }: Link, context: ReconcileContext) {
+  const { config } = context;
+  // The `revision` of a HelmRelease is a version, not a commit of its source.
+  return kind !== 'GitRepository' ||
+    (config.kind === 'HelmRelease' && config.revision)
+    ? undefined
+    : promotedCheck(context, {
+        url: object.spec?.url,
+        revision: object.status?.artifact?.revision,
+      });
+}
+
+function resultOf(
+  { called }: Link,
+  { action, message, pollMs = POLL_MS }: NonNullable<Obstacle>,
+  progress: Progress,
+): Result {
+  return action === 'fail'
+    ? { status: 'Failed', terminal: true, message }
+    : {
+        status: 'Running',
+        message: `Waiting for Flux to reconcile ${called}. ${message}`.trim(),
+        output: progress,
+        retryAfterMs: pollMs,
+      };
 }

@@ -1,5 +1,5 @@
 import { ready, released } from '../__testUtils__/controllers';
-import { fluxReport } from './condition';
+import { fluxReport, promotedReport } from './condition';
 import { DeployingKind, FluxObject } from './objects';
 import { fluxState } from './state';
 
@@ -170,5 +170,63 @@ describe('a HelmRelease', () => {
       message: 'HelmRelease shop: timed out',
       deployment: { phase: 'Failed', revisions: ['2.0.0'] },
     });
+  });
+});
+
+describe('the health check of a step that applied revision a', () => {
+  const later = { lastAppliedRevision: 'b' };
+  const unhealthy = {
+    conditions: [
+      ...ready('False', 'BuildFailed').conditions,
+      { type: 'Healthy', status: 'False' },
+    ],
+  };
+
+  it.each<[string, Partial<FluxObject>, string, string?]>([
+    ['it is ready', applied, 'True'],
+    [
+      'it has lost its health',
+      tried('a', 'False', 'HealthCheckFailed'),
+      'False',
+    ],
+    [
+      'a later commit is unhealthy',
+      tried('b', 'False', 'HealthCheckFailed'),
+      'Unknown',
+    ],
+    [
+      'a later commit cannot be built',
+      tried('b', 'False', 'BuildFailed'),
+      'True',
+    ],
+    [
+      'that hides a failed health check',
+      tried('b', 'False', 'BuildFailed', unhealthy),
+      'Unknown',
+    ],
+    [
+      'another commit runs',
+      tried('b', 'True', 'ReconciliationSucceeded', later),
+      'True',
+      'b',
+    ],
+  ])('when %s', (...[, object, status, other]) => {
+    const kind = 'Kustomization';
+    const report = promotedReport(
+      fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
+      {
+        cluster: 'c',
+        namespace: 'n',
+        name: 'shop',
+        kind,
+        revisionFrom: 'revision',
+        promoted: { revisions: ['a'] },
+      },
+    );
+    expect(report).toMatchObject({
+      status,
+      deployment: { phase: 'Succeeded', revisions: [other ?? 'a'] },
+    });
+    expect(report.about).toEqual(other && [{ revision: other }]);
   });
 });

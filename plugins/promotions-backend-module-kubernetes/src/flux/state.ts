@@ -15,6 +15,10 @@ export interface FluxState {
   report: ConditionReport;
   /** Its revisions are keyed by the values of `revisionFrom`. */
   deployed?: FluxReading['deployment'];
+  /** The revisions that were last applied in full, where Flux records them. */
+  applied?: Record<string, string>;
+  /** A later revision failed before it changed anything of a healthy one. */
+  isUntouched?: boolean;
 }
 
 /** Anything else says nothing about what runs. */
@@ -22,6 +26,8 @@ const HEALTH: Partial<Record<FluxMeaning, string>> = {
   succeeded: 'True',
   unhealthy: 'False',
 };
+
+const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed'];
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const called = `${kind} ${object.metadata.name}`;
@@ -55,6 +61,14 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
     };
   }
   const { meaning, reason, message, deployment } = reading;
+  const deployed = deployment && {
+    phase: deployment.phase,
+    revisions: {
+      ...deployment.revisions,
+      ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
+        Object.fromEntries(versionsIn(object.spec?.values, 'values'))),
+    },
+  };
   return {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
@@ -63,15 +77,22 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },
-    deployed: deployment && {
-      phase: deployment.phase,
-      revisions: {
-        ...deployment.revisions,
-        ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
-          Object.fromEntries(versionsIn(object.spec?.values, 'values'))),
-      },
-    },
+    deployed,
+    applied:
+      meaning === 'succeeded' ? deployed?.revisions : lastApplied(object),
+    isUntouched:
+      deployed?.phase === 'Failed' &&
+      BEFORE_APPLY.includes(reason) &&
+      (currentCondition(object, 'Healthy')?.status ?? 'True') === 'True',
   };
+}
+
+function lastApplied({ status = {} }: FluxObject): FluxState['applied'] {
+  const { lastAppliedRevision: revision } = status;
+  const { lastAppliedOriginRevision: originRevision } = status;
+  return revision
+    ? { revision, ...(originRevision && { originRevision }) }
+    : undefined;
 }
 
 /** Undefined until Flux has reconciled the current `spec`. */

@@ -1,0 +1,23 @@
+import { StepContext } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { fluxFields } from './objects';
+
+export const reconcileConfig = z.strictObject({
+  ...fluxFields,
+  source: z
+    .boolean()
+    .default(true)
+    .describe('Whether its source is fetched first.'),
+  revision: z
+    .union([z.string().min(1).max(255), z.literal(false)])
+    .optional()
+    .describe(
+      'The commit or version that must be applied. Defaults to the commit that an earlier step pushed; false turns the check off.',
+    ),
+  healthCheck: z
+    .boolean()
+    .optional()
+    .describe('Whether verification waits until the object is ready.'),
+});
+
+export type ReconcileContext = StepContext<z.output<typeof reconcileConfig>>;

@@ -1,0 +1,62 @@
+import { Link } from './chain';
+import { ReconcileContext } from './context';
+import { FLUX_KINDS } from './objects';
+import { Obstacle } from './obstacles';
+
+const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
+const RETRY_MS = 60_000;
+
+/** The step's record of its requests, which these functions update. */
+interface Requests {
+  /** The object that the step waits for. */
+  requested?: string;
+  retriedAt?: string;
+}
+
+/** Requests a reconciliation once, and waits until Flux has handled it. */
+export async function request(
+  link: Link,
+  context: ReconcileContext,
+  requests: Requests,
+): Promise<Obstacle> {
+  const { metadata, status } = link.object;
+  const newest = metadata.annotations?.[REQUESTED_AT];
+  if (requests.requested !== link.called || !newest) {
+    await annotate(link, context, requests);
+    return { action: 'wait', message: '' };
+  }
+  // Many share a source: a request that has replaced this one is as good.
+  const handled = status?.lastHandledReconcileAt ?? '';
+  return [tokenOf(context, requests), newest].includes(handled)
+    ? undefined
+    : { action: 'wait', message: '' };
+}
+
+/** Repeats the request, at most once a minute. */
+export async function retry(
+  link: Link,
+  context: ReconcileContext,
+  requests: Requests,
+) {
+  const now = context.now();
+  const last = Date.parse(requests.retriedAt ?? context.startedAt);
+  if (now.getTime() - last >= RETRY_MS) {
+    requests.retriedAt = now.toISOString();
+    await annotate(link, context, requests);
+  }
+}
+
+async function annotate(
+  { kind, called, object, cluster }: Link,
+  context: ReconcileContext,
+  requests: Requests,
+) {
+  await cluster.patch(FLUX_KINDS[kind], object.metadata.name, {
+    metadata: { annotations: { [REQUESTED_AT]: tokenOf(context, requests) } },
+  });
+  requests.requested = called;
+}
+
+function tokenOf(context: ReconcileContext, { retriedAt }: Requests): string {
+  return `${retriedAt ?? context.startedAt} ${context.idempotencyKey}`;
+}
