@@ -142,3 +142,4 @@ promotions:
       entities: { metadata.name: search }
       environments: [production]
       autoRollback: true
+      rollbackGracePeriod: 5s

@@ -3,9 +3,10 @@ import {
   Freight,
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Demo } from '../Demo';
+import { Demo, until } from '../Demo';
 import { expectEqual, expectTrue } from '../expect';
 import { withClone } from '../git';
+import { MadePipeline, stageAfter } from '../MadePipeline';
 import { Scenario, Story } from '../Scenario';
 import { Versions } from '../Versions';
 
@@ -28,6 +29,7 @@ export const goingBack: Story = {
     } finally {
       await demo.setDeployments('podinfo', 'prod', true);
     }
+    await card.getByText(`${freightVersion(good)} is still running`).waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
 
     await rita.press(
@@ -68,6 +70,50 @@ export const losingHealth: Scenario = {
     } finally {
       await demo.setHealth('podinfo', 'prod', true);
     }
+  },
+};
+
+export const suspect: Scenario = {
+  name: 'a version that is rolled back in staging is a suspect in production',
+  async run({ demo, person }) {
+    const pipeline = await MadePipeline.create(demo, 'loyalty', [
+      stageAfter([], 'staging'),
+      stageAfter(['staging'], 'prod'),
+    ]);
+    const good = await pipeline.addVersion('1.0.0');
+    await pipeline.ship(good, 'staging');
+    await pipeline.ship(good, 'prod');
+    await pipeline.ship(await pipeline.addVersion('1.1.0'), 'staging');
+    const rita = await person('rita');
+    const dialog = rita.page.getByRole('dialog');
+    await rita.openPromotions('loyalty');
+    await rita.button('Promote 1.1.0 to prod').waitFor();
+
+    await rita.press(rita.version('1.0.0'));
+    await rita.press(rita.button('Roll back to 1.0.0 in staging'));
+    await rita.type(dialog.getByRole('textbox'), 'It leaks memory.');
+    await rita.press(rita.button('Roll back'));
+    await rita.press(rita.button('Remove the selection'));
+    await rita
+      .version('1.1.0')
+      .getByText('Rolled back', { exact: true })
+      .waitFor();
+    await rita
+      .stage('prod')
+      .getByText('1.1.0 is not suggested: it was rolled back in staging.')
+      .waitFor();
+    expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
+
+    await rita.press(rita.version('1.1.0'));
+    await rita.press(rita.button('Promote 1.1.0 to prod'));
+    await dialog
+      .getByText(/Rolled back in staging .*It leaks memory/)
+      .waitFor();
+    await rita.press(rita.button('Promote anyway'));
+    await until('prod runs 1.1.0', async () => {
+      const { current } = await demo.stage('loyalty', 'prod');
+      return current[0].freight !== good;
+    });
   },
 };
 

@@ -6,7 +6,7 @@ import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
 import { environments } from './environments';
-import { goingBack, losingHealth } from './goingBack';
+import { goingBack, losingHealth, suspect } from './goingBack';
 import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
 import { metrics } from './metrics';
@@ -32,6 +32,7 @@ export const scenarios: Scenario[] = [
   // The version that the one lets through is there for the other to fail with.
   ...byEitherInput(refused, goingBack),
   losingHealth,
+  suspect,
   badImage,
   ...documents,
   metrics,

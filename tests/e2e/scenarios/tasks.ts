@@ -174,6 +174,10 @@ export const tasks: Scenario[] = [
       await rita.page
         .getByText(`A policy rolls prod back from ${freightVersion(bad)}`)
         .waitFor();
+      await rita.page
+        .getByRole('list', { name: 'Evidence' })
+        .getByText('Verification failed on')
+        .waitFor();
       await withClone(demo, 'search-deploy', async clone => {
         for (const target of ['eu', 'us']) {
           const values = await clone.read(`${target}/values.yaml`);

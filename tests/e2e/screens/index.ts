@@ -1,6 +1,7 @@
 import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
 import { pageScreens } from './pages';
+import { rollbackScreens } from './rollbacks';
 import { Screen } from './Screen';
 import { setScreens } from './sets';
 import { stateScreens } from './states';
@@ -12,4 +13,5 @@ export const screens: Screen[] = [
   ...pageScreens,
   ...extremeScreens,
   ...setScreens,
+  ...rollbackScreens,
 ];
