@@ -105,9 +105,9 @@ export function approvalActions(options: {
     return { approve: false, reject, mine, why: 'ownRequest' };
   }
   return {
-    // One that has expired can be given again.
+    // One that is stale or has expired can be given again.
     approve:
-      mine?.decision !== 'approve' || hasApprovalExpired(asked.gate, mine, now),
+      mine?.decision !== 'approve' || mine.stale === true || hasApprovalExpired(asked.gate, mine, now),
     reject,
     mine,
   };

@@ -70,6 +70,7 @@ export async function carryOut(
         gate,
         decision,
         comment,
+        plan: row.decision?.plan,
       });
     }
     return undefined;

@@ -46,7 +46,7 @@ function approvedFor(
   stage: string,
 ): FreightMarks['approvedFor'] {
   const decisions = (status.approvals ?? []).filter(
-    approval => approval.stage === stage,
+    approval => approval.stage === stage && !approval.stale,
   );
   const approved =
     decisions.length > 0 &&

@@ -16,6 +16,34 @@ export const boardTexts = {
     brokenNothing:
       'There is no valid document yet, so the pipeline has no stages.',
     errorAt: '{{path}} (line {{line}}, column {{column}})',
+    identity: {
+      title: 'Confirmation required',
+      paused:
+        'This pipeline resembles an earlier one. Automatic promotion and rollback are paused until it continues that pipeline or is confirmed as new.',
+      name: '{{name}} of {{entity}}',
+      hidden: 'A pipeline that you may not see',
+      shared: 'In common: {{kinds}}',
+      kinds: {
+        entityName: 'component name',
+        pipelineName: 'pipeline name',
+        document: 'document',
+        catalogFile: 'catalog file',
+        declaration: 'declaration',
+        repository: 'repository',
+        subscription: 'subscription',
+        writtenAddress: 'deployment address',
+        writtenFile: 'written files',
+      },
+      continue: 'Continue this pipeline',
+      continueOf: 'Continue {{name}}',
+      continueHelp:
+        'Its history, rejections, holds and approvals apply from now on. Versions and promotions of the unconfirmed pipeline are archived.',
+      new: 'A new pipeline',
+      asNew: 'Confirm as new',
+      asNewHelp:
+        'Earlier rejections and holds do not apply, so a policy may deploy a version that was rejected before.',
+      confirm: 'Confirm',
+    },
     noPipelineTitle: 'No pipeline yet',
     noPipeline:
       'The pipeline document of this entity has not been read yet. This takes a moment after the entity has entered the catalog.',

@@ -13,9 +13,12 @@ export interface ApprovalFormProps {
   reject: boolean;
   /** One's own decision, where there is one to take back. */
   mine?: Approval;
+  /** Digest of the current plan. */
+  plan?: string;
   onDecide(
     decision: Approval['decision'],
     comment: string | undefined,
+    plan: string | undefined,
   ): Promise<unknown>;
   onWithdraw?(): Promise<unknown>;
   /** It was refused, so that what is on the page may be out of date. */
@@ -30,6 +33,8 @@ export function ApprovalForm(props: ApprovalFormProps) {
   const [comment, setComment] = useState('');
   const [missing, setMissing] = useState(false);
   const [doing, setDoing] = useState<Approval['decision'] | 'withdraw'>();
+  // The page updates itself, so a newer plan can arrive unnoticed.
+  const [viewedPlan, setViewedPlan] = useState(props.plan);
 
   const attempt = async (
     what: Approval['decision'] | 'withdraw',
@@ -41,6 +46,7 @@ export function ApprovalForm(props: ApprovalFormProps) {
     } else {
       props.onFailed();
     }
+    setViewedPlan(undefined);
   };
   const decide = (decision: Approval['decision']) => {
     const said = comment.trim() || undefined;
@@ -48,7 +54,7 @@ export function ApprovalForm(props: ApprovalFormProps) {
       setMissing(true);
       return;
     }
-    attempt(decision, () => props.onDecide(decision, said));
+    attempt(decision, () => props.onDecide(decision, said, viewedPlan ?? props.plan));
   };
   if (!props.approve && !props.reject && !(mine && onWithdraw)) {
     return null;

@@ -66,6 +66,31 @@ describe('the inbox', () => {
     expect(card.getByText('Rolled back in staging.')).toBeVisible();
   });
 
+  it('shows why an approval is stale, and approves the plan that it shows', async () => {
+    const stale = {
+      ...makeApproval(JANE),
+      plan: 'old',
+      stale: true,
+      why: 'The approval of jane is stale: the plan has changed.',
+      changes: [{ path: 'vars.tag', before: '"1.0.0"', after: '"6.6.6"' }],
+    };
+    const decision = makeDecision(
+      'prod',
+      'calm-fox',
+      [makeApprovalRequirement({ ignored: [stale] })],
+      { plan: 'new' },
+    );
+    const api = apiWith(makeInboxItem({ decision }));
+    const approve = jest.spyOn(api, 'approve');
+    renderPage('/promotions/approvals', api);
+    const card = await item();
+    expect(
+      card.getAllByRole('list', { name: 'Changes since the approval' })[0],
+    ).toHaveTextContent('vars.tagBefore: "1.0.0"Now: "6.6.6"');
+    await userEvent.click(card.getByRole('button', { name: APPROVE }));
+    expect(approve.mock.lastCall?.[1].plan).toBe('new');
+  });
+
   it('shows what would change, who asks and how it stands', async () => {
     renderPage('/promotions/approvals', apiWith(makeInboxItem()));
     const card = await item();

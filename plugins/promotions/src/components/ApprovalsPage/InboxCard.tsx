@@ -29,6 +29,7 @@ import {
   DecisionTimes,
   DecisionWarnings,
   RequirementList,
+  RunningPlan,
 } from '../Decision';
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
@@ -156,12 +157,14 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
       {requirement?.approval && (
         <ApprovalDetails progress={requirement.approval} />
       )}
+      {requirement && <RunningPlan requirement={requirement} />}
       <ApprovalForm
+        plan={decision.plan}
         names={{ freight: nameOf(item), stage, gate: name }}
-        approve={mine?.decision !== 'approve'}
+        approve={mine?.decision !== 'approve' || mine.stale === true}
         reject={mine?.decision !== 'reject'}
         mine={mine}
-        onDecide={async (choice, comment) => {
+        onDecide={async (choice, comment, plan) => {
           const answer = await api.approve(pipeline.id, {
             ...about,
             ...(isStepApprovalId(gate) && {
@@ -169,6 +172,7 @@ function InboxGate(props: InboxCardProps & { gate: string }) {
             }),
             decision: choice,
             comment,
+            plan,
           });
           props.onDecided({ item, gate, choice, decision: answer });
           props.onChanged();

@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { Actor, RelativeTime, StatusBadge } from '../common';
+import { PlanChanges } from './PlanChanges';
 import { WhoList } from './WhoList';
 import styles from './Decision.module.css';
 
@@ -13,6 +14,10 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const { count, missing, approvals, rejections, ignored, unknown } =
     props.progress;
   const nobody = approvals.length + rejections.length + ignored.length === 0;
+  // People who approved the same plan see one list.
+  const changesByPlan = new Map(
+    ignored.flatMap(({ plan, changes }) => changes ? [[plan, changes] as const] : []),
+  );
   return (
     <div className={styles.box}>
       <p className={styles.message}>
@@ -39,6 +44,9 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
           ))}
         </ul>
       )}
+      {[...changesByPlan].map(([plan, changes]) => (
+        <PlanChanges key={plan} title={t('approvals.planChanges')} changes={changes} />
+      ))}
       {unknown.length > 0 && (
         <WhoList label={t('approvals.unknown')} who={unknown} />
       )}
@@ -54,7 +62,7 @@ export function EarlyVoices(props: { approvals: Approval[] }) {
     <div className={styles.box}>
       <ul className={styles.people} aria-label={t('approvals.decisions')}>
         {approvals.map(approval => (
-          <Voice key={approval.by} approval={approval} />
+          <Voice key={approval.by} approval={approval} why={approval.stale ? t('approvals.stale') : undefined} />
         ))}
       </ul>
     </div>

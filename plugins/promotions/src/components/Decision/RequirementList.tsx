@@ -10,6 +10,7 @@ import { requirementTone } from '../../lib/tones';
 import { Sentence, ToneIcon } from '../common';
 import { ApprovalDetails } from './ApprovalDetails';
 import { OverrideDetails } from './OverrideDetails';
+import { PlanChanges, RunningPlan } from './PlanChanges';
 import { RequirementTimes } from './RequirementTimes';
 import { WhoList } from './WhoList';
 import styles from './Decision.module.css';
@@ -73,6 +74,10 @@ function RequirementRow(props: {
         )}
         {approval && <ApprovalDetails progress={approval} />}
         {override && <OverrideDetails override={override} asItWas={asItWas} />}
+        {requirement.staleOverrides?.map(({ id, changes }) => (
+          <PlanChanges key={id} title={t('approvals.overrideChanges')} changes={changes} />
+        ))}
+        <RunningPlan requirement={requirement} />
         {url && (
           <Link
             href={url}

@@ -1,5 +1,6 @@
 export { ApprovalDetails, EarlyVoices } from './ApprovalDetails';
 export { DecisionTimes } from './DecisionTimes';
+export { RunningPlan } from './PlanChanges';
 export { RequirementList } from './RequirementList';
 export { WhoList } from './WhoList';
 export { MemberRequirements } from './MemberRequirements';

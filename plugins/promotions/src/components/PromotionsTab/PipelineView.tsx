@@ -24,6 +24,7 @@ import { BreakGlassDialog, PromoteDialog } from '../PromoteDialog';
 import { StageGraph } from '../StageGraph';
 import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
+import { IdentityNotice } from './IdentityNotice';
 import { PipelineHistory } from './PipelineHistory';
 import { cameTooLate, Promoted } from './Promoted';
 import { TabHead } from './TabHead';
@@ -140,6 +141,16 @@ export function PipelineView(props: PipelineViewProps) {
         <Alert role="status" status="warning" icon title={t('tab.stale')} />
       )}
       <DocumentErrors pipeline={pipeline} />
+      {pipeline.unconfirmed && (
+        <IdentityNotice
+          pipeline={pipeline}
+          onConfirmed={id => {
+            change({ ...NOTHING_CHOSEN, pipeline: id });
+            props.onRefreshed();
+            live.refresh();
+          }}
+        />
+      )}
       {done &&
         (cameTooLate(done.response) || !isOver(board, done.response)) && (
           <Promoted

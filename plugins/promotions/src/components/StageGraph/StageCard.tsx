@@ -30,6 +30,7 @@ export function StageCard(props: StageCardProps) {
       data-testid={`stage-${stage.name}`}
       data-runs-it={runsIt || undefined}
       data-verdict={selected && !runsIt ? decision?.verdict : undefined}
+      data-warned={decision?.warnings ? true : undefined}
     >
       <div className={styles.head}>
         <Text

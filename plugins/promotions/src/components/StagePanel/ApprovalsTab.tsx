@@ -165,12 +165,14 @@ function AskedGate(
           key={`${stage.name} ${decision.freight}`}
           names={{ freight: name, stage: stage.name, gate: gateName }}
           {...actions}
-          onDecide={async (choice, comment) => {
+          plan={decision.plan}
+          onDecide={async (choice, comment, plan) => {
             props.onDecision(
               await api.approve(pipelineId, {
                 ...about,
                 decision: choice,
                 comment,
+                plan,
               }),
             );
             props.onChanged();
