@@ -33,6 +33,10 @@ const PROGRAMS = {
   git: { debian: 'git' },
   ip: { debian: 'iproute2' },
   openssl: { debian: 'openssl' },
+  pgbouncer: {
+    debian: 'pgbouncer',
+    names: ['pgbouncer', '/usr/sbin/pgbouncer'],
+  },
   unshare: { debian: 'util-linux' },
 };
 

@@ -88,7 +88,7 @@ export const suites = {
     integration: {
       ...jest('integration', { PROMOTIONS_TEST_SUITE: 'integration' }),
       programs: [
-        ...['curl', 'docker-registry', 'git', 'helm', 'openssl'],
+        ...['curl', 'docker-registry', 'git', 'helm', 'openssl', 'pgbouncer'],
         ...['etcd', 'kube-apiserver', 'kube-controller-manager'],
         ...['argocd', 'redis-server', 'ip', 'unshare'],
       ],
@@ -97,7 +97,7 @@ export const suites = {
       'properties',
       { PROMOTIONS_PROPERTY_RUNS: 'full' },
       '--testTimeout=120000',
-      'promotions-common/.*properties',
+      '(promotions-common/.*|badDays/)properties',
     ),
     faults: {
       command: typescript('tests/faults/run.ts', '--short'),

@@ -1,2 +1,3 @@
+export { startPgBouncer } from './pgBouncer';
 export { createSqlite } from './sqlite';
 export * from './testDatabases';

@@ -1,7 +1,7 @@
 import { DatabaseService } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
-import { isPostgres } from './dialect';
+import { assertSupported, isPostgres } from './dialect';
 import { takeDue } from './due';
 import { toStoreError } from './errors';
 import { placeStoredFreight } from './freightOrder';
@@ -33,6 +33,7 @@ export class Database {
     enqueue?: Enqueue;
   }): Promise<Database> {
     const knex = await database.getClient();
+    assertSupported(knex);
     if (!isPostgres(knex)) {
       await commitQuickly(knex);
     }

@@ -5,6 +5,16 @@ export function isPostgres(knex: Knex): boolean {
   return String(knex.client.config.client).includes('pg');
 }
 
+/** @throws Error for a database other than PostgreSQL and SQLite */
+export function assertSupported(knex: Knex): void {
+  const client = String(knex.client.config.client);
+  if (!isPostgres(knex) && !client.includes('sqlite')) {
+    throw new Error(
+      `Promotions needs PostgreSQL or SQLite, but its database client is ${client}. Give it a database of its own in backend.database.plugin.promotions.`,
+    );
+  }
+}
+
 /**
  * The clock that leases go by, in milliseconds: that of the database where
  * several replicas share it, whose own clocks may differ by more than a lease

@@ -18,6 +18,29 @@ describeEachDatabase('what steps report about their stage', databases => {
     every: 1_000,
   });
 
+  it('is refused with one warning, however often a waiting step repeats it', async () => {
+    const waits = runnerOf('waits', ({ attempt }) => ({
+      conditions: [{ type: 'Announced', status: 'True', target: 'gone' }],
+      ...(attempt < 3
+        ? { status: 'Running', retryAfterMs: 0 }
+        : { status: 'Succeeded' }),
+    }));
+    setup = await startWatchedStage(
+      databases,
+      remote.server,
+      { promotion: { steps: [{ uses: 'waits' }] } },
+      [waits],
+    );
+    const { id } = await setup.waitForEnd(await setup.promote('1.0.0'));
+    const log = await setup.store.listLog(
+      { kind: 'promotion', id },
+      { limit: 50 },
+    );
+    expect(
+      log.items.filter(({ message }) => message.includes('was not recorded')),
+    ).toHaveLength(1);
+  });
+
   it('is watched from the success of the promotion on, until other freight enters', async () => {
     const deploy = runnerOf('deploy', ({ freight }) => {
       const [artifact] = freight[0].artifacts;

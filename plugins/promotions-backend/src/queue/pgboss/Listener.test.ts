@@ -14,6 +14,7 @@ class Silent implements ListenConnection {
 
 describe('hearing of what other replicas do', () => {
   const logger = mockServices.logger.mock();
+  const notify = async () => {};
 
   it('ends at once while a connection is being made, which is then not kept', async () => {
     let connected = (_: ListenConnection) => {};
@@ -22,6 +23,7 @@ describe('hearing of what other replicas do', () => {
         new Promise(resolve => {
           connected = resolve;
         }),
+      notify,
       logger,
     });
     listener.start();
@@ -39,6 +41,7 @@ describe('hearing of what other replicas do', () => {
         tries += 1;
         return new Promise(() => {});
       },
+      notify,
       logger,
       timeoutMs: 5,
     });

@@ -41,6 +41,11 @@ export class Listener {
   constructor(
     private readonly options: {
       connect(): Promise<ListenConnection>;
+      /**
+       * Sends a notification on another connection. Behind a transaction pooler,
+       * a connection can receive its own although it misses those of others.
+       */
+      notify(channel: string): Promise<unknown>;
       logger: LoggerService;
       heartbeatMs?: number;
       timeoutMs?: number;
@@ -102,14 +107,14 @@ export class Listener {
       ]) {
         await this.#inTime(connection.query(`listen "${channel}"`), either);
       }
-      await this.#beat(connection, either);
+      await this.#beat(either);
       established();
       this.#told = false;
       this.#listening = true;
       this.#subscriptions.forEach(({ connected }) => connected());
       while (!either.aborted) {
         await sleep(heartbeatMs, undefined, { signal: either });
-        await this.#beat(connection, either);
+        await this.#beat(either);
       }
     } catch (error) {
       throw broken.signal.aborted ? broken.signal.reason : error;
@@ -144,14 +149,11 @@ export class Listener {
     }
   }
 
-  async #beat(connection: ListenConnection, signal: AbortSignal) {
+  async #beat(signal: AbortSignal) {
     const heard = new Promise<void>(resolve => {
       this.#probed = resolve;
     });
-    const sent = connection.query('select pg_notify($1, $2)', [
-      this.#probe,
-      '',
-    ]);
+    const sent = this.options.notify(this.#probe);
     await this.#inTime(Promise.all([sent, heard]), signal);
   }
 

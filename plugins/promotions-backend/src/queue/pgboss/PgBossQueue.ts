@@ -70,8 +70,10 @@ export class PgBossQueue implements WorkQueue {
     const knex = await database.getClient();
     // Made as the connections of the pool are, but nobody else's.
     const connect = () => knex.client.acquireRawConnection();
+    const notify = (channel: string) =>
+      knex.raw("select pg_notify(?, '')", [channel]);
     const listener = options.listen
-      ? new Listener({ connect, logger })
+      ? new Listener({ connect, notify, logger })
       : undefined;
     const started = await startBoss({
       ...options,

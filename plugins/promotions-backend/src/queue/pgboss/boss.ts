@@ -45,6 +45,10 @@ export async function startBoss(options: {
   const { knex, migrate, logger } = options;
   let channel = '';
   const schema = options.schema ?? (await defaultSchema(knex));
+  const createSchema = migrate && !(await hasSchema(knex, schema));
+  if (createSchema) {
+    await assertMayCreateSchema(knex, schema);
+  }
   const boss = new PgBoss({
     db: {
       ...fromKnex(knex),
@@ -57,7 +61,7 @@ export async function startBoss(options: {
     useListenNotify: true,
     schema: /^[a-z_][a-z0-9_]*$/.test(schema) ? schema : `"${schema}"`,
     migrate,
-    createSchema: migrate && !(await hasSchema(knex, schema)),
+    createSchema,
     schedule: false,
     superviseIntervalSeconds: SUPERVISE_SECONDS,
     monitorIntervalSeconds: SUPERVISE_SECONDS,
@@ -105,4 +109,17 @@ async function hasSchema(knex: Knex, schema: string): Promise<boolean> {
     [schema],
   );
   return rows.length > 0;
+}
+
+/** pg-boss would fail with its whole migration script as the message. */
+async function assertMayCreateSchema(knex: Knex, schema: string) {
+  const { rows } = await knex.raw(
+    "select current_user as role, has_database_privilege(current_database(), 'create') as allowed",
+  );
+  const [{ role, allowed }] = rows;
+  if (!allowed) {
+    throw new Error(
+      `The database role ${role} may not create the schema ${schema} for the queue: create it, or name an existing one in promotions.queue.schema.`,
+    );
+  }
 }
