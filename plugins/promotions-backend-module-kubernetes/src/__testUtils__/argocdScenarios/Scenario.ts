@@ -1,0 +1,34 @@
+import { Shop } from './Shop';
+
+/** How a pushed commit is deployed, and how Promotions learns of it. */
+export type Integration =
+  /** The `argocd-sync` step and the health check that it registers. */
+  | 'argocd-sync'
+  /** The `argocd-sync` step and a hand-written `argocd` condition. */
+  | 'argocd-sync-and-condition'
+  /** Argo CD's automated sync and an `argocd` condition. */
+  | 'auto-sync'
+  /** A person syncs; an `argocd` condition reports. */
+  | 'condition'
+  /** A person syncs; Argo CD's notifications controller reports. */
+  | 'notifications'
+  /** A person syncs; Promotions polls Argo CD's API. */
+  | 'polling';
+
+export interface Scenario {
+  title: string;
+  /** The scenario runs once with each. */
+  integrations: Integration[];
+  /** Added to the repository, next to the chart. */
+  files?: Record<string, string>;
+  /** Selects the Applications by label instead of by name. */
+  byLabel?: boolean;
+  /** Added to the configuration of the `argocd` condition. */
+  condition?: object;
+  policy?: {
+    autoPromotion?: boolean;
+    autoRollback?: boolean;
+    rollbackGracePeriod?: string;
+  };
+  run(shop: Shop): Promise<void>;
+}

@@ -1,0 +1,145 @@
+import { coreServices } from '@backstage/backend-plugin-api';
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import {
+  provideService,
+  RunningBackend,
+  startBackend,
+} from '@promotions/testkit/backend';
+import { Remote } from '@promotions/testkit/git';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import kubernetesModule from '../..';
+import { ArgoCd, ARGOCD_NAMESPACE } from '../ArgoCd';
+import { CHART } from './chart';
+import { pipelineDocument } from './pipeline';
+import { Integration, Scenario } from './Scenario';
+import { Shop } from './Shop';
+
+const SENDER = { name: 'argocd-eu', secret: 'the-secret-of-argo-cd' };
+
+export interface ScenarioCase {
+  /** Name of the component. */
+  name: string;
+  scenario: Scenario;
+  integration: Integration;
+}
+
+/** One Argo CD and one backend, with a component and a git repository for each case. */
+export class ScenarioSuite {
+  readonly #remotes = new Map<string, Remote>();
+  #argoCd!: ArgoCd;
+  #backend!: RunningBackend;
+
+  constructor(private readonly cases: ScenarioCase[]) {}
+
+  async start(): Promise<void> {
+    this.#argoCd = await ArgoCd.start();
+    const documents: Record<string, string> = {};
+    for (const one of this.cases) {
+      const remote = await this.#startRemote(one);
+      this.#remotes.set(one.name, remote);
+      documents[one.name] = pipelineDocument({
+        ...one,
+        repository: remote.url,
+      });
+    }
+    this.#backend = await startBackend({
+      features: [
+        gitModule,
+        kubernetesModule,
+        provideService(coreServices.discovery, this.#argoCd.plane.discovery),
+      ],
+      documents,
+      config: { promotions: this.#config(await this.#argoCd.startApi()) },
+    });
+    // Backstage's test backend listens on all interfaces.
+    const { server } = this.#backend;
+    const port = server.port();
+    await once(server.close().listen(port, '127.0.0.1'), 'listening');
+    await this.#startNotifications(port);
+  }
+
+  /** Also cleans up after a failed start. */
+  async stop(): Promise<void> {
+    await this.#backend?.stop();
+    await this.#argoCd?.stop();
+    await Promise.all([...this.#remotes.values()].map(one => one.stop()));
+  }
+
+  async run({ name, scenario, integration }: ScenarioCase): Promise<void> {
+    const client = this.#backend.as('ada');
+    const entityRef = `component:default/${name}`;
+    const [pipeline] = (await client.listPipelines({ entityRef })).items;
+    expect(pipeline.document.errors).toEqual([]);
+    const remote = this.#remotes.get(name)!;
+    const shop = new Shop(name, integration, remote, this.#argoCd, {
+      client,
+      pipelineId: pipeline.id,
+      poll: () => this.#backend.runTask(`ask-${SENDER.name}`),
+    });
+    try {
+      await scenario.run(shop);
+    } catch (error) {
+      throw new Error(await shop.describe().catch(String), { cause: error });
+    }
+  }
+
+  /** A simulated webhook notifies Argo CD of pushes, but only for auto-sync: the step must not need one. */
+  #startRemote({ name, scenario, integration }: ScenarioCase) {
+    const onPush = async (moment: string) => {
+      if (moment === 'after' && integration === 'auto-sync') {
+        await this.#argoCd.refresh(name);
+      }
+    };
+    return Remote.start({ onPush }, { ...CHART, ...scenario.files });
+  }
+
+  #config(argoCdUrl: string) {
+    const repositories = [...this.#remotes.values()].map(({ url }) => ({
+      url,
+      allowLoopback: true,
+    }));
+    const clusters = [{ cluster: 'test', namespaces: [ARGOCD_NAMESPACE] }];
+    return {
+      limits: { drain: '1s' },
+      grants: [{ name: 'shops', repositories, clusters }],
+      policies: this.cases
+        .filter(({ scenario }) => scenario.policy)
+        .map(({ name, scenario }) => ({
+          name,
+          entities: { 'metadata.name': name },
+          ...scenario.policy,
+        })),
+      senders: [
+        {
+          name: SENDER.name,
+          secrets: [SENDER.secret],
+          auth: 'token',
+          format: 'argocd',
+          ask: { url: argoCdUrl, selector: 'integration=polling' },
+        },
+      ],
+    };
+  }
+
+  /** Uses the ConfigMap of the documentation. */
+  #startNotifications(port: number) {
+    const page = join(__dirname, '../../../../../docs/events.md');
+    const configMap = readFileSync(page, 'utf8')
+      .split('```')
+      .find(block => block.includes('name: argocd-notifications-cm'))!
+      .replace(/^yaml/, '');
+    return this.#argoCd.startNotifications({
+      port,
+      configMap: parse(
+        configMap.replace(
+          'https://backstage.example.com',
+          `http://127.0.0.1:${port}`,
+        ),
+      ),
+      secrets: { 'promotions-token': SENDER.secret },
+    });
+  }
+}

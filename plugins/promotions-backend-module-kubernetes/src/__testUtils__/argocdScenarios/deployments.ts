@@ -1,0 +1,154 @@
+import { KubeObject } from '../../cluster';
+import { APP_IMAGE, CRON_JOB, serveChart, VALUES_FILE } from './chart';
+import { Scenario } from './Scenario';
+import { Shop } from './Shop';
+
+/** Creates a Job from the CronJob, as its controller would at the scheduled time. */
+async function runCronJob({ namespace }: Shop) {
+  const apiVersion = 'batch/v1';
+  const cronJob = await namespace.get<
+    KubeObject & { spec: { jobTemplate: { spec: object } } }
+  >({ apiVersion, plural: 'cronjobs' }, 'report');
+  const { name, uid } = cronJob!.metadata;
+  const ownerReferences = [{ apiVersion, kind: 'CronJob', name, uid }];
+  await namespace.create(
+    { apiVersion, plural: 'jobs' },
+    {
+      metadata: { name: 'report-1', ownerReferences },
+      spec: cronJob!.spec.jobTemplate.spec,
+    },
+  );
+}
+
+/** Releases two versions to an Application that takes only its values from the shop's repository. */
+async function releaseAsSecondSource(shop: Shop, chart: object) {
+  await shop.createApplication({
+    sources: [
+      { ...chart, helm: { valueFiles: [`$values/${VALUES_FILE}`] } },
+      { repoURL: shop.remote.url, targetRevision: 'main', ref: 'values' },
+    ],
+  });
+
+  await shop.release('1.0.0', '2.0.0');
+
+  expect((await shop.application()).status?.sync?.revisions).toEqual([
+    expect.any(String),
+    await shop.remote.served('rev-parse', 'main'),
+  ]);
+}
+
+export const deploymentScenarios: Scenario[] = [
+  {
+    title: 'verifies a version only after its rollout',
+    integrations: ['argocd-sync', 'auto-sync'],
+    async run(shop) {
+      await shop.createApplication();
+      await shop.release('1.0.0');
+
+      shop.setPods({ [`${APP_IMAGE}:2.0.0`]: 'NotReady' });
+      const promotion = await shop.promote('2.0.0');
+      await shop.waitForApplication(
+        ({ health }) => health?.status === 'Progressing',
+      );
+      await shop.expectUnverified(promotion);
+
+      shop.setPods({});
+      await shop.expectVerified(promotion, '2.0.0');
+    },
+  },
+  {
+    title: 'waits for every Application that a label selects',
+    integrations: ['argocd-sync', 'argocd-sync-and-condition'],
+    byLabel: true,
+    async run(shop) {
+      const slow = `${shop.name}-slow`;
+      await shop.createApplication();
+      await shop.createApplication({}, slow);
+      shop.argoCd.workloads.setRule(slow, () => 'NotReady');
+
+      const promotion = await shop.promote('1.0.0');
+      await shop.expectUnverified(promotion);
+
+      shop.argoCd.workloads.setRule(slow, () => 'Ready');
+      await shop.expectVerified(promotion, '1.0.0');
+      expect((await shop.argoCd.application(slow)).status).toMatchObject({
+        health: { status: 'Healthy' },
+        summary: { images: [`${APP_IMAGE}:1.0.0`] },
+      });
+    },
+  },
+  {
+    title: 'verifies a version while a finished pod has the old image',
+    integrations: ['argocd-sync', 'auto-sync'],
+    files: CRON_JOB,
+    condition: { revisionFrom: `image:${APP_IMAGE}` },
+    async run(shop) {
+      await shop.createApplication();
+      await shop.release('1.0.0');
+      await runCronJob(shop);
+
+      await shop.release('2.0.0');
+
+      expect((await shop.application()).status?.summary?.images).toEqual([
+        `${APP_IMAGE}:1.0.0`,
+        `${APP_IMAGE}:2.0.0`,
+      ]);
+    },
+  },
+  {
+    title: 'verifies values that are the second source, after a packaged chart',
+    integrations: ['argocd-sync', 'auto-sync'],
+    async run(shop) {
+      const charts = await serveChart(shop.remote.person);
+      try {
+        await releaseAsSecondSource(shop, {
+          repoURL: `http://127.0.0.1:${charts.port}`,
+          chart: 'shop',
+          targetRevision: '0.7.0',
+        });
+      } finally {
+        await charts.close();
+      }
+    },
+  },
+  {
+    title: 'verifies values that are the second source, after a chart in git',
+    integrations: ['argocd-sync', 'auto-sync'],
+    async run(shop) {
+      const { repositories } = shop.remote.server;
+      await repositories.create('charts');
+      await shop.remote.git('push', repositories.directory('charts'), 'main');
+
+      await releaseAsSecondSource(shop, {
+        repoURL: shop.remote.server.cloneUrl('charts'),
+        path: 'chart',
+        targetRevision: 'main',
+      });
+    },
+  },
+  {
+    title: 'verifies a commit that the source hydrator has rendered',
+    integrations: ['argocd-sync', 'auto-sync'],
+    async run(shop) {
+      await shop.createApplication({
+        sourceHydrator: {
+          drySource: {
+            repoURL: shop.remote.url,
+            targetRevision: 'main',
+            path: 'chart',
+          },
+          syncSource: { targetBranch: 'hydrated', path: 'prod' },
+        },
+      });
+      await shop.waitForApplication(
+        ({ sourceHydrator }) => sourceHydrator?.lastSuccessfulOperation,
+      );
+
+      await shop.release('1.0.0', '2.0.0');
+
+      expect((await shop.application()).status?.sync?.revision).toBe(
+        await shop.remote.served('rev-parse', 'hydrated'),
+      );
+    },
+  },
+];

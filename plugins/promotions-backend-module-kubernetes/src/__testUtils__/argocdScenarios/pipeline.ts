@@ -1,0 +1,59 @@
+import { ARGOCD_NAMESPACE } from '../ArgoCd';
+import { VALUES_FILE } from './chart';
+import { Integration, Scenario } from './Scenario';
+
+export const STAGE = 'prod';
+
+const WITH_STEP: Integration[] = ['argocd-sync', 'argocd-sync-and-condition'];
+const WITH_CONDITION: Integration[] = [
+  'argocd-sync-and-condition',
+  'auto-sync',
+  'condition',
+];
+
+/** Returns the document of a pipeline whose only stage commits the version to git. */
+export function pipelineDocument(options: {
+  name: string;
+  repository: string;
+  integration: Integration;
+  scenario: Scenario;
+}): string {
+  const { name, repository, integration, scenario } = options;
+  const applications = {
+    cluster: 'test',
+    namespace: ARGOCD_NAMESPACE,
+    ...(scenario.byLabel ? { selector: `shop=${name}` } : { name }),
+  };
+  const version = '${{ freight.version }}';
+  const steps = [
+    { uses: 'git-clone', with: { url: repository } },
+    { uses: 'yaml-update', with: { path: VALUES_FILE, set: { tag: version } } },
+    { uses: 'git-commit', with: { message: `Deploy ${version}` } },
+    { uses: 'git-push' },
+    ...(WITH_STEP.includes(integration)
+      ? [{ uses: 'argocd-sync', with: applications }]
+      : []),
+  ];
+  const health = {
+    healthy: ['Healthy'],
+    conditions: [
+      {
+        type: 'Healthy',
+        uses: 'argocd',
+        with: { ...applications, ...scenario.condition },
+      },
+    ],
+  };
+  const stage = {
+    name: STAGE,
+    targets: [{ name: 'eu' }],
+    promotion: { steps },
+    ...(WITH_CONDITION.includes(integration) && health),
+  };
+  return JSON.stringify({
+    apiVersion: 'promotions/v1alpha1',
+    kind: 'Pipeline',
+    metadata: { name },
+    spec: { stages: [stage] },
+  });
+}

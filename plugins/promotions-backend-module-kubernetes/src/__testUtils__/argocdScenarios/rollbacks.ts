@@ -1,0 +1,158 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { APP_IMAGE, MIGRATION_HOOK, MIGRATION_IMAGE } from './chart';
+import { Scenario } from './Scenario';
+import { DEPLOYMENTS, Shop } from './Shop';
+
+const GRACE_SECONDS = 3;
+const policy = { autoRollback: true, rollbackGracePeriod: `${GRACE_SECONDS}s` };
+
+const ONE_ROLLBACK = ['1.0.0', '2.0.0', '3.0.0', '2.0.0'];
+
+async function releaseTwoVersions(shop: Shop) {
+  await shop.createApplication();
+  await shop.release('1.0.0', '2.0.0');
+}
+
+/** Waits for the promotion that follows 3.0.0, and expects it to be of 2.0.0. */
+async function waitForRollback(shop: Shop): Promise<string> {
+  const rollback = await shop.waitFor(async () => (await shop.promotions())[3]);
+  expect(rollback.version).toBe('2.0.0');
+  return rollback.id;
+}
+
+/** Expects no further promotion, for longer than the grace period. */
+function expectOnlyPromotions(shop: Shop, versions: string[]) {
+  return shop.expectFor((GRACE_SECONDS + 2) * 1000, async () => {
+    const promotions = await shop.promotions();
+    expect(promotions.map(({ version }) => version)).toEqual(versions);
+  });
+}
+
+/** Promotes a 3.0.0 that never becomes ready, and waits until its rollback is synced but Degraded too. */
+async function rollBackToDegraded(shop: Shop): Promise<string> {
+  await releaseTwoVersions(shop);
+  await shop.namespace.patch(DEPLOYMENTS, 'web', {
+    spec: { progressDeadlineSeconds: 1 },
+  });
+  shop.setPods({ [`${APP_IMAGE}:3.0.0`]: 'NotReady' });
+  await shop.promote('3.0.0');
+  await shop.waitForApplication(({ health }) => health?.status === 'Degraded');
+  shop.argoCd.workloads.setRule(shop.name, () => 'NotReady');
+
+  const rollback = await waitForRollback(shop);
+  await shop.waitForApplication(
+    ({ health, summary }) =>
+      health?.status === 'Degraded' &&
+      summary?.images?.join() === `${APP_IMAGE}:2.0.0`,
+  );
+  return rollback;
+}
+
+/** Promotes 3.0.0, and waits until its migration runs. It never ends. */
+async function startEndlessMigration(shop: Shop): Promise<string> {
+  await releaseTwoVersions(shop);
+  shop.setPods({ [`${MIGRATION_IMAGE}:3.0.0`]: 'NotReady' });
+  const promotion = await shop.promote('3.0.0');
+  await shop.waitForApplication(({ operationState }) =>
+    operationState?.message?.includes('waiting for completion of hook'),
+  );
+  return promotion;
+}
+
+export const rollbackScenarios: Scenario[] = [
+  {
+    title: 'refuses a second rollback if the Deployment stays Degraded',
+    integrations: ['argocd-sync'],
+    policy,
+    async run(shop) {
+      await rollBackToDegraded(shop);
+
+      await shop.waitFor(
+        async () =>
+          (
+            await shop.timeline()
+          ).some(({ kind }) => kind === 'rollback.refused') ||
+          (await shop.promotions()).length > ONE_ROLLBACK.length,
+      );
+
+      await expectOnlyPromotions(shop, ONE_ROLLBACK);
+      expect(await shop.versions()).toMatchObject({ git: '2.0.0' });
+    },
+  },
+  {
+    title:
+      'rolls back once if the Deployment is Degraded for three more seconds',
+    integrations: ['argocd-sync', 'auto-sync'],
+    policy,
+    async run(shop) {
+      const rollback = await rollBackToDegraded(shop);
+
+      await sleep(3_000);
+      shop.setPods({});
+
+      await shop.expectVerified(rollback, '2.0.0');
+      await expectOnlyPromotions(shop, ONE_ROLLBACK);
+    },
+  },
+  {
+    title: 'stays on the running version after a failed PreSync migration',
+    integrations: ['argocd-sync', 'argocd-sync-and-condition', 'auto-sync'],
+    files: MIGRATION_HOOK,
+    policy,
+    async run(shop) {
+      await releaseTwoVersions(shop);
+      shop.setPods({ [`${MIGRATION_IMAGE}:3.0.0`]: 'Failed' });
+
+      const { outcome } = await shop.finished(await shop.promote('3.0.0'));
+
+      expect(outcome?.state).toMatch(/^(Failed|RolledBack)$/);
+      await shop.expectVerified(await waitForRollback(shop), '2.0.0');
+      await expectOnlyPromotions(shop, ONE_ROLLBACK);
+    },
+  },
+  {
+    title: 'stays on the running version after a sync is terminated in Argo CD',
+    integrations: ['argocd-sync'],
+    files: MIGRATION_HOOK,
+    policy,
+    async run(shop) {
+      const promotion = await startEndlessMigration(shop);
+
+      // The same change as `argocd app terminate-op` makes.
+      await shop.argoCd.patchApplication(shop.name, {
+        status: { operationState: { phase: 'Terminating' } },
+      });
+
+      expect(await shop.finished(promotion)).toMatchObject({
+        phase: 'Failed',
+        message: expect.stringMatching(/terminat/i),
+      });
+      await shop.expectVerified(await waitForRollback(shop), '2.0.0');
+      await expectOnlyPromotions(shop, ONE_ROLLBACK);
+    },
+  },
+  {
+    title:
+      'terminates the sync of an aborted promotion, and rolls nothing back',
+    integrations: ['argocd-sync'],
+    files: MIGRATION_HOOK,
+    policy,
+    async run(shop) {
+      const promotion = await startEndlessMigration(shop);
+
+      await shop.abort(promotion);
+
+      expect(await shop.finished(promotion)).toMatchObject({
+        phase: 'Aborted',
+      });
+      await shop.waitForApplication(
+        ({ operationState }) => operationState?.finishedAt,
+      );
+      await expectOnlyPromotions(shop, ['1.0.0', '2.0.0', '3.0.0']);
+      expect(await shop.versions()).toMatchObject({
+        stage: '2.0.0',
+        pods: ['2.0.0'],
+      });
+    },
+  },
+];

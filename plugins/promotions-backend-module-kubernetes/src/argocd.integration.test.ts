@@ -1,0 +1,24 @@
+import { deploymentScenarios } from './__testUtils__/argocdScenarios/deployments';
+import { rollbackScenarios } from './__testUtils__/argocdScenarios/rollbacks';
+import { safeguardScenarios } from './__testUtils__/argocdScenarios/safeguards';
+import { ScenarioSuite } from './__testUtils__/argocdScenarios/ScenarioSuite';
+
+// The slowest start first.
+const cases = [
+  ...rollbackScenarios,
+  ...safeguardScenarios,
+  ...deploymentScenarios,
+]
+  .flatMap(scenario =>
+    scenario.integrations.map(integration => ({ scenario, integration })),
+  )
+  .map((one, index) => ({ ...one, name: `shop-${index}` }));
+
+const suite = new ScenarioSuite(cases);
+
+beforeAll(() => suite.start());
+afterAll(() => suite.stop());
+
+it.concurrent.each(
+  cases.map(one => [one.scenario.title, one.integration, one] as const),
+)('%s (%s)', (_title, _integration, one) => suite.run(one), 360_000);
