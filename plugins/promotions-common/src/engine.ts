@@ -42,6 +42,7 @@ export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';
 export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';
 export * from './state';
+export { rolledBackBy } from './state/rollbacks';
 export * from './status/conditions';
 export * from './status/stageState';
 export * from './steps';

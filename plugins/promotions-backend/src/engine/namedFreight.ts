@@ -26,6 +26,7 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
     ...promotions.flatMap(promotion => promotion?.rollback?.from ?? []),
     stage.run?.freight,
+    ...stage.conditions.map(condition => condition.freight),
     stage.autoPromotion.candidate,
     ...[stage.suggestion, stage.rollback]
       .flatMap(decision => (decision ? memberDecisions(decision) : []))

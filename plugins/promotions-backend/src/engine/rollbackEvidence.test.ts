@@ -189,6 +189,16 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       expect((await dev.history('dev')).at(-1)).toBe('2.5.0');
     });
 
+    it('restores the desired state after the controller has undone the deployment', async () => {
+      const { setup, dev } = await start();
+      await dev.request('3.0.0', 'dev');
+      await setup.finish('dev');
+      await dev.report('3.0.0', 'dev', 'Failed');
+      await dev.report('2.0.0', 'dev');
+      await dev.wait(60);
+      expect((await dev.history('dev')).slice(-2)).toEqual(['3.0.0', '2.0.0']);
+    });
+
     it('does not repeat a rollback that a person aborted', async () => {
       const { setup, dev, refusals } = await start();
       await dev.request('3.0.0', 'dev');

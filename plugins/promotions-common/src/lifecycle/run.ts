@@ -1,3 +1,4 @@
+import { reportAbout } from '../deployments/reports';
 import {
   Condition,
   ConditionWatch,
@@ -11,7 +12,13 @@ import {
 } from '../model';
 import { evaluateDeploy, whyReplaced } from './deploy';
 import { aggregateRun, hasPassed, PhaseOutcome } from './phase';
-import { assessTasks, failsFast, TASK_PHASES, tasksOf } from './tasks';
+import {
+  assessTasks,
+  failsFast,
+  isUnfinished,
+  TASK_PHASES,
+  tasksOf,
+} from './tasks';
 
 /** What a run has come to. @public */
 export interface RunOutcome {
@@ -48,20 +55,13 @@ export function evaluateRun(options: {
   tasks: StageTask[];
   now: Date;
 }): RunOutcome {
-  const { run, stage } = options;
-  if (isRunOver(run)) {
-    return { run, messages: {} };
+  const { stage } = options;
+  if (isRunOver(options.run)) {
+    return { run: options.run, messages: {} };
   }
-  // Tasks that run against another version say nothing about this one.
-  const replaced =
-    hasPassed(run.deploy) &&
-    !hasPassed(run.verification) &&
-    whyReplaced(stage, run.freight, options.targets);
-  if (replaced) {
-    return {
-      run: { ...run, message: replaced },
-      messages: { verification: replaced },
-    };
+  const { run, pause } = pauseOrResume(options);
+  if (pause) {
+    return { run, messages: { verification: pause } };
   }
   const now = options.now.toISOString();
   const phases: PhaseOutcome[] = [];
@@ -79,6 +79,14 @@ export function evaluateRun(options: {
       freight: run.freight,
       since: run.startedAt,
     });
+    // A controller that undoes a failed deployment has not begun a new one.
+    const isUndone =
+      run.deploy === 'Failed' &&
+      deploy.state === 'Progressing' &&
+      !options.targets.some(state => reportAbout(state, run.freight));
+    if (isUndone) {
+      return { run, messages: {} };
+    }
     phases.push({ name: 'deploy', state: deploy.state });
     message = deploy.message;
     messages.deploy = message;
@@ -130,6 +138,37 @@ export function evaluateRun(options: {
     next.finishedAt = since ?? now;
   }
   return { run: next, messages, verifiedAt, begins };
+}
+
+/**
+ * Tasks that run against another version say nothing about this one. So the
+ * verification pauses, and starts a new round once the version is back and the
+ * old tasks have ended. A paused run has no `verifyingSince` and cannot time out.
+ */
+function pauseOrResume(options: {
+  run: StageRun;
+  stage: Stage;
+  targets: TargetState[];
+  tasks: StageTask[];
+}): { run: StageRun; pause?: string } {
+  const { run, stage, targets } = options;
+  if (!hasPassed(run.deploy) || hasPassed(run.verification)) {
+    return { run };
+  }
+  const { verifyingSince, ...paused } = run;
+  const tasks = tasksOf(options.tasks, run, 'verification');
+  const isStale = verifyingSince === undefined && tasks.length > 0;
+  const pause =
+    whyReplaced(stage, run.freight, targets) ??
+    (isStale && tasks.some(isUnfinished)
+      ? 'Verification restarts when its earlier tasks have ended.'
+      : undefined);
+  if (pause) {
+    return { run: { ...paused, message: pause }, pause };
+  }
+  return isStale
+    ? { run: { ...run, round: run.round + 1, verification: 'Pending' } }
+    : { run };
 }
 
 /**

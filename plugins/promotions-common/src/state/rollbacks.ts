@@ -10,6 +10,8 @@ import { compareInstants } from '../time/instant';
 /**
  * Returns the ids of the freight that a promotion rolls back; none if it is not
  * a rollback. Earlier releases stored only `rollbackOf`.
+ *
+ * @public
  */
 export function rolledBackBy({ rollback, rollbackOf }: Promotion): string[] {
   return rollback?.from ?? (rollbackOf === undefined ? [] : [rollbackOf]);

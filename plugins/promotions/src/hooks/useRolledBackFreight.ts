@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
 import { isRollback } from '../lib/artifactChanges';
-import { rolledBackIds } from '../lib/rollback';
+import { rolledBackBy } from '../lib/rollback';
 
 export interface RolledBackFreight {
   id: string;
@@ -24,15 +24,17 @@ export function useRolledBackFreight(
   const api = useApi(promotionsApiRef);
   const { pipelineId, replaces, freightDetails } = promotion;
   const [fetched, setFetched] = useState<Freight[]>([]);
+  const recorded = rolledBackBy(promotion);
   const ids =
-    rolledBackIds(promotion) ??
-    replaces
-      .filter(before =>
-        freightDetails.some(
-          next => next.origin === before.origin && isRollback(next, before),
-        ),
-      )
-      .map(({ id }) => id);
+    recorded.length > 0
+      ? recorded
+      : replaces
+          .filter(before =>
+            freightDetails.some(
+              next => next.origin === before.origin && isRollback(next, before),
+            ),
+          )
+          .map(({ id }) => id);
   const all = ids.map(id => ({
     id,
     freight: [...replaces, ...fetched].find(known => known.id === id),

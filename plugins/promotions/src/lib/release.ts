@@ -8,7 +8,7 @@ import {
   ReleaseState,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
-import { rolledBackIds } from './rollback';
+import { rolledBackBy } from './rollback';
 import { Tone } from './tones';
 
 /** A promotion with all that followed from it. */
@@ -87,8 +87,8 @@ export function rolledBackFrom(
   releases: readonly Release[],
   freightById: ReadonlyMap<string, Freight>,
 ): string | undefined {
-  const recorded = rolledBackIds(promotion);
-  if (recorded) {
+  const recorded = rolledBackBy(promotion);
+  if (recorded.length > 0) {
     return recorded[0];
   }
   const freight = freightById.get(promotion.freight[0]);

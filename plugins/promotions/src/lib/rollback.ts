@@ -4,12 +4,14 @@ import {
   Condition,
   Freight,
   FreightWithStatus,
-  Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import { isPresentRollback } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isRollback as isOlder } from './artifactChanges';
 
-export { isRollback } from '@promotions/backstage-plugin-promotions-common/engine';
+export {
+  isRollback,
+  rolledBackBy,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** What a policy has done about freight that was bad for a stage. */
 export interface RollbackOutcome {
@@ -39,19 +41,6 @@ export function rollbackKind(status: string): RollbackOutcome['kind'] {
     return 'gracePeriod';
   }
   return status === 'True' ? 'done' : 'refused';
-}
-
-/**
- * Returns the ids of the freight that a promotion records as rolled back.
- * Earlier releases recorded it only for automatic rollbacks.
- */
-export function rolledBackIds({
-  rollback,
-  rollbackOf,
-}: Promotion): string[] | undefined {
-  return (
-    rollback?.from ?? (rollbackOf === undefined ? undefined : [rollbackOf])
-  );
 }
 
 /** Returns the stages that were rolled back from the freight. */

@@ -4,7 +4,10 @@ import {
   isControlFlow,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stageState } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  healthTypes,
+  stageState,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../environments/Environments';
 import { wholesOf } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
@@ -13,7 +16,7 @@ import { FleetPipeline, FleetStage, Projected } from '../../store/fleet/types';
 import { comparable, facetsOf } from './facets';
 
 /** Raise it when rows, facets or `stageState` change: all are then made anew. */
-export const PROJECTION_VERSION = 1;
+export const PROJECTION_VERSION = 2;
 
 /** Sorts after every entity reference. */
 const NONE = '~';
@@ -73,7 +76,7 @@ export function project(
 }
 
 function projectStage(source: RowSource, stage: Stage): FleetStage {
-  const { name, labels, environment, healthy } = stage;
+  const { name, labels, environment } = stage;
   const here = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === name);
   const named = (ids: string[]) =>
@@ -85,7 +88,10 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
   const [promotion] = here(source.running);
   const [state] = stageState({
     controlFlow: isControlFlow(stage),
-    healthy,
+    healthy: healthTypes(
+      stage,
+      current.flatMap(({ healthChecks = [] }) => healthChecks),
+    ),
     current,
     promotion,
     lastPromotion: here(source.ended)[0],

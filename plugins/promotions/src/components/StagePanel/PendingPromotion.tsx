@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
-import { rolledBackIds } from '../../lib/rollback';
+import { rolledBackBy } from '../../lib/rollback';
 import { waitingOf } from '../../lib/waiting';
 import { Actor, Hint, Sentence } from '../common';
 
@@ -19,7 +19,7 @@ export function PendingPromotion(props: {
   const t = useTexts();
   const runHref = useRunHref();
   const { stage, promotion, nameOf } = props;
-  const from = rolledBackIds(promotion);
+  const from = rolledBackBy(promotion);
   const waiting = waitingOf(stage, promotion);
   const known = waiting && (waiting.approvals > 0 || waiting.others.length > 0);
   return (
@@ -27,7 +27,7 @@ export function PendingPromotion(props: {
       <Link href={runHref(promotion.id)} variant="body-small">
         {promotion.freight.map(nameOf).join(', ')}
       </Link>
-      {from && (
+      {from.length > 0 && (
         <>
           {' '}
           {t('rolledBack.pending', {

@@ -5,7 +5,7 @@ import {
 import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { freightSubject } from '../../lib/freightSubject';
-import { rolledBackIds } from '../../lib/rollback';
+import { rolledBackBy } from '../../lib/rollback';
 import styles from './common.module.css';
 
 /** What people call freight, and what is new in it. */
@@ -46,7 +46,7 @@ export function useVersionIn(
     ...stage.current.map(({ freight }) => freight),
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
     ...promotions.flatMap(
-      promotion => (promotion && rolledBackIds(promotion)) ?? [],
+      promotion => (promotion && rolledBackBy(promotion)) ?? [],
     ),
     ...stage.targets.flatMap(({ state }) => state?.running ?? []),
     ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
