@@ -486,6 +486,7 @@ describe('a whole backend', () => {
     const name = 'podinfo-image';
     const runs = (health: string, ...tags: string[]) => ({
       ...synced('c0ffee1', health),
+      reconciledAt: '2026-01-10T12:01:00Z',
       summary: { images: tags.map(tag => `example.com/shop:${tag}`) },
     });
     const app = await create('Application', name, {}, 'argocd');
@@ -570,7 +571,10 @@ describe('a whole backend', () => {
     });
     const operation = await until(async () => (await app.get()).operation);
     expect((await app.get()).spec?.source?.targetRevision).toBe('1.0.0');
-    await app.status({ operationState: { phase: 'Running', operation } });
+    const syncResult = { source: (await app.get()).spec?.source };
+    await app.status({
+      operationState: { phase: 'Running', operation, syncResult },
+    });
     await app.patch({ operation: null, status: synced('1.0.0') });
     await becomes('prod', 'Verified', 'True');
     expect(await knex('deployment_events').select('sender')).toHaveLength(2);
