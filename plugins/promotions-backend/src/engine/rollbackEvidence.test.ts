@@ -10,6 +10,10 @@ import {
 } from '@promotions/testkit/engine';
 import { releaseActions } from './__testUtils__/releaseActions';
 
+const windows = [
+  { from: '2026-01-10T12:01:00.000Z', to: '2026-01-10T13:00:00.000Z' },
+];
+
 describeEachDatabase('the evidence for an automatic rollback', databases => {
   /** dev has run 1.0.0 and runs 2.0.0. The grace period is the default minute. */
   async function start(options: TestEngineOptions = {}) {
@@ -108,9 +112,6 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
   });
 
   it('is withdrawn if the stage recovers while the rollback waits', async () => {
-    const windows = [
-      { from: '2026-01-10T12:01:00.000Z', to: '2026-01-10T13:00:00.000Z' },
-    ];
     const { setup, dev } = await start({
       freezes: [aFreeze('release', { windows })],
     });
@@ -122,6 +123,18 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect((await setup.promotions('dev'))[0].phase).toBe('Aborted');
     expect((await setup.snapshot()).holds).toEqual([]);
     expect((await dev.status('2.0.0')).rolledBackFrom).toBeUndefined();
+  });
+
+  it('notifies people if the version to go back to is rejected meanwhile', async () => {
+    const { setup, dev, refusals } = await start({
+      freezes: [aFreeze('release', { windows })],
+    });
+    await dev.health('dev', 'False');
+    await dev.wait(120);
+    const rejection = { freight: await dev.freight('1.0.0'), reason: 'CVE' };
+    await setup.engine.rejectFreight(setup.id, rejection, ADA);
+    expect((await setup.promotions('dev'))[0].phase).toBe('Aborted');
+    expect(await refusals()).toHaveLength(1);
   });
 
   describe('when a new version fails to arrive', () => {

@@ -45,7 +45,9 @@ export async function readPromotedRevisions(
         .whereIn('p.id', tx.from(newest).select('id'))
         .orWhere(keyIn(tx, 'p.id', promotions)),
     )
+    // Promotions start in another order than they are requested.
     .orderBy([
+      { column: 'p.started_at', order: 'desc' },
       { column: 'p.id', order: 'desc' },
       { column: 's.position', order: 'desc' },
     ])

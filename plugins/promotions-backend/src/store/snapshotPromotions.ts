@@ -10,6 +10,7 @@ import { Row } from './tables/Table';
 const IN_FLIGHT = "phase in ('Pending', 'Running')";
 const ENDED = "phase not in ('Pending', 'Running')";
 const ENDED_ROLLBACK = `${ENDED} and rollback_of is not null`;
+const SUCCEEDED = "phase = 'Succeeded'";
 const INTERRUPTED = 'desired_state is not null';
 
 /** Number of earlier releases of each stage that a snapshot always has. */
@@ -22,10 +23,10 @@ export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
 }
 
 /**
- * The newest of each stage that has ended, the newest automatic rollback and the
- * newest interrupted promotion of each stage, and the newest of each stage and freight, of the
- * freight given or all. Sets are not found by their members: of them as many of
- * the newest are read as there is freight.
+ * Ended promotions that decisions need. Of each stage: the newest, and the newest
+ * automatic rollback, interrupted promotion and success. Of each stage and freight
+ * (the freight given, or all): the newest. Sets are not found by their members, so
+ * as many of the newest are read as there is freight.
  *
  * @internal
  */
@@ -85,6 +86,7 @@ export function partOfEnded(
           ofEachStage(ENDED),
           ofEachStage(ENDED_ROLLBACK),
           ofEachStage(INTERRUPTED),
+          ofEachStage(SUCCEEDED),
           ...sets,
         ]),
     ),

@@ -30,6 +30,7 @@ export function planOutdated(context: PassContext): PassChanges {
     const ending = [
       ...members.map(member => overtaken(context, promotion, member)),
       ...members.map(member => discredited(promotion, member)),
+      ...members.map(member => misdirected(context, promotion, member)),
       recovered(context, promotion),
     ].find(Boolean);
     if (ending) {
@@ -102,6 +103,21 @@ function discredited(
         message:
           'The version was rolled back after this request. Request it again if you still want it.',
       }
+    : undefined;
+}
+
+/** Ends an automatic rollback to a rejected version, so that another is chosen. */
+function misdirected(
+  { snapshot }: PassContext,
+  { stage: name, rollbackOf }: Promotion,
+  member: FreightWithStatus,
+): Ending | undefined {
+  const index = snapshotIndex(snapshot);
+  const stage = index.stage(name);
+  return stage &&
+    rollbackOf !== undefined &&
+    index.rejections().find(stage, member)
+    ? { abortRequestedBy: ENGINE_ACTOR, message: 'The version was rejected.' }
     : undefined;
 }
 

@@ -158,6 +158,25 @@ describeSqlite('bad days in a simulated world', databases => {
     expect(events('push').slice(-2)).toEqual(['dev v1', 'dev v2']);
   });
 
+  it('does not verify a waiting request that was pushed but has not arrived', async () => {
+    const events = await play({}, async (simulation, dev) => {
+      await act.freeze(simulation, dev, 100);
+      const hotfix = await act.build(simulation);
+      const waiting = await act.build(simulation);
+      await act.promote(simulation, dev, waiting, { request: true });
+      await simulation.wait(1);
+      await act.hotfix(simulation, dev, hotfix);
+      await simulation.wait(90);
+      dev.targets[0].pausedUntil = Infinity;
+      await simulation.wait(17);
+      await abortOpen(simulation, dev);
+      await simulation.wait(5);
+      await act.promote(simulation, dev, waiting);
+      await simulation.wait(60);
+    });
+    expect(events('verified')).not.toContain('dev v4');
+  });
+
   it('fails if the engine ignores the grace period', async () => {
     const day = play({ gracePeriod: 0 }, async (simulation, dev) => {
       await act.breakTarget(simulation, [dev, dev.targets[0]], 5);

@@ -111,7 +111,9 @@ function incidentOf(
     entry.since,
     arrival,
   ]);
-  const doubt = whyInDoubt(targets, entry);
+  const doubt = hasPassed(run.deploy)
+    ? whyInDoubt(targets, entry)
+    : 'It has not been healthy since it arrived, and may still be starting.';
   return [
     {
       entries,
