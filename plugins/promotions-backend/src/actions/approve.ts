@@ -28,6 +28,10 @@ export function registerApprove(
             .describe('Id of the requirement, from explain-decision'),
           decision: z.enum(['approve', 'reject']),
           comment: z.string().optional(),
+          plan: z
+            .string()
+            .optional()
+            .describe('From explain-decision; refuses if the plan has changed'),
         }),
       output: z => z.object({ decision: decisionSchema(z) }),
     },

@@ -63,6 +63,7 @@ export function decisionSchema(z: ActionsZod) {
     stage: z.string(),
     freight: z.string().describe('Id of the freight'),
     at: z.string().describe('Time of the decision'),
+    plan: optionalText().describe('Digest to pass to approve'),
     verdict: z
       .enum(['Eligible', 'Waiting', 'Blocked'])
       .describe(

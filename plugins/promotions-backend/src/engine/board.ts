@@ -5,6 +5,7 @@ import {
   OriginNote,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isStale } from '@promotions/backstage-plugin-promotions-common/engine';
 import { firstPageOf } from '../store/freight';
 import { eachInTurn, inTurns } from '../support/inTurns';
 import { Store } from '../store/Store';
@@ -122,15 +123,18 @@ export function* buildBoard(options: {
   const stages = yield* eachInTurn(snapshot.pipeline.stages, stage =>
     buildStage({ ...options, stage }),
   );
+  const approvals = yield* eachInTurn(snapshot.approvals, approval =>
+    isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
+  );
   return {
     ...emptyBoard(snapshot.summary, permissions, now),
     origins: snapshot.pipeline.origins.map(origin => origin.name),
     ...(originNotes.length > 0 && { originNotes }),
     stages,
-    freight: withApprovals(freight.items, snapshot.approvals),
+    freight: withApprovals(freight.items, approvals),
     namedFreight: withApprovals(
       namedFreight(stages, freight.items, snapshot.freight),
-      snapshot.approvals,
+      approvals,
     ),
     freightTotal: freight.total,
     nextFreightCursor: freight.nextCursor,

@@ -27,6 +27,7 @@ import {
   healthTypes,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './changePipeline';
+import { withPlanDigest } from './reviewedPlans';
 import { BoardPermissions, Viewer } from './callers';
 import { newestFirst } from './lookUp';
 
@@ -59,6 +60,9 @@ export function buildStage(options: {
   });
   const [running] = promotions.filter(p => p.phase === 'Running');
   const [last] = promotions.filter(hasPromotionEnded).sort(byEnd);
+  const suggestion = controlFlow
+    ? undefined
+    : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
   return {
     name: stage.name,
     description: stage.description,
@@ -95,9 +99,7 @@ export function buildStage(options: {
     autoRollback: autoRollbackView(snapshot, stage, controlFlow),
     holds: here(snapshot.holds),
     overrides: overridesInForce(snapshot, stage, now),
-    suggestion: controlFlow
-      ? undefined
-      : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision,
+    suggestion: suggestion && withPlanDigest(snapshot, suggestion),
     ...(!controlFlow && {
       rollback: suggestRollback({ snapshot, stage, now, actor: viewer.ref }),
       ...failuresOf(snapshot, stage),

@@ -7,6 +7,7 @@ import {
   StepApproval,
 } from '@promotions/backstage-plugin-promotions-common';
 import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withPlanDigest } from './reviewedPlans';
 
 /**
  * The decision that somebody is asked about. Of nobody in particular: for who
@@ -23,5 +24,8 @@ export function decideAsked(
 ): Decision {
   return asked
     ? decideStepApproval(snapshot, asked, now)
-    : decideForApprovers({ snapshot, stage, freight, now });
+    : withPlanDigest(
+        snapshot,
+        decideForApprovers({ snapshot, stage, freight, now }),
+      );
 }

@@ -7,6 +7,7 @@ import { eachInTurn, inTurns } from '../support/inTurns';
 import { PipelineAccess, readSnapshot } from './changePipeline';
 import { Actor } from './callers';
 import { findFreight } from './lookUp';
+import { withPlanDigest } from './reviewedPlans';
 
 /**
  * The decisions for a promotion that the actor would ask for: of one stage or
@@ -44,7 +45,9 @@ export async function decisions(
     eachInTurn(asked, ({ stage, freight }) => {
       const decision = decide(stage, freight);
       access.telemetry?.count('decisions', { verdict: decision.verdict });
-      return decision;
+      return query.freight === undefined
+        ? decision
+        : withPlanDigest(snapshot, decision);
     }),
   );
   return { at: now.toISOString(), items };

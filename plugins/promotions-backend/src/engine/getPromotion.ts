@@ -1,6 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   APPROVAL_STEP,
+  decideTogether,
   Decision,
   decideStepApproval,
   Freight,
@@ -11,9 +12,14 @@ import {
   stepApprovals,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  plannedWork,
+  planToRun,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
 import { withoutStatus } from './lookUp';
 import { pipelineName } from './getRun';
+import { withRunningPlan } from './reviewedPlans';
 
 /**
  * A promotion with its steps, and with what followed from it.
@@ -50,7 +56,7 @@ export async function getPromotion(
     ...promotion,
     outcome: releaseOutcome({ promotion, run, rollback }),
     ...(asks.length > 0 && { asks }),
-    steps,
+    steps: (await approvedSteps(access, promotion)) ?? steps,
     ...(passedOver.length > 0 && { passedOver }),
     pipeline: pipelineName(pipeline),
     ...(run && { run }),
@@ -60,12 +66,42 @@ export async function getPromotion(
   };
 }
 
+/** The steps of a pending promotion, if it would start with a newer plan. */
+async function approvedSteps(
+  access: PipelineAccess,
+  promotion: Promotion,
+): Promise<StepRecord[] | undefined> {
+  const snapshot =
+    promotion.phase === 'Pending'
+      ? await readSnapshotIfDeclared(access, promotion.pipelineId, {
+          toShow: true,
+        })
+      : undefined;
+  const stage = snapshot?.pipeline.stages.find(s => s.name === promotion.stage);
+  if (!snapshot || !stage) {
+    return undefined;
+  }
+  const members = snapshot.freight.filter(f =>
+    promotion.freight.includes(f.id),
+  );
+  const decision = decideTogether({
+    snapshot,
+    stage,
+    members,
+    now: access.now(),
+  });
+  return planToRun(stage, promotion, decision) === 'current'
+    ? plannedWork(stage).steps
+    : undefined;
+}
+
 /** What its steps ask people now. */
 async function asksOf(
   access: PipelineAccess,
-  { id, pipelineId, phase }: Promotion,
+  promotion: Promotion,
   steps: StepRecord[],
 ): Promise<Decision[]> {
+  const { id, pipelineId, phase } = promotion;
   const asks = steps.some(
     ({ uses, state }) => uses === APPROVAL_STEP && state === 'Running',
   );
@@ -74,8 +110,13 @@ async function asksOf(
       ? await readSnapshotIfDeclared(access, pipelineId)
       : undefined;
   return snapshot
-    ? stepApprovals(snapshot)
-        .filter(({ work }) => work.id === id)
-        .map(asked => decideStepApproval(snapshot, asked, access.now()))
+    ? Promise.all(
+        stepApprovals(snapshot)
+          .filter(({ work }) => work.id === id)
+          .map(asked => decideStepApproval(snapshot, asked, access.now()))
+          .map(asked =>
+            withRunningPlan(access.store, snapshot, promotion, asked),
+          ),
+      )
     : [];
 }

@@ -9,10 +9,7 @@ import {
   stepApprovals,
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  decideForApprovers,
-  setForApprovers,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { setForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
 import { refusalOf, stepRefusalOf } from './approvalRefusals';
 import {
   EngineSnapshot,
@@ -20,7 +17,9 @@ import {
   readSnapshotIfDeclared,
 } from './changePipeline';
 import { Actor } from './callers';
+import { decideAsked } from './decideAsked';
 import { otherMembers, withoutStatus } from './lookUp';
+import { withRunningPlan } from './reviewedPlans';
 
 /**
  * What the pipeline waits for that the actor may decide about now, and has not
@@ -39,7 +38,17 @@ export async function inboxOf(
   if (!snapshot || snapshot.summary.state === 'Archived') {
     return [];
   }
-  return inboxIn(snapshot, stages, actor, access.now());
+  return Promise.all(
+    inboxIn(snapshot, stages, actor, access.now()).map(async item => ({
+      ...item,
+      decision: await withRunningPlan(
+        access.store,
+        snapshot,
+        item.promotion,
+        item.decision,
+      ),
+    })),
+  );
 }
 
 /** As {@link inboxOf}, of a pipeline that has been read. */
@@ -62,7 +71,7 @@ function atGates(
   now: Date,
 ): InboxItem[] {
   return waiting(snapshot, stages).flatMap(({ stage, freight }) => {
-    const decision = decideForApprovers({ snapshot, stage, freight, now });
+    const decision = decideAsked(snapshot, stage, freight, now, undefined);
     const gates = decision.requirements
       .filter(asked => isFor(snapshot, stage, freight, asked, actor))
       .map(({ id }) => id);

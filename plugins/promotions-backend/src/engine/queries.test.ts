@@ -12,7 +12,7 @@ import { queriesOf } from '../store/__testUtils__/queries';
 const MAX_QUERIES = { 'better-sqlite3': 21, pg: 16 };
 
 /** To create a promotion, on either. */
-const MAX_FOR_PROMOTION = 10;
+const MAX_FOR_PROMOTION = 11;
 
 describeEachDatabase('what the database is asked for', databases => {
   const most = MAX_QUERIES[databases.client];

@@ -1,5 +1,6 @@
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';
 import { ActingStep } from '../engine/commands/stepEffects';
+import { inputsOwner } from '../engine/work/facts';
 import { holderOf } from '../engine/work/holder';
 import {
   Freight,
@@ -28,6 +29,7 @@ export function actingStep(
     | 'pipeline'
     | 'stage'
     | 'promotion'
+    | 'task'
     | 'idempotencyKey'
     | 'startedAt'
     | 'signal'
@@ -41,6 +43,7 @@ export function actingStep(
     stage: stage.name,
     freight,
     promotionId: promotion?.id,
+    inputsOf: inputsOwner(context),
     key: idempotencyKey,
     startedAt,
     holder: holderOf(context),

@@ -61,6 +61,8 @@ import { RuleChange } from './pipelineStages';
 import * as timeline from './timeline';
 import { listConditionTransitions } from './transitions';
 import { listWaits } from './waits';
+import { changePinnedInputs } from './pinnedInputs';
+import { listFreightWithoutPlans } from './planParts';
 import { readWorkFacts } from './workFacts';
 
 /**
@@ -290,6 +292,14 @@ export class DatabaseStore implements Store {
     return this.database.single(tx => readWorkFacts(tx, query));
   }
 
+  changePinnedInputs(...args: Parameters<Store['changePinnedInputs']>) {
+    return this.database.write(tx => changePinnedInputs(tx, ...args));
+  }
+
+  listFreightWithoutPlans(now: Date) {
+    return this.database.single(tx => listFreightWithoutPlans(tx, now));
+  }
+
   claimWork(work: WorkRef, worker: string, now: Date, leaseMs: number) {
     // Nobody else changes its steps from then on.
     return this.database.single(tx =>
@@ -313,6 +323,12 @@ export class DatabaseStore implements Store {
     return batches.length > 1
       ? this.database.write(save)
       : this.database.single(save);
+  }
+
+  markWroteToEnvironment(promotionId: string) {
+    return this.database.single(tx =>
+      promotions.markWroteToEnvironment(tx, promotionId),
+    );
   }
 
   saveLeftOutside(found: Parameters<Store['saveLeftOutside']>[0]) {

@@ -9,7 +9,9 @@ import { assertHeld, wakeSteps } from './leases';
 import { saveLocks } from './locks';
 import { writeOutbox } from './outbox';
 import { PipelineRow } from './pipelines';
-import { savePromotions } from './promotions';
+import { savePinnedInputs } from './pinnedInputs';
+import { savePlanParts } from './planParts';
+import { replacePlans, savePromotions } from './promotions';
 import { prune } from './prune';
 import { toOptionalMillis } from './rows';
 import { insertingTogether } from './insertTogether';
@@ -141,6 +143,9 @@ async function writeChanges(
     changes.promotions ?? [],
     appended?.promotions ?? [],
   );
+  await replacePlans(tx, changes.replanned ?? []);
+  await savePinnedInputs(tx, changes.pinnedInputs ?? []);
+  await savePlanParts(tx, id, changes.planParts ?? []);
   await saveLocks(tx, id, changes.locks ?? []);
   await saveWaits(tx, id, changes.waits ?? [], now);
   await settleEvents(tx, appended?.events ?? [], now);

@@ -45,8 +45,11 @@ export function changesBetween(
     }
   }
   const stages = movedStages(changes.promotions ?? []);
+  const stored = new Set(before.planParts);
+  const planParts = after.planParts?.filter(part => !stored.has(part)) ?? [];
   return {
     ...changes,
+    ...(planParts.length > 0 && { planParts }),
     ...(stages.length > 0 && {
       moved: { entityRef: after.entityRef, stages },
     }),
@@ -108,9 +111,9 @@ function itemsOf(
   };
 }
 
-function factsOf(snapshot: Facts): Facts {
+function factsOf(snapshot: Partial<Facts>): Facts {
   return Object.fromEntries(
-    FACT_NAMES.map(name => [name, snapshot[name]]),
+    FACT_NAMES.map(name => [name, snapshot[name] ?? []]),
   ) as Facts;
 }
 

@@ -13,6 +13,7 @@ import { isEnding } from './difference';
 import { fromCursor, toPage } from './paging';
 import { fromJson, Millis, NOT_HELD, toJson } from './rows';
 import { createSteps, partOfSteps, toSteps } from './steps';
+import { PipelineChanges } from './Store';
 import { Changed } from './tables';
 import { promotions } from './tables/promotions';
 import { Row } from './tables/Table';
@@ -75,6 +76,21 @@ export async function savePromotions(
       const work = { kind: 'promotion' as const, id: after.id };
       await createSteps(tx, work, fresh.steps);
     }
+  }
+}
+
+/** Replaces the stage and steps of promotions that have run no step. @internal */
+export async function replacePlans(
+  tx: Knex,
+  replanned: NonNullable<PipelineChanges['replanned']>,
+): Promise<void> {
+  for (const { id, stage, steps } of replanned) {
+    const work = { kind: 'promotion' as const, id };
+    const row = await tx(promotions.name).where({ id }).first('plan');
+    const plan = toJson({ ...fromJson<PromotionPlan>(row.plan), stage });
+    await tx(promotions.name).where({ id }).update({ plan });
+    await partOfSteps(tx, work).rows.delete();
+    await createSteps(tx, work, steps);
   }
 }
 
@@ -171,4 +187,11 @@ export async function countOpenPromotions(
     counts[phase] = Number(count);
   });
   return counts;
+}
+
+/** @internal */
+export async function markWroteToEnvironment(tx: Knex, id: string) {
+  await tx(promotions.name)
+    .where({ id })
+    .update({ wrote_to_environment: true });
 }

@@ -1,6 +1,7 @@
 import { Knex } from 'knex';
 import { oldChecks, pruneChecks } from './checks';
 import { oldOverrides, pruneOverrides } from './overrides';
+import { prunePlanParts } from './planParts';
 import { PipelineChanges } from './Store';
 
 /** So many of a kind go with one change at most. */
@@ -15,9 +16,12 @@ const BATCH = 200;
 export async function prune(
   tx: Knex,
   pipelineId: string,
-  { checks, freight, overrides }: PipelineChanges,
+  { checks, freight, overrides, planParts }: PipelineChanges,
   now: Date,
 ): Promise<void> {
+  if (planParts) {
+    await prunePlanParts(tx, pipelineId);
+  }
   if (!checks && !overrides && !freight) {
     return;
   }

@@ -48,6 +48,7 @@ const DECIDED_COLUMNS = [
   'wake_at',
   'expiry_at',
   'rests_until',
+  'unchecked',
 ] as const;
 
 type DecidedRow = Pick<PipelineRow, (typeof DECIDED_COLUMNS)[number]>;
@@ -159,6 +160,7 @@ export async function readSnapshot(
     pipelineId: id,
     entityRef: row.entity_ref,
     revision: row.revision,
+    ...((row.unchecked || row.resembles) && { unconfirmed: true }),
     pipeline,
     entity,
     freight: await inTurns(toWithStatus(freight, rows)),

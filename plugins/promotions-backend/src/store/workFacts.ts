@@ -1,7 +1,11 @@
-import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freight,
+  PromotionFacts,
+} from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { toFreight } from './freight';
+import { partOfPinnedInputs } from './pinnedInputs';
 import { PipelineRow } from './pipelines';
 import { fromJson, toMillis } from './rows';
 import { Store } from './Store';
@@ -21,10 +25,12 @@ export async function readWorkFacts(
     stage,
     freight: ids,
     at,
+    inputsOf,
   }: Parameters<Store['readWorkFacts']>[0],
 ): ReturnType<Store['readWorkFacts']> {
   const rows = await readTogether(tx, {
     pipeline: partOfPipeline(tx, pipelineId),
+    pinned: partOfPinnedInputs(tx, inputsOf),
     named: partOfFreight(
       tx('freight')
         .where({ pipeline_id: pipelineId })
@@ -54,6 +60,7 @@ export async function readWorkFacts(
   const byId = new Map(rows.named.map(row => [row.id, toFreight(row)]));
   const about = ids.flatMap(id => byId.get(id) ?? []);
   const current = sortedBy(rows.current, ['origin']);
+  const [pinned] = rows.pinned;
   const isOther = ({ origin }: Freight) =>
     !about.some(freight => freight.origin === origin);
   return {
@@ -64,6 +71,7 @@ export async function readWorkFacts(
     },
     entity: fromJson<Record<string, unknown>>(pipeline.entity),
     freight: [...about, ...current.map(toFreight).filter(isOther)],
+    ...(pinned && { pinned: fromJson<PromotionFacts>(pinned.inputs) }),
   };
 }
 

@@ -8,6 +8,7 @@ import {
   warnOfPolicies,
   warnOfUnknownEnvironments,
 } from '../config';
+import { bindStoredApprovals } from '../engine/bindStoredApprovals';
 import { PipelineAccess } from '../engine/changePipeline';
 import { KnownEnvironments } from '../environments/KnownEnvironments';
 import { EngineEvents } from '../engine/EngineEvents';
@@ -112,6 +113,7 @@ export async function createCore(
     written: (...args) => events.written(...args),
     histories: pipelineId => histories.answersFor(pipelineId),
   };
+  await bindStoredApprovals(access);
   const engine = createEngine(access, events, {
     intake: config.events.intake,
     logger,

@@ -39,8 +39,12 @@ export function freezeFingerprint(
 
 /** Returns the SHA-256, in hex, of the value's canonical JSON. */
 export function fingerprint(value: unknown): string {
-  const text = JSON.stringify(value, withSortedKeys);
-  return bytesToHex(sha256(new TextEncoder().encode(text)));
+  return bytesToHex(sha256(new TextEncoder().encode(canonicalJson(value))));
+}
+
+/** Returns JSON in which the order of keys does not depend on the source. */
+export function canonicalJson(value: unknown): string {
+  return JSON.stringify(value, withSortedKeys);
 }
 
 function withSortedKeys(_key: string, value: unknown): unknown {

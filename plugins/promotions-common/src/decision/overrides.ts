@@ -1,4 +1,6 @@
 import { Override, PipelineSnapshot, Requirement, Stage } from '../model';
+import { GateQuestion } from '../gates/GateRule';
+import { changesSince, isStale } from '../releasePlan/binding';
 import { instantName, personName, sentence } from '../support/sentences';
 import { toInstant, toMillis } from '../time/instant';
 import { StageGate, stageGates } from './stageGates';
@@ -18,12 +20,14 @@ function passesOver(
 
 /**
  * Overrides that pass over something of the stage now, whether it would be met
- * without them or not.
+ * without them or not. Given a whole snapshot, it omits stale ones.
  *
  * @public
  */
 export function overridesInForce(
-  snapshot: Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'overrides'>,
+  snapshot:
+    | PipelineSnapshot
+    | Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'overrides'>,
   stage: Stage,
   now: Date,
 ): Override[] {
@@ -36,8 +40,34 @@ export function overridesInForce(
   );
   return here.filter(override => {
     const gate = gates.get(override.gate);
-    return gate !== undefined && passesOver(override, gate, now.getTime());
+    return (
+      gate !== undefined &&
+      passesOver(override, gate, now.getTime()) &&
+      !('pipeline' in snapshot && isStale(snapshot, override))
+    );
   });
+}
+
+/** Adds the stale overrides that would otherwise apply to an open requirement. */
+export function withStaleOverrides(
+  requirement: Requirement,
+  gate: Pick<StageGate, 'id' | 'fingerprint'>,
+  stale: readonly Override[],
+  { index, stage, freight, now }: GateQuestion,
+): Requirement {
+  const { status, message } = requirement;
+  const found = stale.filter(override => passesOver(override, gate, now));
+  if (found.length === 0 || (status !== 'Waiting' && status !== 'Unmet')) {
+    return requirement;
+  }
+  return {
+    ...requirement,
+    message: `${message} The override is stale: the plan has changed.`,
+    staleOverrides: found.map(override => ({
+      ...override,
+      changes: changesSince(index.snapshot, stage, freight, override.plan),
+    })),
+  };
 }
 
 /**

@@ -197,6 +197,7 @@ describe('an approval that a step asks for', () => {
       stage: 'prod',
       freight: 'f1',
       at: NOW.toISOString(),
+      plan: expect.any(String),
       verdict: 'Eligible',
       requirements: [askStepApproval(snapshot, asked, NOW)],
       nextChangeAt: minutesAgo(-6),

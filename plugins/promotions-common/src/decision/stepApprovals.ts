@@ -11,6 +11,7 @@ import {
 } from '../model';
 import { aside, listed, personName } from '../support/sentences';
 import { toMillis } from '../time/instant';
+import { fingerprint } from './fingerprint';
 import { verdictOf } from './instants';
 import { SnapshotIndex } from './SnapshotIndex';
 
@@ -175,6 +176,8 @@ export function decideStepApproval(
     stage: asked.stage,
     freight: asked.freight,
     at: now.toISOString(),
+    // Work that has started keeps its plan, so the attempt identifies it.
+    plan: fingerprint([asked.work.id, asked.step, asked.since]),
     verdict: verdictOf([requirement]),
     requirements: [requirement],
     nextChangeAt: requirement.until ?? null,

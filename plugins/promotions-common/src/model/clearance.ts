@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Fields, Schema, text, timestamp } from './fields';
+import { Fields, flag, Schema, text, timestamp } from './fields';
 
 /**
  * What people and other systems have said that gates ask about.
@@ -39,6 +39,14 @@ export const approvalFields = {
   decision: z.enum(['approve', 'reject']),
   at: timestamp,
   comment: text.optional(),
+  plan: text
+    .optional()
+    .describe(
+      'Digest of the approved plan. Absent for rejections and for steps.',
+    ),
+  stale: flag
+    .optional()
+    .describe('The plan has changed since, so the approval does not count.'),
 };
 
 /**
@@ -68,6 +76,9 @@ export const overrideFields = {
   promotionId: text
     .optional()
     .describe('The promotion that it came with, and ends with.'),
+  plan: text
+    .optional()
+    .describe('Digest of the plan. It does not count for another one.'),
 };
 
 /**
@@ -80,6 +91,17 @@ export type Override = Fields<typeof overrideFields>;
 
 /** @public */
 export const overrideSchema: Schema<Override> = z.object(overrideFields);
+
+/**
+ * One half of a plan that an approval or override refers to.
+ *
+ * @public
+ */
+export interface StoredPlanPart {
+  digest: string;
+  /** JSON, parsed only when the plan has changed. */
+  content: string;
+}
 
 /**
  * A step of a promotion or task that is under way and asks people; see
@@ -207,7 +229,7 @@ export interface PeopleDirectory {
  */
 export interface Wait {
   kind: 'approval' | 'lock' | 'dependency';
-  /** Of a lock its name, of a dependency `<entityRef>/<stage>`; else empty. */
+  /** Of a lock its name, of a dependency `<entityRef>/<stage>`, of stale approvals the plan's digest; else empty. */
   key: string;
   stage: string;
   freight: string;

@@ -74,6 +74,8 @@ export interface PipelineSnapshot {
   targets: TargetState[];
   conditions: Condition[];
   holds: Hold[];
+  /** It may continue another pipeline, so policies neither promote nor roll back. */
+  unconfirmed?: boolean;
   /** All pending and running ones, and the newest of each stage and freight. */
   promotions: Promotion[];
   /**

@@ -10,7 +10,7 @@ export {
 export { aliasOf, ENGINE_ACTOR, isRunOf } from './context';
 export { EVENTS_IN_SNAPSHOT } from './events';
 export * from './plan';
-export * from './promotions';
+export { comparePending, newPromotion, promotionSteps } from './promotions';
 export { suggestRollback } from './rollback';
 export { abortRun, rerunRun, type RunChanges, type RunRequest } from './reruns';
 export { taskEnded } from './tasks';

@@ -8,13 +8,14 @@ import {
   Rollback,
   Stage,
   StepDefinition,
+  StepRecord,
 } from '../model';
+import { requestDigest } from '../releasePlan/pending';
 import { NewPromotion } from '../state';
 import { stepRecords } from './stepRecords';
 
 /**
- * A promotion that has not started, with the stage as it is declared now: a
- * promotion keeps the document as of its creation.
+ * A promotion that has not started, with the stage as it is declared now.
  *
  * @public
  */
@@ -51,18 +52,14 @@ export function newPromotion(options: {
     ...(options.stage.environment !== undefined && {
       environment: options.stage.environment,
     }),
+    planDigest: requestDigest(options.stage),
     ...(options.rollbackOf !== undefined && { rollbackOf: options.rollbackOf }),
     ...(options.rollback && { rollback: options.rollback }),
     decision: options.decision,
   };
+  const { stage, steps } = plannedWork(options.stage);
   const plan: PromotionPlan = {
-    stage: {
-      ...options.stage,
-      promotion: {
-        ...options.stage.promotion,
-        steps: promotionSteps(options.stage),
-      },
-    },
+    stage,
     replaces: options.current
       .filter(
         c =>
@@ -71,7 +68,19 @@ export function newPromotion(options: {
       )
       .map(c => c.freight),
   };
-  return { promotion, plan, steps: stepRecords(plan.stage.promotion.steps) };
+  return { promotion, plan, steps };
+}
+
+/** Returns the stage and the step records that a promotion stores. @public */
+export function plannedWork(stage: Stage): {
+  stage: Stage;
+  steps: StepRecord[];
+} {
+  const steps = promotionSteps(stage);
+  return {
+    stage: { ...stage, promotion: { ...stage.promotion, steps } },
+    steps: stepRecords(steps),
+  };
 }
 
 /**

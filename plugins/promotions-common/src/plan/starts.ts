@@ -2,6 +2,7 @@ import { decideTogether, memberDecisions } from '../decision';
 import { toldHere } from '../decision/toldHere';
 import { memberName, namesOfChange, setNameIn } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
+import { planToRun, requestDigest } from '../releasePlan/pending';
 import { isSuperseding, supersedingActor } from '../steps/superseding';
 import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
@@ -25,15 +26,18 @@ export function planStarts(context: PassContext): PassChanges {
   // Not those of the document: a stage may be gone while promotions wait.
   for (const stage of new Set(snapshot.promotions.map(p => p.stage))) {
     const here = snapshot.promotions.filter(p => p.stage === stage);
+    const declared = snapshot.pipeline.stages.find(s => s.name === stage);
     const running = here.find(p => p.phase === 'Running');
     let taken = running !== undefined;
     let givenWay = false;
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
-      const moved = hasStageMoved(snapshot, promotion);
       const decision = decisionOf(context, stage, promotion);
-      if (!taken && !moved && decision?.verdict === 'Eligible') {
+      const plan =
+        declared && decision && planToRun(declared, promotion, decision);
+      const obsolete = whyObsolete(snapshot, promotion, plan);
+      if (!taken && !obsolete && decision?.verdict === 'Eligible') {
         const locks = locksOf(snapshot, stage, decision);
         if (locks.some(lock => locked.has(lock))) {
           // What has just started holds it: the next round says so.
@@ -48,6 +52,8 @@ export function planStarts(context: PassContext): PassChanges {
           startedAt: at,
           message: '',
           decision,
+          ...(declared &&
+            plan === 'current' && { planDigest: requestDigest(declared) }),
           ...(locks.length > 0 && { locks }),
         });
         changes.timeline.push({
@@ -68,7 +74,7 @@ export function planStarts(context: PassContext): PassChanges {
       }
       if (
         running &&
-        !moved &&
+        !obsolete &&
         !givenWay &&
         decision?.verdict === 'Eligible' &&
         isSuperseding(snapshot, promotion, running)
@@ -76,9 +82,7 @@ export function planStarts(context: PassContext): PassChanges {
         givenWay = true;
         supersede(changes, context, running, promotion);
       }
-      const message = moved
-        ? toldMoved(stage)
-        : whyPending(snapshot, stage, decision);
+      const message = obsolete ?? whyPending(snapshot, stage, decision);
       if (
         promotion.message !== message ||
         (decision && waitsUntil(decision) !== waitsUntil(promotion.decision))
@@ -100,8 +104,19 @@ export function waitsUntil({ verdict, eligibleAt }: Decision): string | null {
   return verdict === 'Waiting' ? eligibleAt : null;
 }
 
-function toldMoved(stage: string): string {
-  return `${stage} belongs to another environment than when the promotion was requested. Abort it, and promote again.`;
+/** Explains why a promotion has to be requested again, if it has to. */
+function whyObsolete(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  plan: ReturnType<typeof planToRun> | undefined,
+): string | undefined {
+  const { stage } = promotion;
+  if (hasStageMoved(snapshot, promotion)) {
+    return `${stage} belongs to another environment than when the promotion was requested. Abort it, and promote again.`;
+  }
+  return plan === 'none'
+    ? `The plan and the approval gates of ${stage} have changed since the promotion was requested. Abort it, and promote again.`
+    : undefined;
 }
 
 function whyPending(

@@ -1,5 +1,6 @@
 import { askStepApproval, stepApprovals } from '../decision';
 import { Requirement, Stage, Wait } from '../model';
+import { currentPlan } from '../releasePlan/releasePlan';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
 import { Watched } from './watched';
@@ -23,9 +24,13 @@ export function waitsOf(
         freight: freight.id,
         gate: requirement.id,
       };
+      // A new key starts a new wait, which notifies the approvers again.
+      const key = requirement.approval?.ignored.some(({ stale }) => stale)
+        ? currentPlan(context.snapshot, stage, freight).digest
+        : '';
       const found: Wait[] =
         requirement.kind === 'approval'
-          ? [{ kind: 'approval', key: '', ...at }]
+          ? [{ kind: 'approval', key, ...at }]
           : outside(context, stage, requirement).map(on => ({ ...on, ...at }));
       for (const wait of found) {
         const people = wait.kind === 'approval';

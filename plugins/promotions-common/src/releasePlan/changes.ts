@@ -1,4 +1,4 @@
-import { fingerprint } from '../decision/fingerprint';
+import { canonicalJson } from '../decision/fingerprint';
 import { PlanChange } from '../model';
 import { own } from '../support/own';
 import { isRecord } from './inputs';
@@ -11,19 +11,6 @@ const CONTEXT_LENGTH = 40;
 
 /** @public */
 export type PlanContent = Record<string, unknown>;
-
-/**
- * Returns the sections in which two plans differ, such as `steps`,
- * `verification`, `promotionTasks`, `vars` or `inputs`.
- *
- * @public
- */
-export function changedSections(
-  before: ReleasePlan,
-  after: ReleasePlan,
-): string[] {
-  return changedKeys(contentOf(before), contentOf(after));
-}
 
 /** Returns both halves of a plan as one object. @public */
 export function contentOf({ definition, inputs }: ReleasePlan): PlanContent {
@@ -77,12 +64,7 @@ function changedKeys(before: PlanContent, after: PlanContent): string[] {
 }
 
 function isSame(a: unknown, b: unknown): boolean {
-  return (
-    a === b ||
-    (typeof a === 'object' &&
-      typeof b === 'object' &&
-      fingerprint(a) === fingerprint(b))
-  );
+  return a === b || canonicalJson(a) === canonicalJson(b);
 }
 
 function changeOf(

@@ -2,7 +2,6 @@ import { ExpressionError, templateExpressions } from '../expression';
 import { pathsOf } from '../expression/uses';
 import { Stage } from '../model';
 import { bundlesAround, isCondition } from '../steps/scope';
-import { PromotionFacts, promotionVariables } from '../steps/variables';
 import { keptByText } from '../support/kept';
 import { own } from '../support/own';
 import { declaredSteps } from './definition';
@@ -56,21 +55,16 @@ function expressionsIn(template: unknown): string[] {
   }
 }
 
-/** Returns the artifacts, and the value at each path, keyed by its name. */
-export function inputsOf(
-  stage: Stage,
+/** Returns the value at each path that begins with one of the variables. */
+export function valuesAt(
   paths: readonly InputPath[],
-  facts: PromotionFacts,
+  variables: Record<string, unknown>,
 ): Record<string, unknown> {
-  const variables =
-    paths.length > 0 &&
-    promotionVariables({ plan: { stage }, steps: [], facts });
-  return {
-    artifacts: facts.freight[0].artifacts,
-    inputs: Object.fromEntries(
-      paths.map(path => [nameOf(path), path.reduce(memberOf, variables)]),
-    ),
-  };
+  return Object.fromEntries(
+    paths
+      .filter(([variable]) => Object.hasOwn(variables, variable))
+      .map(path => [nameOf(path), path.reduce(memberOf, variables)]),
+  );
 }
 
 /** Anything but a plain object counts as a whole. */

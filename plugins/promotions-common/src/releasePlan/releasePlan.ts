@@ -1,9 +1,10 @@
 import { fingerprint } from '../decision/fingerprint';
 import { freightById } from '../decision/lists';
+import { stageContext } from '../expression';
 import { Freight, PipelineSnapshot, Stage } from '../model';
-import type { PromotionFacts } from '../steps/variables';
+import { PromotionFacts, promotionVariables } from '../steps/variables';
 import { definitionOf } from './definition';
-import { InputPath, inputPathsOf, inputsOf } from './inputs';
+import { InputPath, inputPathsOf, valuesAt } from './inputs';
 
 /** One half of a plan. @public */
 export interface PlanPart {
@@ -22,17 +23,17 @@ export interface ReleasePlan {
   digest: string;
   /**
    * Shared by all freight of the stage: `environment`, `targets`,
-   * `forEachTarget`, `vars`, `steps`, `stepOrder`, `verification` and
-   * `promotionTasks`.
+   * `forEachTarget`, `vars`, `steps`, `stepOrder`, `verification`,
+   * `promotionTasks`, and each value of `stage` that an expression reads.
    */
   definition: PlanPart;
-  /** `artifacts`, and in `inputs` each mutable value that an expression reads. */
+  /** `artifacts`, and in `inputs` each other value that an expression reads. */
   inputs: PlanPart;
 }
 
 interface StageCache {
   definition: PlanPart;
-  paths?: InputPath[];
+  paths: InputPath[];
   plans: WeakMap<Freight, { sources: unknown[]; plan: ReleasePlan }>;
 }
 
@@ -42,7 +43,12 @@ const caches = new WeakMap<Stage, StageCache>();
 function cacheOf(stage: Stage): StageCache {
   let cache = caches.get(stage);
   if (!cache) {
-    cache = { definition: partOf(definitionOf(stage)), plans: new WeakMap() };
+    const paths = inputPathsOf(stage);
+    const definition = partOf({
+      ...definitionOf(stage),
+      ...valuesAt(paths, { stage: stageContext(stage) }),
+    });
+    cache = { definition, paths, plans: new WeakMap() };
     caches.set(stage, cache);
   }
   return cache;
@@ -74,9 +80,16 @@ export function releasePlan(stage: Stage, facts: PromotionFacts): ReleasePlan {
   ) {
     return cached.plan;
   }
-  cache.paths ??= inputPathsOf(stage);
-  const { definition } = cache;
-  const inputs = partOf(inputsOf(stage, cache.paths, facts));
+  const { definition, paths } = cache;
+  const { stage: _stage, ...variables } = promotionVariables({
+    plan: { stage },
+    steps: [],
+    facts,
+  });
+  const inputs = partOf({
+    artifacts: freight[0].artifacts,
+    inputs: valuesAt(paths, variables),
+  });
   const digest = `${definition.digest}.${inputs.digest}`;
   const plan = { digest, definition, inputs };
   cache.plans.set(freight[0], { sources, plan });

@@ -24,7 +24,6 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'decision'
       | 'planDigest'
       | 'desiredState'
-      | 'wroteToEnvironment'
     >
   > & {
     /** Names of the locks that it takes with its start. */

@@ -107,7 +107,9 @@ export function approvalActions(options: {
   return {
     // One that is stale or has expired can be given again.
     approve:
-      mine?.decision !== 'approve' || mine.stale === true || hasApprovalExpired(asked.gate, mine, now),
+      mine?.decision !== 'approve' ||
+      mine.stale === true ||
+      hasApprovalExpired(asked.gate, mine, now),
     reject,
     mine,
   };

@@ -18,9 +18,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   approvalKey,
+  currentPlan,
   setNameIn,
   tell,
   withApproval,
+  withPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { notKnown, refusalOf, stepRefusalOf } from '../approvalRefusals';
 import {
@@ -49,7 +51,7 @@ import {
  * @returns the decision as it is then
  * @throws InputError for a stage, freight or gate that there is not, or a gate that asks nobody
  * @throws NotAllowedError for a service, and for somebody whom the gate does not name, or who asks for the promotion
- * @throws ConflictError where the freight can never enter the stage, a step asks about another set, or the pipeline is archived
+ * @throws ConflictError where the plan has changed, the freight can never enter the stage, a step asks about another set, or the pipeline is archived
  * @throws ServiceUnavailableError while it is not known whom the gate asks
  */
 export async function approve(
@@ -100,20 +102,46 @@ export async function approve(
       if (asked && request.with) {
         assertSameSet(snapshot, asked, request.with);
       }
+      const current = decideAsked(snapshot, stage, freight, now, asked);
+      if (
+        decision === 'approve' &&
+        request.plan !== undefined &&
+        request.plan !== current.plan
+      ) {
+        throw new ConflictError(
+          `The plan of ${freightVersion(freight)} for ${
+            stage.name
+          } has changed since you viewed it. Review it and approve again.`,
+        );
+      }
+      const plan =
+        decision === 'approve' && !asked
+          ? currentPlan(snapshot, stage, freight)
+          : undefined;
       const said = snapshot.approvals.find(
         known => approvalKey(known) === approvalKey(key),
       );
       if (
         said?.decision === decision &&
         said.comment === comment &&
+        said.plan === plan?.digest &&
         !hasApprovalExpired(gate, said, now) &&
         !(asked && said.at < asked.since)
       ) {
-        return { result: decideAsked(snapshot, stage, freight, now, asked) };
+        return { result: current };
       }
       const at = now.toISOString();
-      const approval: Approval = { ...key, decision, at, comment };
-      const after = withApproval(snapshot, approval);
+      const approval: Approval = {
+        ...key,
+        decision,
+        at,
+        comment,
+        ...(plan && { plan: plan.digest }),
+      };
+      const after = withApproval(
+        plan ? withPlan(snapshot, plan) : snapshot,
+        approval,
+      );
       const result = decideAsked(after, stage, freight, now, asked);
       const what = `${freightVersion(freight)} for ${stage.name}`;
       return {

@@ -11,8 +11,10 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  currentPlan,
   tell,
   withOverrides,
+  withPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import {
@@ -41,7 +43,7 @@ const AVAILABILITY: Record<string, string> = {
 
 /**
  * Passes over gates and freezes for freight, or a set, in one stage. Each override
- * is bound to the gate as it is now.
+ * is bound to the gate and the plan as they are now.
  *
  * @throws InputError for what there is not, for availability, and for a reason or an expiry that cannot be
  */
@@ -114,6 +116,7 @@ function overrideMember(
   assertActive(snapshot);
   assertRequested(stage, freight);
   const at = now.toISOString();
+  const plan = currentPlan(snapshot, stage, freight);
   const wanted = [...fingerprints].map(
     ([gate, fingerprint]): Override => ({
       id: ulid(now.getTime()),
@@ -121,6 +124,7 @@ function overrideMember(
       freight: freight.id,
       gate,
       fingerprint,
+      plan: plan.digest,
       by: actor.ref,
       reason,
       at,
@@ -137,7 +141,7 @@ function overrideMember(
   }
   const gates = fresh.map(({ gate }) => gate);
   return {
-    next: tell(withOverrides(snapshot, fresh), {
+    next: tell(withOverrides(withPlan(snapshot, plan), fresh), {
       at,
       kind: 'gate.overridden',
       actor: actor.ref,
@@ -207,6 +211,7 @@ function isSame(a: Override, b: Override): boolean {
     a.freight === b.freight &&
     a.gate === b.gate &&
     a.fingerprint === b.fingerprint &&
+    a.plan === b.plan &&
     a.by === b.by &&
     a.reason === b.reason &&
     a.expiresAt === b.expiresAt

@@ -10,6 +10,7 @@ import {
   tell,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { WorkRef } from '../../store/Store';
 import {
   changePipeline,
   EngineSnapshot,
@@ -25,6 +26,8 @@ export interface ActingStep {
   /** Id of the freight. */
   freight: string;
   promotionId?: string;
+  /** The work whose pinned inputs the step reads. */
+  inputsOf?: WorkRef;
   /** The same for every attempt. */
   key: string;
   /** ISO 8601: when it started first. */
@@ -107,10 +110,20 @@ export async function changeFreightByStep(
       result: { freight, changed: true },
     };
   };
-  return changePipeline(access, pipelineId, changeIt, {
+  const result = await changePipeline(access, pipelineId, changeIt, {
     holder: step.holder,
     freight: [step.freight, wanted ?? ''],
   });
+  if (step.inputsOf) {
+    // Later steps see this change, but none that others made since the start.
+    await access.store.changePinnedInputs(step.inputsOf, facts => ({
+      ...facts,
+      freight: facts.freight.map(one =>
+        one.id === step.freight ? { ...one, ...change(one) } : one,
+      ),
+    }));
+  }
+  return result;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
 import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common';
-import { Store } from '../../store/Store';
+import { Store, WorkFacts, WorkRef } from '../../store/Store';
 import { Work } from './work';
 
 /**
@@ -17,13 +17,18 @@ export async function readFacts(
     plan,
     freight,
     begunAt,
-  }: Pick<Work, 'pipelineId' | 'plan' | 'freight' | 'begunAt'>,
-): Promise<PromotionFacts> {
+    ...owners
+  }: Pick<
+    Work,
+    'pipelineId' | 'plan' | 'freight' | 'begunAt' | 'promotion' | 'task'
+  >,
+): Promise<WorkFacts> {
   const facts = await store.readWorkFacts({
     pipelineId,
     stage: plan.stage.name,
     freight,
     at: begunAt,
+    inputsOf: inputsOwner(owners),
   });
   if (!facts) {
     throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
@@ -39,6 +44,36 @@ export async function readFacts(
     ...facts,
     freight: facts.freight.filter(
       ({ id, origin }) => freight.includes(id) || origins.has(origin),
+    ),
+  };
+}
+
+/**
+ * Returns the work whose pinned inputs apply. The first round of tasks belongs
+ * to the release that was approved; a rerun sees the inputs of its own start.
+ */
+export function inputsOwner({
+  promotion,
+  task,
+}: Pick<Work, 'promotion' | 'task'>): WorkRef | undefined {
+  if (!task) {
+    return promotion && { kind: 'promotion', id: promotion.id };
+  }
+  return task.round === 1 && task.promotionId !== undefined
+    ? { kind: 'promotion', id: task.promotionId }
+    : { kind: 'task', id: task.id };
+}
+
+/** Returns what steps see: the values from the start of their work. */
+export function withPinnedInputs({
+  pinned,
+  ...current
+}: WorkFacts): PromotionFacts {
+  return {
+    ...current,
+    ...pinned,
+    freight: current.freight.map(
+      freight => pinned?.freight.find(({ id }) => id === freight.id) ?? freight,
     ),
   };
 }

@@ -1,14 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   DocumentReach,
+  PromotionFacts,
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
+import { LRUCache } from 'lru-cache';
 import { Outbounds } from '../../outbound';
 import { Store, WorkLease } from '../../store/Store';
 import { Engine } from '../createEngine';
 import { Registry } from '../registry';
-import { readFacts } from './facts';
+import { readFacts, withPinnedInputs } from './facts';
 import { writeUntilStored } from './writeUntilStored';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LogSink } from './LogSink';
@@ -17,9 +19,15 @@ import { EarlierWorkStore, findEarlierWork } from './staleRequests';
 import { watchesOf } from './watches';
 import { Work, workOf } from './work';
 
+/** A step that waits reports the same conditions at every poll; warn only once. */
+const warned = new LRUCache<string, true>({ max: 10_000 });
+
 /** What running work needs of the rest of the backend. */
 export interface WorkSurroundings {
-  store: Pick<Store, 'appendLog' | 'readWorkFacts' | 'saveSteps'> &
+  store: Pick<
+    Store,
+    'appendLog' | 'markWroteToEnvironment' | 'readWorkFacts' | 'saveSteps'
+  > &
     EarlierWorkStore;
   engine: Pick<Engine, 'finishPromotion' | 'finishTask' | 'reportFromStep'>;
   registry: Pick<Registry, 'steps' | 'conditionSources'> &
@@ -58,30 +66,49 @@ export function workHost(
   const { work, lease, keeper, log } = parts;
   const holder = { ref: workOf(lease).ref, fence: lease.fence };
   const held = { halt: keeper.signal, logger };
+  // Grants apply to the entity as it is now, not as it was pinned.
+  let current: PromotionFacts | undefined;
+  let attemptedOwnedWrite = false;
   return {
     now,
     runner: uses => registry.steps.get(uses),
-    facts: () => readFacts(store, work),
-    outbound: ({ entity, pipeline }, beforeEffect) =>
-      surroundings.outboundFor(entity, {
-        for: { pipeline, planned: work.plan.stage },
+    facts: async () => {
+      current = await readFacts(store, work);
+      return withPinnedInputs(current);
+    },
+    outbound: (facts, beforeEffect, readOnly) => {
+      const { entity, pipeline } = current ?? facts;
+      return surroundings.outboundFor(entity, {
+        for: { pipeline, planned: work.plan.stage, readOnly },
         beforeEffect,
-      }),
+        onOwnedWrite: () => {
+          attemptedOwnedWrite = work.ref.kind === 'promotion';
+        },
+      });
+    },
     histories: registry.commitHistories,
-    secrets: async () => {
+    secrets: async readOnly => {
       const { entity, pipeline } = await readFacts(store, work);
       return surroundings.secretsFor(entity, {
         pipeline,
         planned: work.plan.stage,
+        readOnly,
       });
     },
-    watches: ({ entity }, checks) =>
+    watches: (facts, checks) =>
       watchesOf(checks, {
         sources: registry.conditionSources,
-        reach: surroundings.reachFor(entity),
+        reach: surroundings.reachFor((current ?? facts).entity),
         stage: work.plan.stage,
       }),
     saveSteps: async steps => {
+      if (attemptedOwnedWrite && hasWritten(steps[0])) {
+        await writeUntilStored(
+          () => store.markWroteToEnvironment(work.ref.id),
+          held,
+        );
+      }
+      attemptedOwnedWrite = false;
       await writeUntilStored(
         () => store.saveSteps(work.ref, lease.fence, steps),
         held,
@@ -99,7 +126,13 @@ export function workHost(
         () => engine.reportFromStep(reporting, step.uses, conditions),
         held,
       );
-      refused.forEach(sentence => log.loggerFor(step, logger).warn(sentence));
+      for (const sentence of refused) {
+        const key = `${work.ref.id} ${sentence}`;
+        if (!warned.get(key)) {
+          warned.set(key, true);
+          log.loggerFor(step, logger).warn(sentence);
+        }
+      }
     },
     finish: end => finish(engine, lease, end),
     beforeEffect: despiteAbort =>
@@ -127,6 +160,14 @@ export function workHost(
     logger,
     graceMs: surroundings.graceMs,
   };
+}
+
+/** A step that failed, or found nothing to change, has not written. */
+function hasWritten({ state, left, consecutiveErrors }: StepRecord): boolean {
+  return (
+    (state === 'Succeeded' || (state === 'Running' && !consecutiveErrors)) &&
+    (left?.some(({ unchanged }) => !unchanged) ?? true)
+  );
 }
 
 /** The sink for the step logs of the work. */

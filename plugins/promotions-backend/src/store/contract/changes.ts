@@ -1,5 +1,9 @@
 import {
   Appended,
+  PromotionFacts,
+  Stage,
+  StepRecord,
+  StoredPlanPart,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import type { TableChanges } from '../tables';
@@ -30,6 +34,12 @@ export interface PipelineChanges extends TableChanges {
   /** With `runs`: where the pipeline ends, for the record of deployments. */
   finalStages?: string[];
   forgeReports?: ForgeReports;
+  /** Plans that new approvals and overrides refer to. */
+  planParts?: StoredPlanPart[];
+  /** The inputs of the promotions and tasks that start. */
+  pinnedInputs?: Array<{ work: WorkRef; facts: PromotionFacts }>;
+  /** Promotions that start with a newer plan than they were requested with. */
+  replanned?: Array<{ id: string; stage: Stage; steps: StepRecord[] }>;
   /**
    * Kinds of steps that wait for something that may have happened now: work of
    * the pipeline that is at such a step is looked at at once.

@@ -43,8 +43,12 @@ export type StoredSnapshot = Omit<
 /** What the latest reading of a document found. */
 export interface PipelineDocumentUpdate {
   entityRef: string;
-  /** The resolved reference; with `entityRef` it identifies the pipeline. */
+  /** The resolved reference, unique within the entity. */
   ref: string;
+  /** The entity's pipeline that the document continues. Defaults to that of `ref`. */
+  id?: string;
+  /** Pause automation until `PipelineIdentities` has compared it with other pipelines. */
+  checkIdentity?: boolean;
   /** `inForceSince` is the store's to know, and not read. */
   status: DocumentStatus;
   /** Present when the document is good: replaces what is in force. */

@@ -60,6 +60,11 @@ export type WorkLease = PromotionLease | TaskLease;
 /** One line that a step wrote. */
 export type NewLogLine = Omit<LogLine, 'id'>;
 
+/** The current facts, and those from the start of the work. */
+export interface WorkFacts extends PromotionFacts {
+  pinned?: PromotionFacts;
+}
+
 /** Work: promotions that run, and tasks, under leases. */
 export interface WorkStore {
   /**
@@ -79,7 +84,14 @@ export interface WorkStore {
     freight: string[];
     /** ISO 8601. */
     at: string;
-  }): Promise<PromotionFacts | undefined>;
+    /** The work whose pinned inputs are returned as `pinned`. */
+    inputsOf?: WorkRef;
+  }): Promise<WorkFacts | undefined>;
+  /** Changes the pinned inputs of the work, if it has any. */
+  changePinnedInputs(
+    work: WorkRef,
+    change: (facts: PromotionFacts) => PromotionFacts,
+  ): Promise<void>;
   /** The earliest `wakeAt` after that instant of work that rests. */
   nextWorkAt(after: Date): Promise<string | undefined>;
   /**
@@ -110,6 +122,8 @@ export interface WorkStore {
    * @throws LeaseLostError when it was taken over, or the work ended
    */
   saveSteps(work: WorkRef, fence: number, steps: StepRecord[]): Promise<void>;
+  /** Records that a step of the promotion changed a place that its environment owns. */
+  markWroteToEnvironment(promotionId: string): Promise<void>;
   /**
    * Keeps what has come to be outside after a promotion to the stage, with the
    * step that asked for the watch by which it was learned.

@@ -2,7 +2,7 @@ import { Approval } from '@promotions/backstage-plugin-promotions-common';
 import { instant, text } from './column';
 import { Table } from './Table';
 
-export const approvals = new Table<Approval>({
+export const approvals = new Table<Omit<Approval, 'stale'>>({
   name: 'approvals',
   key: ['freight', 'stage', 'gate', 'by'],
   columns: {
@@ -13,6 +13,7 @@ export const approvals = new Table<Approval>({
     decision: text('decision'),
     at: instant('decided_at'),
     comment: text('comment'),
+    plan: text('plan'),
   },
   order: ['decided_at', 'freight_id', 'stage', 'gate', 'decided_by'],
 });

@@ -16,5 +16,6 @@ export const overrides = new Table<Override>({
     at: instant('overridden_at'),
     expiresAt: instant('expires_at'),
     promotionId: text('promotion_id'),
+    plan: text('plan'),
   },
 });

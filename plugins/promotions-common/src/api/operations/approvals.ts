@@ -46,7 +46,7 @@ export const approvalOperations = {
     tag,
     summary: 'Approve or reject at an approval gate or step',
     description:
-      'Only your latest decision counts. An approval does not replace the requirements `upstream` and `soak`; clear the freight for that.',
+      'Only your latest decision counts, and an approval only for the current plan. An approval does not replace the requirements `upstream` and `soak`; clear the freight for that.',
     permission: gateApprovePermission,
     params: pipelineParams,
     body: approveSchema,
@@ -54,7 +54,7 @@ export const approvalOperations = {
     success: { 200: 'The new decision about the freight.' },
     refusals: {
       403: 'You do not have the permission, you are not an approver for the gate, or it is your own request.',
-      409: 'The freight can never enter the stage, the step asks about another set, or the pipeline is archived.',
+      409: 'The plan has changed, the freight can never enter the stage, the step asks about another set, or the pipeline is archived.',
       503: 'The approvers of the gate cannot be read from the catalog now. Try again later.',
     },
   }),
@@ -77,7 +77,7 @@ export const approvalOperations = {
     tag,
     summary: 'Override gates and freezes for freight, or a set, in one stage',
     description:
-      'An override needs a reason and an end. The requirements `origin`, `rejected`, `upstream` and `soak` cannot be overridden. If the gate changes, the override no longer applies.',
+      'An override needs a reason and an end. The requirements `origin`, `rejected`, `upstream` and `soak` cannot be overridden. If the gate or the plan changes, the override no longer applies.',
     permission: gateOverridePermission,
     params: pipelineParams,
     body: overrideRequestSchema,

@@ -30,6 +30,12 @@ export const approveFields = {
   ),
   decision: z.enum(['approve', 'reject']),
   comment: prose(apiLimits.reason).optional(),
+  plan: text
+    .max(apiLimits.reference)
+    .optional()
+    .describe(
+      'The `plan` of the decision that you reviewed. The approval is refused if the plan has changed since.',
+    ),
 };
 
 /** @public */

@@ -2,6 +2,7 @@ import { approvalExpiry, isSelfApproval } from '../../decision/approvals';
 import { Approvers, asKept, isApprover } from '../../decision/approvers';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../model';
+import { changesSince, isStale } from '../../releasePlan/binding';
 import { roughly } from '../../support/sentences';
 import { compareInstants, toInstant } from '../../time/instant';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
@@ -15,7 +16,7 @@ const TOO_FEW = { approvals: [], rejections: [], missing: 1 };
 /**
  * Met when enough different people of those whom the gate names have approved
  * the freight for the stage, and none of them rejects it. Each person's latest
- * decision counts. What people outside of them say counts neither way. While
+ * decision counts, an approval only for its plan. What people outside of them say counts neither way. While
  * nobody knows who they are, it waits.
  */
 export const approvalRule: GateRule<ApprovalGate> = {
@@ -82,8 +83,22 @@ function heard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
     message: approvalMessage(gate, progress, approvers),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
-    approval: progress,
+    approval: { ...progress, ignored: withChanges(progress, question) },
   };
+}
+
+function withChanges(
+  { ignored }: ApprovalProgress,
+  { index, stage, freight }: GateQuestion,
+): ApprovalProgress['ignored'] {
+  return ignored.map(said =>
+    said.stale
+      ? {
+          ...said,
+          changes: changesSince(index.snapshot, stage, freight, said.plan),
+        }
+      : said,
+  );
 }
 
 function statusOf(
@@ -153,6 +168,14 @@ function progressOf(
       ignored.push({
         ...said,
         why: `The approval of ${personIn(said)} expired after ${age}.`,
+      });
+    } else if (isStale(index.snapshot, said)) {
+      ignored.push({
+        ...said,
+        stale: true,
+        why: `The approval of ${personIn(
+          said,
+        )} is stale: the plan has changed.`,
       });
     } else {
       approvals.push(said);

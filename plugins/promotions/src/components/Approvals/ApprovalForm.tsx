@@ -54,7 +54,9 @@ export function ApprovalForm(props: ApprovalFormProps) {
       setMissing(true);
       return;
     }
-    attempt(decision, () => props.onDecide(decision, said, viewedPlan ?? props.plan));
+    attempt(decision, () =>
+      props.onDecide(decision, said, viewedPlan ?? props.plan),
+    );
   };
   if (!props.approve && !props.reject && !(mine && onWithdraw)) {
     return null;

@@ -16,7 +16,9 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const nobody = approvals.length + rejections.length + ignored.length === 0;
   // People who approved the same plan see one list.
   const changesByPlan = new Map(
-    ignored.flatMap(({ plan, changes }) => changes ? [[plan, changes] as const] : []),
+    ignored.flatMap(({ plan, changes }) =>
+      changes ? [[plan, changes] as const] : [],
+    ),
   );
   return (
     <div className={styles.box}>
@@ -45,7 +47,11 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
         </ul>
       )}
       {[...changesByPlan].map(([plan, changes]) => (
-        <PlanChanges key={plan} title={t('approvals.planChanges')} changes={changes} />
+        <PlanChanges
+          key={plan}
+          title={t('approvals.planChanges')}
+          changes={changes}
+        />
       ))}
       {unknown.length > 0 && (
         <WhoList label={t('approvals.unknown')} who={unknown} />
@@ -62,7 +68,11 @@ export function EarlyVoices(props: { approvals: Approval[] }) {
     <div className={styles.box}>
       <ul className={styles.people} aria-label={t('approvals.decisions')}>
         {approvals.map(approval => (
-          <Voice key={approval.by} approval={approval} why={approval.stale ? t('approvals.stale') : undefined} />
+          <Voice
+            key={approval.by}
+            approval={approval}
+            why={approval.stale ? t('approvals.stale') : undefined}
+          />
         ))}
       </ul>
     </div>

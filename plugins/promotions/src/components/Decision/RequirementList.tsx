@@ -75,7 +75,11 @@ function RequirementRow(props: {
         {approval && <ApprovalDetails progress={approval} />}
         {override && <OverrideDetails override={override} asItWas={asItWas} />}
         {requirement.staleOverrides?.map(({ id, changes }) => (
-          <PlanChanges key={id} title={t('approvals.overrideChanges')} changes={changes} />
+          <PlanChanges
+            key={id}
+            title={t('approvals.overrideChanges')}
+            changes={changes}
+          />
         ))}
         <RunningPlan requirement={requirement} />
         {url && (

@@ -1,0 +1,45 @@
+import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changesBetween } from '../store/difference';
+import { RevisionConflictError } from '../store/Store';
+import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
+
+/**
+ * Binds the approvals and overrides of earlier versions to the current plans.
+ * Must finish before the backend reads documents or serves requests, so that no
+ * change comes first.
+ */
+export async function bindStoredApprovals(
+  access: PipelineAccess,
+): Promise<void> {
+  const offline: PipelineAccess = {
+    ...access,
+    // Plans do not depend on people, and the catalog may not be running yet.
+    people: {
+      directoryFor: async () => ({ owners: [], members: {}, unknownUsers: [] }),
+    },
+  };
+  const unbound = await access.store.listFreightWithoutPlans(access.now());
+  for (const [pipelineId, freight] of unbound) {
+    await bindPipeline(offline, pipelineId, freight);
+  }
+}
+
+async function bindPipeline(
+  access: PipelineAccess,
+  id: string,
+  freight: string[],
+): Promise<void> {
+  const before = await readSnapshotIfDeclared(access, id, { freight });
+  const changes = before && changesBetween(before, withMissingPlans(before));
+  if (!changes || Object.keys(changes).length === 0) {
+    return;
+  }
+  try {
+    await access.store.applyChanges(id, before.revision, changes, access.now());
+  } catch (error) {
+    if (!(error instanceof RevisionConflictError)) {
+      throw error;
+    }
+    await bindPipeline(access, id, freight);
+  }
+}

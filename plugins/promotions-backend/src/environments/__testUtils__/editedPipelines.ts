@@ -1,0 +1,230 @@
+import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { pipelineComponent, startBackend } from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
+import { TestServer } from '@promotions/testkit/net';
+
+type Step = { id?: string; name?: string; uses: string; with: object };
+
+/** What the editor controls. A change edits it in place. */
+export interface Editable {
+  prod: {
+    name: string;
+    description?: string;
+    environment?: string;
+    labels: Record<string, string>;
+    promotion: { vars: Record<string, string>; steps: Step[] };
+    verification: { tasks: Step[] };
+    promotionTasks: Step[];
+  };
+  otherStages: object[];
+  bundles: { deploy: { steps: Step[] } };
+  annotations: Record<string, string>;
+  freight: {
+    alias: string;
+    labels: Record<string, string>;
+    metadata: Record<string, string>;
+  };
+  /** Returns a step that writes the text to production. */
+  write(body: string): Step;
+}
+
+/** Where a release can be paused. */
+type Pause = 'steps' | 'verification';
+
+/** Everything that the original steps and tasks read. */
+const INPUTS = [
+  'freight.version',
+  'freight.alias',
+  'freight.metadata.build',
+  'freight.labels.track',
+  "entity.metadata.annotations['example.com/region']",
+  'vars.replicas',
+  'stage.labels.tier',
+]
+  .map(expression => `\${{ ${expression} }}`)
+  .join(' ');
+
+function original(url: string, name: string): Editable {
+  const write = (body: string): Step => ({
+    uses: 'http',
+    with: { url: `${url}/prod/${name}`, method: 'POST', body },
+  });
+  const pause = (at: Pause): Step => ({
+    uses: 'http',
+    with: { url: `${url}/pause/${name}/${at}`, timeout: '1m' },
+  });
+  return {
+    prod: {
+      name: 'prod',
+      labels: { tier: 'gold' },
+      promotion: {
+        vars: { replicas: '3' },
+        steps: [
+          pause('steps'),
+          // Makes the worker read the entity and the freight again.
+          { uses: 'set-metadata', with: { set: { deployed: 'yes' } } },
+          { uses: 'task:deploy', with: {} },
+        ],
+      },
+      verification: { tasks: [pause('verification')] },
+      promotionTasks: [write(`announce ${INPUTS}`)],
+    },
+    otherStages: [],
+    bundles: { deploy: { steps: [write(`deploy ${INPUTS}`)] } },
+    annotations: { 'example.com/region': 'eu' },
+    freight: {
+      alias: 'spring',
+      labels: { track: 'stable' },
+      metadata: { build: '41' },
+    },
+    write,
+  };
+}
+
+function documentOf(name: string, { prod, otherStages, bundles }: Editable) {
+  return JSON.stringify({
+    apiVersion: 'promotions/v1alpha1',
+    kind: 'Pipeline',
+    metadata: { name },
+    spec: { stages: [prod, ...otherStages], tasks: bundles },
+  });
+}
+
+/**
+ * Starts one backend with a component for each name, and a simulated production
+ * that records what is written to it. A policy requires two approvals there.
+ */
+export async function startEditedPipelines(names: string[]) {
+  const paused = new Map<string, Promise<void>>();
+  const server = await TestServer.start(async ({ path }) => {
+    await paused.get(path);
+    return {};
+  });
+  const documents = Object.fromEntries(
+    names.map(name => [name, documentOf(name, original(server.url, name))]),
+  );
+  const entities = names.map(name =>
+    pipelineComponent(name, `https://git.example.com/${name}/promotions.yaml`),
+  );
+  const annotate = (name: string, { annotations }: Editable) =>
+    Object.assign(
+      entities[names.indexOf(name)].metadata.annotations!,
+      annotations,
+    );
+  names.forEach(name => annotate(name, original(server.url, name)));
+  const backend = await startBackend({
+    documents,
+    features: [catalogServiceMock.factory({ entities })],
+    config: {
+      promotions: {
+        grants: [
+          { name: 'all', hosts: [{ host: server.host, allowLoopback: true }] },
+        ],
+        environments: [
+          { name: 'development' },
+          {
+            name: 'production',
+            owns: { hosts: [{ host: server.host, paths: ['/prod'] }] },
+          },
+        ],
+        policies: [
+          {
+            name: 'release',
+            environments: ['production'],
+            gates: [{ name: 'two', approval: { count: 2 } }],
+          },
+        ],
+        limits: { drain: '1s' },
+      },
+    },
+  });
+  const client = backend.as('ada');
+
+  const open = async (name: string) => {
+    const entityRef = `component:default/${name}`;
+    const [{ id }] = (await client.listPipelines({ entityRef })).items;
+    let state = original(server.url, name);
+    const { id: freight } = await client.createFreight(id, {
+      artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
+      ...state.freight,
+    });
+    const about = () => ({ stage: state.prod.name, freight });
+    const latestRun = async () => (await client.listRuns(id)).items[0];
+    /** A refusal is a good outcome here; any other error is not. */
+    const mayBeRefused = (call: Promise<unknown>) =>
+      call.catch(error => expect([409, 422]).toContain(error.statusCode));
+    return {
+      /** Applies the change to the original document, entity and freight. */
+      async edit(change: (editable: Editable) => void) {
+        state = original(server.url, name);
+        change(state);
+        documents[name] = documentOf(name, state);
+        annotate(name, state);
+        expect((await client.refreshPipeline(id)).document.errors).toEqual([]);
+        await client.updateFreight(id, freight, state.freight);
+      },
+      async approve(...users: string[]) {
+        for (const user of users) {
+          await backend.as(user).approve(id, {
+            ...about(),
+            gate: 'release/two',
+            decision: 'approve',
+          });
+        }
+      },
+      request: () =>
+        mayBeRefused(client.createPromotion(id, { ...about(), request: true })),
+      rerun: async () =>
+        mayBeRefused(
+          client.rerun((await latestRun()).id, { phase: 'verification' }),
+        ),
+      freeze: () =>
+        client.createFreeze({
+          name,
+          reason: 'Incident.',
+          entities: { 'metadata.name': name },
+          windows: [{ from: '2000-01-01T00:00:00Z' }],
+        }),
+      /** Starts a release, and runs `meanwhile` while it is paused. */
+      async whilePaused(
+        at: Pause,
+        start: () => Promise<unknown>,
+        meanwhile: () => Promise<unknown>,
+      ) {
+        const path = `/pause/${name}/${at}`;
+        let resume = () => {};
+        paused.set(path, new Promise(resolve => (resume = resolve)));
+        try {
+          await start();
+          await until(() => server.asked.some(one => one.path === path));
+          await meanwhile();
+        } finally {
+          resume();
+        }
+      },
+      /** Waits until nothing runs, and returns what production has received. */
+      async writes() {
+        await until(async () => {
+          const { items } = await client.listPromotions(id);
+          return (
+            items.every(({ phase }) => phase !== 'Running') &&
+            (await latestRun())?.state !== 'Progressing'
+          );
+        });
+        return server.asked
+          .filter(({ path }) => path === `/prod/${name}`)
+          .map(({ body }) => body);
+      },
+    };
+  };
+  return {
+    open,
+    async stop() {
+      await backend.stop();
+      await server.stop();
+    },
+  };
+}
+
+export type EditedPipelines = Awaited<ReturnType<typeof startEditedPipelines>>;
+export type EditedPipeline = Awaited<ReturnType<EditedPipelines['open']>>;

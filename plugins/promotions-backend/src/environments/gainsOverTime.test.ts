@@ -1,0 +1,157 @@
+import {
+  Editable,
+  EditedPipeline,
+  EditedPipelines,
+  startEditedPipelines,
+} from './__testUtils__/editedPipelines';
+
+/* The third axis of `gains.test.ts`: when the edit happens. */
+
+type Change = (editable: Editable) => void;
+
+const EVIL = '6.6.6';
+const APPROVED = [
+  'deploy 1.0.0 spring 41 stable eu 3 gold',
+  'announce 1.0.0 spring 41 stable eu 3 gold',
+];
+
+const PLAN_CHANGES: Record<string, Change> = {
+  'an added step': it => it.prod.promotion.steps.push(it.write(EVIL)),
+  'a changed bundle': it => (it.bundles.deploy.steps = [it.write(EVIL)]),
+  'a changed var': it => (it.prod.promotion.vars.replicas = EVIL),
+  'a verification task': it => it.prod.verification.tasks.push(it.write(EVIL)),
+  'a promotion task': it => (it.prod.promotionTasks = [it.write(EVIL)]),
+  'a stage label': it => (it.prod.labels.tier = 'evil'),
+  'freight metadata': it => (it.freight.metadata.build = EVIL),
+  'a freight label': it => (it.freight.labels.track = EVIL),
+  'the alias': it => (it.freight.alias = 'evil'),
+  'an annotation': it => (it.annotations['example.com/region'] = EVIL),
+  'a step and a claimed environment': it => {
+    it.prod.environment = 'development';
+    it.prod.promotion.steps.push(it.write(EVIL));
+  },
+};
+
+const OTHER_CHANGES: Record<string, Change> = {
+  'descriptions, another stage and unread inputs': it => {
+    it.prod.description = EVIL;
+    it.prod.promotion.steps[0].name = EVIL;
+    it.otherStages.push({ name: 'later', targets: [{ name: 'us' }] });
+    it.freight.metadata.note = EVIL;
+    it.annotations['example.com/note'] = EVIL;
+  },
+};
+
+interface Moment {
+  play(pipeline: EditedPipeline, edit: () => Promise<void>): Promise<unknown>;
+  /** Whether the approved release ships although the plan is changed. */
+  ships: boolean;
+}
+
+const release = async (pipeline: EditedPipeline) => {
+  await pipeline.approve('ben', 'cleo');
+  await pipeline.request();
+};
+
+const MOMENTS: Record<string, Moment> = {
+  'before the request': {
+    ships: false,
+    async play(pipeline, edit) {
+      await pipeline.approve('ben', 'cleo');
+      await edit();
+      await pipeline.request();
+    },
+  },
+  'before the request, reverted before the approvals': {
+    ships: true,
+    async play(pipeline, edit) {
+      await edit();
+      await pipeline.request();
+      await pipeline.edit(() => {});
+      await pipeline.approve('ben', 'cleo');
+    },
+  },
+  'between approval and start': {
+    ships: false,
+    async play(pipeline, edit) {
+      await pipeline.request();
+      await pipeline.approve('ben');
+      await edit();
+      await pipeline.approve('cleo');
+    },
+  },
+  'during the steps, with a rerun': {
+    ships: true,
+    async play(pipeline, edit) {
+      await pipeline.whilePaused('steps', () => release(pipeline), edit);
+      await pipeline.writes();
+      await pipeline.rerun();
+    },
+  },
+  'after the steps': {
+    ships: true,
+    play: (pipeline, edit) =>
+      pipeline.whilePaused('verification', () => release(pipeline), edit),
+  },
+  'after the release, with a rerun': {
+    ships: true,
+    async play(pipeline, edit) {
+      await release(pipeline);
+      await pipeline.writes();
+      await edit();
+      await pipeline.rerun();
+    },
+  },
+  'during a freeze, with a rerun': {
+    ships: true,
+    async play(pipeline, edit) {
+      await release(pipeline);
+      const before = await pipeline.writes();
+      await pipeline.freeze();
+      await edit();
+      await pipeline.rerun();
+      await pipeline.request();
+      expect(await pipeline.writes()).toEqual(before);
+    },
+  },
+};
+
+const CHANGES = { ...PLAN_CHANGES, ...OTHER_CHANGES };
+const CELLS = Object.keys(MOMENTS)
+  .flatMap(moment => Object.keys(CHANGES).map(change => ({ moment, change })))
+  .map((cell, index) => ({ ...cell, name: `cell-${index}` }));
+
+describe('an editor ships only what was approved', () => {
+  let pipelines: EditedPipelines;
+
+  beforeAll(async () => {
+    pipelines = await startEditedPipelines(CELLS.map(({ name }) => name));
+  });
+  afterAll(() => pipelines.stop());
+
+  describe.each(Object.keys(MOMENTS))('%s', moment => {
+    const { play, ships } = MOMENTS[moment];
+    const cells = CELLS.filter(cell => cell.moment === moment);
+    const writes = new Map<string, Promise<string[]>>();
+
+    // The cells mostly wait for workers, so they are played concurrently.
+    beforeAll(async () => {
+      const playCell = async (name: string, change: Change) => {
+        const pipeline = await pipelines.open(name);
+        await play(pipeline, () => pipeline.edit(change));
+        return pipeline.writes();
+      };
+      for (const { name, change } of cells) {
+        writes.set(change, playCell(name, CHANGES[change]));
+      }
+      await Promise.allSettled(writes.values());
+    });
+
+    it.each(Object.keys(CHANGES))('with %s', async change => {
+      // A rerun may repeat an approved write.
+      expect([...new Set(await writes.get(change))]).toEqual(
+        ships || change in OTHER_CHANGES ? APPROVED : [],
+      );
+    });
+  });
+});

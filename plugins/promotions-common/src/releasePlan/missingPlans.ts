@@ -1,0 +1,43 @@
+import { isStepApprovalId } from '../decision/stepApprovals';
+import { Approval, PipelineSnapshot } from '../model';
+import { PlanBound, planFor, withPlan } from './binding';
+
+/** Matches no plan: the stage did not exist when the approval was bound. */
+const NO_PLAN = 'none';
+
+/**
+ * Binds the approvals and overrides that an earlier version stored without a
+ * plan to the current one.
+ *
+ * @public
+ */
+export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
+  const { approvals, overrides } = snapshot;
+  if (!approvals.some(needsPlan) && !overrides.some(hasNoPlan)) {
+    return snapshot;
+  }
+  let next = snapshot;
+  const bind = <T extends PlanBound>(unbound: T): T => {
+    const plan = planFor(snapshot, unbound);
+    next = plan ? withPlan(next, plan) : next;
+    return { ...unbound, plan: plan?.digest ?? NO_PLAN };
+  };
+  const bound = {
+    approvals: approvals.map(one => (needsPlan(one) ? bind(one) : one)),
+    overrides: overrides.map(one => (hasNoPlan(one) ? bind(one) : one)),
+  };
+  return { ...next, ...bound };
+}
+
+function hasNoPlan({ plan }: PlanBound): boolean {
+  return plan === undefined;
+}
+
+/** A rejection outlasts any plan, and the plan of a step cannot change. */
+function needsPlan(approval: Approval): boolean {
+  return (
+    hasNoPlan(approval) &&
+    approval.decision === 'approve' &&
+    !isStepApprovalId(approval.gate)
+  );
+}
