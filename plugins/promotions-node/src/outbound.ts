@@ -27,12 +27,13 @@ export interface Outbound {
   fetch(url: string, options: OutboundRequest): Promise<OutboundResponse>;
   /**
    * To be awaited before anything is read or changed in a Kubernetes cluster.
-   * Where it is absent, no cluster is granted.
+   * Where it is absent, no cluster is granted. Call it again with `write` before
+   * each change: some tasks may only read.
    *
    * @throws TerminalError naming the grant that is missing, or the environment
    * that owns the place.
    */
-  cluster?(place: ClusterPlace): Promise<void>;
+  cluster?(place: ClusterPlace, options?: { write?: boolean }): Promise<void>;
 }
 
 /** @public */

@@ -41,13 +41,18 @@ export class Clusters {
     },
     { cluster, namespace, name, selector }: ClusterPlace,
   ): Promise<Cluster> {
-    const { outbound, signal, beforeEffect } = context;
+    const { outbound, signal } = context;
     if (!outbound.cluster) {
       throw new TerminalError(
         'This backend of Promotions cannot grant clusters. Ask an administrator to update it.',
       );
     }
-    await outbound.cluster({ cluster, namespace, name, selector });
+    const place = { cluster, namespace, name, selector };
+    await outbound.cluster(place);
+    const beforeEffect = async () => {
+      await outbound.cluster?.(place, { write: true });
+      await context.beforeEffect?.();
+    };
     return new Cluster(
       { ...this.services, cluster, signal, beforeEffect },
       namespace,

@@ -1,6 +1,7 @@
 import { ScmIntegrationRegistry } from '@backstage/integration';
 import {
   DocumentReach,
+  Environment,
   PipelineSnapshot,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -14,15 +15,18 @@ import { PromotionsConfig } from '../config';
 import {
   EnvironmentReach,
   Environments,
+  NO_ENVIRONMENTS,
   noEnvironments,
   PipelineIdentity,
 } from '../environments/Environments';
+import { ownsCluster, ownsPart, ownsUrl } from '../environments/ownership';
 import { Connections } from './Connections';
 import { checkedFetch } from './fetch';
 import { HostLimits } from './HostLimits';
 import { integrationCredentials } from './integrationCredentials';
 import { checkedAddresses, LookupAll, systemLookup } from './lookup';
 import { Permission, Permissions, permissionsFor } from './permissions';
+import { isWrite, ReadOnlyGuard, readOnlyGuard } from './readOnlyGuard';
 
 /** The one way in which pipelines reach anything outside of this process. */
 export interface Outbounds {
@@ -34,7 +38,12 @@ export interface Outbounds {
    */
   outboundFor(
     entity: Record<string, unknown>,
-    options?: { for?: ReachedBy; beforeEffect?: () => Promise<void> },
+    options?: {
+      for?: ReachedBy;
+      beforeEffect?: () => Promise<void>;
+      /** Called when a change is allowed to a place that the stage's environment owns. */
+      onOwnedWrite?: () => void;
+    },
   ): Outbound;
   /** The same for checking documents, without asking the network. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
@@ -65,7 +74,11 @@ export type EnvironmentNames = ReadonlySet<string | undefined>;
  * when the work was planned, with the environment that it belonged to then, or
  * whoever knows itself to which of the environments it belongs.
  */
-export type ReachedBy = { pipeline: PipelineIdentity } & (
+export type ReachedBy = {
+  pipeline: PipelineIdentity;
+  /** Why it may only read the places of its environment. */
+  readOnly?: string;
+} & (
   | { stages: readonly Stage[] }
   | { planned: Stage }
   | { belongsTo(known: Environments): Promise<EnvironmentNames> }
@@ -128,10 +141,12 @@ export function createOutbounds(options: {
   };
   integrations: ScmIntegrationRegistry;
   environments?: () => Promise<Environments>;
+  cachedEnvironments?: () => Environments;
   lookup?: LookupAll;
 }): Outbounds {
   const { config, integrations, lookup = systemLookup } = options;
   const { environments = noEnvironments } = options;
+  const { cachedEnvironments = () => NO_ENVIRONMENTS } = options;
   const limits = new HostLimits(config.limits.callsPerHost);
   const connections = new Connections();
   const credentialsOf = integrationCredentials(integrations);
@@ -142,29 +157,50 @@ export function createOutbounds(options: {
   async function reachOf(
     entity: Record<string, unknown>,
     of?: ReachedBy,
-  ): Promise<{ permissions: Permissions; reach: EnvironmentReach }> {
+  ): Promise<{
+    permissions: Permissions;
+    reach: EnvironmentReach;
+    /** Present for a read-only task. */
+    guard?: ReadOnlyGuard;
+    /** The environments of the stages. */
+    own: Environment[];
+  }> {
     const known = await environments();
-    const names = await namesOf(known, of);
+    const names = known.withAliases(await namesOf(known, of));
     const isOutdated =
       of &&
       'planned' in of &&
       known.of(of.planned, of.pipeline)?.environment.name !==
-        of.planned.environment;
+        known.currentName(of.planned.environment);
     return {
       permissions: permissionsFor(entity, {
         ...config,
         integrations,
         environments: names,
       }),
+      own: known.all.filter(({ name }) => names.has(name)),
       reach: isOutdated
         ? known.reachOf(names, () => OUTDATED)
         : known.reachOf(names),
+      guard:
+        of?.readOnly === undefined
+          ? undefined
+          : readOnlyGuard(
+              known,
+              permissionsFor(entity, {
+                ...config,
+                integrations,
+                environments: new Set(),
+              }),
+              of.readOnly,
+            ),
     };
   }
 
   async function repository(
-    { permissions, reach }: Awaited<ReturnType<typeof reachOf>>,
+    { permissions, reach, guard, own }: Awaited<ReturnType<typeof reachOf>>,
     text: string,
+    onOwnedWrite?: () => void,
   ): Promise<GrantedRepository> {
     const { url, rules, credentials } = allowed(permissions.repository(text));
     assertReached(reach.repository(url));
@@ -173,21 +209,48 @@ export function createOutbounds(options: {
       url: url.href,
       credentials: credentials ?? (await credentialsOf(url)),
       addresses: addresses.map(({ address }) => address),
-      refusal: change => reach.change({ ...change, url }),
+      refusal: change => {
+        const refusal =
+          guard?.change({ ...change, url, credentials }) ??
+          reach.change({ ...change, url });
+        const { branch, paths = [undefined] } = change;
+        const isOwned = own.some(each =>
+          paths.some(path => ownsPart(each, { url, branch, path })),
+        );
+        if (refusal === undefined && isOwned) {
+          onOwnedWrite?.();
+        }
+        return refusal;
+      },
     };
   }
 
   return {
-    outboundFor: (entity, { for: stages, beforeEffect } = {}) => ({
-      repository: async url => repository(await reachOf(entity, stages), url),
-      cluster: async place => {
-        const { permissions, reach } = await reachOf(entity, stages);
-        assertReached(
-          permissions.clusterRefusal(place) ?? reach.cluster(place),
+    outboundFor: (
+      entity,
+      { for: stages, beforeEffect, onOwnedWrite } = {},
+    ) => ({
+      repository: async url =>
+        repository(await reachOf(entity, stages), url, onOwnedWrite),
+      cluster: async (place, { write = false } = {}) => {
+        const { permissions, reach, guard, own } = await reachOf(
+          entity,
+          stages,
         );
+        assertReached(
+          permissions.clusterRefusal(place) ??
+            reach.cluster(place) ??
+            (write ? guard?.cluster(place) : undefined),
+        );
+        if (write && own.some(each => ownsCluster(each, place))) {
+          onOwnedWrite?.();
+        }
       },
       fetch: async (text, request) => {
-        const { permissions, reach } = await reachOf(entity, stages);
+        const { permissions, reach, guard, own } = await reachOf(
+          entity,
+          stages,
+        );
         const { url, rules } = allowed(
           (request.forge &&
             permissions.forge(text, request.forge.repository)) ??
@@ -197,8 +260,14 @@ export function createOutbounds(options: {
         );
         // What a forge offers is reached by way of the repository.
         const check = (to: URL) =>
-          request.forge ? undefined : assertReached(reach.url(to));
+          assertReached(
+            (request.forge ? undefined : reach.url(to)) ??
+              guard?.request(to, request),
+          );
         check(url);
+        if (isWrite(request) && own.some(each => ownsUrl(each, url))) {
+          onOwnedWrite?.();
+        }
         const rulesOf = ({ href }: URL) => {
           const granted =
             request.registry &&
@@ -231,18 +300,24 @@ export function createOutbounds(options: {
       permissionsFor(entity, {
         ...config,
         integrations,
-        environments: new Set([environment]),
+        environments: cachedEnvironments().withAliases([environment]),
       }).forgeEnvironment(url),
     topicRefusal: async (entity, stages, topic) => {
-      const { permissions, reach } = await reachOf(entity, stages);
-      return permissions.topicRefusal(topic) ?? reach.topic(topic);
+      const { permissions, reach, guard } = await reachOf(entity, stages);
+      return (
+        permissions.topicRefusal(topic) ??
+        reach.topic(topic) ??
+        guard?.topic(topic)
+      );
     },
     secretsFor: async (entity, stages) => {
-      const { permissions, reach } = await reachOf(entity, stages);
+      const { permissions, reach, guard } = await reachOf(entity, stages);
       const { secrets, secretRefusal } = permissions;
+      const withheld = (name: string) =>
+        reach.secret(name) ?? guard?.secret(name);
       return {
-        values: new Map([...secrets].filter(([name]) => !reach.secret(name))),
-        refusal: name => secretRefusal(name) ?? reach.secret(name),
+        values: new Map([...secrets].filter(([name]) => !withheld(name))),
+        refusal: name => secretRefusal(name) ?? withheld(name),
       };
     },
   };

@@ -72,7 +72,7 @@ export function addRunRoutes(
     async ({ caller, params, body }) => {
       const { pipeline, stage } = await visibleRun(store, caller, params.runId);
       await assertInStage(promotionCreatePermission, caller, pipeline, stage);
-      const run = await engine.rerun(params.runId, body, caller.actor);
+      const run = await engine.rerun(params.runId, body, caller.actor, stage);
       return { status: 200, body: run };
     },
   );

@@ -175,6 +175,11 @@ export const stageTaskFields = {
   startedAt: timestamp.optional(),
   finishedAt: timestamp.optional(),
   abortRequestedBy: text.optional(),
+  readOnly: text
+    .optional()
+    .describe(
+      'Why it may not write to the places of its environment, and how to authorize it. Absent if it may.',
+    ),
 };
 
 /**
@@ -195,7 +200,28 @@ export const stageTaskSchema: Schema<StageTask> = z.object(stageTaskFields);
 export interface TaskPlan {
   /** Its `promotion.steps` are those of the task, one for each record. */
   stage: Stage;
+  /** Digests of the values that it was authorized to read, by expression. */
+  inputs?: Record<string, string>;
   trace?: TraceContext;
+}
+
+/**
+ * The tasks that last passed the decision of a stage, with a promotion or a
+ * rerun. Only they may write to the places of the stage's environment.
+ *
+ * @public
+ */
+export interface TaskAuthorization {
+  stage: string;
+  origin: string;
+  /** Absent for tasks that are older than authorizations: any environment. */
+  environment?: string;
+  /** The freight whose values `inputs` fixes. */
+  freight?: string;
+  /** The stage at that time, without the steps of its promotion. */
+  definition: Stage;
+  /** Digests of the values that the tasks read, by expression. */
+  inputs?: Record<string, string>;
 }
 
 /** @public */

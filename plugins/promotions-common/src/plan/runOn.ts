@@ -1,4 +1,5 @@
 import {
+  declaredTasks,
   evaluateRun,
   RunOutcome,
   tasksOf,
@@ -16,6 +17,7 @@ import { NewTask, TaskUpdate } from '../state';
 import { compareInstants } from '../time/instant';
 import { PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
+import { taskSource } from './taskAuthorization';
 import { endUnfinished, newTasks, taskFailed, withUpdates } from './tasks';
 
 /** What a pass does with one run. @internal */
@@ -42,7 +44,7 @@ export function runOn(
     healthChecks?: ConditionWatch[];
   },
 ): RunProgress {
-  const { snapshot, now, newId } = context;
+  const { snapshot, now } = context;
   const { stage, targets, healthChecks } = options;
   const overdue = endOverdue(context, stage, options.run);
   const progress: RunProgress = {
@@ -59,10 +61,14 @@ export function runOn(
     snapshot.tasks.filter(({ runId }) => runId === options.run.id),
     overdue,
   );
+  const effectiveStage = withTasksOf(
+    stage,
+    taskSource(snapshot, stage, options.run),
+  );
   for (;;) {
     const { run, verifiedAt, begins, messages } = evaluateRun({
       run: progress.run,
-      stage,
+      stage: effectiveStage,
       targets,
       conditions: snapshot.conditions,
       healthChecks,
@@ -78,12 +84,24 @@ export function runOn(
     if (begins === undefined) {
       break;
     }
-    const made = newTasks({ stage, run, phase: begins, newId, now });
+    const made = newTasks(context, { stage, run, phase: begins });
     progress.tasksCreated.push(...made);
     tasks = [...tasks, ...made.map(({ task }) => task)];
   }
   progress.tasksUpdated.push(...endOfFailed(progress.run, tasks, now));
   return progress;
+}
+
+/** Targets, timeout and `failFast` always come from the current document. */
+function withTasksOf(stage: Stage, source: Stage): Stage {
+  return {
+    ...stage,
+    verification: {
+      ...stage.verification,
+      tasks: declaredTasks(source, 'verification'),
+    },
+    promotionTasks: source.promotionTasks,
+  };
 }
 
 /** Tasks of a verification that has taken longer than it may. */

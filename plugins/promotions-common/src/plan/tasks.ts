@@ -1,5 +1,5 @@
 import { versionIn } from '../freight';
-import { declaredTasks, isUnfinished } from '../lifecycle';
+import { isUnfinished } from '../lifecycle';
 import {
   PipelineSnapshot,
   PromotionPhase,
@@ -12,35 +12,27 @@ import {
 import { NewTask, TaskUpdate } from '../state';
 import { sentence } from '../support/sentences';
 import { noChanges, PassChanges } from './changes';
-import { ENGINE_ACTOR } from './context';
+import { ENGINE_ACTOR, PassContext } from './context';
 import { stepRecords } from './stepRecords';
+import { planTasks } from './taskAuthorization';
 
 /**
- * The tasks of a phase that begins, as the document declares them now. Each
- * keeps what it is made of, so that a change of the document does not reach it.
+ * Creates the tasks of a phase that begins. Each stores its definition, so that
+ * a later change of the document does not affect it.
  *
  * @internal
  */
-export function newTasks(options: {
-  stage: Stage;
-  run: StageRun;
-  phase: TaskPhase;
-  newId: () => string;
-  now: Date;
-}): NewTask[] {
-  const { stage, run, phase, newId, now } = options;
-  const {
-    verification: _verification,
-    promotionTasks: _promotionTasks,
-    failFast: _failFast,
-    ...rest
-  } = stage;
-  const { forEachTarget: _forEachTarget, ...promotion } = stage.promotion;
-  return declaredTasks(stage, phase).map((definition, position) => ({
+export function newTasks(
+  { snapshot, newId, now }: PassContext,
+  options: { stage: Stage; run: StageRun; phase: TaskPhase },
+): NewTask[] {
+  const { run, phase } = options;
+  const planned = planTasks({ ...options, snapshot, now });
+  return planned.map(({ definition, plan, readOnly }, position) => ({
     task: {
       id: newId(),
       runId: run.id,
-      stage: stage.name,
+      stage: run.stage,
       freight: run.freight,
       ...(run.promotionId !== undefined && { promotionId: run.promotionId }),
       phase,
@@ -52,14 +44,9 @@ export function newTasks(options: {
       blocking: definition.blocking,
       state: 'Pending',
       createdAt: now.toISOString(),
+      ...(readOnly !== undefined && { readOnly }),
     },
-    plan: {
-      stage: {
-        ...rest,
-        environment: run.environment,
-        promotion: { ...promotion, steps: definition.steps },
-      },
-    },
+    plan,
     steps: stepRecords(definition.steps),
   }));
 }

@@ -158,6 +158,7 @@ export const promotionTexts = {
     noTasks: 'This phase has no tasks.',
     notBlocking: 'only warns',
     notBlockingHelp: 'If it fails, the release goes on with a warning.',
+    readOnly: 'read-only',
     details: 'Steps and log',
     detailsOf: 'Steps and log of {{task}}',
     round: 'Round {{number}}',

@@ -21,23 +21,25 @@ import { findRun } from '../getRun';
  * Changes a run. The pass sees it at once: it makes the tasks, or draws
  * conclusions.
  *
+ * @param decide - may return a changed `snapshot` to apply its changes to
  * @throws NotFoundError
  */
 export async function changeRun(
   access: PipelineAccess,
   runId: string,
-  decide: (snapshot: EngineSnapshot, run: StageRun, now: Date) => RunChanges,
+  decide: (
+    snapshot: EngineSnapshot,
+    run: StageRun,
+    now: Date,
+  ) => RunChanges & { snapshot?: EngineSnapshot },
 ): Promise<StageRun> {
   const { run: stored, pipelineId } = await findRun(access, runId);
   await changePipeline(access, pipelineId, (snapshot, now) => {
     // What the snapshot does not have is over, and does not change any more.
     const run = snapshot.runs.find(({ id }) => id === runId) ?? stored;
-    const { runs, tasksUpdated, timeline } = decide(
-      snapshot,
-      leadingRun(snapshot, run),
-      now,
-    );
-    const after = withTaskUpdates(withRuns(snapshot, runs), tasksUpdated);
+    const changes = decide(snapshot, leadingRun(snapshot, run), now);
+    const { snapshot: base = snapshot, runs, tasksUpdated, timeline } = changes;
+    const after = withTaskUpdates(withRuns(base, runs), tasksUpdated);
     return { next: tell(after, ...timeline), result: undefined };
   });
   return (await findRun(access, runId)).run;

@@ -4,6 +4,7 @@ import {
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  authorizeTasks,
   moveFreight,
   tell,
   withHealthChecks,
@@ -14,6 +15,8 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../changePipeline';
+import { readFacts, withPinnedInputs } from '../work/facts';
+import { ofPromotion } from '../work/work';
 import { checksAfter } from '../healthChecks';
 import { endedEntry } from './endedEntry';
 
@@ -35,6 +38,13 @@ export async function finishPromotion(
   desiredState?: Promotion['desiredState'],
 ): Promise<void> {
   const { id, pipelineId } = promotion;
+  const stored =
+    phase === 'Succeeded' && promotion.environment !== undefined
+      ? await access.store.getPromotion(id)
+      : undefined;
+  const facts =
+    stored &&
+    withPinnedInputs(await readFacts(access.store, ofPromotion(stored)));
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const at = now.toISOString();
     // As it is now: the abort may have come while the steps ran.
@@ -57,7 +67,13 @@ export async function finishPromotion(
     });
     const entered =
       phase === 'Succeeded' ? enter(after, promotion, at, healthChecks) : after;
-    return { next: tell(entered, entry), result: undefined };
+    const members = snapshot.freight.filter(one =>
+      promotion.freight.includes(one.id),
+    );
+    const next = stored
+      ? authorizeTasks(entered, stored.plan.stage, members, facts)
+      : entered;
+    return { next: tell(next, entry), result: undefined };
   };
   await changePipeline(access, pipelineId, finish, {
     holder: { ref: { kind: 'promotion', id }, fence },

@@ -8,6 +8,7 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
+import { changedInputRefusal } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   HealthCheck,
@@ -38,10 +39,14 @@ export interface WorkHost {
   /** What expressions and steps are told about; asked once a pass. */
   facts(): Promise<PromotionFacts>;
   /** What the steps may reach; changes something only after `beforeEffect`. */
-  outbound(facts: PromotionFacts, beforeEffect: () => Promise<void>): Outbound;
+  outbound(
+    facts: PromotionFacts,
+    beforeEffect: () => Promise<void>,
+    readOnly?: string,
+  ): Outbound;
   histories?: readonly CommitHistory[];
   /** The secrets that are granted to the pipeline's entity as it is now. */
-  secrets(): Promise<GrantedSecrets>;
+  secrets(readOnly?: string): Promise<GrantedSecrets>;
   /** What is watched for a step. @throws TerminalError for what cannot be */
   watches(facts: PromotionFacts, checks: HealthCheck[]): ConditionWatch[];
   /** Stores steps, all of them or none. @throws LeaseLostError */
@@ -116,11 +121,15 @@ export interface WorkPass extends Work {
 }
 
 export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
+  const facts = await host.facts();
+  const { task, plan } = work;
+  const readOnly = task && changedInputRefusal(plan, facts);
   return {
     ...work,
+    ...(task && readOnly && { task: { ...task, readOnly } }),
     steps: [...work.steps],
     host,
-    facts: await host.facts(),
+    facts,
     workDirs: new WorkDirs(host.workDirBase, work),
     written: new StepWriter(steps => host.saveSteps(steps)),
     masked: new Set(),

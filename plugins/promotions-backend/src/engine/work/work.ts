@@ -1,10 +1,9 @@
 import {
   Promotion,
-  Stage,
   StageTask,
   StepDefinition,
   StepRecord,
-  TraceContext,
+  TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   PromotionLease,
@@ -21,7 +20,7 @@ export interface Work {
   ref: WorkRef;
   pipelineId: string;
   /** Its `stage.promotion.steps` are those of the work, one for each record. */
-  plan: { stage: Stage; trace?: TraceContext };
+  plan: TaskPlan;
   /** Ids: what is promoted, or what the task is about. */
   freight: string[];
   /** ISO 8601: when the promotion was started, or the task made. */

@@ -30,14 +30,15 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
   return createStepRunner({
     uses: 'publish-event',
     description: 'Publishes to a granted topic of the events service',
+secretFields: [],
     schema: { config, output: z.object({ topic: z.string() }) },
     needs: ({ topic }) => ({ topics: [topic] }),
     async run(context) {
-      const { topic, payload } = context.withoutSecrets(context.config);
-      const { entity, pipeline, stage } = context;
+      const { topic, payload } = context.config;
+      const { entity, pipeline, stage, task } = context;
       const refusal = await topicRefusal(
         entity,
-        { pipeline, planned: stage },
+        { pipeline, planned: stage, readOnly: task?.readOnly },
         topic,
       );
       if (refusal !== undefined) {

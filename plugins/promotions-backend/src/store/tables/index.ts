@@ -17,6 +17,7 @@ import { runs } from './runs';
 import { stays } from './stays';
 import { Changed, Table } from './Table';
 import { targets } from './targets';
+import { taskAuthorizations } from './taskAuthorizations';
 import { tasks } from './tasks';
 import { waits } from './waits';
 
@@ -24,7 +25,14 @@ import { waits } from './waits';
  * What is said about stages. A snapshot has a list of the same name for each;
  * reading and writing them needs nothing but the description of the table.
  */
-const FACTS = { approvals, checks, conditions, holds, overrides };
+const FACTS = {
+  approvals,
+  checks,
+  conditions,
+  holds,
+  overrides,
+  taskAuthorizations,
+};
 
 /** Everything that a snapshot of a pipeline is stored as. */
 export const TABLES = {

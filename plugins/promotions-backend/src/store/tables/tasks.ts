@@ -24,5 +24,6 @@ export const tasks = new Table<StageTask>({
     startedAt: instant('started_at'),
     finishedAt: instant('finished_at'),
     abortRequestedBy: text('abort_requested_by'),
+    readOnly: text('read_only'),
   },
 });

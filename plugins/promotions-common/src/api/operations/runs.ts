@@ -54,14 +54,14 @@ export const runOperations = {
     tag,
     summary: 'Run the verification or the promotion tasks again',
     description:
-      'Repeats the phase and those after it, with the tasks of the current document. Verified freight stays verified.',
+      'Repeats the phase and those after it, with the tasks of the current document. Verified freight stays verified. New or edited tasks may write to the places of the environment only if the freight could be promoted now.',
     permission: promotionCreatePermission,
     params: runParams,
     body: rerunRequestSchema,
     result: stageRunSchema,
     success: { 200: 'The stage run, in its next round.' },
     refusals: {
-      409: 'The freight is no longer current in the stage, tasks are running, or the pipeline is archived.',
+      409: 'The freight is no longer current in the stage, tasks are running, a read-only task would write, or the pipeline is archived.',
     },
   }),
   abortRun: operation({

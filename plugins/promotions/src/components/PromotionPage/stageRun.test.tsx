@@ -110,6 +110,13 @@ describe('what follows the steps of a promotion', () => {
     expect(task).toHaveTextContent('HTTP 503');
   });
 
+  it('marks a task that may not write, with the reason', async () => {
+    const readOnly = 'This task is read-only, because it has changed.';
+    openPage(apiWith({ tasks: [{ ...smoke, readOnly }] }));
+    const label = await (await theRun()).findByText('read-only');
+    expect(label).toHaveAttribute('title', readOnly);
+  });
+
   it('says why it could not be run again', async () => {
     const api = apiWith({
       permissions: { rerun: ['promotionTasks'], abort: false },

@@ -41,6 +41,11 @@ function TaskRow(props: { task: StageTask }) {
           <span className={styles.uses}>{task.uses.join(', ')}</span>
         </span>
         <span className={styles.taskState}>
+          {task.readOnly && (
+            <span className={styles.hint} title={task.readOnly}>
+              {t('stageRun.readOnly')}
+            </span>
+          )}
           {!task.blocking && (
             <span className={styles.hint} title={t('stageRun.notBlockingHelp')}>
               {t('stageRun.notBlocking')}

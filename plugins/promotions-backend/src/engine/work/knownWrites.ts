@@ -1,0 +1,70 @@
+import {
+  Stage,
+  StepDefinition,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  Environments,
+  PipelineIdentity,
+} from '../../environments/Environments';
+
+/** Steps that change the place that their own configuration names. */
+const WRITERS = [
+  'argocd-sync',
+  'argocd-update',
+  'flux-reconcile',
+  'kubernetes-job',
+  'publish-event',
+];
+const WRITING_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
+
+/** Steps that decide which repository and files a `git-push` changes. */
+const PUSH_STEPS = [
+  'git-clone',
+  'git-push',
+  'file-write',
+  'json-update',
+  'kustomize-set-image',
+  'yaml-update',
+];
+
+/**
+ * Whether the document alone shows that a task writes to a place of an
+ * environment. This only serves to refuse early: every write is checked again
+ * when it happens.
+ *
+ * @param task - the stage of the task's plan
+ */
+export function writesToEnvironment(
+  environments: Environments,
+  task: Stage,
+  pipeline: PipelineIdentity,
+): boolean {
+  const steps = task.promotion.steps.filter(step => step.if === undefined);
+  const groups = steps.filter(isWriter).map(step => [step]);
+  if (steps.some(({ uses }) => uses === 'git-push')) {
+    groups.push(steps.filter(({ uses }) => PUSH_STEPS.includes(uses)));
+  }
+  return groups.some(group => environments.of(only(task, group), pipeline));
+}
+
+function isWriter({ uses, with: config }: StepDefinition): boolean {
+  return uses === 'http'
+    ? WRITING_METHODS.includes(String(config.method))
+    : WRITERS.includes(uses);
+}
+
+/** Returns a stage that names no places but those of the steps. */
+function only(stage: Stage, steps: StepDefinition[]): Stage {
+  const text = JSON.stringify(steps);
+  const vars = Object.entries(stage.promotion.vars).filter(([name]) =>
+    text.includes(`vars.${name}`),
+  );
+  return {
+    ...stage,
+    environment: undefined,
+    targets: [],
+    conditions: [],
+    gates: [],
+    promotion: { ...stage.promotion, vars: Object.fromEntries(vars), steps },
+  };
+}

@@ -1,0 +1,83 @@
+import { ConfigReader } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
+import { stage } from '@promotions/testkit/fixtures';
+import { readConfig } from '../config';
+import { Environments } from '../environments/Environments';
+import { entity, refusal, resolvingTo } from './__testUtils__/outbounds';
+import { createOutbounds } from './createOutbounds';
+
+const READ_ONLY = 'This task is read-only.';
+const REPOSITORY = 'https://git.example.com/shop/deploy';
+const config = readConfig(
+  new ConfigReader({
+    promotions: {
+      secrets: { token: 'token-value' },
+      environments: [
+        {
+          name: 'production',
+          owns: { clusters: [{ cluster: 'eu', namespaces: ['shop'] }] },
+        },
+      ],
+      grants: [
+        {
+          name: 'all',
+          clusters: [{ cluster: 'eu', namespaces: ['shop', 'tests'] }],
+          repositories: [{ url: 'https://git.example.com/shop/reports' }],
+        },
+        {
+          name: 'production',
+          environments: ['production'],
+          clusters: [{ cluster: 'us', namespaces: ['shop'] }],
+          repositories: [{ url: REPOSITORY }],
+          secrets: ['token'],
+          topics: ['releases'],
+        },
+      ],
+    },
+  }),
+);
+const outbounds = createOutbounds({
+  config,
+  integrations: ScmIntegrations.fromConfig(new ConfigReader({})),
+  environments: async () => new Environments(config.environments),
+  lookup: resolvingTo('203.0.113.7'),
+});
+const task = {
+  pipeline: { id: 'L1', name: 'shop', entityRef: 'component:default/shop' },
+  planned: { ...stage('prod'), environment: 'production' },
+  readOnly: READ_ONLY,
+};
+const outbound = outbounds.outboundFor(entity, { for: task });
+
+describe('a read-only task', () => {
+  it.each(['eu', 'us'])(
+    'reads the namespace of its environment in %s, but changes nothing there',
+    async cluster => {
+      const place = { cluster, namespace: 'shop' };
+      await outbound.cluster!(place);
+      expect(
+        await refusal(outbound.cluster!(place, { write: true })),
+      ).toContain(READ_ONLY);
+    },
+  );
+
+  it('changes what every stage may change', async () => {
+    const place = { cluster: 'eu', namespace: 'tests' };
+    await outbound.cluster!(place, { write: true });
+    const reports = await outbound.repository(
+      'https://git.example.com/shop/reports',
+    );
+    expect(reports.refusal!({ branch: 'main' })).toBeUndefined();
+  });
+
+  it('cannot write with a grant that is limited to its environment', async () => {
+    const repository = await outbound.repository(REPOSITORY);
+    const secrets = await outbounds.secretsFor(entity, task);
+    expect(secrets.values.size).toBe(0);
+    expect([
+      repository.refusal!({ branch: 'main', paths: ['a'] }),
+      secrets.refusal('token'),
+      await outbounds.topicRefusal(entity, task, 'releases'),
+    ]).toEqual(Array(3).fill(expect.stringContaining(READ_ONLY)));
+  });
+});

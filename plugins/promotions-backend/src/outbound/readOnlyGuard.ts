@@ -1,0 +1,87 @@
+import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
+import { OutboundRequest } from '@promotions/backstage-plugin-promotions-node';
+import { EnvironmentReach, Environments } from '../environments/Environments';
+import { ownsRepository } from '../environments/ownership';
+import { shownPlace } from './clusters';
+import { RepositoryCredentials } from './integrationCredentials';
+import { Permissions } from './permissions';
+import { parseRepositoryUrl, shownUrl } from './urls';
+
+type Change = Parameters<EnvironmentReach['change']>[0] & {
+  /** Those of the grant that opened the repository. */
+  credentials?: RepositoryCredentials;
+};
+
+/** Servers that honor these headers treat a GET as the named method. */
+const METHOD_OVERRIDE = /^x-(http-method(-override)?|method-override)$/i;
+
+export type ReadOnlyGuard = ReturnType<typeof readOnlyGuard>;
+
+/**
+ * Limits the writes of a read-only task to those of a stage that belongs to no
+ * environment. Each function returns why the write is refused.
+ *
+ * @param common - the grants that are not limited to environments
+ * @param reason - why the task is read-only
+ */
+export function readOnlyGuard(
+  environments: Environments,
+  common: Permissions,
+  reason: string,
+) {
+  const reach = environments.reachOf(new Set(), () => reason);
+  const reserved = (what: string, isReserved: unknown) =>
+    isReserved
+      ? `${what} is granted only to the environment. ${reason}`
+      : undefined;
+
+  /** The API of a forge does not say which files a request changes. */
+  const forge = (repository: string) => {
+    const url = parseRepositoryUrl(repository);
+    return environments.all.some(one => ownsRepository(one, url, 'part'))
+      ? `An environment owns files or branches of ${shownUrl(url)}. ${reason}`
+      : reserved(shownUrl(url), 'refusal' in common.repository(repository));
+  };
+
+  return {
+    request(url: URL, request: OutboundRequest) {
+      if (!isWrite(request)) {
+        return undefined;
+      }
+      return request.forge
+        ? forge(request.forge.repository)
+        : reach.url(url) ??
+            reserved(url.host, 'refusal' in common.url(url.href));
+    },
+    change({ credentials, ...change }: Change) {
+      const granted = common.repository(change.url.href);
+      return (
+        reach.change(change) ??
+        reserved(
+          shownUrl(change.url),
+          'refusal' in granted || granted.credentials !== credentials,
+        )
+      );
+    },
+    cluster: (place: ClusterPlace) =>
+      reach.cluster(place) ??
+      reserved(`The ${shownPlace(place)}`, common.clusterRefusal(place)),
+    topic: (topic: string) =>
+      reach.topic(topic) ??
+      reserved(`The topic ${topic}`, common.topicRefusal(topic)),
+    /** A task could send a secret anywhere, so using one counts as a write. */
+    secret: (name: string) =>
+      reach.secret(name) ??
+      reserved(`The secret ${name}`, common.secretRefusal(name)),
+  };
+}
+
+export function isWrite({
+  method = 'GET',
+  headers = {},
+}: OutboundRequest): boolean {
+  return (
+    !['GET', 'HEAD'].includes(method.toUpperCase()) ||
+    Object.keys(headers).some(name => METHOD_OVERRIDE.test(name))
+  );
+}
