@@ -9,24 +9,68 @@ import { WorkRepository } from './WorkRepository';
 
 const TARGET = 'refs/promotions/target';
 const HEAD = 'refs/promotions/head';
+const NAMES = ['--name-only', '--no-renames', '-z'];
 
 /** Of requests that were asked about lately: the files that they change. */
 const merged = new Map<string, string[]>();
 const KEPT = 100;
 
-/** @throws TerminalError where the push would change what belongs to others */
+/**
+ * Checks a push of a branch or a tag.
+ *
+ * @param push - `remote` is the branch's current commit; absent for a new ref
+ * @throws TerminalError if the push would change a place that the step may not
+ */
 export async function assertMayPush(
   access: Access,
   repository: WorkRepository,
-  { branch, from, tip }: { branch: string; from: string; tip: string },
+  { ref, remote, tip }: { ref: string; remote?: string; tip: string },
 ): Promise<void> {
+  if (access.refusal?.({ branch: ref }) === undefined) {
+    return;
+  }
+  const { base, branch: cloned } = repository;
+  const list = (...args: string[]) =>
+    listPaths(args, { cwd: repository.directory });
+  // Also what a later commit reverts: a tag could publish the earlier one.
+  const committed = await list(
+    ...['log', '--format=', ...NAMES, tip, `^${base}`],
+    ...(remote ? [`^${remote}`] : []),
+    '--',
+  );
+  let published: string[] = [];
+  if (remote) {
+    published = await list('diff', ...NAMES, remote, tip, '--');
+  } else if (access.refusal({ branch: cloned }) === undefined) {
+    // No guard has checked the cloned branch, so all of its files are new here.
+    published = await list('ls-tree', '-r', '--name-only', '-z', tip);
+  }
+  const paths = [...new Set([...committed, ...published])];
+  refuse(access.refusal({ branch: ref, paths }));
+}
+
+/**
+ * Checks a pull request before it is opened, because a forge may merge it
+ * without a step.
+ *
+ * @throws TerminalError if it proposes a change that the step may not make
+ */
+export async function assertMayPropose(
+  access: Access,
+  request: { sourceBranch: string; targetBranch: string },
+  signal: AbortSignal,
+): Promise<void> {
+  const { sourceBranch, targetBranch: branch } = request;
   if (access.refusal?.({ branch }) === undefined) {
     return;
   }
-  const call = { cwd: repository.directory };
-  refuse(
-    access.refusal({ branch, paths: await pathsBetween([from, tip], call) }),
+  const head = `refs/heads/${sourceBranch}`;
+  const paths = await pathsOfMerge(
+    access,
+    { targetBranch: branch, head },
+    signal,
   );
+  refuse(access.refusal({ branch, paths }));
 }
 
 /** @throws TerminalError where the merge would change what belongs to others */
@@ -60,7 +104,7 @@ async function pathsOfMerge(
   try {
     const call = { cwd, signal };
     await git(['init', '--quiet', '--bare', cwd], call);
-    await fetchRefs(
+    const found = await fetchRefs(
       access,
       {
         specs: [`+refs/heads/${targetBranch}:${TARGET}`, `+${head}:${HEAD}`],
@@ -68,21 +112,26 @@ async function pathsOfMerge(
       },
       call,
     );
-    return await pathsBetween([`${TARGET}...${HEAD}`], call);
+    if (!found) {
+      throw new TerminalError(
+        `The repository has no branch "${targetBranch}", or no ${head}. Push it first.`,
+      );
+    }
+    return await listPaths(
+      ['diff', ...NAMES, `${TARGET}...${HEAD}`, '--'],
+      call,
+    );
   } finally {
     await rm(cwd, { recursive: true, force: true });
   }
 }
 
-async function pathsBetween(
-  commits: string[],
+async function listPaths(
+  args: string[],
   call: Pick<GitCall, 'cwd' | 'signal'>,
 ): Promise<string[]> {
-  const { stdout } = await git(
-    ['diff', '--name-only', '--no-renames', '-z', ...commits, '--'],
-    call,
-  );
-  return stdout.split('\0').slice(0, -1);
+  const { stdout } = await git(args, call);
+  return stdout.split('\0').filter(Boolean);
 }
 
 function refuse(refusal: string | undefined) {

@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import { PULL_REQUEST_SOURCE } from '../forges/pullRequestSource';
 import { checkBranch } from '../git/arguments';
+import { assertMayPropose } from '../git/changedPaths';
 import {
   conditionOf,
   ERROR_THRESHOLD,
@@ -24,7 +25,7 @@ import {
   isOwn,
   withMarks,
 } from './pullRequestMarks';
-import { promoted, usualBody } from './pullRequestText';
+import { promoted, usualBody, withdrawalComment } from './pullRequestText';
 
 /** Nobody waits for it: every so many intervals is often enough. */
 const FOLLOWED_AT = 4;
@@ -67,6 +68,8 @@ export function createOpenPrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-open-pr',
     description: 'Opens a pull request',
+secretFields: [],
+forgeTextFields: { title: 'plain', body: 'markdown' },
     schema: { config, output },
     defaults: { errorThreshold: ERROR_THRESHOLD },
     needs: ({ repository }) => ({ repositories: [repository] }),
@@ -101,7 +104,7 @@ export function createOpenPrRunner(forges: Forges) {
       }
       const closed = await provider.close(call, {
         number: own.number,
-        comment: url ? `${message} See ${url}.` : message,
+        comment: withdrawalComment({ message, url }),
       });
       context.logger.info(`${stateOf(closed)} ${message}`);
       return [conditionOf(closed, context, `${stateOf(closed)} ${message}`)];
@@ -145,6 +148,7 @@ async function findRequest(
   ) {
     return own ?? taken;
   }
+  await assertMayPropose(call.repository, context.config, context.signal);
   // An earlier promotion used the same branch, which brings this version now.
   const { title, body } = newRequest(context);
   return provider.edit(call, { number: taken.number, title, body });
@@ -154,6 +158,7 @@ async function open(
   forge: Forge,
   context: StepContext<Config>,
 ): Promise<PullRequest> {
+  await assertMayPropose(forge.call.repository, context.config, context.signal);
   await context.beforeEffect();
   try {
     return await forge.provider.open(forge.call, newRequest(context));

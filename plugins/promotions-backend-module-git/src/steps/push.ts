@@ -79,6 +79,8 @@ export function createGitPushRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-push',
     description: 'Pushes the commits of a clone to a branch',
+secretFields: [],
+files: () => ({}),
     schema: { config, output },
     async run(context) {
       const { path, targetBranch } = context.config;
@@ -249,7 +251,11 @@ async function send(
   tip: string,
 ): Promise<GitError | 'moved' | undefined> {
   const from = before.remote ?? repository.base;
-  await assertMayPush(access, repository, { branch, from, tip });
+  await assertMayPush(access, repository, {
+    ref: branch,
+    remote: before.remote,
+    tip,
+  });
   // Looking and rebasing took a while, in which others may have taken over.
   await context.beforeEffect();
   const ref = `refs/heads/${branch}`;

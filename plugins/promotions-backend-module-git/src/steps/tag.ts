@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { checkTag } from '../git/arguments';
+import { assertMayPush } from '../git/changedPaths';
 import { Access } from '../git/environment';
 import { Identity } from '../git/identity';
 import { explained, listRemote, reach } from '../git/remote';
@@ -57,6 +58,8 @@ export function createGitTagRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-tag',
     description: 'Puts a tag on a commit and pushes it',
+secretFields: [],
+files: () => ({}),
     schema: { config, output },
     async run(context) {
       const { path } = context.config;
@@ -156,10 +159,7 @@ async function mayBeOwn(tagging: Tagging): Promise<boolean> {
 async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
   const { repository, access, commit, context } = tagging;
   const { tag, message } = context.config;
-  const refusal = access.refusal?.({ branch: tag, paths: [] });
-  if (refusal !== undefined) {
-    throw new TerminalError(refusal);
-  }
+  await assertMayPush(access, repository, { ref: tag, tip: commit });
   const object =
     message === undefined
       ? commit
