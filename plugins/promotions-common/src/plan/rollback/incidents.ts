@@ -93,8 +93,14 @@ function runIncident(
   const current = entries.map(({ freight }) => freight);
   const cause = CAUSE[failedPhase(run) ?? 'verification'];
   const what = cause === 'deployment' ? 'failed to deploy to' : 'failed in';
+  const wasRestricted = snapshot.tasks.some(
+    task => task.runId === run.id && task.state === 'Failed' && task.readOnly,
+  );
   return {
     entries,
+    ...(wasRestricted && {
+      doubt: 'The task ran read-only, so the version may not be the cause.',
+    }),
     from: [...current, ...halfPromoted(snapshot, entries, interrupted)],
     evidence: {
       cause,

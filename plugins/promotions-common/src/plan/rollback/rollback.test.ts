@@ -11,6 +11,7 @@ import {
   FreightWithStatus,
   PipelineSnapshot,
   StageRun,
+  StageTask,
 } from '../../model';
 import {
   automatic,
@@ -129,6 +130,10 @@ const kinds = (of: ReturnType<typeof pass>) =>
   of.changes.timeline.map(({ kind }) => kind);
 
 describe('automatic rollback', () => {
+  it('waits while the pipeline is unconfirmed', () => {
+    expect(created(pass(prod({ unconfirmed: true })))).toEqual([]);
+  });
+
   it.each([
     ['lost its health', prod(), 'answered 503'],
     ['failed', broken(), 'The deployment failed'],
@@ -272,6 +277,22 @@ describe('automatic rollback', () => {
       })),
     };
     expect(created(pass(ended))).toEqual([]);
+  });
+
+  it('is not caused by a task that was not allowed to write', () => {
+    const run = {
+      ...failed,
+      deploy: 'Succeeded',
+      verification: 'Failed',
+    } as const;
+    const task = {
+      runId: run.id,
+      state: 'Failed',
+      readOnly: 'prod is frozen.',
+    } as StageTask;
+    const refused = pass(prod({ runs: [run], tasks: [task], conditions: [] }));
+    expect(created(refused)).toEqual([]);
+    expect(kinds(refused)).toEqual(['rollback.refused']);
   });
 
   it('is for each stage by itself', () => {
