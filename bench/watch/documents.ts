@@ -10,6 +10,7 @@ import {
   builtInSteps,
   createRegistry,
   PipelineCatalog,
+  PipelineIdentities,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore } from '@promotions/testkit/fixtures';
 import { bareLoop, Cost, costOf, leastOf } from './cpu';
@@ -41,11 +42,21 @@ export async function costOfDocuments(
   const registry = createRegistry();
   registry.addStepRunner(...builtInSteps);
   registry.addConditionSource(...builtInConditionSources);
-  const pipelines = new PipelineCatalog({
+  const store = await openStore(knex);
+  const services = {
     catalog,
     auth: { getOwnServiceCredentials: async () => ({}) } as AuthService,
+    now: () => new Date(),
+    saved: async () => {},
+  };
+  const pipelines = new PipelineCatalog({
+    ...services,
+    identities: new PipelineIdentities({
+      ...services,
+      database: store.database,
+    }),
     reader,
-    store: await openStore(knex),
+    store,
     registry,
     reachFor: () => ({
       repository: () => undefined,
@@ -54,11 +65,9 @@ export async function costOfDocuments(
     }),
     resolveUrl: options => integrations.resolveUrl(options),
     logger: quietLogger,
-    now: () => new Date(),
     maxBytes: 1_000_000,
     timeoutMs: 10_000,
     concurrency: 8,
-    saved: async () => {},
   });
   const urls = Array.from(
     { length: count },

@@ -8,6 +8,8 @@ export { PipelineCatalog } from './catalog';
 /** @internal */
 export { CatalogPeople } from './catalog/people';
 /** @internal */
+export { PipelineIdentities } from './identity/PipelineIdentities';
+/** @internal */
 export { toStoredEntity } from './catalog/storedEntity';
 /** @internal */
 export { Comparer } from './changes/Comparer';

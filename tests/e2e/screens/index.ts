@@ -1,5 +1,6 @@
 import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
+import { identityScreens } from './identity';
 import { pageScreens } from './pages';
 import { rollbackScreens } from './rollbacks';
 import { Screen } from './Screen';
@@ -10,6 +11,7 @@ import { stateScreens } from './states';
 export const screens: Screen[] = [
   ...stateScreens,
   ...entityScreens,
+  ...identityScreens,
   ...pageScreens,
   ...extremeScreens,
   ...setScreens,

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { brokenDocument } from '@promotions/testkit/fixtures';
+import { brokenDocument, goodDocument } from '@promotions/testkit/fixtures';
 import { queriesOf } from '../store/__testUtils__/queries';
 import {
   closeAll,
@@ -325,6 +325,9 @@ describeSqlite('the pipelines of the catalog', databases => {
       'select',
       // Which entities have a template.
       'select',
+      // Renames, and pipelines to compare with the others.
+      'select',
+      'select',
     ]);
     for (const { id, document, ...rest } of before) {
       const { readAt, ...unchanged } = document;
@@ -332,6 +335,27 @@ describeSqlite('the pipelines of the catalog', databases => {
       expect(now).toMatchObject({ ...rest, document: unchanged });
       expect(now?.document.readAt! > readAt!).toBe(true);
     }
+  });
+
+  it('are compared with each other in the same statements, however many are new', async () => {
+    const statements = async (count: number) => {
+      const { store, knex, templates } = await setUp(databases);
+      for (let n = 0; n < count; n++) {
+        await store.savePipelineDocument(
+          goodDocument({
+            entityRef: `component:default/c${n}`,
+            checkIdentity: true,
+          }),
+          new Date(),
+        );
+      }
+      const queries = await queriesOf(knex, () =>
+        templates.identities.resolve(),
+      );
+      expect(await knex('pipelines').whereNotNull('unchecked')).toEqual([]);
+      return queries.length;
+    };
+    expect(await statements(30)).toBe(await statements(2));
   });
 
   it('are read again where another replica has found them broken', async () => {

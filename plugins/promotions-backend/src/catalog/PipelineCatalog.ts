@@ -2,22 +2,17 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import {
-  PipelineSummary,
-  TEMPLATE_REF_PREFIX,
-} from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
+import { fileOf, isTemplateRef } from '../identity/locations';
+import { PipelineIdentities } from '../identity/PipelineIdentities';
 import { DocumentReading, PipelineDocumentUpdate, Store } from '../store/Store';
 import { TemplatedPipelines } from '../templates/TemplatedPipelines';
-import {
-  DocumentFiles,
-  DocumentFilesOptions,
-  FileContent,
-} from './DocumentFiles';
+import { assignPipelines, Assignment, ReadFile } from './assignPipelines';
+import { DocumentFiles, DocumentFilesOptions } from './DocumentFiles';
 import { LocalFiles } from './LocalFiles';
 import { declaringEntities, declaresPipelines, findEntity } from './entities';
-import { isOfFile, pipelineRefs, refsAfterTemplate } from './pipelineRefs';
-import { addressOf, DocumentReference, documentReferences } from './references';
+import { addressOf, documentReferences } from './references';
 import { SettledEntities } from './SettledEntities';
 import { toStoredEntity } from './storedEntity';
 
@@ -32,24 +27,13 @@ export interface PipelineCatalogOptions extends DocumentFilesOptions {
   /** Entities whose documents are read at a time. */
   concurrency: number;
   /** Looks after the entities without a document of their own. */
-  templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'handOver'>;
+  templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'release'>;
+  identities: PipelineIdentities;
   /** A pipeline was read; what is in force may have changed. */
   saved(summary: PipelineSummary): Promise<void>;
 }
 
-/** One file of one entity, and what is stored of it. */
-interface FileOfEntity {
-  entityRef: string;
-  entity: Record<string, unknown>;
-  reference: DocumentReference;
-  /** Its pipelines that are not archived. */
-  known: PipelineSummary[];
-}
-
 type Saved = Awaited<ReturnType<Store['savePipelineDocument']>>;
-
-/** More pipelines than an entity can have within the limits of its documents. */
-const ALL = 10_000;
 
 /**
  * Keeps the pipelines of the store in line with the catalog and with the
@@ -73,6 +57,11 @@ export class PipelineCatalog {
    * that are gone. Nothing is archived when the catalog does not answer.
    */
   async syncAll(signal?: AbortSignal): Promise<void> {
+    await this.#readAll(signal);
+    await this.options.identities.resolve();
+  }
+
+  async #readAll(signal?: AbortSignal): Promise<void> {
     const { catalog, auth, store, logger, concurrency, now } = this.options;
     const limit = pLimit(concurrency);
     const declared = new Set<string>();
@@ -91,7 +80,7 @@ export class PipelineCatalog {
         if (await this.#isUnchanged(entity, stored)) {
           unchanged.push(...stored.map(({ id }) => id));
         } else {
-          await this.syncEntity(entity);
+          await this.#syncEntity(entity);
         }
       };
       await Promise.all(
@@ -131,12 +120,13 @@ export class PipelineCatalog {
       throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
     }
     this.#files.forget(summary.entityRef);
-    await this.#syncByRef(summary.entityRef);
+    await this.sync(summary.entityRef);
   }
 
   /** Reads the documents of the entity, as far as they have changed. */
   async sync(entityRef: string): Promise<void> {
     await this.#syncByRef(entityRef);
+    await this.options.identities.resolve();
   }
 
   /** Whether there is nothing to do about the entity. */
@@ -154,7 +144,7 @@ export class PipelineCatalog {
   }
 
   /** Reads the documents of one entity and archives what it has no more. */
-  async syncEntity(entity: Entity): Promise<void> {
+  async #syncEntity(entity: Entity): Promise<void> {
     const entityRef = stringifyEntityRef(entity);
     const before = this.#reading.get(entityRef) ?? Promise.resolve();
     const reading = before
@@ -178,7 +168,7 @@ export class PipelineCatalog {
     const { catalog, auth, store, now, templated } = this.options;
     const entity = await findEntity(catalog, auth, entityRef);
     if (entity && declaresPipelines(entity)) {
-      await this.syncEntity(entity);
+      await this.#syncEntity(entity);
     } else {
       await (templated
         ? templated.sync(entityRef, entity)
@@ -189,26 +179,39 @@ export class PipelineCatalog {
   }
 
   async #readEntity(entityRef: string, entity: Entity): Promise<void> {
-    const { store, now, resolveUrl } = this.options;
+    const { store, now, resolveUrl, identities, templated } = this.options;
     const stored = toStoredEntity(entity);
     const references = documentReferences(entity, resolveUrl);
-    const items = await this.#pipelinesOf(entityRef, references);
-    const active = items.filter(({ state }) => state !== 'Archived');
-    const kept: Saved[] = [];
+    const pipelines = await identities.store.ofEntity(entityRef, entity);
+    const active = pipelines.filter(({ state }) => state !== 'Archived');
+    if (pipelines.some(({ ref }) => isTemplateRef(ref))) {
+      await templated?.release(entityRef);
+    }
+    const files: ReadFile[] = [];
     const takenNames = new Map<string, string>();
     for (const reference of references) {
-      const known = active.filter(item => isOfFile(item, reference.ref));
-      const file = { entityRef, entity: stored, reference, known };
+      const known = active.filter(({ ref }) => fileOf(ref) === reference.ref);
       const content = await this.#files.read({
-        ...file,
-        takenNames,
+        ...{ entityRef, entity: stored, reference, takenNames },
         stored:
           known.length > 0 && known.every(({ state }) => state === 'Active'),
       });
-      for (const summary of await this.#save(file, content)) {
-        kept.push(summary);
-        takenNames.set(summary.name, `in ${reference.ref}`);
+      files.push({ reference, content, known });
+      for (const { name } of content.kind === 'good'
+        ? content.pipelines
+        : known) {
+        takenNames.set(name, `in ${reference.ref}`);
       }
+    }
+    const kept: Saved[] = [];
+    for (const assignment of assignPipelines(files, pipelines)) {
+      const update = await this.#updateOf(assignment);
+      const summary = await store.savePipelineDocument(
+        { ...update, entityRef, entity: stored },
+        now(),
+      );
+      await this.options.saved(summary);
+      kept.push(summary);
     }
     const refs = kept.map(({ document }) => document.ref);
     await store.archivePipelines(entityRef, refs, now());
@@ -225,99 +228,32 @@ export class PipelineCatalog {
     }
   }
 
-  /** One that came from a template goes on with a document. */
-  async #pipelinesOf(
-    entityRef: string,
-    references: DocumentReference[],
-  ): Promise<PipelineSummary[]> {
-    const { store, templated } = this.options;
-    const list = async () =>
-      (await store.listPipelines({ entityRef, limit: ALL })).items;
-    const items = await list();
-    const made = items.find(({ document }) =>
-      document.ref.startsWith(TEMPLATE_REF_PREFIX),
-    );
-    if (!made || !templated) {
-      return items;
-    }
-    await templated.handOver(
-      made,
-      refsAfterTemplate(
-        references.map(({ ref }) => ref),
-        made.name,
-      ),
-    );
-    this.#files.forget(entityRef);
-    return list();
-  }
-
-  /** @returns the pipelines that the file stands for from now on */
-  async #save(file: FileOfEntity, content: FileContent): Promise<Saved[]> {
-    const saved: Saved[] = [];
-    for (const update of await this.#updates(file, content)) {
-      const summary = await this.options.store.savePipelineDocument(
-        update,
-        this.options.now(),
-      );
-      await this.options.saved(summary);
-      saved.push(summary);
-    }
-    return saved;
-  }
-
-  async #updates(
-    file: FileOfEntity,
-    content: FileContent,
-  ): Promise<PipelineDocumentUpdate[]> {
-    const { reference, known } = file;
-    if (content.kind === 'good') {
-      const { pipelines, text: source, etag } = content;
-      const names = pipelines.map(({ name }) => name);
-      const refs = pipelineRefs(reference.ref, names, known);
-      return pipelines.map((pipeline, index) =>
-        this.#update(file, refs[index], { pipeline, source, etag }),
-      );
-    }
-    if (content.kind === 'unchanged') {
-      return Promise.all(
-        known.map(async ({ id, document }) =>
-          this.#update(
-            file,
-            document.ref,
-            await this.options.store.getPipelineDocument(id),
-          ),
-        ),
-      );
-    }
-    // What was in force stays in force for every pipeline of the file.
-    const refs = known.map(({ document }) => document.ref);
-    return (refs.length > 0 ? refs : [reference.ref]).map(ref =>
-      this.#update(file, ref, { errors: content.errors }),
-    );
-  }
-
-  #update(
-    { entityRef, entity, reference }: FileOfEntity,
-    ref: string,
-    content:
-      | (Pick<PipelineDocumentUpdate, 'pipeline' | 'source' | 'etag'> & {
-          errors?: PipelineDocumentUpdate['status']['errors'];
-        })
-      | undefined,
-  ): PipelineDocumentUpdate {
-    const { errors, ...document } = content ?? {};
+  async #updateOf({
+    file: { reference, content },
+    id,
+    ref,
+    pipeline,
+  }: Assignment): Promise<
+    Omit<PipelineDocumentUpdate, 'entityRef' | 'entity'>
+  > {
+    const { store, now } = this.options;
     return {
-      entityRef,
+      ...(content.kind === 'good' && {
+        ...{ pipeline, source: content.text, etag: content.etag },
+      }),
+      ...(content.kind === 'unchanged' &&
+        id !== undefined &&
+        (await store.getPipelineDocument(id))),
+      id,
       ref,
-      entity,
+      checkIdentity: true,
       status: {
         ref,
         url: addressOf(reference),
-        state: errors ? 'Broken' : 'Good',
-        errors: errors ?? [],
-        readAt: this.options.now().toISOString(),
+        state: content.kind === 'broken' ? 'Broken' : 'Good',
+        errors: content.kind === 'broken' ? content.errors : [],
+        readAt: now().toISOString(),
       },
-      ...document,
     };
   }
 }

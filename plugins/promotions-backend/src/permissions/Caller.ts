@@ -50,7 +50,10 @@ export const boardPermissions: PromotionsPermission[] = [
 ];
 
 /** What permissions need to know of a pipeline. */
-type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'>;
+type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'> & {
+  /** Defaults to the owners of the entity in the catalog. */
+  owners?: string[];
+};
 
 /**
  * Whoever makes a request, and what they may do. Lives as long as the request:
@@ -317,7 +320,7 @@ export class Caller {
   ): Promise<PipelineResource | undefined> {
     const { id, entityRef } = pipeline;
     await this.#load([entityRef]);
-    const owners = this.#owners.get(entityRef);
+    const owners = pipeline.owners ?? this.#owners.get(entityRef);
     return owners && { id, entityRef, owners };
   }
 

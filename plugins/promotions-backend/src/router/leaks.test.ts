@@ -50,6 +50,8 @@ function askedOf({
       { params: { id: brokenId } },
     ],
     refreshPipeline: [{ params: pipeline }, { params: { id: brokenId } }],
+    getPipelineIdentity: [{ params: pipeline }],
+    confirmPipeline: [{ params: pipeline, body: { continues: null } }],
     getDecisions: [
       { params: pipeline, query: { freight: young } },
       { params: pipeline, query: { freight: 'old-otter' } },
@@ -329,7 +331,7 @@ describeSqlite('who may see some entities and some stages', databases => {
         .filter(({ tag, id }) => tag !== 'administration' && !answered.has(id))
         .map(({ id }) => id)
         .sort(),
-    ).toEqual([...UNASKED, 'revokeOverride']);
+    ).toEqual(['confirmPipeline', ...UNASKED, 'revokeOverride']);
   });
 
   it('would learn of all of it if they might see it', async () => {

@@ -126,6 +126,7 @@ const AUDITED_FIELDS = [
   'autoPromotion',
   'autoRollback',
   'comment',
+  'continues',
   'decision',
   'dryRun',
   'entities',

@@ -28,6 +28,7 @@ import {
 } from './errors';
 import { createEventRouter, EventRouterOptions } from './events/router';
 import { addFreightRoutes } from './freight';
+import { addIdentityRoutes } from './identity';
 import { addLogRoutes } from './logs';
 import { refuseHostileJson } from './hostileJson';
 import { RouterStore } from './lookUp';
@@ -83,6 +84,10 @@ export function createRouter(options: RouterOptions): Router {
   router.use(tellUnreadableBodies());
   addServiceRoutes(router, options);
   addPipelineRoutes(router, options);
+  addIdentityRoutes(router, {
+    ...options,
+    identities: options.templates.identities,
+  });
   addMatrixRoutes(router, options);
   addFreightRoutes(router, options);
   addPromotionRoutes(router, options);

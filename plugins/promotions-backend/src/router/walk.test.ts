@@ -87,6 +87,7 @@ function rightRequest(
       reason: 'Because.',
       expiresAt: '2026-12-02T12:00:00Z',
     },
+    confirmPipeline: { continues: null },
     setHold: { reason: 'Because.' },
     reportCondition: { status: 'True', message: 'Well.', ttl: '10m' },
     previewFreeze: { stages: ['prod'] },

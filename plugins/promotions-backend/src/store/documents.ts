@@ -4,9 +4,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
+import { fileOf, isTemplateRef } from '../identity/locations';
 import { isPostgres, keyIn } from './dialect';
 import { markDue } from './due';
 import { deleteGoneConditions } from './goneConditions';
+import { identityColumns, isContinuable, releaseRef } from './identity/columns';
 import { newId } from './ids';
 import { writeOutbox } from './outbox';
 import { PipelineRow, toSummary } from './pipelines';
@@ -43,17 +45,25 @@ export async function savePipelineDocument(
 ): Promise<PipelineSummary & Pick<DocumentReading, 'declared'>> {
   const dependents = await lockEntityLinks(tx, update.entityRef);
   const find = () =>
-    tx<PipelineRow>('pipelines').where({
-      entity_ref: update.entityRef,
-      ref: update.ref,
-    });
+    tx<PipelineRow>('pipelines')
+      .where({ entity_ref: update.entityRef })
+      .whereRaw('(ref = ? or id = ?)', [update.ref, update.id ?? ''])
+      .orderBy('id');
+  const continued = (rows: PipelineRow[]) =>
+    rows.find(({ id }) => id === update.id) ??
+    rows.find(each => isContinuable(each, update.entity));
   if (dependents.length > 0) {
-    const before = await find().first();
+    const before = continued(await find());
     if (isAnother(before, readingOf(update, before, now))) {
       await lockPipelines(tx, [...dependents, before?.id ?? '']);
     }
   }
-  const known = await find().forUpdate().first();
+  const rows = await find().forUpdate();
+  const known = continued(rows);
+  const occupant = rows.find(each => each !== known);
+  if (occupant) {
+    await releaseRef(tx, occupant);
+  }
   const row = readingOf(update, known, now);
   if (known) {
     // Not the id, which would have SQLite look for whatever refers to it.
@@ -119,6 +129,19 @@ export async function noteRead(
     .update({ read_at: now.getTime() });
 }
 
+/** Appends one entry to the timeline of a pipeline, and publishes it. @internal */
+export function record(
+  tx: Knex,
+  pipelineId: string,
+  now: Date,
+  entry: Pick<NewTimelineEntry, 'kind' | 'message' | 'data'> & {
+    actor?: string;
+  },
+): Promise<void> {
+  const at = now.toISOString();
+  return tell(tx, pipelineId, [{ at, actor: ACTOR, ...entry }], now);
+}
+
 async function tell(
   tx: Knex,
   pipelineId: string,
@@ -166,6 +189,12 @@ export function readingOf(
     in_force_since: known?.in_force_since ?? null,
     entity: toJson(update.entity),
     wake_at: known?.wake_at ?? null,
+    fingerprint: known?.fingerprint ?? null,
+    declaration: known?.declaration ?? null,
+    unchecked: known?.unchecked ?? null,
+    resembles: known?.resembles ?? null,
+    confirmed_by: known?.confirmed_by ?? null,
+    replaced_by: null,
     archived_at: null,
     created_at: known?.created_at ?? now.getTime(),
     updated_at: known?.updated_at ?? now.getTime(),
@@ -180,6 +209,10 @@ export function readingOf(
   }
   if (row.document !== null && isAnother(known, row)) {
     row.wake_at = now.getTime();
+    Object.assign(
+      row,
+      identityColumns(known, row, update.checkIdentity ?? false),
+    );
   }
   return row;
 }
@@ -207,9 +240,18 @@ function matters(before: PipelineRow, after: PipelineRow): boolean {
   return (
     before.archived_at !== null ||
     before.state !== after.state ||
+    hasMoved(before, after) ||
     before.document_url !== after.document_url ||
     !sameJson(before.document_errors, after.document_errors) ||
     declaresOther(before, after)
+  );
+}
+
+/** A new version of a template is not a move. */
+function hasMoved(before: PipelineRow, after: PipelineRow): boolean {
+  return (
+    fileOf(before.ref) !== fileOf(after.ref) &&
+    !(isTemplateRef(before.ref) && isTemplateRef(after.ref))
   );
 }
 
@@ -243,6 +285,9 @@ export function entriesOf(
   const isGood = after.document_state === 'Good';
   if (before && before.archived_at !== null) {
     add('pipeline.restored', 'The catalog declares the pipeline again.');
+  }
+  if (before && hasMoved(before, after)) {
+    add('document.moved', 'The document has moved.', { ref: after.ref });
   }
   if (wasGood && !isGood) {
     add('document.broken', brokenMessage(after), {
@@ -313,19 +358,10 @@ export async function archivePipelines(
         wake_at: null,
         revision: tx.raw('revision + 1'),
       });
-    await tell(
-      tx,
-      id,
-      [
-        {
-          at: now.toISOString(),
-          kind: 'pipeline.archived',
-          actor: ACTOR,
-          message: 'The catalog no longer declares the pipeline.',
-        },
-      ],
-      now,
-    );
+    await record(tx, id, now, {
+      kind: 'pipeline.archived',
+      message: 'The catalog no longer declares the pipeline.',
+    });
   }
   await wakePipelines(tx, now, dependents);
   return gone.length;

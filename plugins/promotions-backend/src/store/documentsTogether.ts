@@ -7,6 +7,7 @@ import { keyIn } from './dialect';
 import { archivePipelines, entriesOf, isAnother, readingOf } from './documents';
 import { markDue } from './due';
 import { deleteGoneConditions } from './goneConditions';
+import { isContinuable, releaseRef } from './identity/columns';
 import { writeOutbox } from './outbox';
 import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
 import { PipelineRow, toSummary } from './pipelines';
@@ -45,7 +46,10 @@ export async function saveOnlyDocuments(
   const stored = await find();
   const readings = updates.map(update => {
     const all = stored.filter(row => row.entity_ref === update.entityRef);
-    const known = continued(all, update);
+    const known = continued(
+      all.filter(each => isContinuable(each, update.entity)),
+      update,
+    );
     const row = readingOf(update, known, now);
     row.expiry_at = known?.expiry_at ?? null;
     if (row.document !== null && isAnother(known, row)) {
@@ -56,6 +60,14 @@ export async function saveOnlyDocuments(
     }
     return { update, all, known, row };
   });
+  for (const { all, row } of readings) {
+    const occupant = all.find(
+      ({ id, ref }) => ref === row.ref && id !== row.id,
+    );
+    if (occupant) {
+      await releaseRef(tx, occupant);
+    }
+  }
   const rows = readings.map(({ row }) => row);
   await tx('pipelines')
     .insert(rows)

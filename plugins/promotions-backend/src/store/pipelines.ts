@@ -47,6 +47,15 @@ export interface PipelineRow {
   expiry_at?: Millis | null;
   /** What `wake_at` is if that does not happen. */
   rests_until?: Millis | null;
+  /** JSON: the marks of all documents that it has had. */
+  fingerprint: string | null;
+  declaration: string | null;
+  /** JSON: see `Unchecked`. Pauses automation. */
+  unchecked: string | null;
+  /** JSON: see `Resemblance`. Pauses automation. */
+  resembles: string | null;
+  confirmed_by: string | null;
+  replaced_by: string | null;
   archived_at: Millis | null;
   created_at: Millis;
   updated_at: Millis;
@@ -71,6 +80,7 @@ export const SUMMARY_COLUMNS = [
   'document_errors',
   'read_at',
   'in_force_since',
+  'resembles',
   'created_at',
   'updated_at',
 ] as const satisfies Array<keyof PipelineRow>;
@@ -95,6 +105,7 @@ export function toSummary(row: SummaryRow): PipelineSummary {
       readAt: toOptionalIso(row.read_at),
       inForceSince: toOptionalIso(row.in_force_since),
     }),
+    unconfirmed: row.resembles ? true : undefined,
     createdAt: toIso(row.created_at),
     updatedAt: toIso(row.updated_at),
   });
@@ -169,6 +180,7 @@ export async function listPipelines(
   },
 ): Promise<Page<PipelineSummary>> {
   const select = tx<PipelineRow>('pipelines')
+    .whereNull('replaced_by')
     .orderBy(['name', 'id'])
     .limit(query.limit + 1)
     .select<SummaryRow[]>(SUMMARY_COLUMNS);

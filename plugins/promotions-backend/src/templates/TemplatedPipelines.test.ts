@@ -62,7 +62,9 @@ describeEachDatabase('pipelines of templates', databases => {
 
       const { items } = await store.listTimeline(start.id, { limit: 10 });
       expect(items.map(({ kind }) => kind)).toEqual(
-        Array(4).fill('document.changed'),
+        ['changed', 'moved', 'changed', 'changed', 'moved', 'changed'].map(
+          kind => `document.${kind}`,
+        ),
       );
     },
   );

@@ -8,6 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { declaresPipelines } from '../catalog/entities';
+import { PipelineIdentities } from '../identity/PipelineIdentities';
 import {
   MadePipeline,
   TemplateUse,
@@ -39,6 +40,7 @@ export interface TemplatedPipelinesOptions {
   library: TemplateLibrary;
   planner: Planner;
   uses: TemplateUses;
+  identities: Pick<PipelineIdentities, 'resolve'>;
   catalog: CatalogService;
   auth: AuthService;
   logger: LoggerService;
@@ -68,6 +70,7 @@ export class TemplatedPipelines {
       const isOutdated = async () =>
         signal?.aborted || waves(await library.all()) !== waves(templates);
       await this.#wave(templates, isOutdated, signal);
+      await this.options.identities.resolve();
       if (!(await isOutdated())) {
         await library.finish(templates);
         return;
@@ -97,9 +100,9 @@ export class TemplatedPipelines {
     return new Set((await this.options.uses.list()).keys());
   }
 
-  /** The pipeline goes on with a document that has one of the references. */
-  handOver(pipeline: PipelineSummary, refs: string[]): Promise<void> {
-    return this.options.uses.handOver(pipeline, refs);
+  /** The entity has a document of its own now. */
+  release(entityRef: string): Promise<void> {
+    return this.options.uses.release(entityRef);
   }
 
   async #wave(
@@ -232,6 +235,7 @@ function make(plan: Plan, use: TemplateUse | undefined): MadePipeline {
     ...{ template, inputs, wave, inForce },
     update: {
       ...{ entityRef, entity, ref, pipeline, source },
+      checkIdentity: true,
       status: { ref, state: pipeline ? 'Good' : 'Broken', errors },
     },
   };

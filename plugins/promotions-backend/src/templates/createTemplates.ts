@@ -1,4 +1,5 @@
 import { HumanDuration } from '@backstage/types';
+import { PipelineIdentities } from '../identity/PipelineIdentities';
 import { SharedJobs } from '../jobs/SharedJobs';
 import { Database } from '../store/database';
 import { TemplateStore } from '../store/templates/TemplateStore';
@@ -33,6 +34,7 @@ export function createTemplates(
     library,
     planner: new Planner(options),
     uses: new TemplateUses(database),
+    identities: new PipelineIdentities(options),
   };
   const pipelines = new TemplatedPipelines({ ...options, ...parts });
   return {

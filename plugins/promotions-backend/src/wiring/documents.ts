@@ -19,6 +19,7 @@ export function createDocuments(parts: Core & Watching) {
   });
   const pipelines = new PipelineCatalog({
     templated: templates.pipelines,
+    identities: templates.identities,
     catalog,
     auth,
     reader: services.reader,

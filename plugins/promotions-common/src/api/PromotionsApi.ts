@@ -18,6 +18,7 @@ import {
   ArchivedRecord,
   Board,
   ClearFreightRequest,
+  ConfirmPipelineRequest,
   CreateFreightRequest,
   CreatePromotionRequest,
   CreatePromotionResponse,
@@ -33,6 +34,7 @@ import {
   OverrideRequest,
   Page,
   PageQuery,
+  PipelineIdentity,
   PipelineSummary,
   PolicyRequest,
   Preview,
@@ -65,6 +67,13 @@ export interface PromotionsApi {
   ): Promise<Board>;
   /** Reads the document anew. */
   refreshPipeline(id: string): Promise<PipelineSummary>;
+  /** Lists the earlier pipelines that an unconfirmed pipeline resembles. */
+  getPipelineIdentity?(id: string): Promise<PipelineIdentity>;
+  /** Returns the pipeline, with its earlier id if it continues one. */
+  confirmPipeline?(
+    id: string,
+    request: ConfirmPipelineRequest,
+  ): Promise<PipelineSummary>;
   /** `search`: only what has each of these words in what people know it by. */
   listFreight(
     id: string,

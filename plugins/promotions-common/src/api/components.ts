@@ -67,6 +67,8 @@ const named: Record<string, z.ZodType> = {
   Override: model.overrideSchema,
   OverrideRequest: schemas.overrideRequestSchema,
   Overrides: schemas.overridesSchema,
+  ConfirmPipelineRequest: schemas.confirmPipelineSchema,
+  PipelineIdentity: schemas.pipelineIdentitySchema,
   PipelinePage: pipelinePageSchema,
   PipelineSummary: schemas.pipelineSummarySchema,
   Environment: model.environmentSchema,

@@ -159,14 +159,16 @@ interface PassedOver {
 
 /** A sentence when nothing is promoted to the stage by a policy. */
 function switchedOff(
-  { stage }: Selection,
+  { stage, index }: Selection,
   policy: AutoPromotion | undefined,
 ): string | undefined {
   if (stage.promotion.manual) {
     return `The pipeline document allows only people to promote to ${stage.name}.`;
   }
   if (policy?.enabled) {
-    return undefined;
+    return index.snapshot.unconfirmed
+      ? 'Automatic promotion is paused until this pipeline is confirmed.'
+      : undefined;
   }
   return policy?.policy === undefined
     ? `No policy promotes to ${stage.name} automatically.`

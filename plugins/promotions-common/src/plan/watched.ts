@@ -128,12 +128,13 @@ function watchNextSet(
 }
 
 function isAutomatic(
-  { holds, autoPromotion }: PipelineSnapshot,
+  { holds, autoPromotion, unconfirmed }: PipelineSnapshot,
   stage: Stage,
   origin: string,
 ): boolean {
   return (
     !stage.promotion.manual &&
+    !unconfirmed &&
     own(autoPromotion, stage.name)?.enabled === true &&
     !holds.some(hold => hold.stage === stage.name && hold.origin === origin)
   );

@@ -108,7 +108,7 @@ export async function setUp(databases: TestDatabases) {
     },
   });
   const saved: string[] = [];
-  const common: PipelineCatalogOptions = {
+  const common: Omit<PipelineCatalogOptions, 'identities'> = {
     catalog,
     auth: mockServices.auth(),
     reader: UrlReaders.default({ config, logger }),
@@ -149,6 +149,7 @@ export async function setUp(databases: TestDatabases) {
   const pipelines = new PipelineCatalog({
     ...common,
     templated: templates.pipelines,
+    identities: templates.identities,
   });
   const list = async () =>
     (await store.listPipelines({ limit: 100 })).items.filter(

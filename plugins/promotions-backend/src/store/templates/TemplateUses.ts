@@ -1,14 +1,13 @@
 import {
   DocumentError,
   PipelineSummary,
-  TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
 import { pipelineNamesOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isTemplateRef } from '../../identity/locations';
 import { Database } from '../database';
 import { keyIn } from '../dialect';
 import { archivePipelines } from '../documents';
 import { saveOnlyDocuments } from '../documentsTogether';
-import { lockEntityLinks } from '../pipelineLinks';
 import { PipelineRow } from '../pipelines';
 import { fromJson, optional } from '../rows';
 import { PipelineDocumentUpdate } from '../Store';
@@ -145,35 +144,29 @@ export class TemplateUses {
     });
   }
 
-  /** The pipeline goes on under the first of the references that is free. */
-  handOver({ id, entityRef }: PipelineSummary, refs: string[]): Promise<void> {
-    return this.database.write(async tx => {
-      await lockEntityLinks(tx, entityRef);
-      const pipelines = () =>
-        tx<PipelineRow>('pipelines').where({ entity_ref: entityRef });
-      const taken = await pipelines().whereNot({ id }).pluck('ref');
-      const ref = refs.find(each => !taken.includes(each));
-      if (ref) {
-        await pipelines().where({ id }).update({ ref });
-      }
-      await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
-    });
+  /** The entity has a document of its own now. */
+  async release(entityRef: string): Promise<void> {
+    await this.database.single(async tx =>
+      tx<UseRow>(USES).where({ entity_ref: entityRef }).delete(),
+    );
   }
 }
 
 /**
- * The pipeline that a template goes on with: the one that it had, or of those
- * that were in use last the one of the same name, or else the oldest.
+ * The pipeline that a template continues. Of those that were in use last: that
+ * of a template, or the one of the same name, or else the oldest.
  */
 function continued(
   rows: PipelineRow[],
   { entity }: PipelineDocumentUpdate,
 ): PipelineRow | undefined {
   const until = (row: PipelineRow) => Number(row.archived_at ?? Infinity);
-  const last = Math.max(...rows.map(until));
-  const latest = rows.filter(row => until(row) === last);
+  const real = rows.filter(({ document }) => document !== null);
+  const candidates = real.length > 0 ? real : rows;
+  const last = Math.max(...candidates.map(until));
+  const latest = candidates.filter(row => until(row) === last);
   return (
-    rows.find(({ ref }) => ref.startsWith(TEMPLATE_REF_PREFIX)) ??
+    latest.find(({ ref }) => isTemplateRef(ref)) ??
     latest.find(({ name }) => name === pipelineNamesOf(entity).name) ??
     latest[0]
   );

@@ -1,15 +1,20 @@
 import { z } from 'zod';
 import { timelineEntrySchema } from '../../model';
-import { pipelineRefreshPermission } from '../../permissions';
+import {
+  pipelineRefreshPermission,
+  promotionCreatePermission,
+} from '../../permissions';
 import {
   archivedKindSchema,
   archivedRecordSchema,
   boardSchema,
+  confirmPipelineSchema,
   decisionsSchema,
   freightChangesSchema,
   limit,
   pageFields,
   pageOf,
+  pipelineIdentitySchema,
   pipelineStateSchema,
   pipelineSummarySchema,
 } from '../schemas';
@@ -80,6 +85,34 @@ export const pipelineOperations = {
     params: pipelineParams,
     result: pipelineSummarySchema,
     success: { 200: 'The pipeline, with the new state of its document.' },
+  }),
+  getPipelineIdentity: operation({
+    id: 'getPipelineIdentity',
+    method: 'get',
+    path: '/pipelines/{id}/identity',
+    tag,
+    summary:
+      'List the earlier pipelines that an unconfirmed pipeline resembles',
+    params: pipelineParams,
+    result: pipelineIdentitySchema,
+    success: { 200: 'The earlier pipelines.' },
+  }),
+  confirmPipeline: operation({
+    id: 'confirmPipeline',
+    method: 'post',
+    path: '/pipelines/{id}/identity',
+    tag,
+    summary: 'Confirm that a pipeline is new, or continues an earlier one',
+    description:
+      'The permission is needed in every stage of this pipeline and of the one that it continues. You must also be allowed to lift the rejections and holds that are left behind.',
+    permission: promotionCreatePermission,
+    params: pipelineParams,
+    body: confirmPipelineSchema,
+    result: pipelineSummarySchema,
+    success: { 200: 'The pipeline. A continued one has its earlier id.' },
+    refusals: {
+      409: 'No confirmation is needed, or the earlier pipeline is still in use.',
+    },
   }),
   getDecisions: operation({
     id: 'getDecisions',

@@ -9,6 +9,7 @@ export * from './deploymentEvent';
 export * from './failure';
 export * from './fleetFilter';
 export * from './freight';
+export * from './identity';
 export * from './log';
 export * from './matrix';
 export * from './page';

@@ -70,6 +70,12 @@ export const pipelineSummaryFields = {
   state: pipelineStateSchema,
   revision: z.number(),
   document: documentStatus,
+  unconfirmed: z
+    .boolean()
+    .optional()
+    .describe(
+      'It resembles an earlier pipeline. Automatic promotion and rollback wait for a confirmation.',
+    ),
   createdAt: timestamp,
   updatedAt: timestamp,
 };

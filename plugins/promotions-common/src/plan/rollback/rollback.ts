@@ -98,6 +98,7 @@ function casesOf(context: PassContext, stage: Stage): Case[] {
   // A running promotion is about to change what the stage runs.
   if (
     !policy?.enabled ||
+    snapshot.unconfirmed ||
     isControlFlow(stage) ||
     promotions.some(({ phase }) => phase === 'Running')
   ) {

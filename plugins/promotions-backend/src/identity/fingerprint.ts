@@ -1,0 +1,133 @@
+import { Entity } from '@backstage/catalog-model';
+import {
+  Pipeline,
+  Stage,
+  Subscription,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  placesNamed,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hash } from 'node:crypto';
+import { posix } from 'node:path';
+import {
+  catalogFileOf,
+  fileOf,
+  isTemplateRef,
+  repositoryOf,
+} from './locations';
+
+export type MarkKind =
+  | 'entityName'
+  | 'pipelineName'
+  | 'document'
+  | 'catalogFile'
+  /** The catalog file together with the document or template. */
+  | 'declaration'
+  | 'repository'
+  | 'subscription'
+  | 'writtenAddress'
+  | 'writtenFile';
+
+/** A hashed property by which a pipeline can be recognized. */
+export type Mark = `${MarkKind}:${string}`;
+
+export interface DeclaredPipeline {
+  id: string;
+  entityRef: string;
+  ref: string;
+  entity: Partial<Entity>;
+  pipeline: Pipeline;
+}
+
+/** Marks per pipeline, including those of its earlier documents. */
+export const MAX_MARKS = 500;
+const MAX_ADDRESSES_PER_STAGE = 20;
+
+export function kindOf(value: Mark): MarkKind {
+  return value.slice(0, value.indexOf(':')) as MarkKind;
+}
+
+/** Identifies the catalog file and the document or template; absent without a location. */
+export function declarationOf({
+  ref,
+  entity,
+}: Pick<DeclaredPipeline, 'ref' | 'entity'>): Mark | undefined {
+  const location = catalogFileOf(entity);
+  const source = isTemplateRef(ref) ? ref.split('@')[0] : fileOf(ref);
+  return location ? mark('declaration', location, source) : undefined;
+}
+
+export function marksOf(declared: DeclaredPipeline): Mark[] {
+  const { ref, entity, pipeline } = declared;
+  const location = catalogFileOf(entity);
+  const url = ref.startsWith('url:') ? fileOf(ref) : undefined;
+  const marks = [
+    mark('entityName', entity.metadata?.name?.toLowerCase()),
+    mark('pipelineName', pipeline.name),
+    declarationOf(declared),
+    location && mark('catalogFile', location),
+    url && mark('document', url),
+    ...[location, url].map(
+      file => file && mark('repository', repositoryOf(file)),
+    ),
+    ...pipeline.origins.flatMap(origin =>
+      origin.subscriptions.map(subscriptionMark),
+    ),
+    // Later stages matter most, should the limit apply.
+    ...[...pipeline.stages].reverse().flatMap(s => writtenMarks(s, declared)),
+  ];
+  return [...new Set(marks.flatMap(each => each || []))].slice(0, MAX_MARKS);
+}
+
+function subscriptionMark({ uses, config }: Subscription): Mark {
+  const address = config.url ?? config.repository;
+  return typeof address === 'string'
+    ? mark('subscription', uses, normalize(address), config.paths, config.name)
+    : mark('subscription', uses, config);
+}
+
+function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
+  const { id, entityRef, pipeline } = declared;
+  const named = placesNamed(
+    { ...stage, conditions: [], gates: [], verification: undefined },
+    { id, entityRef, name: pipeline.name },
+  );
+  // A place that depends on the entity differs between its users.
+  const isFixed = (text: string) => !/\bentity\./.test(text);
+  const addresses = [...named.addresses]
+    .filter(text => isAddress(text) && isFixed(text))
+    .slice(0, MAX_ADDRESSES_PER_STAGE)
+    .map(normalize);
+  const paths = [...named.paths].filter(
+    text => !isAddress(text) && /[/.]/.test(text.replace(/\$\{\{.*/, '')),
+  );
+  const files = paths.filter(isFixed).slice(0, MAX_MARKS);
+  return [
+    ...(named.clusters ?? []).map(place => mark('writtenAddress', place)),
+    ...addresses.flatMap(address =>
+      paths.length === 0
+        ? mark('writtenAddress', address)
+        : [
+            mark('repository', address),
+            ...files.map(file =>
+              mark('writtenFile', address, posix.normalize(file)),
+            ),
+          ],
+    ),
+  ];
+}
+
+function isAddress(text: string): boolean {
+  return /^(\w+:\/\/|git@)/.test(text);
+}
+
+/** The query may name what a deployment API deploys. */
+function normalize(address: string): string {
+  return repositoryKey(address) + (address.match(/\?.*/)?.[0] ?? '');
+}
+
+function mark(kind: MarkKind, ...values: unknown[]): Mark {
+  const digest = hash('sha256', JSON.stringify(values), 'base64url');
+  return `${kind}:${digest.slice(0, 22)}`;
+}

@@ -1,0 +1,160 @@
+import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-common';
+import { createRegistry } from '../engine/registry';
+import { builtInSteps } from '../steps';
+import { kindOf, Mark, marksOf } from './fingerprint';
+import { repositoryOf } from './locations';
+import { Fingerprinted, RENAME_WINDOW_MS, Resemblances } from './resemblance';
+
+const NOW = 2 * RENAME_WINDOW_MS;
+const file: Mark = 'writtenFile:1';
+const address: Mark = 'writtenAddress:1';
+const image: Mark = 'subscription:1';
+const declaration: Mark = 'declaration:1';
+
+const pipeline = (
+  id: string,
+  marks: Mark[],
+  more: Partial<Fingerprinted> = {},
+): Fingerprinted => ({
+  ...{ id, marks, entityRef: id, isUnconfirmed: false },
+  ...{ createdAt: 0, isNewlyArchived: false, isConfirmedAsNew: false },
+  ...{ hasHistory: true, hasRestrictions: false, ...more },
+});
+const archived = { archivedAt: NOW };
+
+function resembled(subject: Fingerprinted, others: Fingerprinted[]) {
+  return new Resemblances([subject, ...others], new Set(['orphan']), NOW)
+    .of(subject)
+    .map(({ id }) => id);
+}
+
+describe('a new pipeline', () => {
+  const subject = pipeline('new', [file, address, image, declaration], {
+    unchecked: { isNew: true, marks: [] },
+  });
+
+  it.each<[string, Fingerprinted[]]>([
+    [
+      'an archived one with its subscription',
+      [pipeline('a', [image], archived)],
+    ],
+    ['an orphaned one with its subscription', [pipeline('orphan', [image])]],
+    ['a live one that writes its file', [pipeline('a', [file])]],
+    [
+      'a live one with its subscription and address',
+      [pipeline('a', [image, address])],
+    ],
+    [
+      'a live one with restrictions that calls its address',
+      [pipeline('a', [address], { hasRestrictions: true })],
+    ],
+    ['several', ['a', 'b'].map(id => pipeline(id, [file], archived))],
+  ])('resembles %s', (_, others) => {
+    expect(resembled(subject, others)).toEqual(others.map(({ id }) => id));
+  });
+
+  it.each<[string, Fingerprinted[]]>([
+    ['a live one with only its subscription', [pipeline('a', [image])]],
+    ['one without history', [pipeline('a', [file], { hasHistory: false })]],
+    [
+      'an archived one by a webhook that others use too',
+      [pipeline('a', [address], archived), pipeline('b', [address])],
+    ],
+    [
+      'one that left its shared catalog file long ago',
+      [
+        pipeline('a', [declaration], { archivedAt: 0 }),
+        pipeline('b', [declaration]),
+      ],
+    ],
+  ])('does not resemble %s', (_, others) => {
+    expect(resembled(subject, others)).toEqual([]);
+  });
+
+  it('resembles one that has just left its shared catalog file', () => {
+    const others = [
+      pipeline('a', [declaration], archived),
+      pipeline('b', [declaration]),
+    ];
+    expect(resembled(subject, others)).toEqual(['a']);
+  });
+
+  it('is not hidden by an unconfirmed decoy', () => {
+    const decoy = pipeline('b', [file], {
+      isUnconfirmed: true,
+      hasHistory: false,
+    });
+    expect(resembled(subject, [pipeline('a', [file]), decoy])).toEqual(['a']);
+  });
+});
+
+describe('a pipeline that starts to write a file', () => {
+  it.each([
+    [true, ['a']],
+    [false, []],
+  ])(
+    'resembles its earlier writer if that has restrictions: %s',
+    (hasRestrictions, ids) => {
+      const subject = pipeline('b', [file], {
+        unchecked: { isNew: false, marks: [file] },
+      });
+      expect(
+        resembled(subject, [pipeline('a', [file], { hasRestrictions })]),
+      ).toEqual(ids);
+    },
+  );
+});
+
+describe('the marks of a document', () => {
+  const registry = createRegistry();
+  registry.addStepRunner(...builtInSteps);
+  const written = (url: string, path?: string) => {
+    const steps = [
+      { uses: 'http', with: { url } },
+      ...(path
+        ? [{ uses: 'yaml-update', with: { path, set: { a: 'b' } } }]
+        : []),
+    ];
+    const { pipelines } = parsePipelineDocument(
+      JSON.stringify({
+        apiVersion: 'promotions/v1alpha1',
+        kind: 'Pipeline',
+        metadata: { name: 'shop' },
+        spec: { stages: [{ name: 'prod', promotion: { steps } }] },
+      }),
+      registry,
+    );
+    return marksOf({
+      ...{ id: 'a', entityRef: 'a', ref: 'dir:.', entity: {} },
+      pipeline: pipelines![0],
+    }).filter(mark => kindOf(mark).startsWith('written'));
+  };
+  const url = 'https://git.example.com/deploy';
+
+  it('name what it writes, however that is spelled', () => {
+    expect(written(url).map(kindOf)).toEqual(['writtenAddress']);
+    expect(written(url, 'prod/a.yaml').map(kindOf)).toEqual(['writtenFile']);
+    expect(written(`${url}.git`, './${{ stage.name }}/a.yaml')).toEqual(
+      written(url, 'prod/a.yaml'),
+    );
+    expect(written(url, 'prod/b.yaml')).not.toEqual(
+      written(url, 'prod/a.yaml'),
+    );
+  });
+
+  it('leave out places that differ for each entity', () => {
+    expect(written(url, 'apps/${{ entity.metadata.name }}.yaml')).toEqual([]);
+  });
+});
+
+describe('the repository of a location', () => {
+  it.each([
+    ['github.com/acme/src', '/blob/main/src/catalog-info.yaml'],
+    ['gitlab.com/a/b/src/shop', '/-/blob/main/catalog-info.yaml'],
+    ['dev.azure.com/acme/p/_git/shop', '?path=/a/catalog-info.yaml'],
+    ['git.example.com/projects/a/repos/shop', '/browse/a/catalog-info.yaml'],
+    ['files.example.com/shop', '/catalog-info.yaml'],
+  ])('is %s', (repository, rest) => {
+    expect(repositoryOf(`url:https://${repository}${rest}`)).toBe(repository);
+  });
+});
