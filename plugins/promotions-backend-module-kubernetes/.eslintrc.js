@@ -5,5 +5,10 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
       files: ['**/*.test.ts', '**/__testUtils__/**'],
       rules: { '@backstage/no-mixed-plugin-imports': 'off' },
     },
+    {
+      // Scenarios are test bodies that share one Argo CD.
+      files: ['**/argocdScenarios/**'],
+      rules: { 'jest/no-standalone-expect': 'off' },
+    },
   ],
 });

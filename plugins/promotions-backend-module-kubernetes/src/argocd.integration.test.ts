@@ -1,3 +1,4 @@
+/* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['suite.run'] }] */
 import { deploymentScenarios } from './__testUtils__/argocdScenarios/deployments';
 import { rollbackScenarios } from './__testUtils__/argocdScenarios/rollbacks';
 import { safeguardScenarios } from './__testUtils__/argocdScenarios/safeguards';

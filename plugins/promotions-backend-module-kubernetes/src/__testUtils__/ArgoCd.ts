@@ -118,10 +118,6 @@ export class ArgoCd {
     await this.#cluster.patch(argoKind('Application'), name, patch);
   }
 
-  async patchProject(name: string, patch: object): Promise<void> {
-    await this.#cluster.patch(argoKind('AppProject'), name, patch);
-  }
-
   /** Makes Argo CD check the repository, as a webhook does. */
   async refresh(name: string): Promise<void> {
     const { spec } = await this.application(name);

@@ -79,6 +79,13 @@ export class Shop {
         ...spec,
       },
     );
+    if (this.integration === 'auto-sync') {
+      // Start from a settled Application, so that no push races with the first sync.
+      await this.waitForApplication(
+        ({ sync, health }) =>
+          sync?.status === 'Synced' && health?.status === 'Healthy',
+      );
+    }
   }
 
   application(): Promise<ArgoApplication> {
