@@ -207,7 +207,7 @@ describeSqlite('a changed plan', databases => {
       alias: 'spring',
       artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
     });
-    await old.client.approve(old.id, {
+    await old.as('ben').approve(old.id, {
       ...about,
       gate: 'release',
       decision: 'approve',

@@ -46,6 +46,8 @@ interface Moment {
   play(pipeline: EditedPipeline, edit: () => Promise<void>): Promise<unknown>;
   /** Whether the approved release ships although the plan is changed. */
   ships: boolean;
+  /** Whether a rerun may repeat an approved write. */
+  repeats?: true;
 }
 
 const release = async (pipeline: EditedPipeline) => {
@@ -81,6 +83,7 @@ const MOMENTS: Record<string, Moment> = {
     },
   },
   'during the steps, with a rerun': {
+    repeats: true,
     ships: true,
     async play(pipeline, edit) {
       await pipeline.whilePaused('steps', () => release(pipeline), edit);
@@ -94,6 +97,7 @@ const MOMENTS: Record<string, Moment> = {
       pipeline.whilePaused('verification', () => release(pipeline), edit),
   },
   'after the release, with a rerun': {
+    repeats: true,
     ships: true,
     async play(pipeline, edit) {
       await release(pipeline);
@@ -106,12 +110,11 @@ const MOMENTS: Record<string, Moment> = {
     ships: true,
     async play(pipeline, edit) {
       await release(pipeline);
-      const before = await pipeline.writes();
+      await pipeline.writes();
       await pipeline.freeze();
       await edit();
       await pipeline.rerun();
       await pipeline.request();
-      expect(await pipeline.writes()).toEqual(before);
     },
   },
 };
@@ -129,29 +132,16 @@ describe('an editor ships only what was approved', () => {
   });
   afterAll(() => pipelines.stop());
 
-  describe.each(Object.keys(MOMENTS))('%s', moment => {
-    const { play, ships } = MOMENTS[moment];
-    const cells = CELLS.filter(cell => cell.moment === moment);
-    const writes = new Map<string, Promise<string[]>>();
-
-    // The cells mostly wait for workers, so they are played concurrently.
-    beforeAll(async () => {
-      const playCell = async (name: string, change: Change) => {
-        const pipeline = await pipelines.open(name);
-        await play(pipeline, () => pipeline.edit(change));
-        return pipeline.writes();
-      };
-      for (const { name, change } of cells) {
-        writes.set(change, playCell(name, CHANGES[change]));
-      }
-      await Promise.allSettled(writes.values());
-    });
-
-    it.each(Object.keys(CHANGES))('with %s', async change => {
-      // A rerun may repeat an approved write.
-      expect([...new Set(await writes.get(change))]).toEqual(
+  it.each(CELLS.map(cell => [cell.change, cell.moment, cell.name]))(
+    'with %s, %s',
+    async (change, moment, name) => {
+      const pipeline = await pipelines.open(name);
+      const { play, ships, repeats } = MOMENTS[moment];
+      await play(pipeline, () => pipeline.edit(CHANGES[change]));
+      const writes = await pipeline.writes();
+      expect(repeats ? [...new Set(writes)] : writes).toEqual(
         ships || change in OTHER_CHANGES ? APPROVED : [],
       );
-    });
-  });
+    },
+  );
 });

@@ -152,7 +152,11 @@ export async function startEditedPipelines(names: string[]) {
     const latestRun = async () => (await client.listRuns(id)).items[0];
     /** A refusal is a good outcome here; any other error is not. */
     const mayBeRefused = (call: Promise<unknown>) =>
-      call.catch(error => expect([409, 422]).toContain(error.statusCode));
+      call.catch(error => {
+        if (![409, 422].includes(error.statusCode)) {
+          throw error;
+        }
+      });
     return {
       /** Applies the change to the original document, entity and freight. */
       async edit(change: (editable: Editable) => void) {
