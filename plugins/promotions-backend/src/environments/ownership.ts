@@ -4,10 +4,15 @@ import {
   matchesGlob,
   OwnedRepository,
 } from '@promotions/backstage-plugin-promotions-common';
-import { NamedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  canonicalUrl,
+  lenientPath,
+  NamedPlaces,
+  resolvedPath,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { minimatch } from 'minimatch';
 import { shownPlace, touchesCluster } from '../outbound/clusters';
-import { coversHost, coversRepository } from '../outbound/patterns';
+import { coversHost, mayCoverRepository } from '../outbound/patterns';
 import { coversTopic } from '../outbound/topics';
 
 type Owner = Pick<Environment, 'owns'>;
@@ -67,7 +72,7 @@ export function ownsUrl({ owns }: Owner, url: URL): boolean {
     ({ host, paths }) =>
       ownsHost(host, url) &&
       (paths === undefined ||
-        paths.some(pattern => coversPath(pattern, url.pathname))),
+        paths.some(pattern => coversUrlPath(pattern, url))),
   );
 }
 
@@ -133,9 +138,9 @@ function partNamed(
     return owned.branches ? branch ?? owned.branches[0] : '';
   }
   // Paths may begin with the folder of the clone, which is named as well.
-  const folders = new Set([...paths].map(normalPath));
+  const folders = new Set([...paths].map(resolvedPath));
   return [...paths].find(text =>
-    [...below(normalPath(text), folders)].some(path =>
+    [...below(resolvedPath(text), folders)].some(path =>
       owned.paths?.some(pattern => coversPath(pattern, path)),
     ),
   );
@@ -164,9 +169,16 @@ function ownsHost(pattern: string, url: URL): boolean {
   return coversHost(pattern, plain);
 }
 
+/** Servers differ in what they decode, so either reading counts. */
+function coversUrlPath(pattern: string, url: URL): boolean {
+  return [canonicalUrl(url).pathname, lenientPath(url)].some(path =>
+    coversPath(pattern, path),
+  );
+}
+
 /** A folder stands for everything in it, and `/` for all there is. */
 function coversPath(pattern: string, path: string): boolean {
-  const [owned, asked] = [normalPath(pattern), normalPath(path)];
+  const [owned, asked] = [resolvedPath(pattern), resolvedPath(path)];
   const options = { dot: true, nocase: true };
   return (
     owned === '' ||
@@ -175,36 +187,8 @@ function coversPath(pattern: string, path: string): boolean {
   );
 }
 
-/** As a server reads it: encoded letters are letters, and `//` is `/`. */
-function normalPath(text: string): string {
-  const parts: string[] = [];
-  for (const part of decoded(text).split('/')) {
-    if (part === '..') {
-      parts.pop();
-    } else if (part !== '' && part !== '.') {
-      parts.push(part);
-    }
-  }
-  return parts.join('/');
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
-/**
- * Forges take no heed of upper case, and serve the same repository by http and
- * https. Who owns it must not depend on how it is written.
- */
 function isOfRepository({ url: pattern }: OwnedRepository, url: URL): boolean {
-  const plain = (address: string) =>
-    address.toLowerCase().replace(/^https?:/, 'https:');
-  const at = plain(url.href).replace(/\/$/, '');
-  return coversRepository(plain(pattern), new URL(at));
+  return mayCoverRepository(pattern, url);
 }
 
 function urlOf(text: string): URL | undefined {

@@ -5,7 +5,10 @@ import {
   findQuestion,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withChecks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  withChecks,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ForgeNews,
   ForgeProvider,
@@ -15,7 +18,7 @@ import { WaitingStore } from '../store/forges/WaitingStore';
 import { Watcher } from '../watch/Watcher';
 import { Bursts } from './Bursts';
 import { asksAbout, isAbout } from './commitStatus';
-import { HASH, repositoryKey } from './repositories';
+import { HASH } from './repositories';
 import { WatchedRepositories } from './WatchedRepositories';
 
 /** A build reports many checks in a row, and each look costs requests. */

@@ -8,6 +8,10 @@ import {
   isTerminal,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  escapeForgeText,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionLink } from '../effects/notifications/links';
 import { within } from '../support/inTime';
 import { Outbounds, stagesOf } from '../outbound';
@@ -21,7 +25,6 @@ import {
 } from '../store/forges/ReportStore';
 import { WatchedSnapshot } from '../store/Store';
 import { messageOf } from '../support/messageOf';
-import { repositoryKey } from './repositories';
 import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
 
 const FIRST_RETRY_MS = 2_000;
@@ -218,12 +221,11 @@ export class ReportRound {
     { subject }: Report,
     { state, words }: Wanted,
   ): ForgeDeployment {
+    const version = escapeForgeText(subject.version, 'plain');
     return {
       ...subject.deployment,
       state,
-      description: `${subject.version
-        .replace(/\s+/g, ' ')
-        .slice(0, 100)} ${words}`,
+      description: `${version.slice(0, 100)} ${words}`,
       url:
         this.options.uiBaseUrl.replace(/\/+$/, '') +
         promotionLink(subject.promotionId),

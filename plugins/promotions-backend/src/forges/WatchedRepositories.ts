@@ -1,7 +1,7 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Registry } from '../engine/registry';
-import { repositoryKey } from './repositories';
 
 /** An origin, or with `stage` a condition, that looks at a repository. */
 export interface RepositoryWatch {

@@ -10,7 +10,8 @@ import {
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { commitsOf, HASH, repositoryKey } from './repositories';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitsOf, HASH } from './repositories';
 import { verdictOf } from './verdict';
 
 export const COMMIT_STATUS = 'commit-status';

@@ -7,12 +7,13 @@ import {
 import {
   finalStages,
   freightVersion,
+  repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hash } from 'node:crypto';
 import { Outbounds } from '../outbound';
 import { ForgeReports, ReportSubject } from '../store/forges/reports';
 import { PipelineChanges } from '../store/Store';
-import { commitsOf, repositoryKey } from './repositories';
+import { commitsOf } from './repositories';
 
 type Grants = Pick<Outbounds, 'forgeEnvironment'>;
 

@@ -1,16 +1,7 @@
-import {
-  Freight,
-  repositoryName,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
 
 export const HASH = /^([0-9a-f]{40}|[0-9a-f]{64})$/;
-
-/** The same for all spellings of an address; forges ignore the case of names. */
-export function repositoryKey(url: string): string {
-  return URL.canParse(url)
-    ? `${new URL(url).host}/${repositoryName(url)}`.toLowerCase()
-    : url;
-}
 
 export interface OwnCommit {
   repository: string;

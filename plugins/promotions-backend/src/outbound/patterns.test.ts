@@ -1,4 +1,5 @@
 import { coversHost, coversRepository } from './patterns';
+import { parseRepositoryUrl } from './urls';
 
 describe('a grant for repositories', () => {
   it.each([
@@ -19,6 +20,7 @@ describe('a grant for repositories', () => {
     ],
     ['https://git.example.com/app-*.git', 'https://git.example.com/app-a'],
     ['https://git.example.com:443/a/b', 'https://GIT.example.com/a/b'],
+    ['https://git.example.com/a/b-c', 'https://git.example.com./a/b%2Dc'],
     ['http://localhost:7009/*', 'http://localhost:7009/app.git'],
   ])('%s covers %s', (pattern, url) => {
     expect(coversRepository(pattern, new URL(url))).toBe(true);
@@ -39,6 +41,8 @@ describe('a grant for repositories', () => {
       'https://git.example.com.evil.com/team/a',
     ],
     ['https://git.example.com/*/deploy', 'https://git.example.com/a/b/deploy'],
+    ['https://git.example.com/a/b', 'https://git.example.com/a%2Fb'],
+    ['https://git.example.com/a/%2A', 'https://git.example.com/a/b'],
     ['https://git.example.com/a.b', 'https://git.example.com/aXb'],
     ['https://git.example.com/Team/app', 'https://git.example.com/team/app'],
   ])('%s does not cover %s', (pattern, url) => {
@@ -70,4 +74,10 @@ describe('a grant for hosts', () => {
   ])('%s does not cover %s', (pattern, url) => {
     expect(coversHost(pattern, new URL(url))).toBe(false);
   });
+});
+
+it('gives steps and their caches one address for all spellings', () => {
+  expect(
+    parseRepositoryUrl('https://GIT.example.com.:443/a/b%2Dc.git/').href,
+  ).toBe('https://git.example.com/a/b-c.git');
 });

@@ -1,18 +1,33 @@
+import {
+  canonicalUrl,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { hostnameOf } from './urls';
 
 /**
  * Whether a pattern of a grant covers a repository. `*` stands for any part
  * of a name, at the end of the path for everything below it; `.git` at the
- * end may be there or not.
+ * end is optional. The scheme and the case of the path must match.
  */
 export function coversRepository(pattern: string, repository: URL): boolean {
-  const granted = new URL(pattern);
-  if (originOf(granted) !== originOf(repository)) {
-    return false;
-  }
-  const path = repository.pathname.replace(/\.git$/, '');
-  const expression = pathExpression(granted.pathname);
-  return expression.test(path) || expression.test(`${path}.git`);
+  const [granted, url] = [pattern, repository].map(canonicalUrl);
+  return (
+    granted.origin === url.origin &&
+    matchesPath(granted.pathname, url.pathname.replace(/\.git$/, ''))
+  );
+}
+
+/**
+ * Like {@link coversRepository}, but also true for every other address under
+ * which a forge may serve the repository. Use it to restrict, never to grant.
+ */
+export function mayCoverRepository(pattern: string, repository: URL): boolean {
+  // `/*.git` is one level, whereas `/*` is everything below.
+  const suffix = /\*\.git\/?$/i.test(pattern) ? '.git' : '';
+  return matchesPath(
+    repositoryKey(pattern) + suffix,
+    repositoryKey(repository),
+  );
 }
 
 /** Whether a host of a grant, `host`, `host:port` or `*.host`, covers an address. */
@@ -25,6 +40,11 @@ export function coversHost(pattern: string, url: URL): boolean {
   return covered && portOf(url) === (port ?? defaultPort(url));
 }
 
+function matchesPath(pattern: string, path: string): boolean {
+  const expression = pathExpression(pattern);
+  return expression.test(path) || expression.test(`${path}.git`);
+}
+
 function pathExpression(path: string): RegExp {
   const [, stem, below] = /^(.*?)(\/\*{1,2})?$/s.exec(
     path.replace(/\/$/, ''),
@@ -33,10 +53,6 @@ function pathExpression(path: string): RegExp {
     .replace(/[.+?^${}()|[\]\\]/g, '\\$&')
     .replace(/\*+/g, '[^/]*');
   return new RegExp(`^${escaped}${below ? '/.+' : ''}$`, 's');
-}
-
-function originOf(url: URL): string {
-  return `${url.protocol}//${hostnameOf(url)}:${portOf(url)}`;
 }
 
 function portOf(url: URL): string {

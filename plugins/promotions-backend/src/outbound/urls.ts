@@ -1,3 +1,4 @@
+import { canonicalUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { isIP } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';
@@ -36,8 +37,8 @@ export function parseHttpUrl(text: string): URL {
 }
 
 /**
- * The address of a repository, in the one form in which grants are compared
- * with it.
+ * Returns the canonical address of a repository. Steps and sources receive it,
+ * so their caches and locks do not depend on the spelling in the document.
  *
  * @throws TerminalError with a sentence
  */
@@ -60,7 +61,7 @@ export function parseRepositoryUrl(text: string): URL {
     throw refuse('has an empty part in its path. Remove the doubled slash.');
   }
   url.pathname = url.pathname.replace(/\/$/, '');
-  return url;
+  return canonicalUrl(url);
 }
 
 /** Without what may be secret. */

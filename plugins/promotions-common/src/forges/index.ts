@@ -1,3 +1,5 @@
+export * from './addresses';
 export * from './changeRequests';
 export * from './links';
 export * from './repositoryName';
+export * from './text';
