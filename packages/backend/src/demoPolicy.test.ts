@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-backend';
 import {
   conditionReportPermission,
+  environmentManagePermission,
   freezeManagePermission,
   freightApprovePermission,
   freightCreatePermission,
@@ -212,6 +213,12 @@ describe('the policy of the demo', () => {
     };
     expect(await who(freezeManagePermission)).toEqual(['manager', 'sre']);
     expect(await who(policyManagePermission)).toEqual(['platform']);
+    expect(await who(environmentManagePermission)).toEqual(['platform']);
+    const unlisted = createPermission({
+      name: 'promotions.new',
+      attributes: {},
+    });
+    expect(await who(unlisted)).toEqual([]);
   });
 
   it('lets the platform team have documents read anew', async () => {

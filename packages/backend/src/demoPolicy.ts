@@ -21,6 +21,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-backend';
 import {
   conditionReportPermission,
+  environmentManagePermission,
   freezeManagePermission,
   freightRejectPermission,
   gateApprovePermission,
@@ -63,6 +64,9 @@ const NOT_OF_RELEASE_MANAGERS = [
   conditionReportPermission,
 ];
 
+/** Prefixes of the permissions that everybody but visitors has. */
+const OTHER_PLUGINS = ['catalog.', 'scaffolder.'];
+
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
@@ -70,8 +74,8 @@ const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
  * Everyone who is signed in looks, visitors do no more than that. Owners make
  * freight of their components and promote it up to production; into production
  * goes what release managers promote. In the environment of payments owners may
- * ask for a promotion: a policy requires two approvals there. Gates say who may approve. The rest of Backstage is open to all but
- * visitors.
+ * ask for a promotion: a policy requires two approvals there.
+ * Gates say who may approve. Whatever is not listed here is denied.
  */
 export class DemoPolicy implements PermissionPolicy {
   async handle(
@@ -101,11 +105,14 @@ export class DemoPolicy implements PermissionPolicy {
     }
     if (
       isPermission(permission, policyManagePermission) ||
-      isPermission(permission, templateManagePermission)
+      isPermission(permission, templateManagePermission) ||
+      isPermission(permission, environmentManagePermission)
     ) {
       return claims.includes(PLATFORM) ? ALLOW : DENY;
     }
-    return ALLOW;
+    return OTHER_PLUGINS.some(prefix => permission.name.startsWith(prefix))
+      ? ALLOW
+      : DENY;
   }
 }
 

@@ -89,11 +89,13 @@ export const pageScreens: Screen[] = [
   },
   {
     name: 'environments',
+    user: 'pia',
     path: '/promotions/environments',
     ready: 'text=Payments',
   },
   {
     name: 'dialog new environment',
+    user: 'pia',
     path: '/promotions/environments',
     act: press('New environment'),
     ready: DIALOG,
