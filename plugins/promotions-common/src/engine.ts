@@ -16,6 +16,11 @@ export * from './delivery';
 export * from './deployments';
 export { leftFor, meaningOf } from './deployments/meaning';
 export type { Meaning, ReportedPlace } from './deployments/meaning';
+export { didYouMean } from './document/suggest';
+export {
+  type ParsedPipelines,
+  parsePipelineDocumentInSlices,
+} from './document/parse';
 export * from './environments/named';
 export * from './expression/comparisons';
 export * from './expression/sourceVariables';
@@ -46,9 +51,11 @@ export { rolledBackBy } from './state/rollbacks';
 export * from './status/conditions';
 export * from './status/stageState';
 export * from './steps';
+export { runToEnd } from './support/budget';
 export { keptByText } from './support/kept';
 export { entityName, listed, withoutMarks } from './support/sentences';
 export * from './templates';
+export * from './windows/ambiguousZones';
 export * from './windows/month';
 export * from './windows/spans';
 

@@ -127,6 +127,15 @@ const policySchema = z
 
 const freezeSchema = z.strictObject({
   ...scope,
+  // Stage names have no capitals, commas or spaces, so the meaning is clear.
+  // Policies only get a warning: a correction could enable automatic promotion.
+  stages: scope.stages.transform(patterns => {
+    const names = patterns
+      .join(',')
+      .toLowerCase()
+      .match(/[^\s,]+/g);
+    return names ? [...new Set(names)] : patterns;
+  }),
   reason: z
     .string()
     .max(1000)

@@ -8,6 +8,7 @@ import { createRegistry } from '../engine/registry';
 import { readTemplates } from '../templates/config';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';
+import { warnOfSuspiciousKeys } from './suspiciousKeys';
 
 const declared = fs.readFileSync(
   path.join(__dirname, '../../config.d.ts'),
@@ -68,6 +69,31 @@ describe('the configuration that is declared', () => {
       readConfig(config);
       readTemplates(config, createRegistry());
     }).toThrow(key);
+  });
+
+  it('causes no warning, nor do the keys of modules', () => {
+    const all = [...keys, 'promotions.git.cache', 'promotions.spinnaker.url'];
+    expect(all.flatMap(key => warnOfSuspiciousKeys(withValue(key, 1)))).toEqual(
+      [],
+    );
+  });
+
+  it.each(keys.filter(key => key.split('.').length <= 3))(
+    'is suggested for a misspelling: %s',
+    key => {
+      expect(warnOfSuspiciousKeys(withValue(`${key}x`, 1))).toEqual([
+        `Unknown configuration key \`${key}x\` is ignored. Did you mean \`${key
+          .split('.')
+          .pop()}\`?`,
+      ]);
+    },
+  );
+
+  it('is checked for ambiguous time zones', () => {
+    const freezes = [{ windows: [{ from: '2026-12-24', timeZone: 'BST' }] }];
+    expect(
+      warnOfSuspiciousKeys(withValue('promotions.freezes', freezes)),
+    ).toEqual([expect.stringMatching(/^promotions.freezes: .*Europe\/London/)]);
   });
 
   it('has every limit that is read', () => {

@@ -15,6 +15,9 @@ import {
   PolicyFields,
   sentenceOf,
 } from '../administration';
+import { environmentsNamedBy } from '../environments/currentNames';
+import { Environments } from '../environments/Environments';
+import { unknownEnvironmentWarnings } from '../environments/unknownNames';
 
 /** Policies of the configuration, as the engine has them. */
 export function configuredPolicies(
@@ -61,22 +64,19 @@ export function warnOfPolicies(policies: readonly Policy[]): string[] {
     );
 }
 
-/** Environments that rules are meant for, and that nobody has declared. */
+/** Warns about rules of the configuration that name an unknown environment. */
 export function warnOfUnknownEnvironments(
   config: Record<
-    'policies' | 'freezes' | 'grants',
+    'policies' | 'freezes' | 'grants' | 'chat',
     ReadonlyArray<{ name: string; environments?: string[] }>
   >,
-  known: ReadonlySet<string>,
+  known: Environments,
 ): string[] {
-  return (['policies', 'freezes', 'grants'] as const).flatMap(key =>
-    config[key].flatMap(({ name, environments = [] }) =>
-      environments
-        .filter(environment => !known.has(environment))
-        .map(
-          environment =>
-            `promotions.${key}: ${name} is meant for the environment ${environment}, which does not exist. Declare it, or correct the name.`,
-        ),
+  return (['policies', 'freezes', 'grants', 'chat'] as const).flatMap(key =>
+    config[key].flatMap(rule =>
+      unknownEnvironmentWarnings(known, environmentsNamedBy(rule)).map(
+        warning => `promotions.${key}: ${rule.name}: ${warning}`,
+      ),
     ),
   );
 }

@@ -64,8 +64,9 @@ export function createOutboxSender(options: {
     ],
     placeOf: async (id, stage = '') => {
       const snapshot = await readSnapshotIfDeclared(access, id);
-      const environment = snapshot?.memberships?.get(stage)?.environment.name;
-      return snapshot && { entity: snapshot.entity, environment };
+      const { name: environment, formerNames } =
+        snapshot?.memberships?.get(stage)?.environment ?? {};
+      return snapshot && { entity: snapshot.entity, environment, formerNames };
     },
     store,
     asked: (...args) => askedApproval(access, ...args),

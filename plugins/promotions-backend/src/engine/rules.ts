@@ -13,6 +13,10 @@ import {
   StageRules,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  factsWithCurrentNames,
+  ruleWithCurrentNames,
+} from '../environments/currentNames';
+import {
   AssignedPipeline,
   NO_ENVIRONMENTS,
 } from '../environments/Environments';
@@ -31,6 +35,8 @@ export interface ConfiguredRules {
   policies: readonly Policy[];
   freezes: readonly Freeze[];
   environments?: readonly Environment[];
+  grants?: ReadonlyArray<{ name: string; environments?: string[] }>;
+  chat?: ReadonlyArray<{ name: string; environments?: string[] }>;
   /** How long an override may hold at the most. */
   overrides: { maxDurationMs: number };
 }
@@ -84,13 +90,15 @@ export async function withRules(
     id,
     entityRef,
   });
-  const stored = { ...rest, pipeline };
+  const stored = factsWithCurrentNames(environments, { ...rest, pipeline });
   const { policies, allFreezes, environments: _all, ...snapshot } = stored;
   const rulesOf = rulesForEntity({
-    policies: [...configured.policies, ...policies],
-    freezes: [...configured.freezes, ...allFreezes].filter(
-      freeze => !isFreezeOver(freeze, now),
+    policies: [...configured.policies, ...policies].map(policy =>
+      ruleWithCurrentNames(environments, policy),
     ),
+    freezes: [...configured.freezes, ...allFreezes]
+      .filter(freeze => !isFreezeOver(freeze, now))
+      .map(freeze => ruleWithCurrentNames(environments, freeze)),
     entity: stored.entity,
   });
   const rules = stored.pipeline.stages.map(

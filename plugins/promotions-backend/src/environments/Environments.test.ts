@@ -170,3 +170,70 @@ describe('a place in a cluster', () => {
     );
   });
 });
+
+describe('the spelling of an address', () => {
+  const known = environments([
+    'production',
+    {
+      repositories: [
+        { url: 'https://git.example.com/shop/billing-deploy.git' },
+      ],
+      hosts: [{ host: 'k8s.example.com', paths: ['namespaces/shop'] }],
+    },
+  ]);
+
+  it.each([
+    'https://git.example.com/shop/billing%2Ddeploy.git',
+    'http://git.example.com./Shop/billing-deploy/.git',
+    'https://k8s.example.com/namespaces/%73hop/%ff',
+    'https://k8s.example.com/namespaces/shop/a%2F..%2F..%2Fb',
+  ])('does not change the owner of %s', url => {
+    expect(environmentOf(known, doing({ url }))).toBe('production');
+    const reach = known.reachOf(new Set());
+    expect(reach.repository(new URL(url)) ?? reach.url(new URL(url))).toMatch(
+      /belongs to the environment production/,
+    );
+  });
+
+  it('does not apply to file names, which are never decoded', () => {
+    const paths = ['prod/%2e%2e/values.yaml'];
+    expect(
+      environments(['production', inRepository(['prod'])])
+        .reachOf(new Set())
+        .change({ url: new URL(REPOSITORY), branch: 'main', paths }),
+    ).toMatch(/belongs to the environment production/);
+  });
+});
+
+describe('the stricter environment', () => {
+  const known = environments(
+    ['dev', inRepository(['dev'])],
+    ['production', inRepository(['prod'])],
+  );
+
+  it.each([
+    ['production', 'dev/values.yaml'],
+    ['dev', 'prod/values.yaml'],
+  ])('wins for a stage that declares %s and names %s', (environment, path) => {
+    const declaring = { ...doing(clone(), { path }), environment };
+    expect(environmentOf(known, declaring)).toBe('production');
+  });
+
+  it('is that of the configuration, whatever is declared through the API', () => {
+    const rival: Environment = {
+      ...known.all[1],
+      name: 'mine',
+      source: 'database',
+      position: 99,
+    };
+    const all = new Environments([...known.all, rival]);
+    const path = 'prod/values.yaml';
+    const declaring = { ...doing(clone(), { path }), environment: 'mine' };
+    expect(environmentOf(all, declaring)).toBe('production');
+    expect(
+      all
+        .reachOf(new Set(['mine']))
+        .change({ url: new URL(REPOSITORY), branch: 'main', paths: [path] }),
+    ).toMatch(/belongs to the environment production/);
+  });
+});

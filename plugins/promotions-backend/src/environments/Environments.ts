@@ -11,6 +11,7 @@ import {
   placesNamed,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shownPlace } from '../outbound/clusters';
+import { stageIn } from './currentNames';
 import {
   ownsAnythingOn,
   ownsCluster,
@@ -63,24 +64,56 @@ export interface EnvironmentReach {
   cluster(place: ClusterPlace): Refusal;
 }
 
-/** Stages whose environment is remembered: of ten thousand pipelines. */
-const MOST_KEPT = 50_000;
+/** Enough for the stages of ten thousand pipelines. */
+const MAX_CACHED_STAGES = 50_000;
 
-/** The environments that administrators have declared, the strictest last. */
+/** The environments that administrators have declared. */
 export class Environments {
   /** Finding it takes longer than many a pass; stages seldom change. */
   readonly #found = new Map<string, Membership | undefined>();
+  /** Those of the configuration come first, whatever the positions. */
+  readonly #strictestFirst: readonly Environment[];
 
-  constructor(readonly all: readonly Environment[]) {}
+  /** @param all - In the order of their positions. */
+  constructor(readonly all: readonly Environment[]) {
+    this.#strictestFirst = [
+      ...all.filter(({ source }) => source !== 'configuration'),
+      ...all.filter(({ source }) => source === 'configuration'),
+    ].reverse();
+  }
 
+  /** Finds an environment by its current name, or else by a former one. */
   find(name: string | undefined): Environment | undefined {
-    return this.all.find(environment => environment.name === name);
+    return name === undefined
+      ? undefined
+      : this.#strictestFirst.find(environment => environment.name === name) ??
+          this.all.find(({ formerNames }) => formerNames?.includes(name));
+  }
+
+  /** Returns the current name for a former one, and other names unchanged. */
+  currentName<T extends string | undefined>(name: T): string | T {
+    return this.find(name)?.name ?? name;
+  }
+
+  /** Returns the current and former names of all environments. */
+  names(): Set<string> {
+    return new Set(
+      this.all.flatMap(({ name, formerNames = [] }) => [name, ...formerNames]),
+    );
+  }
+
+  /** Returns the names together with every other name of their environments. */
+  withAliases(names: Iterable<string | undefined>): Set<string | undefined> {
+    const current = new Set([...names].map(name => this.currentName(name)));
+    const aliases = [...this.names()].filter(name =>
+      current.has(this.currentName(name)),
+    );
+    return new Set([...current, ...aliases]);
   }
 
   /**
-   * What a stage reaches decides, whatever it is called: of several
-   * environments the strictest. What its document asks for counts only where it
-   * reaches none.
+   * Returns the strictest among the environments whose places the stage reaches
+   * and the one that it declares.
    */
   of(stage: Stage, pipeline: PipelineIdentity): Membership | undefined {
     if (this.all.length === 0) {
@@ -90,7 +123,7 @@ export class Environments {
       .update(JSON.stringify([stage, pipeline]))
       .digest('base64');
     if (!this.#found.has(key)) {
-      if (this.#found.size >= MOST_KEPT) {
+      if (this.#found.size >= MAX_CACHED_STAGES) {
         this.#found.clear();
       }
       this.#found.set(key, this.#find(stage, pipeline));
@@ -100,15 +133,18 @@ export class Environments {
 
   #find(stage: Stage, pipeline: PipelineIdentity): Membership | undefined {
     const named = placesNamed(stage, pipeline);
-    for (const environment of [...this.all].reverse()) {
+    const declared = this.find(stage.environment);
+    for (const environment of this.#strictestFirst) {
       const place = placeNamed(environment, named);
       if (place !== undefined) {
         const reason = `${place}, which belongs to ${titleOf(environment)}.`;
         return { environment, reason };
       }
+      if (environment === declared) {
+        return { environment };
+      }
     }
-    const asked = this.find(stage.environment);
-    return asked && { environment: asked };
+    return undefined;
   }
 
   /** The pipeline with the environment that each of its stages belongs to. */
@@ -123,14 +159,14 @@ export class Environments {
       if (membership) {
         memberships.set(stage.name, membership);
       }
-      return { ...stage, environment: membership?.environment.name };
+      return stageIn(this, stage, membership?.environment);
     });
     return { pipeline: { ...pipeline, stages }, memberships };
   }
 
   /**
    * What may be reached by stages that belong to some of the environments. Where
-   * several own a place, it is the last one's.
+   * several own a place, it belongs to the strictest.
    *
    * @param advice - what to do where it is none of theirs
    */
@@ -142,7 +178,7 @@ export class Environments {
       what: string,
       owns: (environment: Environment) => boolean,
     ): Refusal => {
-      const owner = [...this.all].reverse().find(owns);
+      const owner = this.#strictestFirst.find(owns);
       return owner && !names.has(owner.name)
         ? `${what} belongs to the environment ${titleOf(owner)}. ${advice(
             owner,

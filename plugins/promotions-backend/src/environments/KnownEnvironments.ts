@@ -44,6 +44,9 @@ export class KnownEnvironments {
     return this.#known;
   };
 
+  /** The last result of `current`, for callers that cannot wait. */
+  readonly cached = (): Environments => this.#known;
+
   /** As `current`, for steps: they have not failed when the database is away. */
   readonly whenRead = async (): Promise<Environments> => {
     const end = performance.now() + PATIENCE_MS;
@@ -61,7 +64,6 @@ export class KnownEnvironments {
 
   /** Those of the database as somebody has just read them. */
   from(stored: readonly Environment[]): Environments {
-    // The strictest last; those of the configuration before others of their place.
     const all = [...this.configured(), ...stored].sort(
       (a, b) => a.position - b.position,
     );

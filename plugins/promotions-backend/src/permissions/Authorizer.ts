@@ -1,6 +1,7 @@
 import {
   AuthService,
   BackstageCredentials,
+  LoggerService,
   PermissionsRegistryService,
   PermissionsService,
   UserInfoService,
@@ -23,6 +24,7 @@ import { askAgain } from '../support/lostConnections';
 import { actorOf } from './actorOf';
 import { Caller } from './Caller';
 import { CallerRelations } from './CallerRelations';
+import { createConditionCheck } from './conditionWarnings';
 import { ownersIn } from './criteria';
 import {
   ownersOf,
@@ -41,6 +43,7 @@ export interface AuthorizerOptions {
   catalog: Pick<CatalogService, 'getEntitiesByRefs' | 'getEntities'>;
   userInfo: UserInfoService;
   environments?: () => Promise<Environments>;
+  logger?: LoggerService;
 }
 
 /** Knows callers by their credentials. */
@@ -56,6 +59,7 @@ export interface Authorizer {
 export function createAuthorizer(options: AuthorizerOptions): Authorizer {
   const { auth, permissions, permissionsRegistry, catalog } = options;
   const { environments = noEnvironments } = options;
+  const checkConditions = createConditionCheck(environments, options.logger);
   const pipelineRules = permissionsRegistry.getPermissionRuleset(
     promotionsPipelineResourceRef,
   );
@@ -87,13 +91,16 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
           () => readerOf(credentials),
           () => ownershipOf(credentials),
         ),
-        decide: needed =>
-          askAgain(() =>
+        decide: async needed => {
+          const decisions = await askAgain(() =>
             permissions.authorizeConditional(
               needed.map(permission => ({ permission })),
               { credentials },
             ),
-          ),
+          );
+          await checkConditions(decisions);
+          return decisions;
+        },
         allows: async permission => {
           const [{ result }] = await askAgain(() =>
             permissions.authorize([{ permission }], { credentials }),

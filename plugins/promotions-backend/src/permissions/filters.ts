@@ -48,7 +48,9 @@ export function matchesStage(
   if ('environments' in filter) {
     return (
       environment !== undefined &&
-      filter.environments.includes(environment.name)
+      [environment.name, ...(environment.formerNames ?? [])].some(name =>
+        filter.environments.includes(name),
+      )
     );
   }
   if ('environmentOwners' in filter) {

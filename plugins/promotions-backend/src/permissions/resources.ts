@@ -29,7 +29,7 @@ export interface StageResource {
   name: string;
   labels: Record<string, string>;
   /** The environment that it belongs to, with who releases there. */
-  environment?: { name: string; owners: string[] };
+  environment?: { name: string; formerNames?: string[]; owners: string[] };
 }
 
 /** @public */

@@ -5,7 +5,10 @@ import {
   policyManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Router } from 'express';
+import { RuleReviewer } from '../administration/RuleReviewer';
+import { PipelineAccess } from '../engine/changePipeline';
 import { Engine } from '../engine/createEngine';
+import { Fleet } from '../fleet/scope';
 import { addRoute, RouteContext } from './route';
 
 const DEFAULT_PAGE = 50;
@@ -13,16 +16,22 @@ const DEFAULT_PAGE = 50;
 /** Freezes, policies and environments: rules of administrators for many pipelines. */
 export function addAdministrationRoutes(
   router: Router,
-  context: RouteContext & { engine: Engine },
+  context: RouteContext & {
+    engine: Engine;
+    fleet: Fleet;
+    changes: { access: PipelineAccess };
+  },
 ): void {
-  addFreezeRoutes(router, context);
-  addPolicyRoutes(router, context);
+  const reviewer = new RuleReviewer(context.fleet, context.changes.access.now);
+  addFreezeRoutes(router, context, reviewer);
+  addPolicyRoutes(router, context, reviewer);
   addEnvironmentRoutes(router, context);
 }
 
 function addFreezeRoutes(
   router: Router,
   context: RouteContext & { engine: Engine },
+  reviewer: RuleReviewer,
 ): void {
   const { engine } = context;
 
@@ -33,8 +42,9 @@ function addFreezeRoutes(
     async ({ caller, query }) => {
       await caller.assert(freezeManagePermission);
       const limit = query.limit ?? DEFAULT_PAGE;
-      const body = await engine.listFreezes({ ...query, limit });
-      return { status: 200, body };
+      const page = await engine.listFreezes({ ...query, limit });
+      const items = await reviewer.review(caller, page.items);
+      return { status: 200, body: { ...page, items } };
     },
   );
 
@@ -45,7 +55,8 @@ function addFreezeRoutes(
     async ({ caller, body }) => {
       await caller.assert(freezeManagePermission);
       const freeze = await engine.createFreeze(body, caller.actor);
-      return { status: 201, body: freeze };
+      const [reviewed] = await reviewer.review(caller, [freeze], body);
+      return { status: 201, body: reviewed };
     },
   );
 
@@ -60,7 +71,8 @@ function addFreezeRoutes(
         body,
         caller.actor,
       );
-      return { status: 200, body: freeze };
+      const [reviewed] = await reviewer.review(caller, [freeze], body);
+      return { status: 200, body: reviewed };
     },
   );
 
@@ -79,6 +91,7 @@ function addFreezeRoutes(
 function addPolicyRoutes(
   router: Router,
   context: RouteContext & { engine: Engine },
+  reviewer: RuleReviewer,
 ): void {
   const { engine } = context;
 
@@ -89,8 +102,9 @@ function addPolicyRoutes(
     async ({ caller, query }) => {
       await caller.assert(policyManagePermission);
       const limit = query.limit ?? DEFAULT_PAGE;
-      const body = await engine.listPolicies({ ...query, limit });
-      return { status: 200, body };
+      const page = await engine.listPolicies({ ...query, limit });
+      const items = await reviewer.review(caller, page.items);
+      return { status: 200, body: { ...page, items } };
     },
   );
 
@@ -101,7 +115,8 @@ function addPolicyRoutes(
     async ({ caller, body }) => {
       await caller.assert(policyManagePermission);
       const policy = await engine.createPolicy(body, caller.actor);
-      return { status: 201, body: policy };
+      const [reviewed] = await reviewer.review(caller, [policy], body);
+      return { status: 201, body: reviewed };
     },
   );
 
@@ -116,7 +131,8 @@ function addPolicyRoutes(
         body,
         caller.actor,
       );
-      return { status: 200, body: policy };
+      const [reviewed] = await reviewer.review(caller, [policy], body);
+      return { status: 200, body: reviewed };
     },
   );
 

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
+import { ruleWithCurrentNames } from '../environments/currentNames';
 import { Environments } from '../environments/Environments';
 import { keyIn } from './dialect';
 import { PipelineRow } from './pipelines';
@@ -80,7 +81,12 @@ export async function changeRules(
   change: () => Promise<ChangedRule>,
 ): Promise<string[]> {
   await lockRuleLinks(tx);
-  const rule = await change();
+  const changed = await change();
+  const rule = {
+    before:
+      changed.before && ruleWithCurrentNames(environments, changed.before),
+    after: changed.after && ruleWithCurrentNames(environments, changed.after),
+  };
   const woken: string[] = [];
   for (let after: string | undefined = ''; after !== undefined; ) {
     const page = await readPage(tx, after, rule, environments);

@@ -6,6 +6,7 @@ import {
   namingUnsetVariables,
   readConfig,
   warnOfPolicies,
+  warnOfSuspiciousKeys,
   warnOfUnknownEnvironments,
 } from '../config';
 import { bindStoredApprovals } from '../engine/bindStoredApprovals';
@@ -38,7 +39,10 @@ export async function createCore(
   const config = await namingUnsetVariables(services.config, () =>
     readConfig(services.config, registry),
   );
-  warnOfPolicies(config.policies).forEach(text => logger.warn(text));
+  [
+    ...warnOfSuspiciousKeys(services.config),
+    ...warnOfPolicies(config.policies),
+  ].forEach(text => logger.warn(text));
   await ensurePrivateDirectory(config.workingDirectory);
   const now = () => new Date();
   const telemetry = new Telemetry(services);
@@ -61,11 +65,9 @@ export async function createCore(
   });
   known.connect(() => store.listEnvironments());
   const fleet = new Fleet(store.database, known).keepUp(services);
-  const { all } = await environments();
-  warnOfUnknownEnvironments(
-    config,
-    new Set(all.map(({ name }) => name)),
-  ).forEach(text => logger.warn(text));
+  warnOfUnknownEnvironments(config, await environments()).forEach(text =>
+    logger.warn(text),
+  );
   const asked = config.senders.flatMap(({ ask, name }) => (ask ? [name] : []));
   const health = () =>
     readHealth(store, now(), config.health.behindAfterMs, asked);
@@ -77,6 +79,7 @@ export async function createCore(
     config,
     integrations,
     environments: known.whenRead,
+    cachedEnvironments: known.cached,
     lookup: loggedLookup(logger),
   });
 

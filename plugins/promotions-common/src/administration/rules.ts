@@ -11,6 +11,7 @@ import {
 import { own } from '../support/own';
 import { toEntityFilter } from './entityFilter';
 import { matchesGlob } from './glob';
+import { withOwnerSpelling } from './ownerSpelling';
 import { selectsEntity, selectsStage } from './selection';
 
 const DEFAULT_GRACE_PERIOD_MS = 60_000;
@@ -90,10 +91,11 @@ export function matchingStages<T extends RuledStage>(
 }
 
 function selects(scope: FreezeScope, entity: Record<string, unknown>): boolean {
-  // What is kept has been checked when it was made.
+  // The predicate was validated when the rule was created.
+  const predicate = withOwnerSpelling(scope.entities, entity);
   return (
     selectsEntity(scope.selection, entity) &&
-    toEntityFilter(scope.entities as FilterPredicate | undefined)(entity)
+    toEntityFilter(predicate as FilterPredicate | undefined)(entity)
   );
 }
 

@@ -41,6 +41,13 @@ const origin = {
   updatedAt: timestamp.optional(),
 };
 
+const warnings = z
+  .array(text)
+  .optional()
+  .describe(
+    'Possible mistakes, such as a name that matches nothing. Only returned by the calls that list, create and replace rules.',
+  );
+
 /** @public */
 export const gateSchema: Schema<Gate> = gates.gateSchema;
 
@@ -66,6 +73,7 @@ export const policyFields = {
   position: z
     .number()
     .describe('Order among those of the database: lower first, then by age.'),
+  warnings,
   ...origin,
 };
 
@@ -114,6 +122,7 @@ export const freezeFields = {
   ...ruleScopeFields,
   selection: selection.optional(),
   windows: z.array(timeWindow),
+  warnings,
   ...origin,
 };
 

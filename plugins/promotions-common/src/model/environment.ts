@@ -82,6 +82,9 @@ const ownedPlaces: Schema<OwnedPlaces> = z.object(ownedPlacesFields);
 export const environmentFields = {
   id: text.describe('`config:<name>` of one in the configuration.'),
   name: text,
+  formerNames: list(
+    'Names that it had before, oldest first. They still refer to it.',
+  ).optional(),
   title: text.optional(),
   description: text.optional(),
   color: text.optional().describe('As in `#c62828`.'),
@@ -90,8 +93,13 @@ export const environmentFields = {
     .describe('Entity of the catalog that stands for it.'),
   owners: list('Groups and users who release there.'),
   owns: ownedPlaces,
-  position: z.number().describe('Those that come later are stricter.'),
+  position: z
+    .number()
+    .describe(
+      'Those that come later are stricter, and those of the configuration are stricter than all others.',
+    ),
   source: z.enum(['configuration', 'database']),
+  warnings: list('Possible mistakes in the declaration.').optional(),
   createdBy: text.optional(),
   createdAt: timestamp.optional(),
   updatedBy: text.optional(),

@@ -219,9 +219,11 @@ export interface Stage {
   labels: Record<string, string>;
   /**
    * Name of the environment that it belongs to. In a document, the one that it
-   * asks for; in a snapshot, the one whose places it reaches.
+   * asks for; in a snapshot, the strictest of that and those that it reaches.
    */
   environment?: string;
+  /** First name of a renamed environment. Plans use it, so approvals survive. */
+  originalEnvironment?: string;
   freight: FreightRequest[];
   targets: Target[];
   /** How many targets must report success; already counted out (any is 1). */

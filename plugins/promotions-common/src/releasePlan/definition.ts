@@ -9,7 +9,7 @@ import { pathOf } from '../steps/scope';
 export function definitionOf(stage: Stage): Record<string, unknown> {
   const { promotion, verification, promotionTasks } = stage;
   return {
-    environment: stage.environment,
+    environment: stage.originalEnvironment ?? stage.environment,
     targets: stage.targets,
     forEachTarget: promotion.forEachTarget || undefined,
     vars: promotion.vars,

@@ -5,6 +5,8 @@ import { NotificationKind } from './kinds';
 export interface Place {
   entity: Record<string, unknown>;
   environment?: string;
+  /** Former names of the environment. */
+  formerNames?: string[];
 }
 
 /** One way to reach people. */

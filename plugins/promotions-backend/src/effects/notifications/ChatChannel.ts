@@ -27,9 +27,15 @@ export class ChatChannel implements Audience {
     this.kinds = config.kinds;
   }
 
-  follows({ entity, environment = '' }: Place): boolean {
+  follows({ entity, environment = '', formerNames = [] }: Place): boolean {
     const { entities, environments } = this.config;
-    return entities(entity) && (environments?.includes(environment) ?? true);
+    return (
+      entities(entity) &&
+      (environments?.some(name =>
+        [environment, ...formerNames].includes(name),
+      ) ??
+        true)
+    );
   }
 
   async send({ payload }: NotificationSendOptions): Promise<void> {

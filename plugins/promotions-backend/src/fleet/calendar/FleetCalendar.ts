@@ -12,6 +12,7 @@ import {
 import { parseFreezeScope } from '../../administration';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { orThrow } from '../../engine/declarations';
+import { ruleWithCurrentNames } from '../../environments/currentNames';
 import { Caller } from '../../permissions/Caller';
 import { CalendarStore } from '../../store/calendar/CalendarStore';
 import { Fleet } from '../scope';
@@ -44,14 +45,19 @@ export class FleetCalendar {
     const range = { from: days[0].from, to: days[days.length - 1].to };
     const scope = await this.fleet.scope(caller, filter);
     const stored = await this.#store.rules(range.from);
+    const known = await this.fleet.environments.current();
     const rules = new MonthRules(
       {
-        policies: [...configured.policies, ...stored.policies],
-        freezes: [...configured.freezes, ...stored.freezes],
+        policies: [...configured.policies, ...stored.policies].map(policy =>
+          ruleWithCurrentNames(known, policy),
+        ),
+        freezes: [...configured.freezes, ...stored.freezes].map(freeze =>
+          ruleWithCurrentNames(known, freeze),
+        ),
       },
       range,
     );
-    const releases = new MonthReleases(this.#store, days);
+    const releases = new MonthReleases(this.#store, days, known);
     for await (const batch of this.#pipelines.within(scope)) {
       batch.forEach(pipeline => rules.add(pipeline));
       await releases.add(batch);
@@ -64,7 +70,10 @@ export class FleetCalendar {
     caller: Caller,
     request: FreezeScopeRequest,
   ): Promise<FreezePreview> {
-    const freeze = orThrow(parseFreezeScope(request));
+    const freeze = ruleWithCurrentNames(
+      await this.fleet.environments.current(),
+      orThrow(parseFreezeScope(request)),
+    );
     const { entityRefs, owners } = freeze.selection ?? {};
     // Only saves work. A filter cannot say "these, or what those own".
     const filter =

@@ -6,6 +6,7 @@ import {
   Span,
   waitsUntil,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Environments } from '../../environments/Environments';
 import { CalendarStore } from '../../store/calendar/CalendarStore';
 import { toIso } from '../../store/rows';
 import { ScopedPipeline } from '../scope';
@@ -21,6 +22,7 @@ export class MonthReleases {
   constructor(
     private readonly store: CalendarStore,
     private readonly spans: Array<Span & { date: string }>,
+    private readonly environments: Environments,
   ) {
     this.#days = spans.map(({ date, from, to }) => ({
       date,
@@ -70,7 +72,9 @@ export class MonthReleases {
       const at = waitsUntil(decision);
       // It never starts if its stage is gone, or is in another environment.
       const canStart = pipeline?.stages.some(
-        one => one.name === stage && one.environment === environment,
+        one =>
+          one.name === stage &&
+          one.environment === this.environments.currentName(environment),
       );
       if (pipeline && canStart && at) {
         const day = this.#days.find(({ from, to }) => from <= at && at < to);

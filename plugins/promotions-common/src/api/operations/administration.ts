@@ -140,7 +140,7 @@ export const administrationOperations = {
     method: 'get',
     path: '/environments',
     tag,
-    summary: 'List environments, the strictest last',
+    summary: 'List environments, those of the configuration first',
     permission: environmentManagePermission,
     query: z.strictObject(pageFields),
     result: environmentPageSchema,
@@ -153,7 +153,7 @@ export const administrationOperations = {
     tag,
     summary: 'Create an environment, whose places only its stages can reach',
     description:
-      'A stage belongs to the environment whose places it reaches. If it reaches places of several, it belongs to the last of them.',
+      'A stage belongs to the environment whose places it reaches. If it reaches places of several, it belongs to the last of them. Environments of the configuration always take precedence.',
     permission: environmentManagePermission,
     body: environmentRequestSchema,
     result: environmentSchema,
@@ -166,6 +166,8 @@ export const administrationOperations = {
     path: '/environments/{environmentId}',
     tag,
     summary: 'Replace an environment',
+    description:
+      'After a rename, the former name still refers to the environment, and no other environment can take it.',
     permission: environmentManagePermission,
     params: environmentParams,
     body: environmentRequestSchema,
@@ -182,6 +184,8 @@ export const administrationOperations = {
     permission: environmentManagePermission,
     params: environmentParams,
     success: { 204: 'It no longer exists.' },
-    refusals: { 409: configured },
+    refusals: {
+      409: 'It is declared in the configuration, or rules still use it. The message names them.',
+    },
   }),
 };

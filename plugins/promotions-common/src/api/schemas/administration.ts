@@ -208,7 +208,7 @@ export const environmentRequestFields = {
     .max(apiLimits.position)
     .optional()
     .describe(
-      'Order among the environments of the database; the strictest last. Default: 0.',
+      'Order among the environments of the database; the strictest last. Those of the configuration are always stricter. Default: 0.',
     ),
 };
 

@@ -1,4 +1,5 @@
 import { assessSoak } from '../../availability/soak';
+import { didYouMean } from '../../document/suggest';
 import { VerifiedInGate } from '../../model';
 import { roughly } from '../../support/sentences';
 import { toInstant } from '../../time/instant';
@@ -11,7 +12,7 @@ import { GateRule } from '../GateRule';
  */
 export const verifiedInRule: GateRule<VerifiedInGate> = {
   class: 'static',
-  evaluate({ environment, soak }, { freight: { status }, now }) {
+  evaluate({ environment, soak }, { freight: { status }, index, now }) {
     const claimed = Object.entries(status.verifiedIn).filter(
       ([, verification]) => verification.environment === environment,
     );
@@ -25,7 +26,7 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
         message:
           claimed.length > 0
             ? `A stage of ${environment} has verified it, but has not deployed it to a place that ${environment} owns.`
-            : `Not verified in the environment ${environment}.`,
+            : notVerified(environment, index.snapshot.environmentReporters),
         details,
       };
     }
@@ -54,3 +55,14 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
         };
   },
 };
+
+/** @param declared - Keyed by the names of all environments. */
+function notVerified(environment: string, declared?: object): string {
+  const names = declared && Object.keys(declared);
+  return !names || names.includes(environment)
+    ? `Not verified in the environment ${environment}.`
+    : `Unknown environment \`${environment}\`.${didYouMean(
+        environment,
+        names,
+      )}`;
+}

@@ -1,6 +1,7 @@
 import { WindowGate } from '../../model';
 import { toInstant } from '../../time/instant';
 import { describeWindow, evaluateWindows, WindowsState } from '../../windows';
+import { timeZoneWarnings } from '../../windows/ambiguousZones';
 import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
 import { GateAnswer, GateRule } from '../GateRule';
 
@@ -59,7 +60,10 @@ function answer({ allow, deny }: WindowGate, now: number): GateAnswer {
     windows.map(window => describeWindow(window, { timeZone }));
   return {
     ...statusOf(state),
-    message: messageOf(state, timeZone),
+    message: [
+      messageOf(state, timeZone),
+      ...timeZoneWarnings([allow, deny]),
+    ].join(' '),
     details: { allow: describe(allow), deny: describe(deny) },
   };
 }

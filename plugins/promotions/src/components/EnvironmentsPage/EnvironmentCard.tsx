@@ -4,7 +4,7 @@ import {
   OwnedPlaces,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
-import { Actor, Actors, EnvironmentMark, Hint } from '../common';
+import { Actor, Actors, EnvironmentMark, Hint, Warnings } from '../common';
 import { Facts, SourceFact } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
@@ -21,6 +21,7 @@ export function EnvironmentCard(props: { environment: Environment }) {
           <Text as="h3" variant="body-large" weight="bold">
             <EnvironmentMark environment={environment} />
           </Text>
+          <Warnings warnings={environment.warnings} />
           {description && <Hint>{description}</Hint>}
           {places.length > 0 ? (
             <ul className={styles.says}>

@@ -11,6 +11,7 @@ import {
   RelativeTime,
   Remaining,
   StatusBadge,
+  Warnings,
 } from '../common';
 import { WindowList } from '../Gates';
 import { ScopeFacts } from '../ScopeFacts';
@@ -51,6 +52,7 @@ export function FreezeCard(props: { freeze: Freeze; onChanged(): void }) {
               </span>
             )}
           </div>
+          <Warnings warnings={freeze.warnings} />
           <p className={styles.reason}>{reason}</p>
           <ScopeFacts scope={freeze} source={source}>
             <div>

@@ -50,6 +50,12 @@ describe('the policies', () => {
     expect(policy('silent').getByText('Has no effect yet')).toBeVisible();
   });
 
+  it('show their warnings', async () => {
+    const warning = 'Matches no stage that you can see.';
+    open(makePolicy('typo', { warnings: [warning] }));
+    expect(await screen.findByText(warning)).toBeVisible();
+  });
+
   it('may be none', async () => {
     open();
     expect(

@@ -3,7 +3,7 @@ import { Policy } from '@promotions/backstage-plugin-promotions-common';
 import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
 import { durationText } from '../../lib/time';
-import { Hint } from '../common';
+import { Hint, Warnings } from '../common';
 import { GateText } from '../Gates';
 import { ScopeFacts } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
@@ -26,6 +26,7 @@ export function PolicyCard(props: { policy: Policy }) {
           <Text as="h3" variant="body-large" weight="bold">
             {name}
           </Text>
+          <Warnings warnings={policy.warnings} />
           {description && <Hint>{description}</Hint>}
           <ul className={styles.says}>
             {autoPromotion !== undefined && (

@@ -25,3 +25,4 @@ export * from './Sentence';
 export * from './Since';
 export * from './StatusBadge';
 export * from './ToneIcon';
+export * from './Warnings';

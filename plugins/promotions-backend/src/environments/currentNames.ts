@@ -1,0 +1,144 @@
+import {
+  Environment,
+  FreezeScope,
+  FreightWithStatus,
+  Gate,
+  PipelineSnapshot,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import type { Environments } from './Environments';
+
+/*
+ * A rename rewrites nothing: the configuration and documents cannot be
+ * rewritten, and history should not be. Former names are instead replaced here
+ * when data is read, so that decisions only compare current names.
+ */
+
+/** A policy or a freeze. */
+export type Rule = FreezeScope & { gates?: Gate[] };
+
+type Facts = Pick<
+  PipelineSnapshot,
+  'pipeline' | 'freight' | 'promotions' | 'runs' | 'taskAuthorizations'
+>;
+
+/** Returns the stage as a member of the environment. */
+export function stageIn(
+  known: Environments,
+  stage: Stage,
+  environment: Environment | undefined,
+): Stage {
+  const member = { ...stage, environment: environment?.name };
+  return hasRenames(known)
+    ? {
+        ...member,
+        originalEnvironment: environment?.formerNames?.[0],
+        gates: stage.gates.map(gate => gateWithCurrentName(known, gate)),
+      }
+    : member;
+}
+
+export function ruleWithCurrentNames<T extends Rule>(
+  known: Environments,
+  rule: T,
+): T {
+  if (!hasRenames(known)) {
+    return rule;
+  }
+  const { environments, selection, gates } = rule;
+  return {
+    ...rule,
+    ...(environments && { environments: currentNames(known, environments) }),
+    ...(gates && { gates: gates.map(one => gateWithCurrentName(known, one)) }),
+    ...(selection?.environments && {
+      selection: {
+        ...selection,
+        // The former name stays: it also selects a stage without an environment.
+        environments: [
+          ...new Set([
+            ...currentNames(known, selection.environments),
+            ...selection.environments,
+          ]),
+        ],
+      },
+    }),
+  };
+}
+
+/** @param facts - With a pipeline whose stages are already assigned. */
+export function factsWithCurrentNames<T extends Facts>(
+  known: Environments,
+  facts: T,
+): T {
+  if (!hasRenames(known)) {
+    return facts;
+  }
+  return {
+    ...facts,
+    freight: facts.freight.map(one => freightWithCurrentNames(known, one)),
+    promotions: facts.promotions.map(one => withCurrentName(known, one)),
+    runs: facts.runs.map(one => withCurrentName(known, one)),
+    taskAuthorizations: facts.taskAuthorizations?.map(one => {
+      const { environment } =
+        one.environment === undefined
+          ? facts.pipeline.stages.find(({ name }) => name === one.stage) ?? one
+          : one;
+      return {
+        ...withCurrentName(known, one),
+        definition: stageIn(known, one.definition, known.find(environment)),
+      };
+    }),
+  };
+}
+
+/** Returns the environments that a rule names, including those of its gates. */
+export function environmentsNamedBy(
+  rule: Pick<Rule, 'environments' | 'gates'>,
+): string[] {
+  const ofGates = (rule.gates ?? []).flatMap(gate =>
+    'environment' in gate ? gate.environment ?? [] : [],
+  );
+  return [...new Set([...(rule.environments ?? []), ...ofGates])];
+}
+
+function freightWithCurrentNames(
+  known: Environments,
+  freight: FreightWithStatus,
+): FreightWithStatus {
+  const { verifiedIn, rejections } = freight.status;
+  const status = {
+    ...freight.status,
+    verifiedIn: Object.fromEntries(
+      Object.entries(verifiedIn).map(([stage, verification]) => [
+        stage,
+        withCurrentName(known, verification),
+      ]),
+    ),
+    rejections: rejections.map(one =>
+      one.environments
+        ? { ...one, environments: currentNames(known, one.environments) }
+        : one,
+    ),
+  };
+  return { ...freight, status };
+}
+
+function gateWithCurrentName(known: Environments, gate: Gate): Gate {
+  return 'environment' in gate ? withCurrentName(known, gate) : gate;
+}
+
+function withCurrentName<T extends { environment?: string }>(
+  known: Environments,
+  value: T,
+): T {
+  const environment = known.currentName(value.environment);
+  return environment === value.environment ? value : { ...value, environment };
+}
+
+function currentNames(known: Environments, names: string[]): string[] {
+  return [...new Set(names.map(name => known.currentName(name)))];
+}
+
+function hasRenames({ all }: Environments): boolean {
+  return all.some(({ formerNames }) => formerNames !== undefined);
+}

@@ -1,0 +1,52 @@
+import { Environment } from '@promotions/backstage-plugin-promotions-common';
+import { ownsPart, placeNamed } from './ownership';
+
+/**
+ * Warns about the names and places of an environment of the API that an
+ * environment of the configuration takes from it. Patterns are compared as if
+ * they were literal, so a partial overlap of two patterns is not found.
+ */
+export function shadowWarnings(
+  environment: Environment,
+  configured: readonly Environment[],
+): string[] {
+  const { name, formerNames = [] } = environment;
+  return configured.flatMap(other => [
+    ...([name, ...formerNames].includes(other.name)
+      ? [
+          `The name \`${other.name}\` refers to an environment of the configuration. Rules that use it do not apply to this one.`,
+        ]
+      : []),
+    ...(sharesPlace(environment, other)
+      ? [
+          `Overlaps with \`${other.name}\`. Environments of the configuration take precedence, so the shared places belong to \`${other.name}\`.`,
+        ]
+      : []),
+  ]);
+}
+
+function sharesPlace({ owns }: Environment, other: Environment): boolean {
+  const urls = owns.hosts.flatMap(({ host, paths = [''] }) =>
+    paths.map(path => `https://${host}/${path}`),
+  );
+  const named = placeNamed(other, {
+    targets: owns.targets,
+    secrets: new Set(owns.secrets),
+    addresses: new Set([...owns.topics, ...urls]),
+    clusters: owns.clusters?.flatMap(({ cluster, namespaces = ['*'] }) =>
+      namespaces.map(namespace => ({ cluster, namespace })),
+    ),
+    paths: new Set(),
+    branches: new Set(),
+  });
+  return (
+    named !== undefined ||
+    owns.repositories.some(({ url, branches = ['*'], paths = [undefined] }) =>
+      branches.some(branch =>
+        paths.some(path =>
+          ownsPart(other, { url: new URL(url), branch, path }),
+        ),
+      ),
+    )
+  );
+}

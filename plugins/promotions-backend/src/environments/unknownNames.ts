@@ -1,0 +1,18 @@
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Environments } from './Environments';
+
+/** Returns a warning for each name that refers to no environment. */
+export function unknownEnvironmentWarnings(
+  known: Environments,
+  names: readonly string[],
+): string[] {
+  const declared = known.all.map(({ name }) => name);
+  return names
+    .filter(name => !known.find(name))
+    .map(
+      name =>
+        `Unknown environment \`${name}\`.${
+          didYouMean(name, declared) || ' Declare it, or correct the name.'
+        }`,
+    );
+}

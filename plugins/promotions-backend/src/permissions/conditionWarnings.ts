@@ -1,0 +1,58 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  PermissionCondition,
+  PermissionCriteria,
+  PolicyDecision,
+} from '@backstage/plugin-permission-common';
+import { Environments } from '../environments/Environments';
+import { unknownEnvironmentWarnings } from '../environments/unknownNames';
+import { promotionsStageRules } from './rules';
+
+/**
+ * Returns a function that logs each unknown environment in the conditions of
+ * decisions, once. Under `not`, such a name lets everybody into every stage.
+ */
+export function createConditionCheck(
+  environments: () => Promise<Environments>,
+  logger?: LoggerService,
+): (decisions: PolicyDecision[]) => Promise<void> {
+  const logged = new Set<string>();
+  return async decisions => {
+    const names = decisions.flatMap(decision =>
+      'conditions' in decision ? environmentsIn(decision.conditions) : [],
+    );
+    if (names.length === 0) {
+      return;
+    }
+    for (const warning of unknownEnvironmentWarnings(
+      await environments(),
+      names,
+    )) {
+      if (!logged.has(warning)) {
+        logged.add(warning);
+        logger?.warn(
+          `A condition IN_ENVIRONMENT of the permission policy matches nothing. ${warning}`,
+        );
+      }
+    }
+  };
+}
+
+function environmentsIn(
+  criteria: PermissionCriteria<PermissionCondition>,
+): string[] {
+  if ('allOf' in criteria) {
+    return criteria.allOf.flatMap(environmentsIn);
+  }
+  if ('anyOf' in criteria) {
+    return criteria.anyOf.flatMap(environmentsIn);
+  }
+  if ('not' in criteria) {
+    return environmentsIn(criteria.not);
+  }
+  const names = criteria.params?.names;
+  return criteria.rule === promotionsStageRules.isInEnvironment.name &&
+    Array.isArray(names)
+    ? names.map(String)
+    : [];
+}

@@ -1,0 +1,27 @@
+import { windowRule } from '../gates/window/rule';
+import { GateQuestion } from '../gates/GateRule';
+import { timeZoneWarnings } from './ambiguousZones';
+import { readTimeZone } from './clock';
+
+it.each('ACT ART AST BST CST ECT EST IST MST NST PST SST'.split(' '))(
+  'names the zone that %s is really read as',
+  timeZone => {
+    const [warning] = timeZoneWarnings([{ timeZone }]);
+    const offsets = (name: string) =>
+      [0, 6].map(month => readTimeZone(name).offset(Date.UTC(2026, month)));
+    expect(offsets(warning.split('`')[3])).toEqual(offsets(timeZone));
+  },
+);
+
+it.each(['UTC', 'CET', 'Europe/London'])('does not warn of %s', timeZone => {
+  expect(timeZoneWarnings({ timeZone })).toEqual([]);
+});
+
+it('warns in the result of a window gate', () => {
+  const allow = [{ schedule: '0 9 * * *', duration: 60_000, timeZone: 'BST' }];
+  const { message } = windowRule.evaluate(
+    { kind: 'window', name: 'hours', allow, deny: [] },
+    { now: 0 } as GateQuestion,
+  );
+  expect(message).toMatch(/`Asia\/Dhaka`. Did you mean `Europe\/London`\?$/);
+});
