@@ -163,7 +163,7 @@ describeEachDatabase('going back', databases => {
     it('which a policy promotes only once it has been verified there again', async () => {
       const setup = await createTestEngine(databases, {
         automatic: ['prod'],
-        freezes: [{ ...freeze, windows: [{ to: freeze.windows[0].to }] }],
+        freezes: [{ ...freeze, windows: [{ to: '2026-01-10T14:00:00.000Z' }] }],
       });
       const team = releaseActions(setup);
       await team.release('1.0.0', 'dev', 'staging');
