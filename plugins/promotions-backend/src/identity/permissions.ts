@@ -18,7 +18,7 @@ const NEEDED_TO_LIFT: Record<Restriction['kind'], StagePermission> = {
 /** An archived pipeline keeps its last owners, whoever has its entity's name now. */
 export function resourceOf({ summary, entity }: PipelineRecord) {
   return summary.state === 'Archived'
-    ? { ...summary, owners: ownersOf(entity) }
+    ? { ...summary, lastOwners: ownersOf(entity) }
     : summary;
 }
 

@@ -51,8 +51,8 @@ export const boardPermissions: PromotionsPermission[] = [
 
 /** What permissions need to know of a pipeline. */
 type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'> & {
-  /** Defaults to the owners of the entity in the catalog. */
-  owners?: string[];
+  /** Of an archived pipeline. Skips the check that the caller may read the entity. */
+  lastOwners?: string[];
 };
 
 /**
@@ -320,7 +320,7 @@ export class Caller {
   ): Promise<PipelineResource | undefined> {
     const { id, entityRef } = pipeline;
     await this.#load([entityRef]);
-    const owners = pipeline.owners ?? this.#owners.get(entityRef);
+    const owners = pipeline.lastOwners ?? this.#owners.get(entityRef);
     return owners && { id, entityRef, owners };
   }
 

@@ -193,6 +193,8 @@ describe('a runner', () => {
       startedAt: '2026-01-10T12:00:00.000Z',
       withoutSecrets: expect.any(Function),
       replay: false,
+      left: [],
+      commitsIn: expect.any(Function),
       beforeEffect: expect.any(Function),
       outbound: expect.objectContaining({ fetch: expect.any(Function) }),
     });
