@@ -1,4 +1,4 @@
-import { decide, Gate } from '@promotions/backstage-plugin-promotions-common';
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { hideStages } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
@@ -13,7 +13,6 @@ import {
 } from '@promotions/testkit/engine';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
 import { releaseActions } from './__testUtils__/releaseActions';
-import { readSnapshotIfDeclared } from './changePipeline';
 
 const noUpstreamFailure: Gate = { kind: 'noUpstreamFailure', name: 'clean' };
 
@@ -91,24 +90,6 @@ describeEachDatabase('going back', databases => {
       expect(open.map(({ kind }) => kind)).toEqual(['freeze', 'approval']);
     });
 
-    it('passes no gate if it was verified in another environment', async () => {
-      const { setup, team } = await afterEdit();
-      const snapshot = await readSnapshotIfDeclared(setup.access, setup.id);
-      const id = await team.freight('1.0.0');
-      const old = snapshot!.freight.find(one => one.id === id)!;
-      const verdictAfter = (environment: string) => {
-        const prod = { ...old.status.verifiedIn.prod, environment };
-        return decide({
-          snapshot: snapshot!,
-          stage: { ...snapshot!.pipeline.stages[3], environment: 'production' },
-          freight: { ...old, status: { ...old.status, verifiedIn: { prod } } },
-          now: setup.access.now(),
-        }).verdict;
-      };
-      expect(verdictAfter('production')).toBe('Eligible');
-      expect(verdictAfter('development')).toBe('Blocked');
-    });
-
     it('is refused once the version is rejected', async () => {
       const { setup, team } = await afterEdit();
       const rejection = { freight: await team.freight('1.0.0'), reason: 'CVE' };
@@ -120,7 +101,12 @@ describeEachDatabase('going back', databases => {
       const { team } = await start();
       await expect(
         team.request('1.0.0', 'staging', { rollback: false }),
-      ).rejects.toThrow('staging has the newer version 1.1.0');
+      ).rejects.toThrow('the newer version 1.1.0');
+      await team.release('1.2.0', 'dev', 'staging');
+      await team.request('1.2.0', 'prod');
+      await expect(
+        team.request('1.1.0', 'prod', { rollback: false }),
+      ).rejects.toThrow('the newer version 1.2.0');
     });
 
     it('finds the version however much freight has come since', async () => {

@@ -125,6 +125,21 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect((await dev.status('2.0.0')).rolledBackFrom).toBeUndefined();
   });
 
+  it('outlasts an unknown status while the rollback waits, but not a hold', async () => {
+    const { setup, dev } = await start({
+      freezes: [aFreeze('release', { windows })],
+    });
+    const phase = async () => (await setup.promotions('dev'))[0].phase;
+    await dev.health('dev', 'False');
+    await dev.wait(120);
+    await dev.health('dev', 'Unknown');
+    expect(await phase()).toBe('Pending');
+    await setup.engine.setHold(setup.id, { stage: 'dev', origin: 'app' }, ADA);
+    await dev.health('dev', 'False');
+    await dev.wait(3_600);
+    expect(await phase()).toBe('Aborted');
+  });
+
   it('notifies people if the version to go back to is rejected meanwhile', async () => {
     const { setup, dev, refusals } = await start({
       freezes: [aFreeze('release', { windows })],
@@ -175,6 +190,17 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
         expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0', '3.0.0']);
       },
     );
+
+    it('does not blame it for an outage days later, if it left no trace', async () => {
+      const { dev } = await start();
+      await dev.request('3.0.0', 'dev');
+      await dev.interrupt('dev', 'Failed', 'Unknown');
+      await dev.wait(3 * 86_400);
+      await dev.health('dev', 'False');
+      await dev.wait(60);
+      expect((await dev.history('dev')).at(-1)).toBe('1.0.0');
+      expect((await dev.status('3.0.0')).rolledBackFrom).toBeUndefined();
+    });
 
     it('does not blame the running version after an abort', async () => {
       const { dev } = await start();

@@ -59,6 +59,15 @@ describeEachDatabase('a mandatory gate', databases => {
       });
     });
 
+    it('is not waived for a stage that verified the version before it joined production', async () => {
+      const { team, edit, requirement } = await start(route);
+      await team.release('1.0.0', 'dev');
+      await edit({ ...dev, targets: direct.targets });
+      expect(await requirement('1.0.0', 'dev', 'verifiedIn')).toMatchObject({
+        status: 'Unmet',
+      });
+    });
+
     it('does not keep the stage from going back', async () => {
       const { team, requirement } = await start(route);
       for (const version of ['1.0.0', '1.1.0']) {

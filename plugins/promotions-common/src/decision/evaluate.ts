@@ -5,7 +5,7 @@ import { FreightWithStatus, Override, Requirement, Stage } from '../model';
 import { isStale } from '../releasePlan/binding';
 import { GateAsker, Purpose } from './GateAsker';
 import { withStaleOverrides } from './overrides';
-import { isReturn, onReturn } from './returning';
+import { Direction, directionOf, gateFor } from './returning';
 import { SharedGates } from './SharedGates';
 import { SnapshotIndex } from './SnapshotIndex';
 import { ruledGates } from './stageGates';
@@ -27,8 +27,11 @@ export interface StageQuestions {
 type QuestionCache = WeakMap<SnapshotIndex, Map<Stage, StageQuestions>>;
 
 /** Cached with the snapshot, so that shared gates are evaluated once. */
-const forward: QuestionCache = new WeakMap();
-const back: QuestionCache = new WeakMap();
+const caches: Record<Direction, QuestionCache> = {
+  forward: new WeakMap(),
+  back: new WeakMap(),
+  moved: new WeakMap(),
+};
 
 /** Returns the gates that the freight must pass to enter the stage. */
 export function stageQuestions(
@@ -36,8 +39,8 @@ export function stageQuestions(
   stage: Stage,
   freight: FreightWithStatus,
 ): StageQuestions {
-  const returns = isReturn(index, stage, freight);
-  const cache = returns ? back : forward;
+  const direction = directionOf(index, stage, freight);
+  const cache = caches[direction];
   let ofIndex = cache.get(index);
   if (!ofIndex) {
     ofIndex = new Map();
@@ -46,7 +49,7 @@ export function stageQuestions(
   let questions = ofIndex.get(stage);
   if (!questions) {
     const gates = ruledGates(index.snapshot, stage).map(
-      gate => new GateAsker(returns ? onReturn(gate) : gate),
+      gate => new GateAsker(gateFor(direction, gate)),
     );
     questions = {
       index,

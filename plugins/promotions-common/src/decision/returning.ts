@@ -1,6 +1,7 @@
 import { compareFreight } from '../freight';
 import { GateAnswer } from '../gates/GateRule';
 import { FreightWithStatus, RequirementKind, Stage } from '../model';
+import { own } from '../support/own';
 import { SnapshotIndex } from './SnapshotIndex';
 import { RuledGate } from './stageGates';
 
@@ -22,35 +23,37 @@ const WAIVED: GateAnswer = Object.freeze({
 });
 
 /**
- * Whether the stage would return to freight that it has verified itself. Going
- * forward to freight that was rolled back is no return. A verification in
- * another environment does not count: the document's editor can move a stage,
- * and must not escape the gates of where it goes.
+ * How freight would enter a stage. `moved` is a return to freight that the stage
+ * verified outside its present environment: the document's editor can move a
+ * stage, and must not escape the policies of where it goes.
  */
-export function isReturn(
+export type Direction = 'forward' | 'back' | 'moved';
+
+/** Going forward to freight that was rolled back is no return. */
+export function directionOf(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
-): boolean {
+): Direction {
   const currentId = index.current(stage.name, freight.origin);
-  if (!currentId || !Object.hasOwn(freight.status.verifiedIn, stage.name)) {
-    return false;
+  const verified = own(freight.status.verifiedIn, stage.name);
+  const current = currentId && verified && index.freight(currentId);
+  if (
+    !current ||
+    (compareFreight(current, freight) > 0 && index.isSuspect(freight))
+  ) {
+    return 'forward';
   }
-  const current = index.freight(currentId);
-  const { environment = stage.environment } =
-    freight.status.verifiedIn[stage.name];
-  return (
-    current !== undefined &&
-    (compareFreight(current, freight) <= 0 || !index.isSuspect(freight)) &&
-    environment === stage.environment
-  );
+  return verified.environment === stage.environment ? 'back' : 'moved';
 }
 
-/** Returns the gate as it applies to a return. */
-export function onReturn(gate: RuledGate): RuledGate {
+/** Returns the gate as it applies in that direction. */
+export function gateFor(direction: Direction, gate: RuledGate): RuledGate {
   const isWaived =
-    READINESS.includes(gate.kind) ||
-    (FREE_FORM.includes(gate.kind) && gate.policy === undefined);
+    gate.policy === undefined
+      ? direction !== 'forward' &&
+        [...READINESS, ...FREE_FORM].includes(gate.kind)
+      : direction === 'back' && READINESS.includes(gate.kind);
   return isWaived
     ? {
         ...gate,

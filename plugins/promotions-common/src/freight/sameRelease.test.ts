@@ -56,6 +56,18 @@ describe('freight ships all of a rejected one', () => {
       false,
     ],
     [
+      'not with another build of a major version tag',
+      [image({ tag: 'v1' })],
+      [image({ tag: 'v1', digest: 'sha256:bb' })],
+      false,
+    ],
+    [
+      'not with a fixed commit',
+      [image(), commit],
+      [image(), { ...commit, commit: 'd'.repeat(40) }],
+      false,
+    ],
+    [
       'not with a fix for one part',
       [generic('app', '1'), generic('chart', '1')],
       [generic('app', '2'), generic('chart', '1')],

@@ -1,7 +1,9 @@
+import { repositoryKey } from '../forges/addresses';
 import { Artifact, Freight } from '../model';
 import { fullImageName } from '../search/terms';
 import { plainVersion } from './revision';
-import { readVersion } from './version';
+
+const FULL_VERSION = /^v?\d+\.\d+\.\d+/i;
 
 const cache = new WeakMap<readonly Artifact[], string[][]>();
 
@@ -20,17 +22,23 @@ export function artifactKeys(freight: Freight): string[][] {
 
 /**
  * Whether the freight ships everything that the other one does, under any
- * origin, name or spelling. The commit that something was built from is not
- * required: leaving it out does not change what is deployed.
+ * origin, name or spelling. Leaving out the commit of a build does not make it
+ * another release, but a different commit does.
  */
 export function shipsAllOf(freight: Freight, other: Freight): boolean {
   const own = new Set(artifactKeys(freight).flat());
   const hasBuilds = other.artifacts.some(({ kind }) => kind !== 'commit');
-  return artifactKeys(other).every(
-    (keys, n) =>
-      (hasBuilds && other.artifacts[n].kind === 'commit') ||
-      keys.some(key => own.has(key)),
+  const commitsOf = freight.artifacts.flatMap(artifact =>
+    artifact.kind === 'commit' ? repositoryKey(artifact.repository) : [],
   );
+  return artifactKeys(other).every((keys, n) => {
+    const artifact = other.artifacts[n];
+    const isLeftOut =
+      hasBuilds &&
+      artifact.kind === 'commit' &&
+      !commitsOf.includes(repositoryKey(artifact.repository));
+    return isLeftOut || keys.some(key => own.has(key));
+  });
 }
 
 function keysOf(artifact: Artifact, { origin, artifacts }: Freight): string[] {
@@ -38,8 +46,8 @@ function keysOf(artifact: Artifact, { origin, artifacts }: Freight): string[] {
   switch (artifact.kind) {
     case 'image': {
       const { repository, tag, digest } = artifact;
-      // A tag such as `main` moves, so it names a build only without a digest.
-      const namesBuild = tag && (!digest || readVersion(tag));
+      // A tag such as `main` or `v1` moves, so it names a build only without a digest.
+      const namesBuild = tag && (!digest || FULL_VERSION.test(tag));
       return [
         ...(digest ? [key(digest.toLowerCase())] : []),
         ...(namesBuild ? [key(fullImageName(repository), plain(tag))] : []),

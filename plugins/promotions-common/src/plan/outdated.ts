@@ -2,8 +2,10 @@ import { snapshotIndex } from '../decision/SnapshotIndex';
 import { compareFreight, versionsIn } from '../freight';
 import { setNameIn } from '../freight/name';
 import { FreightWithStatus, Promotion } from '../model';
+import { findCondition } from '../state';
 import { rolledBackBy } from '../state/rollbacks';
 import { supersedingActor } from '../steps/superseding';
+import { own } from '../support/own';
 import { compareInstants } from '../time/instant';
 import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
@@ -31,7 +33,7 @@ export function planOutdated(context: PassContext): PassChanges {
       ...members.map(member => overtaken(context, promotion, member)),
       ...members.map(member => discredited(promotion, member)),
       ...members.map(member => misdirected(context, promotion, member)),
-      recovered(context, promotion),
+      calledOff(context, promotion, members),
     ].find(Boolean);
     if (ending) {
       changes.promotionsUpdated.push({
@@ -121,20 +123,41 @@ function misdirected(
     : undefined;
 }
 
-/** The failure that an automatic rollback answers is over. */
-function recovered(
+/** An automatic rollback is no longer wanted, or its failure is over. */
+function calledOff(
   { snapshot }: PassContext,
-  { stage: name, rollbackOf }: Promotion,
+  promotion: Promotion,
+  members: FreightWithStatus[],
 ): Ending | undefined {
+  const { stage: name, rollbackOf, createdAt } = promotion;
   const stage = snapshotIndex(snapshot).stage(name);
-  return stage &&
-    rollbackOf !== undefined &&
-    !incidentsOf(snapshot, stage).some(({ from }) => from.includes(rollbackOf))
-    ? {
-        abortRequestedBy: ENGINE_ACTOR,
-        message: `The rollback is no longer needed: ${name} is not failing.`,
-      }
-    : undefined;
+  if (!stage || rollbackOf === undefined) {
+    return undefined;
+  }
+  const ending = (message: string) => ({
+    abortRequestedBy: ENGINE_ACTOR,
+    message,
+  });
+  if (!own(snapshot.autoRollback, name)?.enabled) {
+    return ending(`Automatic rollback of ${name} was turned off.`);
+  }
+  const isHeld = snapshot.holds.some(
+    hold =>
+      hold.stage === name &&
+      members.some(({ origin }) => origin === hold.origin) &&
+      !hold.by.startsWith('policy:') &&
+      compareInstants(hold.at, createdAt) >= 0,
+  );
+  if (isHeld) {
+    return ending(`A person has set a hold on ${name}.`);
+  }
+  const failed = promotion.rollback?.evidence?.condition;
+  const isFailing =
+    (failed && findCondition(snapshot, failed)?.status === 'Unknown') ||
+    incidentsOf(snapshot, stage).some(({ from }) => from.includes(rollbackOf));
+  return isFailing
+    ? undefined
+    : ending(`The rollback is no longer needed: ${name} has recovered.`);
 }
 
 /** A policy that follows its upstream decides in the same pass as the event. */

@@ -96,8 +96,11 @@ class StaysInStages {
         ...(earlier && { leftAt: earlier.leftAt }),
       };
       if (environment !== undefined) {
+        const isElsewhere =
+          status.verifiedIn[stage].environment !== environment;
         status.verifiedIn[stage] = {
           ...status.verifiedIn[stage],
+          ...(isElsewhere && { verifiedAt: at }),
           environment,
           deployed,
         };

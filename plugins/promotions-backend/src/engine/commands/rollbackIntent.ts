@@ -37,13 +37,13 @@ export function rollbackIntent(
     }
     // Moving forward behind a newer promotion is a race, not a rollback.
     const isForward = !current || compareFreight(member, current) < 0;
-    return isForward
+    return isForward && rollback === undefined
       ? []
       : replaced.filter(other => compareFreight(other, member) < 0);
   });
   if (from.length > 0 && rollback === false) {
     throw new ConflictError(
-      `${stage} has the newer version ${freightVersion(
+      `${stage} has or is receiving the newer version ${freightVersion(
         from[0],
       )}. To go back, set rollback to true.`,
     );

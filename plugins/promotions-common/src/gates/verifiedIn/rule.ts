@@ -1,8 +1,8 @@
-import { assessSoak } from '../../availability/soak';
 import { didYouMean } from '../../document/suggest';
-import { VerifiedInGate } from '../../model';
+import { FreightStatus, VerifiedInGate } from '../../model';
+import { own } from '../../support/own';
 import { roughly } from '../../support/sentences';
-import { toInstant } from '../../time/instant';
+import { toInstant, toMillis } from '../../time/instant';
 import { GateRule } from '../GateRule';
 
 /**
@@ -30,12 +30,14 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
         details,
       };
     }
-    const { enoughAt, countsFrom } = assessSoak(stages, 1, soak, status, now);
+    const enoughAt = Math.min(
+      ...stages.map(stage => soakedAt(status, stage, soak)),
+    );
     if (enoughAt <= now) {
       return {
         status: 'Met',
         message: `Verified in the environment ${environment}.`,
-        since: toInstant(Math.min(countsFrom, now)),
+        since: toInstant(enoughAt),
         details,
       };
     }
@@ -65,4 +67,18 @@ function notVerified(environment: string, declared?: object): string {
         environment,
         names,
       )}`;
+}
+
+/** Counts from the verification: the stage may have been elsewhere before. */
+function soakedAt(status: FreightStatus, stage: string, soak: number): number {
+  const { verifiedAt, leftAt, longestSoakMs } = status.verifiedIn[stage];
+  const due = toMillis(verifiedAt) + soak;
+  if (
+    soak === 0 ||
+    (leftAt && toMillis(leftAt) >= due && longestSoakMs >= soak)
+  ) {
+    return due;
+  }
+  const stay = own(status.currentlyIn, stage);
+  return stay ? Math.max(due, toMillis(stay.since) + soak) : Infinity;
 }

@@ -11,7 +11,7 @@ import {
   Stage,
   StageRun,
 } from '../../model';
-import { compareInstants } from '../../time/instant';
+import { compareInstants, toMillis } from '../../time/instant';
 import { isRunOf } from '../context';
 import { healthFailure } from './health';
 import { interruptedPromotions, touches } from './history';
@@ -26,6 +26,8 @@ export interface Incident {
   /** Why the evidence may be about another version than the current one. */
   doubt?: string;
 }
+
+const AFTERMATH_MS = 60 * 60_000;
 
 const CAUSE = {
   deploy: 'deployment',
@@ -57,7 +59,10 @@ export function incidentsOf(
   const evidence = failed
     ? promotionEvidence(snapshot, failed)
     : unhealthy?.evidence;
-  if (!evidence || interrupted.length === 0) {
+  if (
+    !evidence ||
+    !interrupted.some(one => mayExplain(snapshot, one, evidence))
+  ) {
     return unhealthy ? [unhealthy] : [];
   }
   const entries = snapshot.current.filter(
@@ -67,6 +72,25 @@ export function incidentsOf(
   );
   const from = halfPromoted(snapshot, entries, interrupted);
   return from.length > 0 ? [{ entries, from, evidence }] : [];
+}
+
+/** A promotion that left no trace explains only a failure that followed it soon. */
+function mayExplain(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  { since, condition }: RollbackEvidence,
+): boolean {
+  const {
+    createdAt,
+    startedAt = createdAt,
+    finishedAt = startedAt,
+  } = promotion;
+  return (
+    hasChangedStage(snapshot, promotion) ||
+    promotion.freight.some(id => id === condition?.freight) ||
+    (compareInstants(since, startedAt) >= 0 &&
+      toMillis(since) <= toMillis(finishedAt) + AFTERMATH_MS)
+  );
 }
 
 /** A run that a person aborted is no failure. */

@@ -295,6 +295,21 @@ describe('automatic rollback', () => {
     expect(kinds(refused)).toEqual(['rollback.refused']);
   });
 
+  it('does not act on a release that failed days ago', () => {
+    const run = {
+      ...failed,
+      deploy: 'Succeeded',
+      verification: 'Failed',
+    } as const;
+    const old = { ...run, finishedAt: minutesAgo(3 * 24 * 60) };
+    expect(created(pass(prod({ runs: [run], conditions: [] })))).toHaveLength(
+      1,
+    );
+    expect(kinds(pass(prod({ runs: [old], conditions: [] })))).toEqual([
+      'rollback.refused',
+    ]);
+  });
+
   it('is for each stage by itself', () => {
     const snapshot = prod({ conditions: [] });
     snapshot.pipeline.stages.push(promotedStage('dev', { targets: [] }));

@@ -22,6 +22,9 @@ import { Incident, incidentsOf } from './incidents';
 import { newRollbackStatus, rollbackStatus } from './status';
 import { WayBack, wayBack } from './wayBack';
 
+/** Enabling a policy or lifting a hold must not undo a release of weeks ago. */
+const MAX_EVIDENCE_AGE_MS = 24 * 60 * 60_000;
+
 /** An incident in a stage that a policy rolls back. */
 interface Case {
   context: PassContext;
@@ -123,7 +126,12 @@ function isRollingBack({ snapshot }: PassContext, entry: CurrentFreight) {
 function planCase(each: Case, changes: PassChanges) {
   const { context, stage, policy, incident } = each;
   const isDue = dueAt(each) <= context.now.getTime();
-  const back = wayBack(context, stage, incident, policyActor(policy.policy));
+  const isOld =
+    incident.evidence.cause !== 'health' &&
+    context.now.getTime() - dueAt(each) > MAX_EVIDENCE_AGE_MS;
+  const back = isOld
+    ? { why: 'The failure is more than a day old.' }
+    : wayBack(context, stage, incident, policyActor(policy.policy));
   if ('why' in back) {
     if (isDue) {
       refuse(each, back.why, changes);

@@ -12,7 +12,7 @@ import { compareInstants } from '../../time/instant';
 /**
  * Returns the other freight that the stage has verified, most recently deployed
  * first. Leaves out freight that is rejected, has failed there since, or was
- * rolled back anywhere.
+ * rolled back there.
  */
 export function verifiedBefore(
   snapshot: PipelineSnapshot,
@@ -38,7 +38,7 @@ export function verifiedBefore(
         freight.origin === entry.origin &&
         freight.id !== entry.freight &&
         lastThere(freight) !== '' &&
-        !index.isSuspect(freight) &&
+        !index.rollbacks(freight).some(each => each.stage === stage) &&
         !isRejected(freight) &&
         !hasFailed(freight),
     )

@@ -56,6 +56,13 @@ export function wayBack(
   const nameOf = (id: string) =>
     versionsIn(snapshot, [id, ...incident.from])[0];
   const index = snapshotIndex(snapshot);
+  // Skipping it would take the stage further back than the failure justifies.
+  const suspect = members.find(
+    member => index.isSuspect(member) && !isRunning(snapshot, incident, member),
+  );
+  if (suspect) {
+    return { why: `${nameOf(suspect.id)} was rolled back in another stage.` };
+  }
   const waiting = members.find(
     ({ id }) => index.inFlight(stage.name, id).length > 0,
   );
@@ -79,6 +86,21 @@ export function wayBack(
       ? toldHere(open)
       : `The requirement ${open.id} is not met.`;
   return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
+}
+
+/** Restoring what the stage runs promotes nothing new. */
+function isRunning(
+  { targets }: PipelineSnapshot,
+  { entries }: Incident,
+  { id, origin }: FreightWithStatus,
+): boolean {
+  return entries.some(
+    ({ stage, freight }) =>
+      freight === id ||
+      targets.some(
+        state => state.stage === stage && runningOn(state, origin) === id,
+      ),
+  );
 }
 
 function whyNotAutomatic(
