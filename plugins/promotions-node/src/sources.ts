@@ -111,6 +111,8 @@ export interface ConditionSource<TConfig = unknown> {
   uses: string;
   description: string;
   schema: z.ZodType<TConfig>;
+  /** The keys of the configuration that accept secrets. Defaults to all. */
+  secretFields?: string[];
   needs?(config: TConfig): OutboundNeeds;
   /** Of the conditions of a target, the first with such a source reports for it. */
   reportsDeployments?: boolean;

@@ -240,6 +240,26 @@ export interface StepRunner<
    * Asked at the end of a preview.
    */
   changedFiles?(context: StepContext<TConfig>): Promise<ChangedFile[]>;
+  /**
+   * The keys of the configuration that accept secrets. Defaults to all. Leave
+   * out those that the step publishes, stores or evaluates.
+   */
+  secretFields?: string[];
+  /**
+   * The keys of the configuration that are published on a forge. Values that
+   * expressions put into them are escaped for the given format.
+   */
+  forgeTextFields?: Record<string, 'markdown' | 'plain'>;
+  /**
+   * The files and folders whose content the step may reveal (`reads`), and those
+   * that it fills from its configuration or from the former (`writes`). Used to
+   * track secrets. Defaults to the whole working directory, if the step uses it.
+   *
+   * A step that declares this must not quote content in the message of a
+   * success, nor, if it writes, in its output. No step may put content into
+   * conditions, revisions or health checks.
+   */
+  files?(config: TConfig): { reads?: string[]; writes?: string[] };
   /** What it will reach with this configuration. */
   needs?(config: TConfig): OutboundNeeds;
   /** What of the configuration cannot come true where the step stands. */

@@ -60,6 +60,8 @@ export const createGitCloneRunner = (
   createStepRunner({
     uses: 'git-clone',
     description: 'Clones one branch of a git repository',
+    secretFields: [],
+    files: () => ({}),
     schema: { config, output },
     buildsWorkDir: true,
     preview: true,

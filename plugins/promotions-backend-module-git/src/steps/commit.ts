@@ -38,6 +38,8 @@ export function createGitCommitRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-commit',
     description: 'Commits all changes of a clone',
+    secretFields: [],
+    files: () => ({}),
     schema: { config, output },
     buildsWorkDir: true,
     preview: true,

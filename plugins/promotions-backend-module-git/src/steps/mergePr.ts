@@ -37,6 +37,7 @@ export function createMergePrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-merge-pr',
     description: 'Merges a pull request as soon as that is possible',
+    secretFields: [],
     schema: { config, output: mergedOutput },
     defaults: { timeout: PATIENCE_MS, errorThreshold: WAITING_ERROR_THRESHOLD },
     needs: ({ repository }) => ({ repositories: [repository] }),

@@ -68,8 +68,8 @@ export function createOpenPrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-open-pr',
     description: 'Opens a pull request',
-secretFields: [],
-forgeTextFields: { title: 'plain', body: 'markdown' },
+    secretFields: [],
+    forgeTextFields: { title: 'plain', body: 'markdown' },
     schema: { config, output },
     defaults: { errorThreshold: ERROR_THRESHOLD },
     needs: ({ repository }) => ({ repositories: [repository] }),

@@ -1,28 +1,39 @@
-import { freightName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  escapeForgeText,
+  freightName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   StepContext,
   stepOwner,
+  Withdrawal,
 } from '@promotions/backstage-plugin-promotions-node';
 
-/** `1.2.0 (calm-otter) to prod (eu)`: what is promoted, and where to. */
+const asText = (value: string) => escapeForgeText(value, 'markdown');
+
+/** `1.2.0 (calm-otter) to prod (eu)`: what is promoted, and where to, as Markdown. */
 export function promoted(context: StepContext<unknown>): string {
   const { freight, stage, target } = context;
   const { freight: ids } = stepOwner(context);
   const names = freight.filter(({ id }) => ids.includes(id)).map(freightName);
   const place = target ? `${stage.name} (${target.name})` : stage.name;
-  return `${names.join(', ')} to ${place}`;
+  return asText(`${names.join(', ')} to ${place}`);
+}
+
+/** The comment on a pull request that is closed because it was withdrawn. */
+export function withdrawalComment({ message, url }: Withdrawal): string {
+  return url ? `${asText(message)} See ${url}.` : asText(message);
 }
 
 /** What a request says where the document says nothing else. */
 export function usualBody(context: StepContext<unknown>): string {
   const { pipeline, promotion, uiBaseUrl } = context;
   return [
-    `Promotes ${promoted(context)} of ${pipeline.entityRef}.`,
+    `Promotes ${promoted(context)} of ${asText(pipeline.entityRef)}.`,
     ...(promotion
       ? [
-          `Requested by ${
-            promotion.requestedBy
-          }, see ${uiBaseUrl}/promotions/runs/${encodeURIComponent(
+          `Requested by ${asText(
+            promotion.requestedBy,
+          )}, see ${uiBaseUrl}/promotions/runs/${encodeURIComponent(
             promotion.id,
           )}.`,
         ]

@@ -79,8 +79,8 @@ export function createGitPushRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-push',
     description: 'Pushes the commits of a clone to a branch',
-secretFields: [],
-files: () => ({}),
+    secretFields: [],
+    files: () => ({}),
     schema: { config, output },
     async run(context) {
       const { path, targetBranch } = context.config;

@@ -58,8 +58,8 @@ export function createGitTagRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-tag',
     description: 'Puts a tag on a commit and pushes it',
-secretFields: [],
-files: () => ({}),
+    secretFields: [],
+    files: () => ({}),
     schema: { config, output },
     async run(context) {
       const { path } = context.config;

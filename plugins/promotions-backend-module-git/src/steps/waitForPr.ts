@@ -21,6 +21,7 @@ export function createWaitForPrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-wait-for-pr',
     description: 'Waits until a pull request is merged',
+    secretFields: [],
     schema: { config: z.strictObject(requestFields), output: mergedOutput },
     defaults: { timeout: PATIENCE_MS, errorThreshold: WAITING_ERROR_THRESHOLD },
     needs: ({ repository }) => ({ repositories: [repository] }),

@@ -27,6 +27,11 @@ export function createHelmTemplateRunner(options: HelmOptions) {
   return createStepRunner({
     uses: 'helm-template',
     description: 'Renders a Helm chart into a file',
+    secretFields: ['values'],
+    files: ({ path, valuesFiles, outPath }) => ({
+      reads: [path, ...valuesFiles],
+      writes: [outPath],
+    }),
     schema: { config, output: changeOutput },
     buildsWorkDir: true,
     preview: true,

@@ -36,6 +36,7 @@ export function kubernetesJob(
     uses: 'kubernetes-job',
     description:
       'Runs a container as a Job in Kubernetes, and waits for its end.',
+    secretFields: ['env'],
     schema: { config: jobConfig, output: jobOutput },
     defaults: { timeout: TIMEOUT_MS },
     needs: ({ cluster, namespace }) => ({ clusters: [{ cluster, namespace }] }),

@@ -15,6 +15,7 @@ import {
 import {
   plannedWork,
   planToRun,
+  withoutSealedOutput,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
 import { withoutStatus } from './lookUp';
@@ -56,7 +57,9 @@ export async function getPromotion(
     ...promotion,
     outcome: releaseOutcome({ promotion, run, rollback }),
     ...(asks.length > 0 && { asks }),
-    steps: (await approvedSteps(access, promotion)) ?? steps,
+    steps:
+      (await approvedSteps(access, promotion)) ??
+      steps.map(withoutSealedOutput),
     ...(passedOver.length > 0 && { passedOver }),
     pipeline: pipelineName(pipeline),
     ...(run && { run }),

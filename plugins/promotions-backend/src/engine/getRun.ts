@@ -9,6 +9,7 @@ import {
   TASK_PHASES,
   TaskDetails,
 } from '@promotions/backstage-plugin-promotions-common';
+import { withoutSealedOutput } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
 
 /**
@@ -45,7 +46,7 @@ export async function getTask(
   );
   return {
     ...found.task,
-    steps: found.steps,
+    steps: found.steps.map(withoutSealedOutput),
     pipeline: pipelineName(pipeline),
   };
 }

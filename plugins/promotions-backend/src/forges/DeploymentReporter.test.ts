@@ -50,6 +50,15 @@ describeEachDatabase('the deployments of a forge', databases => {
     expect(await notes()).toEqual(['forge.unreported', 'forge.reported']);
   });
 
+  it('mention nobody, whatever the version is', async () => {
+    const { forge, start, report } = await reporting(databases);
+    await start(1, '@all#1');
+    await report();
+    expect(forge.shown).toEqual([
+      '@\u200ball#\u200b1 is being promoted: running',
+    ]);
+  });
+
   it('are created once where several look at the same time', async () => {
     const { forge, start, report } = await reporting(databases);
     await start(1);

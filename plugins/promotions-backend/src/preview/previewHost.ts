@@ -38,6 +38,9 @@ export interface Seen {
   asked: Map<string, { runner: StepRunner; context: StepContext<unknown> }>;
 }
 
+/** Replaces every secret, so that no diff can show one in any form. */
+const SECRET_PLACEHOLDER = 'secret-placeholder';
+
 /** Longer than any preview. */
 const FOR_EVER = 60 * 60_000;
 
@@ -73,7 +76,15 @@ export function previewHost(
       }),
     secrets: async () => {
       const { entity, pipeline } = await readFacts(store, work);
-      return surroundings.secretsFor(entity, { ...reachedBy, pipeline });
+      const granted = await surroundings.secretsFor(entity, {
+        ...reachedBy,
+        pipeline,
+      });
+      const names = [...granted.values.keys()];
+      return {
+        values: new Map(names.map(name => [name, SECRET_PLACEHOLDER])),
+        refusal: name => granted.refusal(name),
+      };
     },
     watches: () => [],
     saveSteps: async steps => {
@@ -98,6 +109,8 @@ function noting(runner: StepRunner, { asked }: Seen): StepRunner {
   const { uses, description, schema, defaults, buildsWorkDir } = runner;
   return {
     ...{ uses, description, schema, defaults, buildsWorkDir },
+    secretFields: runner.secretFields,
+    files: runner.files?.bind(runner),
     run: async context => {
       const result = await runner.run(context);
       if (runner.changedFiles && result.status === 'Succeeded') {

@@ -3,7 +3,11 @@ import {
   renderTemplate,
   templateSecrets,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  fieldsWithSecrets,
+  secretFieldRefusal,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   ConditionSource,
@@ -15,6 +19,7 @@ import { parseLeft } from '../engine/work/reports';
 import { Outbounds, ReachedBy } from '../outbound';
 import { PipelineIdentity } from '../environments/Environments';
 import { inTime } from '../support/inTime';
+import { secretSafeFetch } from '../support/secretSafeFetch';
 import { masking } from './masking';
 
 /** What asking a condition source needs of its surroundings. */
@@ -68,18 +73,25 @@ export async function askSource(
   }
   const mask = new Mask([]);
   const { reachedBy, ...subject } = asker;
-  const probe = async (signal: AbortSignal) =>
-    source.probe({
+  const probe = async (signal: AbortSignal) => {
+    const { config, secrets } = await renderConfig(
+      context,
+      question,
+      source,
+      mask,
+    );
+    // Not the credentials that the mask learns later: a source may need those.
+    const named = new Mask(secrets).sparingWords();
+    const outbound = context.outboundFor(asker.entity, { for: reachedBy });
+    const fetch = secretSafeFetch(outbound, value => named.json(value));
+    return source.probe({
       ...subject,
-      config: checked(source, await renderConfig(context, question, mask)),
+      config: checked(source, config),
       signal,
       watch,
-      ...masking(
-        mask,
-        context.outboundFor(asker.entity, { for: reachedBy }),
-        context.logger,
-      ),
+      ...masking(mask, { ...outbound, fetch }, context.logger),
     });
+  };
   try {
     const late = `There was no answer within ${timeout} ms.`;
     const said = await inTime(timeout, late, probe);
@@ -107,15 +119,22 @@ export async function askSource(
 /**
  * Renders `${{ }}`, and adds the secrets that it names to the mask.
  *
- * @throws Error if a secret is not granted or an expression fails
+ * @throws Error if a secret is not granted or not accepted, or an expression fails
  */
 async function renderConfig(
   { secretsFor }: AskContext,
   { config, variables, asker }: Question,
+  source: ConditionSource,
   mask: Mask,
-): Promise<unknown> {
+): Promise<{ config: unknown; secrets: string[] }> {
   if (!variables) {
-    return config;
+    return { config, secrets: [] };
+  }
+  for (const field of fieldsWithSecrets({ with: { ...(config as object) } })) {
+    const refusal = secretFieldRefusal(source, field);
+    if (refusal !== undefined) {
+      throw new Error(refusal);
+    }
   }
   const secrets = new Map<string, string>();
   for (const name of templateSecrets(config)) {
@@ -129,10 +148,13 @@ async function renderConfig(
     mask.add(value);
     secrets.set(name, value);
   }
-  return renderTemplate(config, {
-    ...variables,
-    secrets: Object.fromEntries(secrets),
-  });
+  return {
+    config: renderTemplate(config, {
+      ...variables,
+      secrets: Object.fromEntries(secrets),
+    }),
+    secrets: [...secrets.values()],
+  };
 }
 
 /** What is kept of anything that was said, in characters. */

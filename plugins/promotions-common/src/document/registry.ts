@@ -53,6 +53,8 @@ export interface StepProblem {
  */
 export interface StepKind {
   schema: { config: z.ZodType };
+  /** The keys of the configuration that accept secrets. Defaults to all. */
+  secretFields?: string[];
   needs?(config: unknown): DocumentNeeds;
   /** What of the configuration cannot come true there. */
   problems?(config: unknown, place: StepPlace): StepProblem[];
@@ -66,6 +68,8 @@ export interface StepKind {
  */
 export interface SourceKind {
   schema: z.ZodType;
+  /** The keys of the configuration that accept secrets. Defaults to all. */
+  secretFields?: string[];
   needs?(config: unknown): DocumentNeeds;
 }
 

@@ -3,7 +3,13 @@ export { decideStart, type StartDecision } from './condition';
 export * from './limits';
 export * from './made';
 export * from './openRequests';
-export { stepOutputs } from './outputs';
+export {
+  SEALED_OUTPUT,
+  type SealedOutput,
+  sealedOutputOf,
+  stepOutputs,
+  withoutSealedOutput,
+} from './outputs';
 export {
   hasEnded,
   isPassedOver,
@@ -14,7 +20,8 @@ export {
   type TimedStep,
   type Turn,
 } from './phase';
-export { stepSecrets } from './secrets';
+export * from './secretOutputs';
+export { fieldsWithSecrets, secretFieldRefusal, stepSecrets } from './secrets';
 export { supersededBy } from './superseding';
 export * from './transitions';
 export {

@@ -2,6 +2,36 @@ import { StepDefinition, StepRecord } from '../model';
 import { hasEnded } from './phase';
 import { isBelow, pathOf, placeOfStep, scopesAround, StepPlace } from './scope';
 
+/** The reserved member of a stored output that has its secret values. @public */
+export const SEALED_OUTPUT = '$sealed';
+
+/**
+ * The encrypted secret members of an output. The members themselves are `***`.
+ *
+ * @public
+ */
+export interface SealedOutput {
+  keys: string[];
+  /** Names of the secrets from which the encryption key is derived. */
+  secrets: string[];
+  data: string;
+}
+
+/** @public */
+export function sealedOutputOf(step: StepRecord): SealedOutput | undefined {
+  const sealed = step.output?.[SEALED_OUTPUT] as SealedOutput | undefined;
+  return Array.isArray(sealed?.keys) ? sealed : undefined;
+}
+
+/** The step as expressions and the API show it. @public */
+export function withoutSealedOutput(step: StepRecord): StepRecord {
+  if (!step.output || !sealedOutputOf(step)) {
+    return step;
+  }
+  const { [SEALED_OUTPUT]: _sealed, ...output } = step.output;
+  return { ...step, output };
+}
+
 /**
  * What a step sees as `outputs`: `outputs.<id>` of each earlier step, which is
  * empty where the step gave none, and `outputs.<bundle>.<id>` of bundles.
@@ -38,7 +68,7 @@ export function outputsAt(
     for (const { index, path } of mine) {
       const record = records[index];
       if (index < place.index && record && hasEnded(record)) {
-        put(seen, path, record.output ?? {});
+        put(seen, path, withoutSealedOutput(record).output ?? {});
       }
     }
     // The bundle that the place is in has not ended.

@@ -23,6 +23,37 @@ export function stepSecrets(
 }
 
 /**
+ * The keys of a step's `with` that contain a secret.
+ *
+ * @throws ExpressionError if an expression transforms one
+ * @public
+ */
+export function fieldsWithSecrets(
+  step: Pick<StepDefinition, 'with' | 'bundle'>,
+): string[] {
+  const holding = secretParameters(step.bundle);
+  return Object.entries(step.with)
+    .filter(([, value]) => secretsWithin(value, holding).size > 0)
+    .map(([field]) => field);
+}
+
+/** Why a field of a step or source cannot contain a secret, if it cannot. @public */
+export function secretFieldRefusal(
+  { secretFields }: { secretFields?: string[] },
+  field: string,
+): string | undefined {
+  if (!secretFields || secretFields.includes(field)) {
+    return undefined;
+  }
+  const accepted = secretFields.map(name => `\`${name}\``).join(', ');
+  return `\`${field}\` cannot contain a secret, because it could be shown or published. ${
+    accepted
+      ? `Secrets are accepted only in ${accepted}.`
+      : 'Remove it: this step accepts none.'
+  }`;
+}
+
+/**
  * Secrets in a value.
  *
  * @param holding - what the `parameters` that its expressions name hold

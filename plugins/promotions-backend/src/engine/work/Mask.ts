@@ -8,7 +8,7 @@ import { messageOf } from '../../support/messageOf';
 import { isPlainObject } from './json';
 import { formsOf } from './secretForms';
 
-const MASK = '***';
+export const MASK = '***';
 const MAX_DEPTH = 100;
 /** Shorter beginnings of a form could be anything. */
 const SHORTEST_HEAD = 8;

@@ -8,6 +8,7 @@ import {
 } from 'node:fs/promises';
 import { join } from 'node:path';
 import { WorkRef } from '../../store/Store';
+import { SecretPaths } from './SecretPaths';
 import { Work } from './work';
 
 /**
@@ -21,6 +22,8 @@ import { Work } from './work';
  */
 export class WorkDir {
   readonly path: string;
+  /** Stored in the second line of the note, since it describes these files. */
+  secretPaths = new SecretPaths();
   readonly #note: string;
   /** What the note says, where that is known. */
   #noted?: string;
@@ -44,7 +47,17 @@ export class WorkDir {
       this.#noted = undefined;
     }
     this.#noted ??= await readFile(this.#note, 'utf8').catch(() => undefined);
-    return this.#seen !== undefined && this.#noted === JSON.stringify(attempts);
+    // A note that was cut off by a crash does not end with a line break.
+    const [built, secrets, end] = this.#noted?.split('\n') ?? [];
+    if (
+      this.#seen === undefined ||
+      built !== JSON.stringify(attempts) ||
+      end !== ''
+    ) {
+      return false;
+    }
+    this.secretPaths = new SecretPaths(JSON.parse(secrets));
+    return true;
   }
 
   /**
@@ -75,7 +88,9 @@ export class WorkDir {
   }
 
   async built(attempts: string[]): Promise<void> {
-    const note = JSON.stringify(attempts);
+    const note = [attempts, this.secretPaths]
+      .map(line => `${JSON.stringify(line)}\n`)
+      .join('');
     await writeFile(this.#note, note, { mode: 0o600 });
     this.#noted = note;
   }
@@ -83,6 +98,7 @@ export class WorkDir {
   /** Makes it, or makes it empty. */
   async clear(): Promise<void> {
     await this.remove();
+    this.secretPaths = new SecretPaths();
     await mkdir(this.path, { recursive: true, mode: 0o700 });
   }
 

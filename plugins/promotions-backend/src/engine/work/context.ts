@@ -6,6 +6,7 @@ import {
   stepVariables,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
+import { renderForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   StepContext,
   StepRunner,
@@ -16,6 +17,8 @@ import { setHolder } from './holder';
 import { Mask } from './Mask';
 import { WorkPass } from './pass';
 import { parseStepResult, StepAnswer } from './result';
+import { OutputSealer } from './OutputSealer';
+import { HIDDEN, SecretFlow } from './SecretFlow';
 import { secretsOf } from './secrets';
 import { definitionOf, idempotencyKeyOf } from './work';
 
@@ -24,6 +27,8 @@ export interface RenderedConfig {
   config: unknown;
   /** For all that the step lets out. */
   mask: Mask;
+  flow: SecretFlow;
+  sealer: OutputSealer;
 }
 
 /**
@@ -37,16 +42,30 @@ export async function renderConfig(
   index: number,
   runner: StepRunner,
 ): Promise<RenderedConfig> {
-  const { values, mask } = await secretsOf(pass, index);
+  const secrets = await secretsOf(pass, index, runner);
+  const { mask, sealer } = secrets;
   const { with: declared } = definitionOf(pass, index);
   try {
-    const rendered = renderTemplate(
+    const variables = stepVariables(secrets.work, index, secrets.values);
+    const { with: rendered } = renderTemplate(
       { with: declared },
-      stepVariables(pass, index, values),
-    ) as { with: unknown };
-    return { config: await parseConfig(rendered.with, runner), mask };
+      variables,
+    ) as {
+      with: Record<string, unknown>;
+    };
+    for (const [key, format] of Object.entries(runner.forgeTextFields ?? {})) {
+      const template = declared[key];
+      if (typeof template === 'string' && typeof rendered[key] === 'string') {
+        rendered[key] = renderForgeText(template, variables, format);
+      }
+    }
+    const config = await parseConfig(rendered, runner);
+    const flow = new SecretFlow(runner, config, secrets);
+    return { config, mask, flow, sealer };
   } catch (error) {
-    throw masked(error, mask);
+    throw secrets.readsOutputs
+      ? new RenderError(`The configuration of the step is not valid. ${HIDDEN}`)
+      : masked(error, mask);
   }
 }
 
@@ -85,19 +104,22 @@ export async function runStep(
   pass: WorkPass,
   options: RunOptions & { runner: StepRunner },
 ): Promise<StepAnswer> {
-  const { runner, mask, index } = options;
+  const { runner, mask, flow, sealer, index } = options;
   const { host, plan } = pass;
   const ask = async (trace: TraceContext | undefined) => {
     try {
-      const context = contextOf(pass, { ...options, trace });
-      return parseStepResult(
-        await runner.run(context),
+      flow.trackFiles(pass.workDirs.of(pass.steps[index]).secretPaths);
+      const result = await runner.run(contextOf(pass, { ...options, trace }));
+      const answer = parseStepResult(
+        result,
         runner,
         mask,
         host.limits?.stepOutputBytes,
+        output => sealer.seal(output, flow.secretKeys(output), mask),
       );
+      return flow.answer(answer);
     } catch (error) {
-      throw mask.error(error);
+      throw flow.error(mask.error(error));
     }
   };
   return host.traced ? host.traced(pass.steps[index], ask) : ask(plan.trace);
@@ -150,15 +172,18 @@ export function contextOf(
     ...copies,
     config: options.config,
     alias: step.id,
-    workDir: pass.workDirs.of(step).path,
+    get workDir() {
+      options.flow.onWorkDirAccess();
+      return pass.workDirs.of(step).path;
+    },
     uiBaseUrl: host.uiBaseUrl,
-    logger: loggerOf(pass, step, options.mask),
+    logger: options.flow.logger(loggerOf(pass, step, options.mask)),
     signal: options.signal,
     idempotencyKey: idempotencyKeyOf(pass, step),
     attempt: step.attempts,
     startedAt: step.startedAt ?? host.now().toISOString(),
     ...(step.consecutiveErrors === 0 && {
-      lastOutput: structuredClone(step.output),
+      lastOutput: structuredClone(options.sealer.open(step).output),
     }),
     now: () => host.now(),
     withoutSecrets: value => options.mask.json(value),

@@ -1,5 +1,4 @@
 import {
-  decideStart,
   endAttempt,
   ExpressionError,
   isTimedOut,
@@ -22,6 +21,7 @@ import { end, WorkPass, save } from './pass';
 import { markBuilt, prepareWorkDir } from './rebuild';
 import { redo } from './redo';
 import { resultOfError, StepAnswer } from './result';
+import { decideStartWithSecrets } from './secrets';
 import { definitionOf, nameOf } from './work';
 
 /** A step that can be attempted. */
@@ -55,7 +55,7 @@ async function prepare(
   const step = pass.steps[index];
   try {
     if (step.state === 'Pending') {
-      const decision = decideStart(pass, index);
+      const decision = await decideStartWithSecrets(pass, index);
       if (!decision.start) {
         await end(pass, index, decision.state, decision.message);
         return undefined;
@@ -106,7 +106,7 @@ async function prepareDirectory(
 
 async function makeAttempt(pass: WorkPass, attempt: Attempt): Promise<void> {
   const { host } = pass;
-  const { index, runner, limits, config, mask } = attempt;
+  const { index, limits } = attempt;
   const started = startAttempt(pass.steps[index], host.now());
   const workDir = pass.workDirs.of(started);
   const before = workDir.seen;
@@ -117,10 +117,7 @@ async function makeAttempt(pass: WorkPass, attempt: Attempt): Promise<void> {
   const outcome = await runAttempt(
     signal =>
       runStep(pass, {
-        index,
-        runner,
-        config,
-        mask,
+        ...attempt,
         signal,
         replay: false,
       }).then(answer => withWaitReason(pass, started, answer)),

@@ -50,6 +50,7 @@ const answer = z.union([
  * that is JSON, as its schema says, and not larger than it may be.
  *
  * @param mask - takes out secrets, before anything is cut off within one
+ * @param protect - removes secrets from the output. Defaults to masking them
  * @throws Error that says what is wrong with it
  */
 export function parseStepResult(
@@ -57,6 +58,7 @@ export function parseStepResult(
   runner: StepRunner,
   mask?: Pick<Mask, 'text' | 'json'>,
   maxOutputBytes: number = MAX_OUTPUT,
+  protect = (output: Record<string, unknown>) => mask?.json(output) ?? output,
 ): StepAnswer {
   const parsed = answer.safeParse(value);
   if (!parsed.success) {
@@ -74,7 +76,7 @@ export function parseStepResult(
   const revisions = parseLeft(left, runner.uses);
   const common = {
     ...(text !== undefined && { message: shorten(withoutMarks(text)) }),
-    ...(json !== undefined && { output: mask?.json(json) ?? json }),
+    ...(json !== undefined && { output: protect(json) }),
     ...(told && { conditions: mask?.json(told) ?? told }),
     ...(revisions && { left: mask?.json(revisions) ?? revisions }),
   };

@@ -3,14 +3,14 @@ const SHORTEST = 8;
 
 /**
  * How a secret looks in what servers and programs answer and write: as it is,
- * line by line, in JSON (also JSON within JSON, and without letters beyond
+ * in lower case, line by line, in JSON (also JSON within JSON, and without letters beyond
  * ASCII), in addresses and forms, and in base64, also within something longer
  * such as `user:password`.
  */
 export function formsOf(secret: string): string[] {
   const lines = secret.split(/\r?\n/).map(line => line.trim());
   return [secret, ...lines]
-    .flatMap(text => [text, misread(text)])
+    .flatMap(text => [text, text.toLowerCase(), misread(text)])
     .filter(text => text.length >= SHORTEST)
     .flatMap(text => [
       text,

@@ -252,7 +252,7 @@ describeEachDatabase('a step with secrets', databases => {
       { runners: [write, read] },
     );
     expect(told).toEqual({ write: { token: '***' } });
-    expect(steps[1].output).toEqual({ file: '***' });
+    expect(steps[1].output).toMatchObject({ file: '***' });
     expectNoSecret(stored, steps);
   });
 
@@ -354,12 +354,33 @@ describeEachDatabase('a step with secrets', databases => {
 
   it('does not tell them when it refuses its configuration', async () => {
     const { steps, stored } = await promote(databases, [
-      http({ with: { timeout: '${{ secrets.token }}' } }),
+      http({ with: { headers: '${{ secrets.token }}' } }),
     ]);
     expect(steps[0]).toMatchObject({
       state: 'Errored',
-      message: expect.stringContaining('***'),
+      message: expect.stringContaining('is not valid'),
     });
     expectNoSecret(stored);
+  });
+
+  it('cannot transform a secret that the server echoes', async () => {
+    const outputs = { json: 'response.body.body.upperAscii()' };
+    const { steps } = await promote(databases, [http({ with: { outputs } })]);
+    expect(steps[0].output).toEqual({ json: '{"TOKEN":"***"}', status: 200 });
+  });
+
+  it('cannot put a secret into the source of an expression', async () => {
+    const outputs = { size: "r'${{ secrets.token }}'.substring(0, 4)" };
+    const { steps } = await promote(databases, [http({ with: { outputs } })]);
+    expect(steps[0].message).toContain('`outputs` cannot contain a secret');
+    expect(server.asked).toEqual([]);
+  });
+
+  it('does not quote the part of a secret that became a host name', async () => {
+    const { steps, logged, stored } = await promote(databases, [
+      http({ with: { url: 'https://${{ secrets.token }}' } }),
+    ]);
+    expect(steps[0].message).toContain('the URL contains a secret');
+    expectNoSecret(stored, logged);
   });
 });

@@ -1,57 +1,131 @@
 import {
+  decideStart,
   ExpressionError,
+  StartDecision,
   stepSecrets,
+  StepWork,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  conditionReadsSecretOutput,
+  fieldsWithSecretOutputs,
+  fieldsWithSecrets,
+  secretFieldRefusal,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { RenderError } from './errors';
 import { Mask } from './Mask';
 import { WorkPass } from './pass';
+import { OutputSealer } from './OutputSealer';
+import { HIDDEN } from './SecretFlow';
 import { definitionOf } from './work';
 
-/** What a step is handed, and what must not be seen of it afterwards. */
+/** The secrets that go into a step. */
 export interface StepSecrets {
-  /** By name; nothing but what the step names. */
+  /** The secrets that the step names, by name. */
   values: Record<string, string>;
+  /** The keys of `with` that contain a secret or a secret output. */
+  fields: string[];
+  /** Whether `with` reads a secret output of an earlier step. */
+  readsOutputs: boolean;
+  /** The work to render `with` against. */
+  work: StepWork;
   mask: Mask;
+  sealer: OutputSealer;
 }
 
 /**
- * The secrets that a step names, as they are granted now.
+ * Resolves the secrets of a step, as they are granted now. Those of the other
+ * steps are masked as well.
  *
- * What other steps of the promotion or task name is masked as well: it may have come
- * into the working directory.
- *
- * @throws ExpressionError where the step does more with secrets than hand them
- * on; RenderError when one is not granted
+ * @throws ExpressionError if the step transforms a secret; RenderError if one
+ * is not granted, or is in a field that accepts none
  */
 export async function secretsOf(
   pass: WorkPass,
   index: number,
+  runner: StepRunner,
 ): Promise<StepSecrets> {
-  const names = stepSecrets(definitionOf(pass, index));
-  const ofAll = pass.steps.flatMap(step => namedBy(pass, step.index));
-  if (ofAll.length === 0) {
-    return { values: {}, mask: new Mask([]) };
-  }
-  const granted = await pass.host.secrets();
-  for (const name of ofAll) {
-    const value = granted.values.get(name);
-    if (value !== undefined) {
-      pass.masked.add(value);
+  const definition = definitionOf(pass, index);
+  const names = stepSecrets(definition);
+  const derived = fieldsWithSecretOutputs(pass, index);
+  const fields = [...new Set([...fieldsWithSecrets(definition), ...derived])];
+  for (const field of fields) {
+    const refusal = secretFieldRefusal(runner, field);
+    if (refusal !== undefined) {
+      throw new RenderError(
+        derived.includes(field)
+          ? `${refusal} It uses an output that was computed from a secret, or read from a file that contains one.`
+          : refusal,
+      );
     }
   }
+  const { granted, refusal, sealer } = await grantedSecrets(pass);
   const values = [...names].map(name => {
-    const value = granted.values.get(name);
+    const value = granted.get(name);
     if (value === undefined) {
       throw new RenderError(
-        granted.refusal(name) ?? `The secret ${name} is not granted.`,
+        refusal(name) ?? `The secret ${name} is not granted.`,
       );
     }
     return [name, value];
   });
-  return { values: Object.fromEntries(values), mask: new Mask(pass.masked) };
+  const readsOutputs = derived.length > 0;
+  const outputs = readsOutputs
+    ? pass.steps.flatMap(step => textsIn(sealer.secretOutputs(step)))
+    : [];
+  return {
+    values: Object.fromEntries(values),
+    fields,
+    readsOutputs,
+    work: readsOutputs ? withOpenOutputs(pass, sealer) : pass,
+    mask: new Mask([...pass.masked, ...outputs]),
+    sealer,
+  };
 }
 
-/** None for a step that cannot be rendered: it is never handed any. */
+/** Evaluates the `if` of a step, which may read secret outputs. */
+export async function decideStartWithSecrets(
+  pass: WorkPass,
+  index: number,
+): Promise<StartDecision> {
+  if (!conditionReadsSecretOutput(pass, index)) {
+    return decideStart(pass, index);
+  }
+  const { sealer } = await grantedSecrets(pass);
+  const decision = decideStart(withOpenOutputs(pass, sealer), index);
+  return !decision.start && decision.state === 'Errored'
+    ? { ...decision, message: `The condition is not valid. ${HIDDEN}` }
+    : decision;
+}
+
+/** The granted secrets among those that any step of the work names. */
+async function grantedSecrets(pass: WorkPass) {
+  const names = pass.steps.flatMap(step => namedBy(pass, step.index));
+  const all =
+    names.length > 0 ? await pass.host.secrets(pass.task?.readOnly) : undefined;
+  const granted = new Map(
+    [...(all?.values ?? [])].filter(([name]) => names.includes(name)),
+  );
+  granted.forEach(value => pass.masked.add(value));
+  return {
+    granted,
+    refusal: (name: string) => all?.refusal(name),
+    sealer: new OutputSealer(pass.ref.id, granted),
+  };
+}
+
+function withOpenOutputs(work: StepWork, sealer: OutputSealer): StepWork {
+  return { ...work, steps: work.steps.map(step => sealer.open(step)) };
+}
+
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null) {
+    return Object.values(value).flatMap(textsIn);
+  }
+  return typeof value === 'string' ? [value] : [];
+}
+
+/** A step that cannot be rendered is never given a secret. */
 function namedBy(pass: WorkPass, index: number): string[] {
   try {
     return [...stepSecrets(definitionOf(pass, index))];

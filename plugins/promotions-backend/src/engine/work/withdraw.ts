@@ -90,6 +90,7 @@ async function withdrawStep(
   for (let tried = 1; runner?.withdraw; tried++) {
     try {
       const rendered = await renderConfig(pass, index, runner);
+      const { mask, flow } = rendered;
       const context = contextOf(pass, {
         ...rendered,
         index,
@@ -101,10 +102,10 @@ async function withdrawStep(
       const conditions = await runner
         .withdraw(context, withdrawal)
         .catch(error => {
-          throw rendered.mask.error(error);
+          throw flow.error(mask.error(error));
         });
       if (conditions?.length) {
-        await host.report(step, conditions);
+        await host.report(step, flow.conditions(mask.json(conditions)));
       }
       return;
     } catch (error) {

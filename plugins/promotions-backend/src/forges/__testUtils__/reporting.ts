@@ -76,7 +76,7 @@ export async function reporting(
     logger: mockServices.logger.mock(),
   });
   access.forges = reporter;
-  const start = async (version: number) => {
+  const start = async (version: number, tag = `v${version}`) => {
     setup.advanceSeconds(1);
     const commit = String(version).repeat(40);
     const { freight } = await engine.createFreight(
@@ -88,7 +88,7 @@ export async function reporting(
             name: 'app',
             repository: REPOSITORY,
             commit,
-            tag: `v${version}`,
+            tag,
           },
         ],
       },

@@ -50,6 +50,7 @@ export const httpConditionSource = createConditionSource({
         'CEL expression over `response`, `freight`, `stage` and `target` that must also be true',
       ),
   }),
+  secretFields: ['url', 'headers'],
   needs: ({ url }) => ({ urls: [url] }),
   async probe(context): Promise<ConditionReport> {
     const { config, logger, outbound, signal } = context;

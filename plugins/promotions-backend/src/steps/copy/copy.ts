@@ -28,6 +28,8 @@ const output = z.object({
 export const copyRunner = createStepRunner({
   uses: 'copy',
   description: 'Copies a file or a folder',
+  secretFields: [],
+  files: ({ from, to }) => ({ reads: [from], writes: [to] }),
   schema: { config, output },
   buildsWorkDir: true,
   preview: true,

@@ -28,6 +28,8 @@ const output = z.object({
 export const deleteRunner = createStepRunner({
   uses: 'delete',
   description: 'Deletes a file or a folder',
+  secretFields: [],
+  files: () => ({}),
   schema: { config, output },
   buildsWorkDir: true,
   preview: true,

@@ -5,6 +5,7 @@ import { z } from 'zod';
 export const failRunner = createStepRunner({
   uses: 'fail',
   description: 'Fails the promotion, usually with an `if`',
+  secretFields: [],
   schema: {
     config: z.strictObject({
       message: z.string().optional().describe('Reason, in a sentence'),

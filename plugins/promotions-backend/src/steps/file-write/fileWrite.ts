@@ -22,6 +22,8 @@ const config = z.strictObject({
 export const fileWriteRunner = createStepRunner({
   uses: 'file-write',
   description: 'Writes a file',
+  secretFields: ['content'],
+  files: ({ path }) => ({ writes: [path] }),
   schema: { config, output: changeOutput },
   buildsWorkDir: true,
   preview: true,

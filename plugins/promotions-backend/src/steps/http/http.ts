@@ -18,6 +18,7 @@ import {
   urlField,
 } from '../../support/httpAnswer';
 import { answeredInstead, answeredTo, wantedBy } from '../../support/httpWords';
+import { secretSafeFetch } from '../../support/secretSafeFetch';
 
 /**
  * Shorter than a second hammers on who is asked, longer than a day is more
@@ -91,26 +92,26 @@ const DEFAULT_TIMEOUT_MS = 60 * 60 * 1000;
 export const httpRunner = createStepRunner({
   uses: 'http',
   description: 'Sends an HTTP request and checks the answer',
+  secretFields: ['url', 'headers', 'body', 'json'],
   schema: { config, output: z.record(z.string(), z.json()) },
   defaults: { timeout: DEFAULT_TIMEOUT_MS },
   needs: ({ url }) => ({ urls: [url] }),
   async run(context) {
     const { config: asked, logger, outbound, signal } = context;
     // Only the log says where: what the step tells is for everybody.
-    const request = `${asked.method} ${shownUrl(asked.url)}`;
-    const response = await outbound
-      .fetch(asked.url, {
-        method: asked.method,
-        headers: headersOf(context),
-        body:
-          asked.json === undefined ? asked.body : JSON.stringify(asked.json),
-        signal,
-        timeoutMs: asked.timeout,
-      })
-      .catch(error => {
-        logger.warn(`${request} failed`);
-        throw error;
-      });
+    const url = shownUrl(context.withoutSecrets(asked.url));
+    const request = `${asked.method} ${url}`;
+    const send = secretSafeFetch(outbound, context.withoutSecrets);
+    const response = await send(asked.url, {
+      method: asked.method,
+      headers: headersOf(context),
+      body: asked.json === undefined ? asked.body : JSON.stringify(asked.json),
+      signal,
+      timeoutMs: asked.timeout,
+    }).catch(error => {
+      logger.warn(`${request} failed`);
+      throw error;
+    });
     const result = resultOf(asked, response);
     if (result.status !== 'Running') {
       logger.info(`${request} answered ${response.status}`);

@@ -6,6 +6,8 @@ import { parseConfig, parseOutput, putOut } from '../files/parsing';
 export const jsonParseRunner = createStepRunner({
   uses: 'json-parse',
   description: 'Reads values from a JSON file',
+  secretFields: [],
+  files: ({ path }) => ({ reads: [path] }),
   schema: { config: parseConfig(['document']), output: parseOutput },
   pure: true,
   preview: true,

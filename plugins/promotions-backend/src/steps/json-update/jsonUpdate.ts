@@ -13,6 +13,8 @@ import { editJson } from './editJson';
 export const jsonUpdateRunner = createStepRunner({
   uses: 'json-update',
   description: 'Sets values in a JSON file and keeps its formatting',
+  secretFields: ['set', 'updates'],
+  files: ({ path }) => ({ reads: [path], writes: [path] }),
   schema: {
     config: z.strictObject(updateFields).refine(...NEEDS_VALUES),
     output: changeOutput,

@@ -56,6 +56,11 @@ const config = z.strictObject({
 export const kustomizeSetImageRunner = createStepRunner({
   uses: 'kustomize-set-image',
   description: 'Sets image versions in a kustomization',
+  secretFields: ['images'],
+  files: ({ path }) => {
+    const files = NAMES.map(name => `${path}/${name}`);
+    return { reads: files, writes: files };
+  },
   schema: { config, output: changeOutput },
   buildsWorkDir: true,
   preview: true,

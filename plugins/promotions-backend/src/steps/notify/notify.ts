@@ -62,9 +62,10 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'notify',
     description: 'Sends a Backstage notification to people',
+    secretFields: [],
     schema: { config, output: z.object({ to: z.array(z.string()) }) },
     async run(context) {
-      const { message, to, severity } = context.withoutSecrets(context.config);
+      const { message, to, severity } = context.config;
       const { pipeline, stage, promotion } = context;
       const recipients = [
         ...new Set(

@@ -56,7 +56,7 @@ describeEachDatabase('what steps tell', databases => {
       {
         uses: 'notify',
         with: {
-          message: '${{ freight.alias }} is on its way: ${{ secrets.token }}',
+          message: '${{ freight.alias }} is on its way',
           to: ['owners', 'requester', 'Group:Release'],
           severity: 'high',
         },
@@ -76,7 +76,7 @@ describeEachDatabase('what steps tell', databases => {
         ],
       },
       payload: {
-        description: `${freightDetails[0].alias} is on its way: ***`,
+        description: `${freightDetails[0].alias} is on its way`,
         severity: 'high',
         link: `/promotions/runs/${promotion.id}`,
         scope: expect.stringContaining(`${promotion.id}/s0`),

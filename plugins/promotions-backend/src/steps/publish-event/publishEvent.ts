@@ -30,7 +30,7 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
   return createStepRunner({
     uses: 'publish-event',
     description: 'Publishes to a granted topic of the events service',
-secretFields: [],
+    secretFields: [],
     schema: { config, output: z.object({ topic: z.string() }) },
     needs: ({ topic }) => ({ topics: [topic] }),
     async run(context) {

@@ -23,10 +23,11 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-alias',
     description: 'Sets the alias of the freight',
+    secretFields: [],
     schema: { config, output },
     changesFacts: true,
     async run(context) {
-      const { alias } = context.withoutSecrets(context.config);
+      const { alias } = context.config;
       // Of a set the first member, which is the one of `freight.alias`.
       const [freight] = movedFreight(context);
       if (!freight) {

@@ -53,7 +53,7 @@ describeEachDatabase('steps that change freight', databases => {
     expect(await here.timelineEntries('freight.updated')).toHaveLength(1);
   });
 
-  it('keep no secret in metadata', async () => {
+  it('refuse a secret in metadata', async () => {
     const here = await setUp([
       {
         uses: 'set-metadata',
@@ -61,9 +61,10 @@ describeEachDatabase('steps that change freight', databases => {
       },
     ]);
     const promotion = await here.promote('1.0.0');
-    await here.waitForEnd(promotion);
+    const { message } = await here.waitForEnd(promotion);
+    expect(message).toContain('`set` cannot contain a secret');
     const freight = await here.store.getFreight(here.id, promotion.freight[0]);
-    expect(freight?.metadata).toEqual({ token: '***' });
+    expect(freight?.metadata).toEqual({});
   });
 
   it('do not let metadata grow without an end', async () => {

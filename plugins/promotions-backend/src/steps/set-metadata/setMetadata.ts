@@ -28,10 +28,11 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-metadata',
     description: 'Sets metadata of the freight',
+    secretFields: [],
     schema: { config, output: z.object({ changed: z.boolean() }) },
     changesFacts: true,
     async run(context) {
-      const { set } = context.withoutSecrets(context.config);
+      const { set } = context.config;
       let changed = false;
       for (const { id } of movedFreight(context)) {
         await context.beforeEffect();

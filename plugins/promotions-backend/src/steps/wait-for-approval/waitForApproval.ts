@@ -76,6 +76,7 @@ export function waitForApprovalRunner({
   return createStepRunner({
     uses: APPROVAL_STEP,
     description: 'Waits until enough people have approved',
+    secretFields: [],
     schema: { config, output },
     async run(context) {
       const { pipeline, promotion, task, alias } = context;
@@ -84,7 +85,7 @@ export function waitForApprovalRunner({
         const message = `The id of the step is too long for an approval: it has ${gate.length} characters, and the limit is ${apiLimits.reference}. Nest fewer bundles, or use shorter ids.`;
         return { status: 'Errored', message, terminal: true };
       }
-      const asked = askedBy(context.withoutSecrets(context.config), promotion);
+      const asked = askedBy(context.config, promotion);
       const find = (snapshot: Parameters<typeof stepApprovals>[0]) =>
         stepApprovals(snapshot).find(
           ({ work, step }) =>

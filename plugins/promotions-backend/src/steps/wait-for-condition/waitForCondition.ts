@@ -20,6 +20,7 @@ export function waitForConditionRunner({
   return createStepRunner({
     uses: WAITING_STEPS.condition,
     description: 'Waits until a condition of a stage has a certain status',
+    secretFields: [],
     schema: {
       config: conditionConfig,
       output: z.object({ status: z.string().optional() }),

@@ -43,6 +43,7 @@ export function waitForDeploymentRunner({
   return createStepRunner({
     uses: WAITING_STEPS.deployment,
     description: 'Waits until targets report that the freight is deployed',
+    secretFields: [],
     schema: {
       config,
       output: z.object({ targets: z.array(z.string()) }),

@@ -39,6 +39,7 @@ const config = z
 export const waitRunner = createStepRunner({
   uses: 'wait',
   description: 'Waits for some time, or until a certain time',
+  secretFields: [],
   schema: { config, output: z.object({ until: z.string() }) },
   // At that instant it is given up before it is asked once more.
   problems: ({ duration }, { timeout }) =>

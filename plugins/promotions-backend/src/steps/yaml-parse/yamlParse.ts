@@ -6,6 +6,8 @@ import { readYamlDocuments } from './readYaml';
 export const yamlParseRunner = createStepRunner({
   uses: 'yaml-parse',
   description: 'Reads values from a YAML file',
+  secretFields: [],
+  files: ({ path }) => ({ reads: [path] }),
   schema: {
     config: parseConfig(['document', 'documents']),
     output: parseOutput,

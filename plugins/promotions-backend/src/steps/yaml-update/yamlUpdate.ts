@@ -28,6 +28,8 @@ export const yamlUpdateRunner = createStepRunner({
   uses: 'yaml-update',
   description:
     'Sets values in a YAML file and keeps its comments and formatting',
+  secretFields: ['set', 'updates'],
+  files: ({ path }) => ({ reads: [path], writes: [path] }),
   schema: {
     config,
     output: changeOutput,

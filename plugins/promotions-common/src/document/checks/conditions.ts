@@ -41,7 +41,11 @@ export function checkConditionSource(
     return checkLiteralConfiguration(check);
   }
   checkExpressions(config, scopeOf(watch, reach), report);
-  checkFilledIn({ ...check, known: staticVariables(stage, watch) });
+  checkFilledIn({
+    ...check,
+    secretFields: source.secretFields,
+    known: staticVariables(stage, watch),
+  });
   return undefined;
 }
 

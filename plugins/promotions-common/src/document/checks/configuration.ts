@@ -6,6 +6,9 @@ import {
   renderTemplate,
   templateExpressions,
 } from '../../expression';
+import { StepBundle } from '../../model';
+import { fieldsWithSecrets, secretFieldRefusal } from '../../steps/secrets';
+import { charge, chargeNode } from '../../support/budget';
 import { withoutStackTraces } from '../../support/withoutStackTraces';
 import { Cursor } from '../Cursor';
 import { checkSchema, valueAt } from '../issues';
@@ -18,6 +21,10 @@ export interface ConfigurationCheck {
   /** Where it stands, which may be nowhere: then it is an empty map. */
   config: Cursor;
   schema: z.ZodType;
+  /** The keys that accept secrets. Defaults to all. */
+  secretFields?: string[];
+  /** The bundle whose parameters the configuration can use. */
+  bundle?: StepBundle;
   needs?: (config: unknown) => DocumentNeeds;
   /** What of a good configuration is wrong where it stands. */
   problems?: (config: unknown) => StepProblem[];
@@ -86,6 +93,7 @@ export function checkFilledIn(
   if (config.exists && !config.isMap) {
     return;
   }
+  checkSecretFields(check);
   const value = fillIn(config.value ?? {}, check.known);
   const checked = checkSchema(schema, value);
   if (!checked.issues) {
@@ -100,6 +108,28 @@ export function checkFilledIn(
   for (const { path, message, at } of checked.issues) {
     if (at === 'key' || !hasTemplate(valueAt(value, path))) {
       report.add(placed(check, path), message, at);
+    }
+  }
+}
+
+function checkSecretFields(
+  check: ConfigurationCheck & { place?(path: Path): Path },
+) {
+  const { config, secretFields, bundle, report } = check;
+  try {
+    const fields = secretFields
+      ? fieldsWithSecrets({ with: { ...(config.value as object) }, bundle })
+      : [];
+    for (const field of fields) {
+      const refusal = secretFieldRefusal(check, field);
+      if (refusal !== undefined) {
+        report.add(placed(check, [field]), refusal);
+      }
+    }
+  } catch (error) {
+    // The check of the expressions reports these.
+    if (!(error instanceof ExpressionError)) {
+      throw error;
     }
   }
 }
@@ -162,6 +192,7 @@ function ask(
   url: string,
   answer: (url: string) => string | undefined,
 ): string | undefined {
+  charge(10);
   return hasTemplate(url) ? undefined : answer(url);
 }
 
@@ -170,6 +201,7 @@ export function fillIn(
   value: unknown,
   known: Record<string, unknown>,
 ): unknown {
+  chargeNode(value);
   if (typeof value === 'string') {
     // Most text has no expression, and need not be read for that.
     if (!value.includes('${{')) {
@@ -213,6 +245,7 @@ function templatedPaths(value: unknown): Path[] {
 
 /** Where a text stands in a value. */
 function findText(value: unknown, text: string): Path | undefined {
+  chargeNode(value);
   if (value === text) {
     return [];
   }

@@ -30,6 +30,7 @@ export function checkCheckGate(
     checkTemplatedConfiguration({
       config,
       schema: source.schema,
+      secretFields: source.secretFields,
       needs: source.needs?.bind(source),
       reach,
       report,
