@@ -4,8 +4,9 @@
  * @packageDocumentation
  */
 export * from './changeEvents';
-export * from './controllers/argocd';
-export * from './controllers/flux';
+export { argoCdPhase, argoCdRevisions } from './controllers/argocd';
+export type { ArgoCdFacts } from './controllers/argocdFacts';
+export { type FluxOutcome, fluxOutcome } from './controllers/flux';
 export * from './durationField';
 export * from './errors';
 export * from './extensions';

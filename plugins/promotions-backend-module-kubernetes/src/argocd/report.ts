@@ -1,7 +1,5 @@
-import {
-  argoCdDeployment,
-  ConditionReport,
-} from '@promotions/backstage-plugin-promotions-node';
+import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
+import { argoCdDeployment } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import {
   controllerText,
@@ -65,11 +63,16 @@ function reportOf(
 ): ConditionReport {
   const { name, synced, promoted } = config;
   const { status, reason, provisional } = state;
+  // A suspended CronJob, or an Ingress without an address, stays like this.
+  const hint =
+    promoted && ['Suspended', 'Progressing'].includes(reason)
+      ? ' If that is permanent, set `healthCheck: false` on the step.'
+      : '';
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
       ? { status: 'False', reason: 'OutOfSync' }
       : { status, reason }),
-    message: controllerText(`Application ${name} ${state.description}`),
+    message: controllerText(`Application ${name} ${state.description}${hint}`),
     ...(provisional && { provisional }),
   };
   if (promoted?.reportAs) {

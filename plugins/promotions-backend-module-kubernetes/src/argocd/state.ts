@@ -2,7 +2,7 @@ import {
   argoCdFacts,
   ArgoCdState,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node';
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   Application,
   isRefreshing,

@@ -1,9 +1,9 @@
+import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
-  ConditionReport,
   FluxMeaning,
   FluxReading,
   readFluxStatus,
-} from '@promotions/backstage-plugin-promotions-node';
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { controllerText } from '../watch/objects';
 import { currentCondition, DeployingKind, FluxObject } from './objects';
 

@@ -4,9 +4,6 @@ import { SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 import { ArgoCdState, argoCdState } from './argocdState';
 
-export * from './argocdFacts';
-export * from './argocdState';
-
 /** The phase of the deployment, if the facts report one. @public */
 export function argoCdPhase(
   facts: ArgoCdFacts,

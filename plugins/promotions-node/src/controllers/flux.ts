@@ -2,9 +2,6 @@ import { z } from 'zod';
 import type { SeenDeployment } from '../sources';
 import { FluxMeaning, fluxMeaning } from './fluxReasons';
 
-export { fluxMeaning };
-export type { FluxMeaning };
-
 const text = z.string().default('');
 
 const condition = z.looseObject({

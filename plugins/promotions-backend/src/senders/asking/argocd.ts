@@ -2,7 +2,7 @@ import {
   ArgoCdFacts,
   argoCdFacts,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node';
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { AskConfig } from '../../config';
 import { list } from './list';

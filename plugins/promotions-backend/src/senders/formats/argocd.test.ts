@@ -7,8 +7,16 @@ const read = (fields: Record<string, unknown>, revisionFrom?: string) =>
 const justNow = { finishedAt: '2026-12-01T11:59:58Z' };
 
 describe('a notification from a template without dryRun', () => {
-  it('is ignored while the Application is OutOfSync', () => {
-    expect(read({ sync: 'OutOfSync' })).toHaveProperty('ignored');
+  it('is ignored if it may be a dry run', () => {
+    const message = 'successfully synced (no more tasks)';
+    expect(read({ sync: 'OutOfSync', message })).toHaveProperty('ignored');
+  });
+
+  it('counts a real sync that leaves the Application OutOfSync', () => {
+    const finishedAt = '2026-12-01T11:59:00Z';
+    expect(read({ sync: 'OutOfSync', finishedAt })).toMatchObject({
+      event: { phase: 'Succeeded' },
+    });
   });
 
   it.each([{ sync: 'OutOfSync' }, { health: 'Degraded' }])(

@@ -2,7 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import {
   argoCdDeployment,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node';
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { parseAs } from '../../router/parse';
 import { EventRefusedError } from '../errors';
@@ -21,6 +21,9 @@ const flag = z.boolean().nullish();
 
 /** How long after a sync the comparison that follows it is expected. */
 const COMPARISON_MS = 30_000;
+
+/** Only a real sync ends with this message. A dry run has "no more tasks". */
+const APPLIED = 'successfully synced (all tasks run)';
 
 /** The body of the documented template. Older templates send fewer fields. */
 const argoCdEvent = z.looseObject({
@@ -77,8 +80,15 @@ type ArgoCdEvent = z.output<typeof argoCdEvent>;
 export function readArgoCd(body: unknown, sender: KnownSender): Reading {
   const event = parseAs(argoCdEvent, body);
   const { application: name, namespace, finishedAt, at } = event;
+  const isJustSynced =
+    Date.parse(at) - Date.parse(finishedAt ?? '') < COMPARISON_MS;
   const state = argoCdState({
     ...event,
+    // Older templates lack `dryRun`. Right after a sync, OutOfSync may only mean
+    // that the health is still that of the previous revision.
+    dryRun:
+      event.dryRun ??
+      (event.message === APPLIED && !isJustSynced ? false : undefined),
     // Older templates do not say when Argo CD assessed the health.
     healthSince: event.reconciledAt ? event.healthSince : at,
   });
@@ -87,7 +97,7 @@ export function readArgoCd(body: unknown, sender: KnownSender): Reading {
     ? state.undecidedUntil && !event.reconciledAt
     : event.phase === 'Succeeded' &&
       typeof event.dryRun !== 'boolean' &&
-      Date.parse(at) - Date.parse(finishedAt ?? '') < COMPARISON_MS;
+      isJustSynced;
   if (isUndecided) {
     throw new ServiceUnavailableError(
       `Application ${name} has just been synced. Send the event again when Argo CD has assessed it.`,

@@ -2,7 +2,7 @@ import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common'
 import {
   FluxMeaning,
   fluxMeaning,
-} from '@promotions/backstage-plugin-promotions-node';
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { parseAs } from '../../router/parse';
 import { EventRefusedError } from '../errors';

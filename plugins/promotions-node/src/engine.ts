@@ -1,0 +1,12 @@
+/**
+ * Interpretation of Argo CD and Flux, shared by the packages of Promotions. It
+ * may change with every version; the stable API is in the root.
+ *
+ * @packageDocumentation
+ */
+export { argoCdDeployment } from './controllers/argocd';
+export * from './controllers/argocdFacts';
+export * from './controllers/argocdState';
+export { type FluxReading, readFluxStatus } from './controllers/flux';
+export * from './controllers/fluxReasons';
+export type { DeployedSource, SeenDeployment } from './sources';
