@@ -18,6 +18,8 @@ const version = (n: number) =>
     artifacts: [{ kind: 'generic', name: 'shop', version: `${n}.0.0` }],
   });
 const [first, second] = [1, 2].map(version);
+const minute = (n: number) =>
+  new Date(Date.parse(at(0)) + n * 60_000).toISOString();
 const pushed = (revision: string, { id }: { id: string }) => ({
   promotionId: id,
   stage: 'dev',
@@ -28,7 +30,7 @@ const pushed = (revision: string, { id }: { id: string }) => ({
 
 describeSqlite('a revision matcher', databases => {
   /** The stage runs 1.0.0. The promotion of 2.0.0 pushed a commit and failed. */
-  async function setUp(more: Partial<PipelineSnapshot> = {}) {
+  async function setUp(more: Partial<PipelineSnapshot> = {}, minutes = 0) {
     const { store, id } = await storeWithPipeline(databases);
     const snapshot = {
       ...(await store.readSnapshot(id)),
@@ -44,7 +46,7 @@ describeSqlite('a revision matcher', databases => {
       snapshotOf: async () => snapshot,
       pipelines: new DeclaredPipelines(store),
       searchHistory: (_, { commit }) => searched.push(commit),
-      now: () => new Date(at(0)),
+      now: () => new Date(minute(minutes)),
     });
     const place = { pipelineId: id, stage: 'dev', target: 'dev' };
     return {
@@ -53,6 +55,13 @@ describeSqlite('a revision matcher', databases => {
         matcher.select(place, { phase: 'Succeeded', sources, revisions }),
       isCurrent: (revision: string) =>
         matcher.isCurrent(place, [{ revision }], 1),
+      isOverdue: (revision: string, receivedAt: string) =>
+        matcher.isOverdue(place, {
+          revision,
+          phase: 'Succeeded',
+          at: receivedAt,
+          receivedAt,
+        }),
     };
   }
   const sources = (...all: string[]) => all.map(revision => ({ revision }));
@@ -61,6 +70,17 @@ describeSqlite('a revision matcher', databases => {
     const { select } = await setUp();
     expect(await select(sources('2.0.0', OURS))).toEqual([OURS]);
     expect(await select(sources('2.0.0', LATER))).toEqual([LATER]);
+  });
+
+  it.each([
+    ['has been silent for long', '2.0.0', -5, 10, true],
+    ['still has time', '2.0.0', -5, 9, false],
+    ['reported during the promotion', OURS, -1, 60, false],
+    ['has reported drift since', '2.0.0', 1, 60, false],
+  ])('knows if a sender that %s is overdue', async (...row) => {
+    const [, revision, reported, now, expected] = row;
+    const { isOverdue } = await setUp({}, now);
+    expect(await isOverdue(revision, minute(reported))).toBe(expected);
   });
 
   it('finds a later commit by its repository', async () => {

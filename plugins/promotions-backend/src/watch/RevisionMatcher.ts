@@ -15,6 +15,7 @@ import {
 import { DeclaredPipelines } from '../engine/events/DeclaredPipelines';
 import { judge } from '../engine/events/judge';
 import type { SentEvent } from '../senders/formats';
+import type { Reported } from '../store/Store';
 import { failedAmong } from './failedAmong';
 import type { Histories } from './Histories';
 import { promotedSources } from './promotedSources';
@@ -31,6 +32,9 @@ interface Place {
 const SOURCES_TTL_MS = 5 * 60_000;
 const CURRENT_TTL_MS = 60_000;
 const MAX_CACHED = 20_000;
+
+/** How long the last sender of a target has to report a new promotion. */
+const SENDER_GRACE_MS = 10 * 60_000;
 
 /** Matches the revisions that a controller reports with a stage's promotions. */
 export class RevisionMatcher {
@@ -126,6 +130,30 @@ export class RevisionMatcher {
       }
       return true;
     });
+  }
+
+  /** Whether the target's last sender has stayed silent about the latest promotion. */
+  async isOverdue(place: Place, last: Reported): Promise<boolean> {
+    const isOverdue = await this.#cached(
+      [place, last],
+      SOURCES_TTL_MS,
+      async () => {
+        const snapshot = await this.options.snapshotOf(place.pipelineId);
+        const promotedAt = Math.max(
+          ...(snapshot?.current ?? [])
+            .filter(({ stage }) => stage === place.stage)
+            .map(({ since }) => Date.parse(since)),
+        );
+        const sources = [{ revision: last.revision }];
+        return (
+          Date.parse(last.receivedAt) < promotedAt &&
+          this.options.now().getTime() - promotedAt >= SENDER_GRACE_MS &&
+          // A report can arrive while the promotion is still running.
+          (await this.isCurrent(place, sources, promotedAt)) === false
+        );
+      },
+    );
+    return isOverdue ?? false;
   }
 
   async #read({ pipelineId, stage: name, target = '' }: Place) {

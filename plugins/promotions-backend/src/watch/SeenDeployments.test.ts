@@ -48,6 +48,7 @@ function setUp(refusal?: Error) {
     {
       select: async (_, { revisions }) => revisions,
       isCurrent: async (_, [{ revision }]) => revision === 'current',
+      isOverdue: async (_, { sender }) => sender === 'silent',
     },
   );
   const see = async (cached: string[], real = cached) => {
@@ -136,13 +137,15 @@ describe("a step's health check", () => {
     reportsFor: 'eu',
   };
 
-  it('reports for a target until another sender does', async () => {
+  it('reports for a target unless another sender does', async () => {
     const { deployments, told } = setUp();
     await deployments.take(check, async () => seen(['a']));
     await deployments.take(check, async () => seen(['b']));
     told[1].sender = 'ci';
     await deployments.take(check, async () => seen(['c']));
-    expect(told.map(({ revision }) => revision)).toEqual(['a', 'b']);
+    told[1].sender = 'silent';
+    await deployments.take(check, async () => seen(['d']));
+    expect(told.map(({ revision }) => revision)).toEqual(['a', 'b', 'd']);
   });
 
   it('keeps its status if the environment accepts only other senders', async () => {

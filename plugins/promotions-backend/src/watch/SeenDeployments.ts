@@ -93,7 +93,10 @@ export class SeenDeployments {
   constructor(
     store: Pick<Store, 'readReported'>,
     private readonly receiver: Pick<EventReceiver, 'observe'>,
-    private readonly matcher: Pick<RevisionMatcher, 'select' | 'isCurrent'>,
+    private readonly matcher: Pick<
+      RevisionMatcher,
+      'select' | 'isCurrent' | 'isOverdue'
+    >,
   ) {
     this.#known = new DataLoader(places => store.readReported([...places]), {
       cache: false,
@@ -203,10 +206,11 @@ export class SeenDeployments {
       return undefined;
     }
     const known = await this.#known.load(place);
-    // A step's health check leaves a target to the events that report for it.
+    // A step's health check leaves a target to another sender while that reports.
     if (
       askedBy === 'step' &&
-      known?.sender?.startsWith(`${watch.uses}:`) === false
+      known?.sender?.startsWith(`${watch.uses}:`) === false &&
+      !(await this.matcher.isOverdue(place, known))
     ) {
       return undefined;
     }
