@@ -1,10 +1,12 @@
 import {
   createConditionSource,
+  isTerminal,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
+import { checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectPlace } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, REFRESH } from './application';
@@ -38,7 +40,8 @@ export function argoCdCondition(watches: Watches) {
       const probe = (one: string) =>
         probeOne(watches, { ...context, config: { ...config, name: one } });
       if (name) {
-        return (await probe(name)).report;
+        const { report } = await probe(name);
+        return config.promoted ? checkReport(report) : report;
       }
       const names = await watches.select(
         { ...context, config: { ...config, selector } },
@@ -87,10 +90,10 @@ async function refresh(
       metadata: { annotations: { [REFRESH]: 'normal' } },
     });
   } catch (error) {
-    // Conditions also work with a read-only role.
-    if (!(error instanceof ClusterError)) {
+    // Conditions also work with a read-only role, or where writes are refused.
+    if (!(error instanceof ClusterError || isTerminal(error))) {
       throw error;
     }
-    logger.debug(`Cannot refresh Application ${config.name}. ${error.message}`);
+    logger.debug(`Cannot refresh Application ${config.name}. ${error}`);
   }
 }

@@ -1,11 +1,10 @@
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
-import { createHash } from 'node:crypto';
+import { blockingCheck, digest } from '../gitops/healthCheck';
 import { Application } from './application';
 import { SyncContext } from './context';
 import { expectationsOf } from './promoted';
 import { SourceUpdate } from './update';
 
-const MAX_TYPE_NAME_LENGTH = 48;
 const MAX_REVISION_LENGTH = 200;
 
 /** The check that holds verification back until the synced revisions are healthy. */
@@ -15,34 +14,20 @@ export function healthCheckOf(
   context: SyncContext,
 ): HealthCheck {
   const { cluster, namespace } = context.config;
-  const { name, annotations } = application.metadata;
   const revisions = expectationsOf(application, context).flatMap(
     ({ sources }) => sources.flatMap(({ index }) => synced[index] ?? []),
   );
-  const sources = storableUpdates(context);
-  const { targets } = context.stage;
-  const target =
-    context.target ??
-    targets.find(one => one.name === annotations?.['promotions.target']);
-  // Applications in different clusters often have the same name.
-  const suffix = digest([cluster, namespace, name].join('/')).slice(0, 6);
-  return {
-    type: `ArgoCD.${name.slice(0, MAX_TYPE_NAME_LENGTH)}.${suffix}`,
-    uses: 'argocd',
-    with: {
-      cluster,
-      namespace,
-      name,
-      promoted: {
-        revisions,
-        sources,
-        ...(revisions.length === 0 &&
-          context.config.sources && { reportAs: updateRevision(context) }),
-      },
+  return blockingCheck('argocd', application, context, {
+    cluster,
+    namespace,
+    name: application.metadata.name,
+    promoted: {
+      revisions,
+      sources: storableUpdates(context),
+      ...(revisions.length === 0 &&
+        context.config.sources && { reportAs: updateRevision(context) }),
     },
-    target: target?.name,
-    blocking: true,
-  };
+  });
 }
 
 /**
@@ -78,8 +63,4 @@ function storableUpdates(context: SyncContext): SourceUpdate[] {
     }
     return others.targetRevision ?? others.images ? [others] : [];
   });
-}
-
-function digest(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

@@ -1,7 +1,8 @@
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findMissing } from '../gitops/promoted';
 import { Application, revisionsOf, sourcesOf } from './application';
 import { SyncContext } from './context';
-import { expectationsOf, findMissing } from './promoted';
+import { expectationsOf } from './promoted';
 import { hasUpdates } from './update';
 
 /** Why an Application must not be synced now. */
@@ -64,7 +65,7 @@ export async function inspect(
   const missing = await findMissing(
     expectationsOf(application, context),
     revisions,
-    context,
+    context.commitsIn,
   );
   if (missing) {
     return refresh(

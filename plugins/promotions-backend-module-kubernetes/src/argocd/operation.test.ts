@@ -170,6 +170,21 @@ describe('the promoted revision', () => {
     ['is not hydrated', hydrated(OLD), missing],
     ['fails to hydrate', hydrated(OLD, 'Failed'), fails('bad values')],
     [
+      'is on another branch',
+      app({ source: { ...source, targetRevision: 'release' } }, at(OLD)),
+      missing,
+    ],
+    [
+      'has pinned the source to a tag',
+      app({ source: { ...source, targetRevision: 'v1.2.0' } }, at(OLD)),
+      syncs({}),
+    ],
+    [
+      'has pinned the source to a commit',
+      app({ source: { ...source, targetRevision: OLD } }, at(OLD)),
+      syncs({}),
+    ],
+    [
       'is for another repository',
       app({ source: { repoURL: 'https://git.example.com/other' } }, at(OLD)),
       syncs({}),
@@ -180,6 +195,14 @@ describe('the promoted revision', () => {
     const context = step({}, { ...pushed, commitsIn });
     expect(await nextMove(application, context, EXHAUSTED)).toMatchObject(
       expected,
+    );
+  });
+
+  it('is not expected of an update if it is on another branch', async () => {
+    const left = [{ revision: OURS, repository, branch: 'audit' }];
+    const context = step({ sources: [{ images: ['shop:2'] }] }, { left });
+    expect(await nextMove(app({}, at(OLD)), context, EXHAUSTED)).toMatchObject(
+      syncs({}),
     );
   });
 

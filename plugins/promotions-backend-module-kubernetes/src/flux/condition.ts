@@ -3,6 +3,7 @@ import {
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { checkReport } from '../gitops/healthCheck';
 import {
   needsObject,
   notFound,
@@ -47,12 +48,10 @@ export function fluxCondition(watches: Watches) {
         kind: FLUX_KINDS[kind],
         stateOf: object => fluxState(kind, object),
       });
-      if (!state) {
-        return notFound(kind, context.config);
-      }
+      const found = state ?? { report: notFound(kind, context.config) };
       return context.config.promoted
-        ? promotedReport(state, context.config)
-        : fluxReport(state, context.config);
+        ? checkReport(promotedReport(found, context.config))
+        : fluxReport(found, context.config);
     },
   });
 }

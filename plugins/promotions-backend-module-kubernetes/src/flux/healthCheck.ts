@@ -3,15 +3,14 @@ import {
   freightMatchesRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
-import { createHash } from 'node:crypto';
+import { blockingCheck } from '../gitops/healthCheck';
 import { ReconcileContext } from './context';
 import { FluxObject } from './objects';
 import { fluxState } from './state';
 
-const MAX_TYPE_NAME_LENGTH = 48;
-
 /**
  * The check that holds verification back until the applied revision is healthy.
+ * Undefined for a HelmRelease that may still be the previous release.
  *
  * @param found - where the step found the promoted commit: in the object's own
  * revision, or in the Kustomization that applies it
@@ -20,7 +19,7 @@ export function healthCheckOf(
   object: FluxObject,
   found: { inObject: boolean; inOwner?: string },
   context: ReconcileContext,
-): HealthCheck {
+): HealthCheck | undefined {
   const { cluster, namespace, kind, name } = context.config;
   const { applied = {} } = fluxState(kind, object);
   const isCommit =
@@ -34,33 +33,19 @@ export function healthCheckOf(
   );
   const pinned =
     isCommit && found.inObject ? ['revision'] : [...new Set(matching)];
-  const annotations = object.metadata.annotations ?? {};
-  const annotated =
-    annotations['promotions.target'] ??
-    annotations['event.toolkit.fluxcd.io/promotions.target'];
-  const target =
-    context.target ?? context.stage.targets.find(one => one.name === annotated);
-  // Objects in different clusters often have the same name.
-  const suffix = createHash('sha256')
-    .update([cluster, namespace, kind, name].join('/'))
-    .digest('hex')
-    .slice(0, 6);
-  return {
-    type: `Flux.${name.slice(0, MAX_TYPE_NAME_LENGTH)}.${suffix}`,
-    uses: 'flux',
-    with: {
-      cluster,
-      namespace,
-      kind,
-      name,
-      revisionFrom: isCommit ? ['revision'] : pinned,
-      promoted: {
-        revisions: pinned.map(key => applied[key]),
-        ...(pinned.length === 0 &&
-          found.inOwner && { reportAs: found.inOwner }),
-      },
+  const isIdentified = pinned.length > 0 || found.inObject || found.inOwner;
+  if (kind === 'HelmRelease' && !isIdentified) {
+    return undefined;
+  }
+  return blockingCheck('flux', object, context, {
+    cluster,
+    namespace,
+    kind,
+    name,
+    revisionFrom: isCommit ? ['revision'] : pinned,
+    promoted: {
+      revisions: pinned.map(key => applied[key]),
+      ...(pinned.length === 0 && found.inOwner && { reportAs: found.inOwner }),
     },
-    target: target?.name,
-    blocking: true,
-  };
+  });
 }

@@ -1,5 +1,4 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { expectationsOf, findMissing } from '../argocd/promoted';
+import { expectPushed, findMissing } from '../gitops/promoted';
 import { ReconcileContext } from './context';
 
 /** Returns the promoted revision that none of the names of one artifact contains. */
@@ -8,8 +7,7 @@ export type PromotedCheck = (
 ) => Promise<string | undefined>;
 
 /**
- * Applies the rules of `argocd-sync` to a Flux source. Returns undefined if the
- * promotion expects nothing of it.
+ * Returns undefined if the promotion expects no revision of this source.
  *
  * @param source - its URL if it is a git repository, and any revision of it
  */
@@ -17,31 +15,19 @@ export function promotedCheck(
   context: ReconcileContext,
   source: { url?: string; revision?: string },
 ): PromotedCheck | undefined {
-  const { url = '', revision } = source;
-  const expectations = expectationsOf(
-    {
-      metadata: { name: context.config.name },
-      spec: { source: { repoURL: url, targetRevision: branchOf(revision) } },
-    },
-    context,
-  );
-  if (expectations.length === 0) {
+  const { config, left, commitsIn } = context;
+  const { url: repository = '', revision } = source;
+  const sources = [{ index: 0, repository, ref: refOf(revision) ?? revision }];
+  const expectations = config.revision
+    ? [{ sources, revisions: [config.revision] }]
+    : expectPushed(sources, left);
+  if (config.revision === false || expectations.length === 0) {
     return undefined;
   }
-  const commitsIn: ReconcileContext['commitsIn'] = async query =>
-    (url &&
-      (await context.commitsIn?.({
-        ...query,
-        commit: commitOf(query.commit) ?? query.commit,
-      }))) ||
-    [];
   return async (first, ...others) => {
     let missing: string | undefined;
     for (const name of [first, ...others]) {
-      missing = await findMissing(expectations, [name ?? ''], {
-        ...context,
-        commitsIn,
-      });
+      missing = await findMissing(expectations, [name ?? ''], commitsIn);
       if (!missing) {
         break;
       }
@@ -55,10 +41,10 @@ export function pushedRepository(
   { left = [] }: ReconcileContext,
   revision: string | undefined,
 ): string | undefined {
-  const branch = branchOf(revision);
+  const branch = refOf(revision);
   return left.findLast(one => branch && one.branch === branch)?.repository;
 }
 
-function branchOf(revision = ''): string | undefined {
+function refOf(revision = ''): string | undefined {
   return /^(?:refs\/heads\/)?(.+)@/.exec(revision)?.[1];
 }

@@ -180,6 +180,22 @@ describe('flux-reconcile after a push', () => {
     });
   });
 
+  it('registers no check for a HelmRelease that may be the old release', async () => {
+    const release = await create('HelmRelease', {});
+    const { after } = stepOf({ kind: 'HelmRelease' });
+    expect(await after(release, released('0.0.9'))).toMatchObject({
+      status: 'Succeeded',
+      message: expect.stringContaining('was not checked'),
+      healthChecks: undefined,
+    });
+  });
+
+  it('expects no commit of a source that is pinned to a version', async () => {
+    const { after } = stepOf();
+    await after(git, fetched(OLD, 'v1.2.0'));
+    expect((await after(shop, applied(OLD))).status).toBe('Succeeded');
+  });
+
   it('waits for the retries of a HelmRelease, until it stalls', async () => {
     const release = await create('HelmRelease', {});
     const { run, after } = stepOf({ kind: 'HelmRelease', revision: '2.0.0' });

@@ -80,11 +80,10 @@ async function reconcile(
     inObject: findMissing !== undefined,
     inOwner: progress.ownerCommit,
   };
+  const check = healthCheckOf(last.object, found, context);
   const isUnchecked =
-    context.left?.length &&
     revision !== false &&
-    !found.inObject &&
-    !found.inOwner;
+    (!check || (context.left?.length && !found.inObject && !found.inOwner));
   return {
     status: 'Succeeded',
     message: `Reconciled ${last.called}.${
@@ -96,10 +95,7 @@ async function reconcile(
       revision: fluxState(kind, last.object).applied?.revision,
       reconciled: progress.reconciled,
     },
-    healthChecks:
-      healthCheck === false
-        ? undefined
-        : [healthCheckOf(last.object, found, context)],
+    healthChecks: check && healthCheck !== false ? [check] : undefined,
   };
 }
 

@@ -66,6 +66,17 @@ export function controllerText(text = ''): string {
   return text.replace(/:\/\/[^\s/]*@/g, '://').slice(0, 800);
 }
 
+/** The value of `promotions.<key>`, also in the form that Flux sends with events. */
+export function annotationOf(
+  { metadata: { annotations = {} } }: KubeObject,
+  key: string,
+): string | undefined {
+  return (
+    annotations[`promotions.${key}`] ??
+    annotations[`event.toolkit.fluxcd.io/promotions.${key}`]
+  );
+}
+
 /**
  * The objects of all teams often share a namespace, and so a grant. Each has to
  * name the stage that may change it, by the annotations that events use.
@@ -74,12 +85,11 @@ export function controllerText(text = ''): string {
  */
 export function assertConsent(
   kind: string,
-  { metadata: { namespace, name, annotations = {} } }: KubeObject,
+  object: KubeObject,
   { pipeline, stage }: Pick<StepContext<unknown>, 'pipeline' | 'stage'>,
 ) {
-  const said = (key: string): string | undefined =>
-    annotations[`promotions.${key}`] ??
-    annotations[`event.toolkit.fluxcd.io/promotions.${key}`];
+  const { namespace, name } = object.metadata;
+  const said = (key: string) => annotationOf(object, key);
   const missing = [
     said('entityRef')?.toLowerCase() !== pipeline.entityRef.toLowerCase() &&
       `promotions.entityRef: ${pipeline.entityRef}`,

@@ -1,0 +1,112 @@
+import {
+  commitOf,
+  outsideLikeness,
+  repositoryName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  OutsideRevision,
+  StepContext,
+} from '@promotions/backstage-plugin-promotions-node';
+
+/** A source that a controller deploys. */
+export interface TrackedSource {
+  /** Its position among the revisions that the controller reports. */
+  index: number;
+  repository: string;
+  /** The branch, tag, version range or commit that it follows. */
+  ref?: string;
+}
+
+/** One of the sources must have one of the revisions. */
+export interface Expectation {
+  sources: TrackedSource[];
+  revisions: string[];
+}
+
+type CommitsIn = StepContext<unknown>['commitsIn'];
+
+const VERSION = /\d\.[\dx*]|^v?\d+$|^\*$/;
+
+/** Expects the commits that earlier steps pushed to the repositories of the sources. */
+export function expectPushed(
+  sources: TrackedSource[],
+  left: OutsideRevision[] = [],
+  { isBranchRequired = false } = {},
+): Expectation[] {
+  const pushed = left.filter(one => one.repository && commitOf(one.revision));
+  const repositories = new Set(pushed.map(one => one.repository ?? ''));
+  return [...repositories].flatMap(repository => {
+    const newest = new Map(
+      pushed
+        .filter(one => one.repository === repository)
+        .map(one => [one.branch, one.revision]),
+    );
+    const candidates = sources
+      .filter(source => isSameRepository(source.repository, repository))
+      .map(source => ({ ...source, repository }));
+    const byBranch = candidates.flatMap(source => {
+      const branch = source.ref?.replace(/^refs\/heads\//, '') ?? '';
+      const revision = newest.get(branch);
+      return revision ? [{ sources: [source], revisions: [revision] }] : [];
+    });
+    const moving = candidates.filter(source => !isPinned(source));
+    if (byBranch.length > 0 || isBranchRequired || moving.length === 0) {
+      return byBranch;
+    }
+    // `HEAD` can be any branch. A tag counts only if no branch was pushed.
+    if (newest.size > 1) {
+      newest.delete(undefined);
+    }
+    return [{ sources: moving, revisions: [...newest.values()] }];
+  });
+}
+
+/** A push often edits the manifest that pins a source, so the source cannot contain it. */
+function isPinned({ ref = '' }: TrackedSource): boolean {
+  return commitOf(ref) !== undefined || VERSION.test(ref);
+}
+
+/** Ignores the host: controllers often use SSH, or an internal address. */
+function isSameRepository(a: string, b: string): boolean {
+  return repositoryName(a).toLowerCase() === repositoryName(b).toLowerCase();
+}
+
+/** Returns a promoted revision that none of the `revisions` of the sources has. */
+export async function findMissing(
+  expectations: Expectation[],
+  revisions: string[],
+  commitsIn: CommitsIn,
+): Promise<string | undefined> {
+  for (const expectation of expectations) {
+    if (!(await isMet(expectation, revisions, commitsIn))) {
+      return expectation.revisions.at(-1);
+    }
+  }
+  return undefined;
+}
+
+async function isMet(
+  { sources, revisions: expected }: Expectation,
+  revisions: string[],
+  commitsIn: CommitsIn,
+): Promise<boolean> {
+  const isExact = sources.some(({ index }) =>
+    expected.some(one => outsideLikeness(revisions[index] ?? '', one) > 0),
+  );
+  if (isExact) {
+    return true;
+  }
+  // On a shared branch, another commit may be on top of the promoted one.
+  const among = expected.flatMap(one => commitOf(one) ?? []);
+  for (const { index, repository } of among.length > 0 ? sources : []) {
+    const commit = commitOf(revisions[index] ?? '');
+    if (
+      repository &&
+      commit &&
+      (await commitsIn?.({ repository, commit, among }))?.length
+    ) {
+      return true;
+    }
+  }
+  return false;
+}
