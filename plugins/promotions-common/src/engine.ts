@@ -21,6 +21,7 @@ export {
   type ParsedPipelines,
   parsePipelineDocumentInSlices,
 } from './document/parse';
+export { MAX_STAGES } from './document/schema/pipeline';
 export * from './environments/named';
 export * from './expression/comparisons';
 export * from './expression/sourceVariables';

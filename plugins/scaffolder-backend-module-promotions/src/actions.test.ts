@@ -120,12 +120,12 @@ describe('templates and promotions', () => {
     const own = { url: 'https://github.example.com/acme/shop', branch: 'main' };
     const schema = 'https://backstage.example.com/schema.json';
     await repo.commit({
-      'promotions.yaml': pipelineDocument(
+      'promotions.yaml': await pipelineDocument(
         { stages, deployment: 'commit' },
         { name: 'shop', repository: { ...own, url: github.cloneUrl }, schema },
       ),
       'others.yaml': [
-        pipelineDocument(
+        await pipelineDocument(
           {
             stages,
             deployment: 'reported',
@@ -134,7 +134,7 @@ describe('templates and promotions', () => {
           },
           { name: 'reported', repository: own, schema },
         ),
-        pipelineDocument(
+        await pipelineDocument(
           { stages, deployment: 'pull-request', file: TEXT, key: TEXT },
           { name: 'requested', repository: own, schema },
         ),

@@ -12,6 +12,7 @@ import {
   parsePipelineDocument,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
+import { runToEnd } from '@promotions/backstage-plugin-promotions-common/engine';
 import path from 'node:path';
 import { parse } from 'yaml';
 import {
@@ -104,11 +105,11 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
 
 /** It can be published, and works for a component that gives no parameters. */
 function checkTemplate(text: string, registry: Registry) {
-  const template = checkedTemplate(text, registry);
+  const template = runToEnd(checkedTemplate(text, registry));
   const entity = { kind: 'Component', metadata: { name: 'cart' } };
   const errors = Array.isArray(template)
     ? template
-    : template.fillIn(entity, registry).errors;
+    : runToEnd(template.fillIn(entity, registry)).errors;
   if (errors) {
     throw new Error(JSON.stringify(errors));
   }

@@ -4,10 +4,11 @@ import {
   DocumentReach,
   DocumentRegistry,
   ParsedPipelines,
-  parsePipelineDocument,
 } from '@promotions/backstage-plugin-promotions-common';
+import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createHash } from 'node:crypto';
 import { Environments } from '../environments/Environments';
+import { inTurns } from '../support/inTurns';
 import { readDocument } from './readDocument';
 import { addressOf, DocumentReference } from './references';
 
@@ -91,14 +92,16 @@ export class DocumentFiles {
       return { kind: 'broken', errors: known.errors };
     }
     const declared = await this.options.environments?.();
-    const { pipelines, errors } = parsePipelineDocument(text, registry, {
-      maxBytes,
-      reach: reachFor(entity),
-      takenNames,
-      ...(declared && {
-        environments: new Set(declared.all.map(({ name }) => name)),
+    const { pipelines, errors } = await inTurns(
+      parsePipelineDocumentInSlices(text, registry, {
+        maxBytes,
+        reach: reachFor(entity),
+        takenNames,
+        ...(declared && {
+          environments: declared.names(),
+        }),
       }),
-    });
+    );
     files.set(reference.ref, { surroundings, etag, textHash, errors });
     this.#remembered.set(entityRef, files);
     return errors

@@ -96,6 +96,27 @@ describeSqlite('the pipelines of the catalog', databases => {
     });
   });
 
+  it('keep the last good document when the new one exceeds the budget', async () => {
+    const { web, entities, pipelines, list, store } = await setUp(databases);
+    web.files.set('/p.yaml', good('podinfo'));
+    const ref = `url:${web.url('/p.yaml')}`;
+    entities.push(component('podinfo', { 'promotions/pipeline-ref': ref }));
+    await pipelines.syncAll();
+    const matches = `(${'ab?'.repeat(80)}){1000}`;
+    const gates = [{ condition: { stage: 'dev', type: 'Healthy', matches } }];
+    web.files.set(
+      '/p.yaml',
+      broken.replace('colour: blue', `gates: ${JSON.stringify(gates)}`),
+    );
+    await pipelines.syncAll();
+    const [{ id, document }] = await list();
+    expect(document.errors).toMatchObject([
+      { line: 7, message: expect.stringMatching(/too expensive to check/) },
+    ]);
+    const inForce = await store.getPipelineDocument(id);
+    expect(inForce?.pipeline?.stages.map(s => s.name)).toEqual(['dev', 'prod']);
+  });
+
   it('are read from the disk beside an entity that is declared there', async () => {
     const { entities, pipelines, list } = await setUp(databases);
     const folder = await mkdtemp(join(tmpdir(), 'promotions-files-'));

@@ -16,6 +16,19 @@ export function* eachInTurn<T, U>(
   return made;
 }
 
+/** Like {@link eachInTurn}, for items whose work is itself interruptible. */
+export function* eachInSlices<T, U>(
+  items: Iterable<T>,
+  make: (item: T) => Generator<void, U>,
+): Generator<void, U[]> {
+  const results: U[] = [];
+  for (const item of items) {
+    results.push(yield* make(item));
+    yield;
+  }
+  return results;
+}
+
 /**
  * Does long work in short turns, between which the process does other things.
  *

@@ -41,7 +41,7 @@ export interface Plan {
   wave: string;
   /** As long as it is the same, so is what `fill` gives. */
   inputs: string;
-  fill(): FilledTemplate;
+  fill(): Generator<void, FilledTemplate>;
 }
 
 /** Says what entities are to get, for a preview and a wave alike. */
@@ -74,14 +74,18 @@ export class Planner {
   /** Of those entities that use a template. */
   async plan(entities: Entity[], templates: KnownTemplate[]): Promise<Plan[]> {
     const { registry, reachFor } = this.options;
-    const { all } = await this.options.environments();
-    const environments = new Set(all.map(({ name }) => name));
+    const declared = await this.options.environments();
+    const environments = declared.names();
     const kinds = [
       registry.steps,
       registry.conditionSources,
       registry.freightSources,
     ].map(each => [...each.keys()].sort());
-    const surroundings = digest(this.#grants, all, kinds);
+    const surroundings = digest(this.#grants, declared.all, kinds);
+    const parsed = new Map<string, Awaited<ReturnType<typeof readVersion>>>();
+    for (const { document } of templates.flatMap(each => each.versions)) {
+      parsed.set(document, await readVersion(document));
+    }
     const plans = eachInTurn(entities, (given): Plan[] => {
       const entity = toStoredEntity(given);
       const choice = chooseTemplate(entity, templates);
@@ -92,7 +96,7 @@ export class Planner {
       const version = known?.versions.find(
         each => each.version === choice.version,
       );
-      const read = version && readVersion(version.document);
+      const read = version && parsed.get(version.document);
       const template = read?.template ?? choice.errors ?? [];
       // An annotation can say anything, also what no key of a table can hold.
       const name = NAME_PATTERN.test(choice.name) ? choice.name : '?';
@@ -104,13 +108,14 @@ export class Planner {
           wanted: version ? `${name}@${version.version}` : name,
           wave: known?.wave ?? '',
           inputs: digest(entity, read?.digest, choice, surroundings),
-          fill: () =>
-            Array.isArray(template)
+          *fill() {
+            return Array.isArray(template)
               ? { errors: template }
-              : template.fillIn(entity, registry, {
+              : yield* template.fillIn(entity, registry, {
                   reach: reachFor(entity),
                   environments,
-                }),
+                });
+          },
         },
       ];
     });

@@ -1,5 +1,6 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
+  DocumentError,
   DocumentRegistry,
   InvalidRequestError,
   TemplateRollout,
@@ -12,6 +13,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { TemplateStore } from '../store/templates/TemplateStore';
+import { inTurns } from '../support/inTurns';
 import { checkedTemplate, rolloutErrors } from './checks';
 import { ConfiguredTemplates } from './config';
 import { digest } from './digest';
@@ -34,8 +36,8 @@ export interface KnownTemplate
 }
 
 /** Reads the text of a version once for all its components. */
-export const readVersion = keptByText(1000, document => ({
-  template: PipelineTemplate.read(document),
+export const readVersion = keptByText(1000, async document => ({
+  template: await inTurns(PipelineTemplate.read(document)),
   digest: digest(document),
 }));
 
@@ -55,10 +57,16 @@ export class TemplateLibrary {
   async all(): Promise<KnownTemplate[]> {
     const { store, configured } = this.options;
     const byName = new Map<string, Map<number, TemplateVersion>>();
+    const digests = new Map<string, string>();
     for (const each of [...(await store.versions()), ...configured.versions]) {
+      const read = await readVersion(each.document);
+      digests.set(each.document, read.digest);
       byName.set(
         each.name,
-        (byName.get(each.name) ?? new Map()).set(each.version, described(each)),
+        (byName.get(each.name) ?? new Map()).set(
+          each.version,
+          described(each, read.template),
+        ),
       );
     }
     const rollouts = await store.rollouts();
@@ -74,7 +82,7 @@ export class TemplateLibrary {
       const wave = digest(
         rollout,
         changedAt,
-        versions.map(({ document }) => readVersion(document).digest),
+        versions.map(({ document }) => digests.get(document)),
       );
       return {
         ...{ name, versions, rollout, previous, changedBy, changedAt, wave },
@@ -90,7 +98,7 @@ export class TemplateLibrary {
     by: string,
   ): Promise<{ version: TemplateVersion; isNew: boolean }> {
     const { store, registry, now, changed } = this.options;
-    const template = checkedTemplate(document, registry);
+    const template = await inTurns(checkedTemplate(document, registry));
     if (Array.isArray(template)) {
       throw new InvalidRequestError(template);
     }
@@ -160,8 +168,10 @@ export class TemplateLibrary {
   }
 }
 
-function described(version: TemplateVersion): TemplateVersion {
-  const { template } = readVersion(version.document);
+function described(
+  version: TemplateVersion,
+  template: PipelineTemplate | DocumentError[],
+): TemplateVersion {
   return Array.isArray(template)
     ? version
     : { ...version, ...template.metadata };

@@ -14,7 +14,7 @@ import {
   TemplateUse,
   TemplateUses,
 } from '../store/templates/TemplateUses';
-import { eachInTurn, inTurns } from '../support/inTurns';
+import { eachInSlices, inTurns } from '../support/inTurns';
 import { Plan, Planner } from './Planner';
 import { KnownTemplate, TemplateLibrary } from './TemplateLibrary';
 import { WakePace } from './WakePace';
@@ -210,7 +210,7 @@ export class TemplatedPipelines {
   async #save(plans: Plan[], known: Map<string, TemplateUse>, pace?: WakePace) {
     const { uses, now, dueAt } = this.options;
     const made = await inTurns(
-      eachInTurn(plans, plan => make(plan, known.get(plan.entityRef))),
+      eachInSlices(plans, plan => make(plan, known.get(plan.entityRef))),
     );
     const wakeAt = pace?.book(made.length, now());
     const saved = await uses.save(made, now(), wakeAt);
@@ -226,9 +226,12 @@ export class TemplatedPipelines {
   }
 }
 
-function make(plan: Plan, use: TemplateUse | undefined): MadePipeline {
+function* make(
+  plan: Plan,
+  use: TemplateUse | undefined,
+): Generator<void, MadePipeline> {
   const { entityRef, entity, template, wanted, inputs, wave } = plan;
-  const { pipeline, source, errors = [] } = plan.fill();
+  const { pipeline, source, errors = [] } = yield* plan.fill();
   const inForce = pipeline ? wanted : use?.inForce;
   const ref = `${TEMPLATE_REF_PREFIX}${inForce ?? wanted}`;
   return {

@@ -7,12 +7,12 @@ import { PipelineTemplate } from '@promotions/backstage-plugin-promotions-common
 import { entities, errorsOf } from '../administration';
 
 /** A new version, or its errors, whose sentences name the line. */
-export function checkedTemplate(
+export function* checkedTemplate(
   document: string,
   registry: DocumentRegistry,
-): PipelineTemplate | DocumentError[] {
-  const read = PipelineTemplate.read(document);
-  const errors = Array.isArray(read) ? read : read.check(registry);
+): Generator<void, PipelineTemplate | DocumentError[]> {
+  const read = yield* PipelineTemplate.read(document);
+  const errors = Array.isArray(read) ? read : yield* read.check(registry);
   return errors.length === 0
     ? read
     : errors.map(error => ({

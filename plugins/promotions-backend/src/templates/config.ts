@@ -7,6 +7,7 @@ import {
   operations,
   TemplateVersion,
 } from '@promotions/backstage-plugin-promotions-common';
+import { runToEnd } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { sentenceOf } from '../administration';
 import { check } from '../config/readConfig';
@@ -44,7 +45,7 @@ export function readTemplates(
   const versions: TemplateVersion[] = [];
   for (const [index, document] of documents.entries()) {
     const key = `documents[${index}]`;
-    const template = checkedTemplate(document, registry);
+    const template = runToEnd(checkedTemplate(document, registry));
     if (Array.isArray(template)) {
       throw wrong(key, template);
     }

@@ -5,11 +5,14 @@ import {
   TemplateRollout,
   TemplateSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { documentDifferences } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  documentDifferences,
+  FilledTemplate,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { declaresPipelines } from '../catalog/entities';
 import { Caller } from '../permissions/Caller';
 import { TemplateUse } from '../store/templates/TemplateUses';
-import { eachInTurn, inTurns } from '../support/inTurns';
+import { eachInSlices, inTurns } from '../support/inTurns';
 import { Plan } from './Planner';
 import { TemplatedPipelinesOptions } from './TemplatedPipelines';
 
@@ -92,10 +95,9 @@ export async function previewRollout(
       }),
     );
     const results = await inTurns(
-      eachInTurn(concerned, each => ({
-        ...each,
-        ...outcomeOf(each.use, each.plan),
-      })),
+      eachInSlices(concerned, function* withOutcome(each) {
+        return { ...each, ...(yield* outcomeOf(each.use, each.plan)) };
+      }),
     );
     const named = results.flatMap(({ outcome, ...each }) =>
       ++counts[outcome] <= NAMED && outcome !== 'unchanged'
@@ -122,20 +124,23 @@ export async function previewRollout(
   return { counts, effects };
 }
 
-function outcomeOf(
+function* outcomeOf(
   use: TemplateUse | undefined,
   plan: Plan | undefined,
-): {
-  outcome: keyof TemplatePreview['counts'];
-  filled?: ReturnType<Plan['fill']>;
-} {
+): Generator<
+  void,
+  {
+    outcome: keyof TemplatePreview['counts'];
+    filled?: FilledTemplate;
+  }
+> {
   if (!plan) {
     return { outcome: 'removed' };
   }
   if (use?.inputs === plan.inputs && !use.isBroken) {
     return { outcome: 'unchanged' };
   }
-  const filled = plan.fill();
+  const filled = yield* plan.fill();
   if (filled.errors) {
     return { outcome: 'broken', filled };
   }

@@ -1,6 +1,7 @@
 import { GateQuestion } from '../gates/GateRule';
 import { Override } from '../model';
 import { toMillis } from '../time/instant';
+import { startJointSearch } from '../windows/searchCost';
 import { GateAsker } from './GateAsker';
 
 /** From any instant of the span on, all are first met at its end. */
@@ -72,7 +73,8 @@ function keyOf(askers: readonly GateAsker[]): string {
 
 function search(askers: readonly GateAsker[], question: GateQuestion): number {
   let { now } = question;
-  for (let tries = 0; tries < MAX_TRIES; tries++) {
+  const mayContinue = startJointSearch();
+  for (let tries = 0; tries < MAX_TRIES && mayContinue(); tries++) {
     const later = openAgain(askers, { ...question, now });
     if (later === now || later === Infinity) {
       return later;

@@ -1,5 +1,6 @@
 import { Requirement, Verdict } from '../model';
 import { toInstant, toMillis } from '../time/instant';
+import { startJointSearch } from '../windows/searchCost';
 
 /**
  * Blocked as soon as anything has to change first, Waiting while time or
@@ -49,7 +50,8 @@ export function eligibleAt(
   sharedMetFrom: (at: number) => number,
 ): string | null {
   let requirements = current;
-  for (let tries = 0; tries < MAX_TRIES; tries++) {
+  const mayContinue = startJointSearch();
+  for (let tries = 0; tries < MAX_TRIES && mayContinue(); tries++) {
     const changed = allChangedAt(requirements);
     const instant = changed === null ? Infinity : sharedMetFrom(changed);
     if (instant === Infinity) {

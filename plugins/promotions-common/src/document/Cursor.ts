@@ -1,3 +1,4 @@
+import { charge } from '../support/budget';
 import { Path } from './path';
 
 /**
@@ -6,7 +7,9 @@ import { Path } from './path';
  * places go on where other parts of the document are wrong.
  */
 export class Cursor {
-  constructor(readonly value: unknown, readonly path: Path = []) {}
+  constructor(readonly value: unknown, readonly path: Path = []) {
+    charge(0.2);
+  }
 
   get(key: string): Cursor {
     const value = isMap(this.value) ? ownValue(this.value, key) : undefined;

@@ -1,8 +1,9 @@
 import { DocumentError } from '../api';
+import { Work } from '../support/budget';
 import { formatPath, Path } from './path';
 
 /** Nobody reads more errors at once. */
-const MAX_ERRORS = 100;
+export const MAX_ERRORS = 100;
 
 /** There are more errors than anybody reads; looking on would be a waste. */
 class EnoughErrors extends Error {}
@@ -20,9 +21,9 @@ export class Report {
   constructor(private readonly source: Positions) {}
 
   /** Runs the checks, and ends them where more errors would help nobody. */
-  collect<T>(checks: () => T): T | undefined {
+  *collect<T>(checks: Work<T>): Work<T | undefined> {
     try {
-      return checks();
+      return yield* checks;
     } catch (error) {
       if (error instanceof EnoughErrors) {
         return undefined;

@@ -1,4 +1,5 @@
 import { DateTime } from 'luxon';
+import { charge, oncePerBudget } from '../support/budget';
 import { toInstant } from '../time/instant';
 import {
   instantOf as instantShowing,
@@ -34,7 +35,14 @@ export function isTimeZone(name: string): boolean {
 
 /** Whether the text is an instant, or a day. */
 export function isInstant(text: string): boolean {
-  return ISO.test(text) && DateTime.fromISO(text, { zone: 'UTC' }).isValid;
+  return ISO.test(text) && readIso(text).isValid;
+}
+
+function readIso(text: string): DateTime {
+  return oncePerBudget(readIso, text, () => {
+    charge(50, 'windows');
+    return DateTime.fromISO(text, { zone: 'UTC' });
+  });
 }
 
 /** @throws Error with a sentence, where the text is neither instant nor day */
@@ -61,12 +69,13 @@ export function needsTimeZone(text: string): boolean {
  * never shows that time
  */
 export function instantOf(text: string, zone: string): string {
-  const wall = DateTime.fromISO(text, { zone: 'UTC' }).toMillis();
+  const wall = readIso(text).toMillis();
   if (!needsTimeZone(text)) {
     return toInstant(wall);
   }
   checkTimeZone(zone);
   const timeZone = readTimeZone(zone);
+  charge(2, 'windows');
   const at = instantShowing(timeZone, wall);
   if (at + offsetAt(timeZone, at) !== wall) {
     throw new Error(

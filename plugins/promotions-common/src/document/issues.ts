@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { charge, chargeValue, Work } from '../support/budget';
 import { Path } from './path';
+import { precheckFields } from './schema/checkedField';
 import { didYouMean, listed, shown } from './suggest';
 import { gluedKey } from './yaml/causes';
 
@@ -46,14 +48,25 @@ export function checkSchema<T>(
     : { issues: flatten(result.error.issues, [], keysByPath, value) };
 }
 
+/** Does the expensive checks of a schema in slices, ahead of parsing the value. */
+export function prepareSchema(schema: z.ZodType, value: unknown): Work {
+  return precheckFields(() => parseSync(schema, value));
+}
+
 /** A schema that has to wait for something is left to whoever can wait. */
 export function parseSync<T>(
   schema: z.ZodType<T>,
   value: unknown,
   error?: z.core.$ZodErrorMap,
 ): z.ZodSafeParseResult<T> {
+  chargeValue(value);
   try {
-    return schema.safeParse(value, { error });
+    return schema.safeParse(value, {
+      error: issue => {
+        charge(10);
+        return error?.(issue);
+      },
+    });
   } catch (thrown) {
     if (thrown instanceof z.core.$ZodAsyncError) {
       return { success: true, data: value as T };

@@ -8,6 +8,7 @@ import {
   Pipeline,
   Stage,
 } from '../model';
+import { runToEnd, Work } from '../support/budget';
 import { parseDuration } from '../time';
 import { milliseconds } from './durations';
 import { expandSteps } from './normalizeSteps';
@@ -36,21 +37,26 @@ type RequestDocument = NonNullable<StageDocument['freight']>[number];
  * @public
  */
 export function normalizePipeline(document: PipelineDocument): Pipeline {
+  return runToEnd(normalizeInSlices(document));
+}
+
+/** {@link normalizePipeline}, one stage per slice. */
+export function* normalizeInSlices(document: PipelineDocument): Work<Pipeline> {
   const { metadata, spec } = document;
   const origins = normalizeOrigins(spec.origins);
-  return {
-    name: metadata.name,
-    title: metadata.title,
-    description: metadata.description,
-    origins,
-    stages: spec.stages.map((stage, index) =>
+  const stages: Stage[] = [];
+  for (const [index, stage] of spec.stages.entries()) {
+    yield { path: ['spec', 'stages', index] };
+    stages.push(
       normalizeStage(stage, {
         before: spec.stages[index - 1]?.name,
         origins: origins.map(origin => origin.name),
         bundles: spec.tasks,
       }),
-    ),
-  };
+    );
+  }
+  const { name, title, description } = metadata;
+  return { name, title, description, origins, stages };
 }
 
 /**

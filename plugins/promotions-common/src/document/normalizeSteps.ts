@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import { StepBundle, StepDefinition } from '../model';
+import { charge } from '../support/budget';
 import { own } from '../support/own';
 import { parseDuration } from '../time';
 import { BundleDocument } from './schema/bundles';
@@ -50,6 +51,7 @@ function expandWithin(
 ): StepDefinition[] {
   const [parent] = within;
   return steps.flatMap((step, index) => {
+    charge(2, 'steps');
     const name = bundleNameOf(step.uses);
     const inner = step.id ?? defaultStepId(index);
     const id = parent ? `${parent.id}/${inner}` : inner;
@@ -82,8 +84,10 @@ function parametersOf(
   { parameters = {} }: BundleDocument,
   given: Record<string, unknown> = {},
 ): Record<string, unknown> {
+  const declared = Object.entries(parameters);
+  charge(declared.length / 2, 'steps');
   return Object.fromEntries(
-    Object.entries(parameters).map(([name, parameter]) => [
+    declared.map(([name, parameter]) => [
       name,
       Object.hasOwn(given, name) ? given[name] : parameter.default ?? null,
     ]),

@@ -1,15 +1,18 @@
 import { DocumentError } from '../api';
 import { Pipeline } from '../model';
+import { Budget, runToEnd, Work } from '../support/budget';
 import { checkCycles } from './checks/cycles';
 import { checkDuplicates } from './checks/duplicates';
 import { CheckedConfigurations, checkKinds } from './checks/kinds';
+import { prepareExpressions } from './checks/prepareExpressions';
 import { checkStages } from './checks/stages';
 import { checkSizes } from './checks/steps/sizes';
 import { checkRequests } from './checks/upstreams';
 import { Cursor } from './Cursor';
-import { checkSchema } from './issues';
+import { checkSchema, prepareSchema } from './issues';
 import { mendDocument } from './meaning/mendDocument';
-import { normalizePipeline } from './normalize';
+import { normalizeInSlices } from './normalize';
+import { overrunError } from './overrun';
 import { formatPath } from './path';
 import { DocumentRegistry, ParsePipelineOptions } from './registry';
 import { Report } from './Report';
@@ -38,6 +41,8 @@ const DEFAULT_MAX_BYTES = 1024 * 1024;
  * All errors are told at once, in the order of the file, each with its path in
  * the document, line and column, and a sentence that says what to do.
  *
+ * A file that exceeds the budget of work is refused with a single error.
+ *
  * @param text - YAML
  * @param registry - the kinds of steps and sources that there are
  * @public
@@ -47,13 +52,47 @@ export function parsePipelineDocument(
   registry: DocumentRegistry,
   options: ParsePipelineOptions = {},
 ): ParsedPipelines {
+  return runToEnd(parsePipelineDocumentInSlices(text, registry, options));
+}
+
+/**
+ * `parsePipelineDocument` for servers: yields after every short slice of work,
+ * so that the caller can release the event loop.
+ *
+ * @public
+ */
+export function parsePipelineDocumentInSlices(
+  text: string,
+  registry: DocumentRegistry,
+  options: ParsePipelineOptions = {},
+): Generator<void, ParsedPipelines> {
+  const progress: Progress = {};
+  return new Budget().run(
+    readFile(text, registry, options, progress),
+    overrun => ({ errors: [overrunError(overrun, progress.source)] }),
+  );
+}
+
+interface Progress {
+  /** The YAML document that is being checked. */
+  source?: SourceDocument;
+}
+
+/** Reads a file within the budget of the caller. */
+export function* readFile(
+  text: string,
+  registry: DocumentRegistry,
+  options: ParsePipelineOptions = {},
+  progress: Progress = {},
+): Work<ParsedPipelines> {
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
-  const read = readYaml(text, maxBytes);
+  const read = yield* readYaml(text, maxBytes);
   const errors = [...read.errors];
   const pipelines: Pipeline[] = [];
   const taken = new Map(options.takenNames);
   for (const source of read.documents) {
-    const { pipeline, report } = readSource(source, registry, {
+    progress.source = source;
+    const { pipeline, report } = yield* readSource(source, registry, {
       ...options,
       takenNames: taken,
     });
@@ -70,36 +109,38 @@ export function parsePipelineDocument(
 }
 
 /** Only what is not good as it is written is read as it is meant. */
-export function readSource(
+export function* readSource(
   source: SourceDocument,
   registry: DocumentRegistry,
   options: ParsePipelineOptions,
-): { pipeline?: Pipeline; report: Report } {
+): Work<{ pipeline?: Pipeline; report: Report }> {
   const document = new Cursor(source.value);
   const written = new Report(source);
-  const pipeline = written.collect(() =>
+  const pipeline = yield* written.collect(
     checkDocument(document, registry, options, written),
   );
   if (pipeline && source.inexact.length === 0) {
     return { pipeline, report: written };
   }
   const report = new Report(source);
-  const isOther = report.collect(() => mendDocument(source, registry, report));
+  const isOther = yield* report.collect(mendDocument(source, registry, report));
   if (isOther === false) {
     return { pipeline, report: written };
   }
-  const check = () => checkDocument(document, registry, options, report);
-  return { report, pipeline: isOther && report.collect(check) };
+  const check = checkDocument(document, registry, options, report);
+  return { report, pipeline: isOther && (yield* report.collect(check)) };
 }
 
-function checkDocument(
+function* checkDocument(
   document: Cursor,
   registry: DocumentRegistry,
   { reach, takenNames, environments }: ParsePipelineOptions,
   report: Report,
-): Pipeline | undefined {
+): Work<Pipeline | undefined> {
   checkName(nameOf(document), takenNames, report);
+  yield* prepareSchema(pipelineDocumentSchema, document.value);
   const checked = checkSchema(pipelineDocumentSchema, document.value);
+  yield;
   for (const { path, message, at } of checked.issues ?? []) {
     report.add(path, message, at);
   }
@@ -110,18 +151,21 @@ function checkDocument(
   ) {
     return undefined;
   }
-  checkDuplicates(spec, report);
-  checkRequests(spec, report);
-  checkCycles(spec, report);
-  checkStages(spec, { registry, reach, report, environments });
-  const configurations = checkKinds(spec, registry, reach, report);
+  for (const check of [checkDuplicates, checkRequests, checkCycles]) {
+    yield;
+    check(spec, report);
+  }
+  yield* prepareExpressions(spec);
+  yield* checkStages(spec, { registry, reach, report, environments });
+  const configurations = yield* checkKinds(spec, registry, reach, report);
   if (checked.issues || report.errors.length > 0) {
     return undefined;
   }
-  const pipeline = normalizePipeline(
+  yield;
+  const pipeline = yield* normalizeInSlices(
     withConfigurations(checked.data, configurations),
   );
-  checkSizes(pipeline, report);
+  yield* checkSizes(pipeline, report);
   return pipeline;
 }
 

@@ -7,6 +7,7 @@ import { checkTimeWindow } from '../gates/window/checks';
 import { normalizeTimeWindow } from '../gates/window/normalize';
 import { timeWindowsSchema } from '../gates/window/schema';
 import { Gate, TimeWindow } from '../model';
+import { runToEnd, Work } from '../support/budget';
 import { Cursor } from './Cursor';
 import { checkSchema } from './issues';
 import { asMeant } from './meaning/asMeant';
@@ -61,7 +62,7 @@ export function parseGates(
     path,
     checks: (gates, report) => {
       checkNamed(gates, report);
-      checkGates(gates, { report, registry, reach });
+      runToEnd(checkGates(gates, { report, registry, reach }));
     },
   });
   return errors ? { errors } : { gates: result.map(normalizeGate) };
@@ -119,18 +120,18 @@ function check<T>(
   | { result: T; errors?: undefined }
   | { errors: DocumentError[]; result?: undefined } {
   const report = new Report(nowhere);
-  const { value: meant } = asMeant(
-    options.schema,
-    structuredClone(value),
-    wholeNumber,
+  const { value: meant } = runToEnd(
+    asMeant(options.schema, structuredClone(value), wholeNumber),
   );
   const checked = checkSchema(options.schema, meant);
-  report.collect(() => {
+  function* checks(): Work {
     for (const { path, message, at } of checked.issues ?? []) {
       report.add(path, message, at);
     }
+    yield;
     options.checks(new Cursor(meant).items(), report);
-  });
+  }
+  runToEnd(report.collect(checks()));
   return checked.issues || report.errors.length > 0
     ? { errors: report.errors.map(error => below(options.path, error)) }
     : { result: checked.data };

@@ -1,3 +1,4 @@
+import { charge } from '../support/budget';
 import { revealed } from './yaml/characters';
 
 /**
@@ -13,6 +14,7 @@ export function suggest(
   let best: string | undefined;
   let bestDistance = limit + 1;
   for (const candidate of known) {
+    charge(0.05);
     if (Math.abs(candidate.length - word.length) >= bestDistance) {
       continue;
     }
@@ -74,6 +76,7 @@ function editDistance(a: string, b: string): number {
   if (a.length > MAX_LENGTH || b.length > MAX_LENGTH) {
     return a === b ? 0 : Infinity;
   }
+  charge(1 + (a.length * b.length) / 50);
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

@@ -1,4 +1,5 @@
 import { CelValue, isCelError } from '@bufbuild/cel';
+import { charge, chargeValue } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 import { callableNames } from './functions';
 import { limits, Meter } from './limits';
@@ -99,6 +100,7 @@ export function evaluator(
   const meter = new Meter(work);
   const variables = bindings(context, meter);
   return expression => {
+    charge(10 + expression.length / 4);
     const planned = planExpression(expression, functions);
     const result = runPlanned(planned, variables, { meter, functions });
     if (meter.reason !== undefined) {
@@ -234,6 +236,7 @@ function bindings(
           return true;
         }
         if (!values.has(name) && Object.hasOwn(context, name)) {
+          chargeValue(context[name]);
           values.set(name, fromJson(context[name]));
         }
         return values.get(name);

@@ -1,3 +1,4 @@
+import { charge } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 
 /** What one expression may be and use, at the most. */
@@ -57,6 +58,7 @@ export class Meter {
         'it takes too much work. Loop over less, or split it into several expressions',
       );
     }
+    charge(units / 2, 'expressions');
   }
 
   checkWeight(weight: number): void {

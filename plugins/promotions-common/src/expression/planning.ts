@@ -1,9 +1,10 @@
 import { CelFunc, celEnv, CelResult, CelValue, plan } from '@bufbuild/cel';
+import { oncePerBudget } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 import { givenFunction, meteredFunctions } from './functions';
 import { Meter } from './limits';
 import { meter as addMeter } from './metering';
-import { Names, parseAnew } from './syntax';
+import { chargeParsing, Names, parseAnew } from './syntax';
 import { fromJson, toJson } from './values';
 import { withoutStackTraces } from '../support/withoutStackTraces';
 
@@ -65,17 +66,20 @@ export function planExpression(
     .sort()
     .join(' ');
   const key = `${signatures}\n${expression}`;
-  let planned = plans.get(key);
-  if (planned) {
-    plans.delete(key);
-  } else {
-    planned = makePlan(expression, environment(signatures, functions));
-    if (plans.size >= PLANS) {
-      plans.delete(plans.keys().next().value ?? key);
+  return oncePerBudget(planExpression, key, () => {
+    chargeParsing(expression);
+    let planned = plans.get(key);
+    if (planned) {
+      plans.delete(key);
+    } else {
+      planned = makePlan(expression, environment(signatures, functions));
+      if (plans.size >= PLANS) {
+        plans.delete(plans.keys().next().value ?? key);
+      }
     }
-  }
-  plans.set(key, planned);
-  return planned;
+    plans.set(key, planned);
+    return planned;
+  });
 }
 
 function makePlan(expression: string, env: ReturnType<typeof celEnv>): Planned {

@@ -1,4 +1,5 @@
 import { parse } from '@bufbuild/cel';
+import { charge, oncePerBudget } from '../support/budget';
 import { keptByText } from '../support/kept';
 import { ExpressionError } from './ExpressionError';
 import { checkSourceLength, limits } from './limits';
@@ -51,11 +52,27 @@ export function parseAnew(expression: string): {
   return { root, names };
 }
 
+const parseCached = keptByText(500, parseAnew);
+
 /**
- * The same for who leaves the tree as it is. The pipelines of one template all
- * have the same expressions.
+ * Parses with a cache, because the pipelines of one template share their
+ * expressions. The caller must not change the tree.
  */
-export const parseExpression = keptByText(500, parseAnew);
+export function parseExpression(
+  expression: string,
+): ReturnType<typeof parseAnew> {
+  // The caller walks the tree.
+  charge(1 + expression.length / 20);
+  return oncePerBudget(parseExpression, expression, () => {
+    chargeParsing(expression);
+    return parseCached(expression);
+  });
+}
+
+/** Counts the work of parsing an expression, whether or not it is cached. */
+export function chargeParsing({ length }: string): void {
+  charge(length > limits.source ? 0 : 30 + 6 * length, 'expressions');
+}
 
 interface Place {
   depth: number;

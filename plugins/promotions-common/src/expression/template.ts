@@ -1,3 +1,4 @@
+import { chargeNode } from '../support/budget';
 import {
   checkExpression,
   EvaluateOptions,
@@ -150,6 +151,7 @@ function mapText(
   path: TemplatePath,
   map: (text: string, path: TemplatePath) => unknown,
 ): unknown {
+  chargeNode(value);
   if (path.length > limits.templateDepth) {
     throw new ExpressionError('The value is nested too deeply.');
   }

@@ -1,3 +1,4 @@
+import { charge } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 
 /** A stretch of text, or an expression within it. */
@@ -23,6 +24,7 @@ export function parseTemplate(text: string): TemplatePart[] {
       literal += text.slice(position);
       break;
     }
+    charge(1);
     if (open > position && text[open - 1] === '$') {
       literal += text.slice(position, open - 1) + OPEN;
       position = open - 1 + ESCAPED.length;

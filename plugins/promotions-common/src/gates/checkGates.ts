@@ -2,6 +2,7 @@ import { unique } from '../document/checks/unique';
 import { Cursor } from '../document/Cursor';
 import { Report } from '../document/Report';
 import { listed, shown } from '../document/suggest';
+import { Work } from '../support/budget';
 import { GateKind, GateSurroundings } from './GateKind';
 import { GATE_KINDS, gateKinds } from './kinds';
 import { defaultGateName, kindOf } from './normalizeGate';
@@ -12,7 +13,10 @@ const REQUIREMENTS = ['origin', 'rejected', 'upstream', 'soak'];
 const kinds = Object.entries<GateKind>(gateKinds);
 
 /** Each gate makes sense by itself, and beside the others of its list. */
-export function checkGates(gates: Cursor[], surroundings: GateSurroundings) {
+export function* checkGates(
+  gates: Cursor[],
+  surroundings: GateSurroundings,
+): Work {
   const { report } = surroundings;
   unique(gates, report, {
     what: 'a gate',
@@ -27,6 +31,7 @@ export function checkGates(gates: Cursor[], surroundings: GateSurroundings) {
     checkAll?.(asked, surroundings);
   }
   for (const gate of gates) {
+    yield { path: gate.path };
     checkName(gate.get('name'), report);
     checkKind(gate, report);
     for (const [kind, { check }] of kinds) {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { renderTemplate } from '../expression';
+import { runToEnd } from '../support/budget';
 import { PipelineTemplate } from './PipelineTemplate';
 
 const registry = {
@@ -31,8 +32,10 @@ const saying = (config: object) =>
   `promotion: { steps: [{ uses: say, with: ${JSON.stringify(config)} }] }`;
 
 function errorsOf(document: string) {
-  const template = PipelineTemplate.read(document);
-  return Array.isArray(template) ? template : template.check(registry);
+  const template = runToEnd(PipelineTemplate.read(document));
+  return Array.isArray(template)
+    ? template
+    : runToEnd(template.check(registry));
 }
 
 function filled(stage: string, given: object | string = {}, title = 'Shop') {
@@ -42,11 +45,11 @@ function filled(stage: string, given: object | string = {}, title = 'Shop') {
       typeof given === 'string' ? given : JSON.stringify(given),
     'backstage.io/managed-by-location': 'url:https://git.example.com/shop.yaml',
   };
-  const result = (
-    PipelineTemplate.read(text(stage)) as PipelineTemplate
-  ).fillIn(
-    { kind: 'Component', metadata: { name: 'My_Shop', title, annotations } },
-    registry,
+  const result = runToEnd(
+    (runToEnd(PipelineTemplate.read(text(stage))) as PipelineTemplate).fillIn(
+      { kind: 'Component', metadata: { name: 'My_Shop', title, annotations } },
+      registry,
+    ),
   );
   return {
     ...result,

@@ -4,8 +4,11 @@ import {
   MAX_TEMPLATE_BYTES,
   MAX_TEMPLATE_VERSION,
 } from '../api/schemas/templateLimits';
+import { prepareExpressions } from '../document/checks/prepareExpressions';
+import { Cursor } from '../document/Cursor';
 import { checkSchema } from '../document/issues';
 import { setAt } from '../document/meaning/asMeant';
+import { overrunError } from '../document/overrun';
 import { readSource } from '../document/parse';
 import { formatPath } from '../document/path';
 import { DocumentRegistry, ParsePipelineOptions } from '../document/registry';
@@ -18,8 +21,9 @@ import { evaluator } from '../expression/evaluate';
 import { limits } from '../expression/limits';
 import { Pipeline } from '../model';
 import { TEMPLATE_PARAMETERS_ANNOTATION } from '../pipelineRef';
+import { Budget, chargeNode, Work } from '../support/budget';
 import { Blank, fill, findBlanks, reporting } from './blanks';
-import { parameterSchema, valuesSchema } from './parameters';
+import { parameterSchema, preparePatterns, valuesSchema } from './parameters';
 import { annotationOf, pipelineNamesOf, placeOf } from './entity';
 
 /** The rest of `spec` is checked as a pipeline. */
@@ -47,6 +51,8 @@ export type FilledTemplate =
  * One version of a template. Its YAML is read once, and values are put into
  * what was read, so that no text of a component is ever read as YAML.
  *
+ * Each method has the budget of one file, and yields after every slice of work.
+ *
  * @public
  */
 export class PipelineTemplate {
@@ -59,7 +65,15 @@ export class PipelineTemplate {
   ) {}
 
   /** The template, or why the text is none. */
-  static read(text: string): PipelineTemplate | DocumentError[] {
+  static read(
+    text: string,
+  ): Generator<void, PipelineTemplate | DocumentError[]> {
+    return new Budget().run(PipelineTemplate.#read(text), overrun => [
+      overrunError(overrun, undefined),
+    ]);
+  }
+
+  static *#read(text: string): Work<PipelineTemplate | DocumentError[]> {
     const about = (message: string) => [
       { path: '', line: 0, column: 0, message },
     ];
@@ -68,7 +82,7 @@ export class PipelineTemplate {
         `A template can have at most ${MAX_TEMPLATE_BYTES} bytes. Make it smaller.`,
       );
     }
-    const { documents, errors } = readYaml(text, MAX_TEMPLATE_BYTES);
+    const { documents, errors } = yield* readYaml(text, MAX_TEMPLATE_BYTES);
     if (errors.length > 0) {
       return errors;
     }
@@ -77,7 +91,10 @@ export class PipelineTemplate {
     }
     const [source] = documents;
     const report = new Report(source);
-    const template = report.collect(() => {
+    function* check(): Work<PipelineTemplate | undefined> {
+      const written = new Cursor(source.value).get('spec');
+      yield* preparePatterns(written.get('parameters'));
+      yield* prepareExpressions(written);
       const checked = checkSchema(templateSchema, source.value);
       if (checked.issues) {
         for (const { path, message, at } of checked.issues) {
@@ -99,16 +116,23 @@ export class PipelineTemplate {
         source,
         JSON.stringify(spec),
         valuesSchema(parameters),
-        findBlanks({ spec }, Object.keys(parameters), report),
+        yield* findBlanks({ spec }, Object.keys(parameters), report),
       );
-    });
+    }
+    const template = yield* report.collect(check());
     return template && report.errors.length === 0 ? template : report.errors;
   }
 
   /** What is wrong with the pipeline, whatever is filled in. */
-  check(registry: DocumentRegistry): DocumentError[] {
+  check(registry: DocumentRegistry): Generator<void, DocumentError[]> {
+    return new Budget().run(this.#check(registry), overrun => [
+      overrunError(overrun, this.source),
+    ]);
+  }
+
+  *#check(registry: DocumentRegistry): Work<DocumentError[]> {
     const document = this.#document({ name: this.metadata.name });
-    const { report } = readSource(
+    const { report } = yield* readSource(
       this.source.withValue(document),
       registry,
       {},
@@ -122,36 +146,21 @@ export class PipelineTemplate {
   }
 
   /** The pipeline of an entity, checked like a document of its own. */
-  fillIn(
+  *fillIn(
     entity: Record<string, unknown>,
     registry: DocumentRegistry,
     options: ParsePipelineOptions = {},
-  ): FilledTemplate {
-    const document = this.#document(pipelineNamesOf(entity));
-    const filling = new Report(this.source);
-    filling.collect(() => {
-      const parameters = this.#parametersOf(entity, filling);
-      const evaluate = evaluator(
-        { entity, parameters },
-        {},
-        limits.templateWork,
-      );
-      for (const blank of parameters ? this.blanks : []) {
-        reporting(filling, blank.path, () =>
-          setAt(document, blank.path, fill(blank, evaluate)),
-        );
-      }
-    });
-    const { pipeline, report } =
-      filling.errors.length > 0
-        ? { pipeline: undefined, report: filling }
-        : readSource(this.source.withValue(document), registry, options);
-    if (pipeline && report.errors.length === 0) {
-      return { pipeline, source: JSON.stringify(document) };
+  ): Generator<void, FilledTemplate> {
+    const filled = yield* new Budget().run(
+      this.#fillIn(entity, registry, options),
+      overrun => ({ errors: [overrunError(overrun, this.source)] }),
+    );
+    if (!filled.errors) {
+      return filled;
     }
     const { name, version } = this.metadata;
     return {
-      errors: report.errors.map(error => ({
+      errors: filled.errors.map(error => ({
         ...error,
         message: `${
           error.message
@@ -160,7 +169,40 @@ export class PipelineTemplate {
     };
   }
 
+  *#fillIn(
+    entity: Record<string, unknown>,
+    registry: DocumentRegistry,
+    options: ParsePipelineOptions,
+  ): Work<FilledTemplate> {
+    const document = this.#document(pipelineNamesOf(entity));
+    const filling = new Report(this.source);
+    yield* filling.collect(this.#fillBlanks(document, entity, filling));
+    const { pipeline, report } =
+      filling.errors.length > 0
+        ? { pipeline: undefined, report: filling }
+        : yield* readSource(this.source.withValue(document), registry, options);
+    return pipeline && report.errors.length === 0
+      ? { pipeline, source: JSON.stringify(document) }
+      : { errors: report.errors };
+  }
+
+  *#fillBlanks(
+    document: unknown,
+    entity: Record<string, unknown>,
+    report: Report,
+  ): Work {
+    const parameters = this.#parametersOf(entity, report);
+    const evaluate = evaluator({ entity, parameters }, {}, limits.templateWork);
+    for (const blank of parameters ? this.blanks : []) {
+      yield { path: blank.path };
+      reporting(report, blank.path, () =>
+        setAt(document, blank.path, fill(blank, evaluate)),
+      );
+    }
+  }
+
   #document(names: { name: string; title?: string }) {
+    chargeNode(this.spec);
     return {
       apiVersion: API_VERSION,
       kind: 'Pipeline',

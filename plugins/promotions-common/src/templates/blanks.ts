@@ -6,6 +6,7 @@ import { checkExpression, ExpressionError } from '../expression';
 import { PARAMETERS } from '../expression/secrets';
 import { parseTemplate } from '../expression/templateText';
 import { memberNames, variablesOf } from '../expression/uses';
+import { Work } from '../support/budget';
 import { assertStaysValue } from './expressionPlaces';
 
 /** A text of a template that is filled in for each component. */
@@ -19,13 +20,14 @@ const OPEN = '${{';
 const VARIABLES = ['entity', PARAMETERS];
 
 /** Finds the blanks of a document, and reports those that cannot be filled. */
-export function findBlanks(
+export function* findBlanks(
   document: unknown,
   parameters: string[],
   report: Report,
-): Blank[] {
+): Work<Blank[]> {
   const blanks: Blank[] = [];
-  const visit = (value: unknown, path: Path) => {
+  function* visit(value: unknown, path: Path): Work {
+    yield { path };
     if (typeof value === 'string') {
       reporting(report, path, () => {
         assertStaysValue(value, path);
@@ -39,7 +41,9 @@ export function findBlanks(
         }
       });
     } else if (Array.isArray(value)) {
-      value.forEach((item, index) => visit(item, [...path, index]));
+      for (const [index, item] of value.entries()) {
+        yield* visit(item, [...path, index]);
+      }
     } else {
       for (const [key, member] of Object.entries(value ?? {})) {
         if (key.includes(OPEN)) {
@@ -49,11 +53,11 @@ export function findBlanks(
             'key',
           );
         }
-        visit(member, [...path, key]);
+        yield* visit(member, [...path, key]);
       }
     }
-  };
-  visit(document, []);
+  }
+  yield* visit(document, []);
   return blanks;
 }
 

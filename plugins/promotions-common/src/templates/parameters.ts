@@ -1,7 +1,9 @@
-import { RE2JS } from '@bufbuild/re2';
 import { z } from 'zod';
+import { Cursor } from '../document/Cursor';
 import { checkSchema } from '../document/issues';
 import { shown } from '../document/suggest';
+import { Work } from '../support/budget';
+import { compilePattern, loadUnicodeClasses } from '../support/patterns';
 
 const MAX_TEXT = 1000;
 const MAX_ITEMS = 100;
@@ -50,6 +52,16 @@ export const parameterSchema = declaration.superRefine((parameter, context) => {
   }
 });
 
+/** Compiles the patterns of parameter declarations, one per slice. */
+export function* preparePatterns(parameters: Cursor): Work {
+  for (const [, parameter] of parameters.entries()) {
+    const { text = '', path } = parameter.get('pattern');
+    yield* loadUnicodeClasses(text);
+    yield { path };
+    isPattern(text);
+  }
+}
+
 /** Checks what a component gives, and adds the defaults. */
 export function valuesSchema(parameters: Record<string, Parameter>): z.ZodType {
   return z.strictObject(
@@ -87,15 +99,18 @@ function textSchema({ enum: choices, pattern }: Parameter): z.ZodType<string> {
   if (pattern === undefined) {
     return text;
   }
-  const compiled = RE2JS.compile(pattern);
+  const compiled = compilePattern(pattern);
   return text.refine(value => compiled.matches(value), {
     error: `This must match ${shown(pattern)}.`,
   });
 }
 
 function isPattern(pattern: string): boolean {
+  if (pattern.length > MAX_TEXT) {
+    return false;
+  }
   try {
-    RE2JS.compile(pattern);
+    compilePattern(pattern);
     return true;
   } catch {
     return false;

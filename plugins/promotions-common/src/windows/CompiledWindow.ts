@@ -1,3 +1,5 @@
+import { IANAZone } from 'luxon';
+
 /** How a window is at an instant, and when it may be otherwise. */
 export interface WindowState {
   open: boolean;
@@ -12,4 +14,17 @@ export interface CompiledWindow {
   readonly neverOpens: boolean;
   /** Its beginning and its end, where it has them. */
   readonly edges: readonly number[];
+  /** Present if the window recurs. */
+  readonly schedule?: {
+    zone: IANAZone;
+    duration: number;
+    /** Average over a year. */
+    startsPerDay: number;
+    /** Whether it is limited to some months or days of the month. */
+    hasDates: boolean;
+    /** The months in which it starts, from 1. */
+    months: readonly number[];
+    /** A day or a week, within those months. Absent if it names days of the month. */
+    period?: number;
+  };
 }

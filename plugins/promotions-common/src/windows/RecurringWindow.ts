@@ -1,10 +1,8 @@
-import { CronExpression } from 'cron-parser';
 import { IANAZone } from 'luxon';
-import { DAY, instantOf, MINUTE, readTimeZone } from './clock';
+import { DAY, instantOf, MINUTE, readTimeZone, WEEK } from './clock';
 import { CompiledWindow, WindowState } from './CompiledWindow';
-import { CronFields, parseCron, parseExpression } from './cron';
-
-const SECOND = 1000;
+import { CronFields, parseCron } from './cron';
+import { daysPerYear, nearestDay } from './days';
 
 /** A day on which the window opens. */
 interface OpeningDay {
@@ -22,16 +20,16 @@ interface OpeningDay {
 /**
  * A window that opens by a schedule.
  *
- * The library says on which days. It is asked in UTC, and the clock of the
- * zone comes in afterwards: where clocks change, the library leaves out starts,
- * repeats them or moves them elsewhere than is promised.
+ * Days are matched in UTC, and the clock of the zone is applied afterwards. The
+ * cron library is slow, and skips, repeats or moves starts where clocks change.
  */
 export class RecurringWindow implements CompiledWindow {
   readonly neverOpens: boolean;
   readonly edges = [];
+  readonly schedule: CompiledWindow['schedule'];
   readonly #zone: IANAZone;
   readonly #duration: number;
-  readonly #days: CronExpression | undefined;
+  readonly #fields: CronFields;
   /** Milliseconds from midnight to each start of a day, ascending. */
   readonly #times: readonly number[];
   #latest: OpeningDay | undefined;
@@ -45,18 +43,28 @@ export class RecurringWindow implements CompiledWindow {
     const fields = parseCron(window.schedule);
     this.#zone = readTimeZone(window.timeZone);
     this.#duration = window.duration;
-    this.#days = daysOf(fields);
+    this.#fields = fields;
     this.#times = fields.hours.flatMap(hour =>
       fields.minutes.map(minute => (hour * 60 + minute) * MINUTE),
     );
-    this.neverOpens = this.#days === undefined || !(window.duration > 0);
+    const days = daysPerYear(fields);
+    const period = fields.anyDayOfWeek ? DAY : WEEK;
+    this.neverOpens = days === 0 || !(window.duration > 0);
+    this.schedule = {
+      zone: this.#zone,
+      duration: window.duration,
+      startsPerDay: (this.#times.length * days) / 366,
+      hasDates: !fields.anyDayOfMonth || fields.months.length < 12,
+      months: fields.months,
+      period: fields.anyDayOfMonth ? period : undefined,
+    };
   }
 
   stateAt(instant: number): WindowState {
-    if (this.neverOpens || !this.#days) {
+    if (this.neverOpens) {
       return { open: false, until: Infinity };
     }
-    const day = this.#dayOf(this.#days, instant);
+    const day = this.#dayOf(instant);
     const { openings } = day;
     if (instant < openings[day.reached].from) {
       day.reached = 0;
@@ -77,26 +85,30 @@ export class RecurringWindow implements CompiledWindow {
   }
 
   /** The last day that has begun to open the window until an instant. */
-  #dayOf(days: CronExpression, instant: number): OpeningDay {
+  #dayOf(instant: number): OpeningDay {
     let day = this.#latest;
     if (day && day.to <= instant) {
       // Who looks ahead asks about one day after the other.
-      day = this.#openingDay(days, day.next);
+      day = this.#openingDay(day.next);
     }
     if (!day || instant < day.from || day.to <= instant) {
       // No clock shows a later time than that.
-      let midnight = dayBefore(days, (Math.floor(instant / DAY) + 2) * DAY);
+      let midnight = nearestDay(
+        this.#fields,
+        (Math.floor(instant / DAY) + 2) * DAY,
+        -1,
+      );
       while (this.#firstOf(midnight) > instant) {
-        midnight = dayBefore(days, midnight);
+        midnight = nearestDay(this.#fields, midnight, -1);
       }
-      day = this.#openingDay(days, midnight);
+      day = this.#openingDay(midnight);
     }
     this.#latest = day;
     return day;
   }
 
-  #openingDay(days: CronExpression, midnight: number): OpeningDay {
-    const next = dayAfter(days, midnight);
+  #openingDay(midnight: number): OpeningDay {
+    const next = nearestDay(this.#fields, midnight, 1);
     return {
       from: this.#firstOf(midnight),
       to: this.#firstOf(next),
@@ -126,38 +138,5 @@ export class RecurringWindow implements CompiledWindow {
       }
     }
     return openings;
-  }
-}
-
-/**
- * The first matching midnight after the given one. The library steps through a
- * day by seconds, minutes and hours, so the search starts at the end of the day.
- */
-function dayAfter(days: CronExpression, midnight: number): number {
-  days.reset(new Date(midnight + DAY - SECOND));
-  return days.next().getTime();
-}
-
-/** The last matching midnight before the given one. */
-function dayBefore(days: CronExpression, midnight: number): number {
-  days.reset(new Date(midnight - DAY + SECOND));
-  return days.prev().getTime();
-}
-
-/** The midnights of the days on which it fires; undefined: no year has one. */
-function daysOf(fields: CronFields): CronExpression | undefined {
-  const { anyDayOfMonth, daysOfMonth, months, anyDayOfWeek, daysOfWeek } =
-    fields;
-  const days = [
-    '0 0',
-    anyDayOfMonth ? '*' : daysOfMonth,
-    months,
-    anyDayOfWeek ? '*' : daysOfWeek,
-  ].join(' ');
-  try {
-    return parseExpression(days);
-  } catch {
-    // It refuses days such as the 30th of February.
-    return undefined;
   }
 }

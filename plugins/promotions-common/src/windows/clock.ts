@@ -1,8 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { IANAZone } from 'luxon';
+import { charge, oncePerBudget } from '../support/budget';
 
 export const MINUTE = 60_000;
 export const DAY = 24 * 60 * MINUTE;
+export const WEEK = 7 * DAY;
 
 /**
  * A time zone by its IANA name.
@@ -10,7 +12,10 @@ export const DAY = 24 * 60 * MINUTE;
  * @throws InputError where there is no such zone
  */
 export function readTimeZone(name: string): IANAZone {
-  const zone = IANAZone.create(name);
+  const zone = oncePerBudget(readTimeZone, name, () => {
+    charge(400, 'windows');
+    return IANAZone.create(name);
+  });
   if (!zone.isValid) {
     throw new InputError(
       `There is no time zone '${name}'. Use a name of the IANA database, such as Europe/Berlin or UTC.`,
@@ -19,23 +24,69 @@ export function readTimeZone(name: string): IANAZone {
   return zone;
 }
 
-/** Of each zone, the offset in weeks in which its clock is not changed. */
-const steadyWeeks = new WeakMap<IANAZone, Map<number, number | undefined>>();
-const WEEK = 7 * DAY;
+/** The offsets of a week. They are equal unless the clock is changed in it. */
+interface Week {
+  before: number;
+  after: number;
+  changeAt?: number;
+}
+
+const MAX_CACHED_WEEKS = 2000;
+const weeksByZone = new WeakMap<IANAZone, Map<number, Week>>();
 
 /** Milliseconds that the clock of the zone is ahead of UTC at an instant. */
 export function offsetAt(zone: IANAZone, instant: number): number {
-  let weeks = steadyWeeks.get(zone);
-  if (!weeks || weeks.size > 1000) {
+  const { before, after, changeAt } = weekAt(zone, instant);
+  return changeAt !== undefined && instant >= changeAt ? after : before;
+}
+
+/** The first change of the clock after `from`, or `to` if there is none before. */
+export function nextClockChange(
+  zone: IANAZone,
+  from: number,
+  to: number,
+): number {
+  for (let at = from; at < to + WEEK; at += WEEK) {
+    const { changeAt } = weekAt(zone, at);
+    if (changeAt !== undefined && changeAt > from) {
+      return Math.min(changeAt, to);
+    }
+  }
+  return to;
+}
+
+function weekAt(zone: IANAZone, instant: number): Week {
+  let weeks = weeksByZone.get(zone);
+  if (!weeks || weeks.size > MAX_CACHED_WEEKS) {
     weeks = new Map();
-    steadyWeeks.set(zone, weeks);
+    weeksByZone.set(zone, weeks);
   }
-  const week = Math.floor(instant / WEEK);
-  if (!weeks.has(week)) {
-    const [begin, end] = [week, week + 1].map(n => lookUp(zone, n * WEEK));
-    weeks.set(week, begin === end ? begin : undefined);
+  const start = Math.floor(instant / WEEK) * WEEK;
+  let week = weeks.get(start);
+  if (!week) {
+    const before = weeks.get(start - WEEK)?.after ?? lookUp(zone, start);
+    const after = lookUp(zone, start + WEEK);
+    week = { before, after };
+    if (before !== after) {
+      week.changeAt = findChange(zone, start, before);
+    }
+    weeks.set(start, week);
   }
-  return weeks.get(week) ?? lookUp(zone, instant);
+  return week;
+}
+
+/** Bisects the week for the first instant with another offset. */
+function findChange(zone: IANAZone, start: number, offset: number): number {
+  let [from, to] = [start, start + WEEK];
+  while (to - from > 1) {
+    const middle = Math.floor((from + to) / 2);
+    if (lookUp(zone, middle) === offset) {
+      from = middle;
+    } else {
+      to = middle;
+    }
+  }
+  return to;
 }
 
 /** Takes long. */
@@ -60,14 +111,5 @@ export function instantOf(zone: IANAZone, shown: number): number {
     return changed;
   }
   // Left out: the clock is put forward between the two.
-  let [from, to] = [changed, unchanged];
-  while (to - from > 1) {
-    const middle = Math.floor((from + to) / 2);
-    if (offsetAt(zone, middle) === before) {
-      from = middle;
-    } else {
-      to = middle;
-    }
-  }
-  return to;
+  return nextClockChange(zone, changed, unchanged);
 }

@@ -1,6 +1,8 @@
 import { InputError } from '@backstage/errors';
 import { TimeWindow } from '../model';
+import { charge, oncePerBudget } from '../support/budget';
 import { toMillis } from '../time/instant';
+import { readTimeZone } from './clock';
 import { CompiledWindow } from './CompiledWindow';
 import { RecurringWindow } from './RecurringWindow';
 
@@ -17,15 +19,20 @@ export function compileWindow(window: TimeWindow): CompiledWindow {
   }
   const { schedule, duration, timeZone } = window;
   const key = [duration, timeZone, schedule].join(' ');
-  let found = recurring.get(key);
-  if (!found) {
-    found = new RecurringWindow(window);
-    if (recurring.size >= MAX_RECURRING) {
-      recurring.clear();
+  return oncePerBudget(compileWindow, key, () => {
+    // Charge the same whether or not the window is cached.
+    charge(100, 'windows');
+    readTimeZone(timeZone);
+    let found = recurring.get(key);
+    if (!found) {
+      found = new RecurringWindow(window);
+      if (recurring.size >= MAX_RECURRING) {
+        recurring.clear();
+      }
+      recurring.set(key, found);
     }
-    recurring.set(key, found);
-  }
-  return found;
+    return found;
+  });
 }
 
 function compileSpan(window: { from?: string; to?: string }): CompiledWindow {

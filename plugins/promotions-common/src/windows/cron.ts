@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import { CronExpression, CronExpressionParser } from 'cron-parser';
+import { charge, oncePerBudget } from '../support/budget';
 
 /** What a cron expression says. */
 export interface CronFields {
@@ -60,6 +61,13 @@ const ANY = /^\*(\/1)?$/;
  * @throws InputError with a sentence that says what is wrong
  */
 export function parseCron(text: string): CronFields {
+  return oncePerBudget(parseCron, text, () => {
+    charge(100 + Math.min(text.length, MAX_LENGTH), 'windows');
+    return parseFields(text);
+  });
+}
+
+function parseFields(text: string): CronFields {
   const fields = split(text);
   fields.forEach((field, n) => checkWords(text, field, FIELDS[n]));
   const [minute, hour, dayOfMonth, month, dayOfWeek] = fields;
@@ -115,7 +123,7 @@ function read(text: string, fields: string[]) {
 }
 
 /** By the library, in UTC and without a look at the clock or a throw of dice. */
-export function parseExpression(expression: string): CronExpression {
+function parseExpression(expression: string): CronExpression {
   return CronExpressionParser.parse(expression, {
     currentDate: new Date(0),
     tz: 'UTC',

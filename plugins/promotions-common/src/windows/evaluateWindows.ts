@@ -2,6 +2,7 @@ import { TimeWindow } from '../model';
 import { DAY } from './clock';
 import { compileWindow } from './compile';
 import { findNextChange } from './findNextChange';
+import { chargeSearch } from './searchCost';
 
 /**
  * What time windows say at one instant.
@@ -65,6 +66,7 @@ export function evaluateWindows(options: {
 }): WindowsState {
   const { allow, deny, now } = options;
   const key = JSON.stringify([allow, deny]);
+  chargeSearch(1 + key.length / 50);
   const answers = kept.get(key) ?? [];
   const known = answers.find(({ from, to }) => from <= now && now < to);
   if (known) {

@@ -1,10 +1,10 @@
+import { DAY, nextClockChange, WEEK } from './clock';
 import { CompiledWindow, WindowState } from './CompiledWindow';
+import { endOfMonths } from './days';
+import { chargeSearch, MAX_SEARCH_COST, ratesOf } from './searchCost';
 
-/**
- * So many times windows are asked at the most: enough to follow two that
- * relieve each other every minute for a year.
- */
-const MAX_QUESTIONS = 1_100_000;
+/** Units of work to look up the offsets of one zone in one week. */
+const WEEK_COST = 8;
 
 /** The windows of a gate, or of a freeze, made ready to be asked. */
 export interface CompiledWindows {
@@ -27,7 +27,8 @@ export interface Finding {
 
 /**
  * Goes from one instant at which a window opens or shuts to the next, until
- * all of them together say something else than now.
+ * all of them together say something else than now. After a whole period (a day
+ * or a week) without a change, it skips ahead for as long as that period repeats.
  *
  * @param lookAhead - Milliseconds, counted from the latest beginning or end
  * that a window has.
@@ -39,22 +40,95 @@ export function findNextChange(
 ): Finding {
   const all = [...windows.allow, ...windows.deny];
   const end = Math.max(now, ...all.flatMap(({ edges }) => edges)) + lookAhead;
+  const rates = ratesOf(all);
+  const zones = new Set(all.flatMap(({ schedule }) => schedule?.zone ?? []));
+  const period = Math.max(DAY, ...all.map(one => one.schedule?.period ?? 0));
   const { open, until } = stateAt(windows, now);
+  let cycle = startCycle(all, now, end + 1);
   let next = until;
-  let asked = 0;
+  let cost = 0;
   for (let at = now; at <= end && next < Infinity; ) {
+    let units = rates.query;
+    units += crosses(DAY, at, next) ? rates.day : 0;
+    units += crosses(WEEK, at, next) ? zones.size * WEEK_COST : 0;
     at = next;
     const state = stateAt(windows, at);
     if (state.open !== open) {
       return { open, until: at, then: 'changes' };
     }
     next = state.until;
-    asked += all.length;
-    if (asked > MAX_QUESTIONS) {
+    if (next < Infinity && at >= cycle.from + period) {
+      const repeats = repeatsUntil(all, cycle, MAX_SEARCH_COST - cost);
+      units += rates.query + repeats.cost;
+      next = Math.max(next, repeats.until);
+      cycle = startCycle(all, next, end + 1);
+    }
+    cost += units;
+    chargeSearch(units);
+    if (cost > MAX_SEARCH_COST) {
       return { open, until: next, then: 'unknown' };
     }
   }
   return { open, until: next, then: 'stays' };
+}
+
+function crosses(unit: number, from: number, to: number): boolean {
+  return Math.floor(to / unit) > Math.floor(from / unit);
+}
+
+/** A span in which each window is constant or periodic, but for clock changes. */
+interface Cycle {
+  from: number;
+  to: number;
+}
+
+function startCycle(
+  windows: readonly CompiledWindow[],
+  from: number,
+  end: number,
+): Cycle {
+  const changes = windows.map(window => {
+    const { until } = window.stateAt(from);
+    const { period, months = [], duration = 0 } = window.schedule ?? {};
+    // No clock is a day from UTC.
+    return period
+      ? Math.max(
+          until,
+          endOfMonths(months, earliestStart(from, duration)) - DAY,
+        )
+      : until;
+  });
+  return { from, to: Math.min(end, ...changes) };
+}
+
+/** No earlier start of a periodic window affects its state at the instant. */
+function earliestStart(instant: number, duration: number): number {
+  return instant - Math.min(duration, WEEK) - DAY;
+}
+
+/** Until when the first period of the cycle repeats, which a clock change ends. */
+function repeatsUntil(
+  windows: readonly CompiledWindow[],
+  cycle: Cycle,
+  maxCost: number,
+): { until: number; cost: number } {
+  const periodic = windows.flatMap(({ schedule }) =>
+    schedule?.period && schedule.zone.name !== 'UTC' ? schedule : [],
+  );
+  const zones = new Set(periodic.map(({ zone }) => zone));
+  const longest = Math.max(0, ...periodic.map(({ duration }) => duration));
+  const from = earliestStart(cycle.from, longest);
+  const rate = (zones.size * WEEK_COST) / WEEK;
+  let until = Math.min(
+    cycle.to,
+    rate > 0 ? Math.ceil(from + maxCost / rate) : Infinity,
+  );
+  let cost = 0;
+  for (const zone of zones) {
+    until = nextClockChange(zone, from, until);
+    cost += ((until - from) / WEEK) * WEEK_COST;
+  }
+  return { until, cost };
 }
 
 /** What the windows say together, and until when that is sure. */

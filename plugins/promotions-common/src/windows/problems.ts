@@ -59,24 +59,16 @@ export function neverAllows(windows: {
   allow: readonly TimeWindow[];
   deny: readonly TimeWindow[];
 }): boolean {
-  const all = [...windows.allow, ...windows.deny];
   const allow = windows.allow.map(compileWindow);
   const deny = windows.deny.map(compileWindow);
-  const edges = [...allow, ...deny].flatMap(window => window.edges);
-  const lookAhead = all.some(hasDates) ? LONG : YEAR;
+  const all = [...allow, ...deny];
+  const edges = all.flatMap(window => window.edges);
+  const hasDates = all.some(({ schedule }) => schedule?.hasDates);
+  const lookAhead = hasDates ? LONG : YEAR;
   const { open, then } = findNextChange(
     { allow, deny },
     Math.min(ANY_INSTANT, ...edges) - lookAhead,
     lookAhead,
   );
   return !open && then === 'stays';
-}
-
-/** Whether it opens on some days of the month or in some months only. */
-function hasDates(window: TimeWindow): boolean {
-  if (!('schedule' in window)) {
-    return false;
-  }
-  const { anyDayOfMonth, months } = parseCron(window.schedule);
-  return !anyDayOfMonth || months.length < 12;
 }

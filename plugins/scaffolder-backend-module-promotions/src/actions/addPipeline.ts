@@ -11,6 +11,7 @@ import {
   DEFAULT_PIPELINE_FILE,
   PIPELINE_REF_ANNOTATION,
 } from '@promotions/backstage-plugin-promotions-common';
+import { MAX_STAGES } from '@promotions/backstage-plugin-promotions-common/engine';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ComponentRepository } from '../pipeline/ComponentRepository';
@@ -48,6 +49,7 @@ export function createAddPipelineAction(options: {
               }),
             )
             .min(1)
+            .max(MAX_STAGES)
             .describe('In the order in which versions pass them'),
         deployment: z =>
           z
@@ -129,7 +131,7 @@ export function createAddPipelineAction(options: {
         ],
         [
           repository.beside(name),
-          pipelineDocument(request, {
+          await pipelineDocument(request, {
             name: pipeline,
             repository: elsewhere
               ? { url: elsewhere, branch: branch ?? 'main' }

@@ -10,8 +10,8 @@ const about = {
   schema: 'https://backstage.example.com/schema.json',
 };
 
-function described(description: string): string | undefined {
-  const text = pipelineDocument(
+async function described(description: string): Promise<string | undefined> {
+  const text = await pipelineDocument(
     { stages: [{ name: 'dev' }], deployment: 'reported', description },
     about,
   );
@@ -38,15 +38,18 @@ describe('text that people type', () => {
     '---\n...',
     ' ',
     'x '.repeat(200),
-  ])('%j stays text', text => {
-    expect(described(text)).toBe(text);
+  ])('%j stays text', async text => {
+    expect(await described(text)).toBe(text);
   });
 
-  it('stays text, whatever it is', () => {
-    fc.assert(
-      fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), text => {
-        expect(described(text)).toBe(text);
-      }),
+  it('stays text, whatever it is', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        fc.string({ unit: 'grapheme', minLength: 1 }),
+        async text => {
+          expect(await described(text)).toBe(text);
+        },
+      ),
       { seed: 1 },
     );
   });
@@ -57,10 +60,10 @@ describe('what cannot be a pipeline', () => {
     ['Dev', 'spec.stages[0].name'],
     ['', 'spec.stages[0].name'],
     ['a\nb', 'spec.stages[0].name'],
-  ])('is refused: a stage %j', (name, place) => {
-    expect(() =>
+  ])('is refused: a stage %j', async (name, place) => {
+    await expect(
       pipelineDocument({ stages: [{ name }], deployment: 'commit' }, about),
-    ).toThrow(place);
+    ).rejects.toThrow(place);
   });
 
   it('is refused: one file for several stages', () => {

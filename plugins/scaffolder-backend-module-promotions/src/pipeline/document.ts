@@ -1,10 +1,11 @@
 import { InputError } from '@backstage/errors';
 import {
-  parsePipelineDocument,
   PipelineDocument,
   StageDocument,
   StepKind,
 } from '@promotions/backstage-plugin-promotions-common';
+import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
+import { setImmediate } from 'node:timers/promises';
 import { Document, Scalar, visit } from 'yaml';
 import { z } from 'zod';
 import {
@@ -32,14 +33,14 @@ class AnyStep extends Map<string, StepKind> {
  * @param schema - address of the JSON Schema, for editors
  * @throws InputError with all that is wrong with what was asked for
  */
-export function pipelineDocument(
+export async function pipelineDocument(
   request: PipelineRequest,
   {
     name,
     repository,
     schema,
   }: { name: string; repository: DeploymentRepository; schema: string },
-): string {
+): Promise<string> {
   const { description } = request;
   const value: PipelineDocument = {
     apiVersion: 'promotions/v1alpha1',
@@ -63,11 +64,17 @@ export function pipelineDocument(
   });
   document.commentBefore = ` yaml-language-server: $schema=${schema}`;
   const text = document.toString({ lineWidth: 0 });
-  const { errors } = parsePipelineDocument(text, {
+  const slices = parsePipelineDocumentInSlices(text, {
     steps: new AnyStep(),
     conditionSources: new Map(),
     freightSources: new Map(),
   });
+  let slice = slices.next();
+  while (!slice.done) {
+    await setImmediate();
+    slice = slices.next();
+  }
+  const { errors } = slice.value;
   if (errors) {
     throw new InputError(
       errors.map(({ path, message }) => `${path}: ${message}`).join(' '),

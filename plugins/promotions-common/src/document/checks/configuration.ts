@@ -244,7 +244,7 @@ function templatedPaths(value: unknown): Path[] {
 }
 
 /** Where a text stands in a value. */
-function findText(value: unknown, text: string): Path | undefined {
+export function findText(value: unknown, text: string): Path | undefined {
   chargeNode(value);
   if (value === text) {
     return [];

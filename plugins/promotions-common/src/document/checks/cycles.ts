@@ -63,7 +63,8 @@ function readEdges(spec: Cursor): Map<string, Edge[]> {
         const from = upstream.text;
         if (from !== undefined && to !== undefined && from !== to) {
           const leaving = edges.get(from) ?? [];
-          edges.set(from, [...leaving, { from, to, path: upstream.path }]);
+          leaving.push({ from, to, path: upstream.path });
+          edges.set(from, leaving);
         }
       }
     }

@@ -1,3 +1,4 @@
+import { Work } from '../../support/budget';
 import { Cursor } from '../Cursor';
 import { formatPath } from '../path';
 import { DocumentReach, DocumentRegistry } from '../registry';
@@ -16,12 +17,12 @@ export type CheckedConfigurations = Map<string, Record<string, unknown>>;
  *
  * @returns the configurations of conditions and subscriptions with defaults
  */
-export function checkKinds(
+export function* checkKinds(
   spec: Cursor,
   registry: DocumentRegistry,
   reach: DocumentReach | undefined,
   report: Report,
-): CheckedConfigurations {
+): Work<CheckedConfigurations> {
   const checked: CheckedConfigurations = new Map();
   const keep = (at: Cursor, config?: Record<string, unknown>) => {
     if (config) {
@@ -30,18 +31,20 @@ export function checkKinds(
   };
   for (const origin of spec.get('origins').items()) {
     for (const subscription of origin.get('subscriptions').items()) {
+      yield { path: subscription.path };
       checkSubscription(subscription, { registry, reach, report, keep });
     }
   }
   for (const stage of spec.get('stages').items()) {
     for (const watch of stage.get('conditions').items()) {
+      yield { path: watch.path };
       keep(
         watch.get('with'),
         checkConditionSource(stage, watch, { registry, reach, report }),
       );
     }
   }
-  checkAllSteps(spec, { registry, reach, report });
+  yield* checkAllSteps(spec, { registry, reach, report });
   return checked;
 }
 

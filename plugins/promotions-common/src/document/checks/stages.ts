@@ -1,5 +1,6 @@
 import { MAX_TOGETHER } from '../../api/schemas/text';
 import { checkGates } from '../../gates/checkGates';
+import { Work } from '../../support/budget';
 import { formatDuration } from '../../time';
 import { Cursor } from '../Cursor';
 import { durationAt } from '../durations';
@@ -13,7 +14,7 @@ import { checkPhases } from './phases';
 import { checkTarget, targetNames } from './targets';
 
 /** What a stage says about its targets, conditions and gates fits together. */
-export function checkStages(
+export function* checkStages(
   spec: Cursor,
   options: {
     registry: DocumentRegistry;
@@ -21,7 +22,7 @@ export function checkStages(
     report: Report;
     environments?: ReadonlySet<string>;
   },
-) {
+): Work {
   const { report, environments } = options;
   const stages = spec.get('stages').items();
   const targets = new Map(
@@ -30,19 +31,20 @@ export function checkStages(
       return text === undefined ? [] : [[text, targetNames(stage)] as const];
     }),
   );
-  stages.forEach((stage, index) => {
+  for (const [index, stage] of stages.entries()) {
+    yield { path: stage.path };
     checkEnvironment(stage, environments, report);
     checkRequiredTargets(stage, report);
     checkConditions(stage, report);
     checkHealthy(stage, report);
     checkTogether(spec, stage, report);
     checkPhases(stage, report);
-    checkGates(stage.get('gates').items(), {
+    yield* checkGates(stage.get('gates').items(), {
       ...options,
       targets,
       withoutUpstream: isWithoutUpstream(stage, index),
     });
-  });
+  }
 }
 
 /** Nothing that the stage asks for comes from another one. */

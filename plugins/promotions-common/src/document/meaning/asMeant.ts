@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { parseSync, valueAt } from '../issues';
+import { Work } from '../../support/budget';
+import { parseSync, prepareSchema, valueAt } from '../issues';
 import { formatPath, Path } from '../path';
 import { trimmed } from '../yaml/characters';
 
@@ -123,16 +124,18 @@ class Mender {
  * @returns the value, or what it is replaced with as a whole, and whether
  * anything was changed
  */
-export function asMeant(
+export function* asMeant(
   schema: z.ZodType,
   value: unknown,
   textAt: TextAt,
-): { value: unknown; isChanged: boolean } {
+): Work<{ value: unknown; isChanged: boolean }> {
   const root = { value };
   let isChanged = false;
   const lists = new Set<string>();
   for (let round = 0; round < MAX_ROUNDS; round++) {
+    yield* prepareSchema(schema, root.value);
     const { error } = parseSync(schema, root.value);
+    yield;
     const mender = new Mender(root.value, lists, textAt);
     const changes = (error?.issues ?? []).flatMap(
       issue => mender.changesFor(issue, []) ?? [],

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { isComparedStatus } from '../../gates/condition/schema';
+import { charge, Work } from '../../support/budget';
 import { Cursor } from '../Cursor';
 import { parseSync, valueAt } from '../issues';
 import { formatPath, Path } from '../path';
@@ -19,30 +20,31 @@ import { Configuration, configurationsOf } from './configurations';
  *
  * @returns whether anything was changed or told
  */
-export function mendDocument(
+export function* mendDocument(
   source: SourceDocument,
   registry: DocumentRegistry,
   report: Report,
-): boolean {
+): Work<boolean> {
   const textAt: TextAt = (path, value) =>
     typeof value === 'boolean' && isComparedStatus(path)
       ? capitalized(source.textAt(path))
       : source.textAt(path);
   const { value } = source;
-  let { isChanged } = asMeant(pipelineDocumentSchema, value, textAt);
+  let { isChanged } = yield* asMeant(pipelineDocumentSchema, value, textAt);
   const spec = new Cursor(value).get('spec');
   if (spec.get('stages').items().length > MAX_STAGES) {
     return isChanged;
   }
+  yield;
   const configurations = configurationsOf(spec, registry);
   for (const { config, schema } of configurations) {
-    const mended = asMeant(schema, config.value, (path, written) =>
+    const mended = yield* asMeant(schema, config.value, (path, written) =>
       textAt([...config.path, ...path], written),
     );
     isChanged ||= mended.isChanged;
   }
   if (source.inexact.length > 0) {
-    tellInexact(source, configurations, report);
+    yield* tellInexact(source, configurations, report);
   }
   return isChanged || report.errors.length > 0;
 }
@@ -56,12 +58,14 @@ function capitalized(text: string | undefined): string | undefined {
 }
 
 /** Those numbers stay that are at places where no text can be. */
-function tellInexact(
+function* tellInexact(
   source: SourceDocument,
   configurations: Configuration[],
   report: Report,
-) {
+): Work {
   const { value } = source;
+  yield;
+  charge(10 * source.inexact.length);
   const numbers = source.inexact.flatMap(written => {
     const path = placeIn(value, written);
     const number = valueAt(value, path);
@@ -71,16 +75,17 @@ function tellInexact(
       : [];
   });
   numbers.forEach(({ path, text }) => setAt(value, path, text));
-  const refused = new Set([
-    ...refusedPaths(pipelineDocumentSchema, value, []),
-    ...configurations
-      .filter(({ config }) =>
-        numbers.some(({ path }) => isWithin(path, config.path)),
-      )
-      .flatMap(({ config, schema }) =>
-        refusedPaths(schema, config.value, config.path),
-      ),
-  ]);
+  yield;
+  const refused = new Set(refusedPaths(pipelineDocumentSchema, value, []));
+  for (const { config, schema } of configurations) {
+    yield { path: config.path };
+    charge(numbers.length / 20);
+    if (numbers.some(({ path }) => isWithin(path, config.path))) {
+      refusedPaths(schema, config.value, config.path).forEach(path =>
+        refused.add(path),
+      );
+    }
+  }
   for (const { path, number, text } of numbers) {
     if (refused.has(formatPath(path))) {
       setAt(value, path, number);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { checkExpression, ExpressionScope } from '../../expression';
 import { readVersionRange } from '../../freight';
 import { compares } from '../../gates/condition/comparison';
+import { loadUnicodeClasses } from '../../support/patterns';
 import { parseDuration } from '../../time';
 import { parseCron } from '../../windows/cron';
 import { checkInstant, checkTimeZone } from '../instants';
@@ -19,6 +20,7 @@ import {
   STEP_ID_PATTERN,
 } from '../names';
 import { shown } from '../suggest';
+import { checkedField, messageOf } from './checkedField';
 
 /** Fields that occur in several places of the document. */
 
@@ -62,23 +64,6 @@ export const relationField = named(
   RELATION_PATTERN,
   RELATION_HELP,
 );
-
-/** Text that a function accepts, or throws a sentence about. */
-export function checkedField(
-  check: (value: string) => unknown,
-): (description: string) => z.ZodString {
-  return description =>
-    z
-      .string()
-      .superRefine((value, context) => {
-        try {
-          check(value);
-        } catch (error) {
-          context.addIssue({ code: 'custom', message: messageOf(error) });
-        }
-      })
-      .describe(description);
-}
 
 /** When a window opens. */
 export const scheduleField = checkedField(parseCron);
@@ -131,7 +116,7 @@ export const patternField = checkedField(value => {
       )} Fix it. RE2 has neither look-arounds nor back-references.`,
     );
   }
-});
+}, loadUnicodeClasses);
 
 /** A range of semantic versions. */
 export const constraintField = checkedField(value => {
@@ -149,7 +134,3 @@ export const labelsField = (description: string) =>
 
 export const anyMapField = (description: string) =>
   z.record(z.string(), z.unknown()).describe(description);
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -6,7 +6,7 @@ import { stageSchema } from './stage';
 /** The one version of the document that is understood. */
 export const API_VERSION = 'promotions/v1alpha1';
 
-/** More of them would not be looked at by a person, and cost every decision. */
+/** More of them would not be looked at by a person, and cost every decision. @public */
 export const MAX_STAGES = 250;
 
 const originSchema = z

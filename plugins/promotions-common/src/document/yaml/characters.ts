@@ -1,8 +1,10 @@
+import { charge } from '../../support/budget';
+
 /** Blanks, and characters without a width, that YAML takes for text. */
 const ODD =
   '\\u00a0\\u00ad\\u1680\\u2000-\\u200f\\u2028\\u2029\\u202f\\u205f\\u2060\\u3000\\ufeff';
-const BEFORE = new RegExp(`^[\\s${ODD}]+`);
-const AFTER = new RegExp(`[\\s${ODD}]+$`);
+const BLANK = new RegExp(`[\\s${ODD}]`);
+const BEFORE = new RegExp(`^${BLANK.source}+`);
 
 /** One of them, wherever it stands. */
 export const ODD_BLANK = new RegExp(`[${ODD}]`);
@@ -13,7 +15,12 @@ export const ODD_STRUCTURE = new RegExp(
 
 /** The text without any blanks around it, visible or not. */
 export function trimmed(text: string): string {
-  return text.replace(BEFORE, '').replace(AFTER, '');
+  // A pattern that ends in `$` would take quadratic time.
+  let end = text.length;
+  while (end > 0 && BLANK.test(text[end - 1])) {
+    end--;
+  }
+  return text.slice(0, end).replace(BEFORE, '');
 }
 
 /** What stands in the place of a blank, and how to mend it. */
@@ -28,6 +35,7 @@ export function tellOddBlank(text: string): string {
 
 /** The text with the codes of such characters in their places. */
 export function revealed(text: string): string {
+  charge(1 + text.length / 50);
   return text.replace(
     new RegExp(ODD_BLANK, 'g'),
     character => `<${codeOf(character)}>`,
@@ -41,6 +49,7 @@ function codeOf(character: string): string {
 
 /** The text in quotes, as YAML reads it. */
 export function quoted(text: string): string {
+  charge(5 + text.length / 50);
   return text.includes("'") && !/["\\]/.test(text)
     ? `"${text}"`
     : `'${text.replace(/'/g, "''")}'`;

@@ -1,4 +1,5 @@
 import { Document, isMap, isScalar, isSeq, Scalar, YAMLMap } from 'yaml';
+import { charge } from '../../support/budget';
 import {
   ODD_BLANK,
   ODD_STRUCTURE,
@@ -92,10 +93,11 @@ function tellOddCharacters(
   if (type !== Scalar.PLAIN || typeof value !== 'string') {
     return undefined;
   }
-  const isOddBlank = isKey
-    ? trimmed(value) !== value || ODD_STRUCTURE.test(value)
-    : isKeyOfItsLine(node, text);
-  if (ODD_BLANK.test(value) && isOddBlank) {
+  const isOddBlank = () =>
+    isKey
+      ? trimmed(value) !== value || ODD_STRUCTURE.test(value)
+      : isKeyOfItsLine(node, text);
+  if (ODD_BLANK.test(value) && isOddBlank()) {
     return tellOddBlank(value);
   }
   return IN_TYPOGRAPHIC.test(value)
@@ -129,12 +131,13 @@ function findCutTexts(
 }
 
 function withoutTypographic(text: string): string {
-  return text.replace(/^[‘’‚“”„«»‹›]\s*|\s*[‘’‚“”„«»‹›]$/g, '');
+  return text.replace(/^[‘’‚“”„«»‹›]|[‘’‚“”„«»‹›]$/g, '').trim();
 }
 
 /** Nothing stands before it in its line, as it is with a key. */
 function isKeyOfItsLine(node: Scalar, text: string): boolean {
   const offset = offsetOf(node) ?? 0;
   const before = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
+  charge(before.length / 500);
   return /^\s*(?:- +)*$/.test(before) && ODD_STRUCTURE.test(String(node.value));
 }

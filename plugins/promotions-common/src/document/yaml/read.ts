@@ -1,6 +1,8 @@
 import { Document, isScalar, LineCounter, YAMLError } from 'yaml';
 import { DocumentError } from '../../api';
+import { Work } from '../../support/budget';
 import { formatPath } from '../path';
+import { MAX_ERRORS } from '../Report';
 import { causeOf } from './causes';
 import { composeDocuments, UnreadableYamlError } from './compose';
 import { findMisreadings } from './misread';
@@ -18,7 +20,7 @@ export interface ReadYaml {
 }
 
 /** Reads the YAML documents of a text. */
-export function readYaml(written: string, maxBytes: number): ReadYaml {
+export function* readYaml(written: string, maxBytes: number): Work<ReadYaml> {
   // Each is the end of a line to YAML, but not to the library.
   const text = written.replace(/\r(?!\n)/g, '\n');
   const bytes = byteLength(text, maxBytes);
@@ -29,7 +31,7 @@ export function readYaml(written: string, maxBytes: number): ReadYaml {
   const lines = new LineCounter();
   let composed: Document.Parsed[];
   try {
-    composed = composeDocuments(text, lines);
+    composed = yield* composeDocuments(text, lines);
   } catch (error) {
     if (error instanceof UnreadableYamlError) {
       const { message } = error;
@@ -38,9 +40,12 @@ export function readYaml(written: string, maxBytes: number): ReadYaml {
     }
     throw error;
   }
-  const read = composed
-    .filter(document => !isEmpty(document) || hasErrors(document))
-    .map(document => readDocument(document, lines, text));
+  const read: ReadDocument[] = [];
+  for (const document of composed) {
+    if (!isEmpty(document) || hasErrors(document)) {
+      read.push(yield* readDocument(document, lines, text));
+    }
+  }
   if (read.length === 0) {
     const message =
       'The document is empty. Write a pipeline into it, beginning with `apiVersion: promotions/v1alpha1` and `kind: Pipeline`.';
@@ -52,11 +57,17 @@ export function readYaml(written: string, maxBytes: number): ReadYaml {
   };
 }
 
-function readDocument(
+interface ReadDocument {
+  document?: SourceDocument;
+  errors: DocumentError[];
+}
+
+function* readDocument(
   document: Document.Parsed,
   lines: LineCounter,
   text: string,
-): { document?: SourceDocument; errors: DocumentError[] } {
+): Work<ReadDocument> {
+  yield;
   if (hasErrors(document)) {
     const problems = [...document.errors, ...document.warnings];
     return { errors: syntaxErrors(problems, lines, text) };
@@ -73,11 +84,13 @@ function readDocument(
         })),
     };
   }
+  yield;
   const anchors = findAnchors(document);
   const { value, inexact, problems } = toValue(document, anchors);
+  yield;
   return {
     document: new SourceDocument(value, inexact, document, anchors, lines),
-    errors: problems.map(({ path, offset, message }) => ({
+    errors: problems.slice(0, MAX_ERRORS).map(({ path, offset, message }) => ({
       path: formatPath(path),
       ...positionAt(lines, offset),
       message,

@@ -1,4 +1,5 @@
 import { Document, isAlias, isMap, isScalar, isSeq, Pair, YAMLMap } from 'yaml';
+import { charge } from '../../support/budget';
 import { quoted } from './characters';
 import { shown } from '../suggest';
 import {
@@ -31,6 +32,7 @@ class Conversion {
   constructor(private readonly anchors: Anchors) {}
 
   convert(node: unknown, path: Path, aliased: boolean): unknown {
+    charge(0.5 + path.length / 50);
     if (aliased && ++this.#aliased > MAX_ALIASED) {
       this.#tellFlood(node, path);
       return undefined;

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { normalizeApprover } from '../../document/approvers';
-import { checkedField, durationField } from '../../document/schema/fields';
+import { checkedField } from '../../document/schema/checkedField';
+import { durationField } from '../../document/schema/fields';
 
 /** More people than these are a group. */
 const MAX_APPROVERS = 100;

@@ -1,5 +1,6 @@
 import { RE2JS } from '@bufbuild/re2';
 import { ConditionGate } from '../../model';
+import { compilePattern } from '../../support/patterns';
 import { listed } from '../../support/sentences';
 
 /** Longer texts are not compared with a pattern. */
@@ -43,18 +44,9 @@ function matchesWhole(text: string, pattern: string): boolean {
   return compiled(pattern).matches(text);
 }
 
-/** Patterns that are kept; the one that was compiled first goes first. */
-const KEPT = 200;
-const patterns = new Map<string, RE2JS>();
-
 function compiled(pattern: string): RE2JS {
-  const known = patterns.get(pattern);
-  if (known) {
-    return known;
-  }
-  let fresh: RE2JS;
   try {
-    fresh = RE2JS.compile(pattern);
+    return compilePattern(pattern);
   } catch (error) {
     throw new Error(
       `The pattern ${pattern} is not a valid RE2 expression: ${
@@ -62,11 +54,6 @@ function compiled(pattern: string): RE2JS {
       }.`,
     );
   }
-  if (patterns.size >= KEPT) {
-    patterns.delete(patterns.keys().next().value ?? pattern);
-  }
-  patterns.set(pattern, fresh);
-  return fresh;
 }
 
 /** What is asked, as it follows `it must `. */

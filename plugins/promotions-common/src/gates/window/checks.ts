@@ -5,10 +5,14 @@ import {
   isTimeZone,
   needsTimeZone,
 } from '../../document/instants';
+import { parseSync } from '../../document/issues';
 import { Report } from '../../document/Report';
-import { messageOf } from '../../document/schema/fields';
+import { messageOf } from '../../document/schema/checkedField';
 import { shown } from '../../document/suggest';
+import { chargeDeferred, oncePerBudget } from '../../support/budget';
 import { neverAllows, neverOpens } from '../../windows';
+import { compileWindow } from '../../windows/compile';
+import { worstSearchCost } from '../../windows/searchCost';
 import { GateSurroundings } from '../GateKind';
 import { DEFAULT_TIME_ZONE, normalizeWindows } from './normalize';
 import { windowGateSchema } from './schema';
@@ -31,11 +35,11 @@ export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
   for (const window of lists.flatMap(list => list.items())) {
     checkTimeWindow(window, zone, report);
   }
-  const { success, data } = windowGateSchema.safeParse(gate.value);
+  const { success, data } = parseSync(windowGateSchema, gate.value);
   if (
     success &&
     report.errors.length === before &&
-    neverAllows(normalizeWindows(data))
+    isAlwaysClosed(normalizeWindows(data))
   ) {
     report.add(
       gate.path,
@@ -43,6 +47,17 @@ export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
       'key',
     );
   }
+}
+
+/** Decisions search the windows again and again, so that counts several times. */
+const SEARCH_WEIGHT = 5;
+
+function isAlwaysClosed(windows: ReturnType<typeof normalizeWindows>): boolean {
+  return oncePerBudget(isAlwaysClosed, JSON.stringify(windows), () => {
+    const all = [...windows.allow, ...windows.deny].map(compileWindow);
+    chargeDeferred(SEARCH_WEIGHT * worstSearchCost(all), 'windows');
+    return neverAllows(windows);
+  });
 }
 
 function isEmptyList(list: Cursor): boolean {

@@ -42,6 +42,11 @@ export class Use {
     );
   }
 
+  /** Whether this use, or one around it, is of the named bundle. */
+  isWithin(name: string): boolean {
+    return this.name === name || (this.around?.isWithin(name) ?? false);
+  }
+
   /** As its steps will have it. */
   asBundle(): StepBundle {
     return {

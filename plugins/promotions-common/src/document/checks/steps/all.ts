@@ -1,3 +1,4 @@
+import { Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { targetNames } from '../targets';
 import { originNames } from '../upstreams';
@@ -12,10 +13,11 @@ import { Checks } from './surroundings';
 const MAX_STEPS = 10_000;
 
 /** All steps of a document: of its bundles, and of its stages. */
-export function checkAllSteps(
+export function* checkAllSteps(
   spec: Cursor,
   checks: Omit<Checks, 'bundles' | 'origins' | 'stages'>,
-) {
+): Work {
+  yield;
   const bundles = new Map(spec.get('tasks').entries());
   const stages = new Map(
     spec
@@ -32,10 +34,10 @@ export function checkAllSteps(
     stages,
     origins: originNames(spec),
   };
-  checkBundles(all);
+  yield* checkBundles(all);
   let steps = 0;
   for (const stage of spec.get('stages').items()) {
-    steps += checkStageSteps(stage, all);
+    steps += yield* checkStageSteps(stage, all);
     if (steps > MAX_STEPS) {
       checks.report.add(
         stage.path,

@@ -1,4 +1,5 @@
 import { stepScopeIn } from '../../../expression';
+import { Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { defaultStepId, MAX_NESTING } from '../../normalizeSteps';
 import { shown } from '../../suggest';
@@ -9,9 +10,10 @@ import { checkSteps } from './steps';
 import { asWritten, Checks, usedBundle } from './surroundings';
 
 /** Each bundle makes sense, whoever uses it. */
-export function checkBundles(checks: Checks) {
+export function* checkBundles(checks: Checks): Work {
   const { bundles, report } = checks;
   for (const bundle of bundles.values()) {
+    yield { path: bundle.path };
     const steps = bundle.get('steps').items();
     const parameters = bundle.get('parameters').entries();
     unique(steps, report, {
@@ -20,7 +22,7 @@ export function checkBundles(checks: Checks) {
       otherwise: (_, index) => defaultStepId(index),
     });
     parameters.forEach(([, parameter]) => checkParameter(parameter, checks));
-    checkSteps(asWritten(steps), {
+    yield* checkSteps(asWritten(steps), {
       ...checks,
       known: {},
       // Whether there is one is known only where the bundle is used.
@@ -28,6 +30,7 @@ export function checkBundles(checks: Checks) {
       parameters: parameters.map(([name]) => name),
     });
   }
+  yield;
   checkNesting(checks);
 }
 

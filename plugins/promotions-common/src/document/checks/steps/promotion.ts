@@ -1,4 +1,5 @@
 import { varsScopeIn } from '../../../expression';
+import { Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
 import { Report } from '../../Report';
@@ -26,7 +27,8 @@ export const MAX_PROMOTION_STEPS = 1_000;
  *
  * @returns how many they are, with bundles written out
  */
-export function checkStageSteps(stage: Cursor, checks: Checks): number {
+export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
+  yield { path: stage.path };
   const promotion = stage.get('promotion');
   const target = promotion.get('forEachTarget').value === true;
   const vars = promotion.get('vars');
@@ -48,13 +50,17 @@ export function checkStageSteps(stage: Cursor, checks: Checks): number {
     },
   };
   const steps = stepsOf(promotion);
-  checkSteps(steps, surroundings);
-  const count = checkWrittenOut(steps, surroundings, MAX_PROMOTION_STEPS);
+  yield* checkSteps(steps, surroundings);
+  const count = yield* checkWrittenOut(
+    steps,
+    surroundings,
+    MAX_PROMOTION_STEPS,
+  );
   checkCount(stage, count, checks.report);
-  return count + checkTasks(stage, surroundings);
+  return count + (yield* checkTasks(stage, surroundings));
 }
 
-function checkTasks(stage: Cursor, surroundings: Surroundings): number {
+function* checkTasks(stage: Cursor, surroundings: Surroundings): Work<number> {
   const tasks = phasesOf(stage).flatMap(({ key, tasks: all }) => {
     const patience = durationAt(key.get('timeout'), Infinity);
     return asWritten(all).map(task => ({ ...task, task: true, patience }));
@@ -66,8 +72,8 @@ function checkTasks(stage: Cursor, surroundings: Surroundings): number {
     order: 'sideBySide' as const,
     stands: stands && { ...stands, task: true },
   };
-  checkSteps(tasks, around);
-  return checkWrittenOut(tasks, around, MAX_PROMOTION_STEPS);
+  yield* checkSteps(tasks, around);
+  return yield* checkWrittenOut(tasks, around, MAX_PROMOTION_STEPS);
 }
 
 /** Those that are declared, or those that the strategy stands for. */

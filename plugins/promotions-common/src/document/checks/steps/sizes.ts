@@ -1,4 +1,5 @@
 import { Pipeline, Stage, StepBundle, StepDefinition } from '../../../model';
+import { charge, Work } from '../../../support/budget';
 import { Report } from '../../Report';
 
 /**
@@ -27,17 +28,22 @@ class Sizes {
   }
 
   #size(value: object): number {
-    const known = this.#known.get(value) ?? JSON.stringify(value).length;
-    this.#known.set(value, known);
-    return known;
+    let size = this.#known.get(value);
+    if (size === undefined) {
+      size = JSON.stringify(value).length;
+      charge(0.5 + size / 400, 'steps');
+      this.#known.set(value, size);
+    }
+    return size;
   }
 }
 
 /** What is short in the document is not too long once it is written out. */
-export function checkSizes(pipeline: Pipeline, report: Report) {
+export function* checkSizes(pipeline: Pipeline, report: Report): Work {
   const sizes = new Sizes();
   let total = 0;
-  pipeline.stages.forEach((stage, index) => {
+  for (const [index, stage] of pipeline.stages.entries()) {
+    yield { path: ['spec', 'stages', index] };
     const size = sizes.of(stage.promotion.steps);
     const times = stage.promotion.forEachTarget ? stage.targets.length : 1;
     if (size * times > MAX_SIZE) {
@@ -48,7 +54,7 @@ export function checkSizes(pipeline: Pipeline, report: Report) {
       );
     }
     total += size + sizes.of(tasksOf(stage));
-  });
+  }
   if (total > MAX_SIZE) {
     report.add(
       ['spec', 'tasks'],

@@ -4,10 +4,12 @@ import {
   stepConditionScopeIn,
   stepScopeIn,
 } from '../../../expression';
+import { Work } from '../../../support/budget';
 import { shown } from '../../suggest';
 import { checkExpressions, checkFilledIn } from '../configuration';
 import { unknownKind } from '../lookUp';
 import {
+  beginStep,
   earlierIds,
   idsOf,
   placeFor,
@@ -22,12 +24,13 @@ import { checkUse } from './uses';
  * with expressions that name what is there, and a configuration that is
  * accepted as far as it is known.
  */
-export function checkSteps(
+export function* checkSteps(
   steps: readonly StepCursor[],
   surroundings: Surroundings,
-) {
+): Work {
   const ids = idsOf(steps);
-  steps.forEach((step, index) => {
+  for (const [index, step] of steps.entries()) {
+    yield* beginStep(step, surroundings);
     const earlier = surroundings.order && earlierIds(ids, index, surroundings);
     checkStepExpressions(step, { ...surroundings, earlier });
     if (usedBundle(step.step) === undefined) {
@@ -35,7 +38,7 @@ export function checkSteps(
     } else {
       checkUse(step, surroundings);
     }
-  });
+  }
 }
 
 function checkStepExpressions(
@@ -73,6 +76,7 @@ function checkStep(
     checkFilledIn({
       config: step.get('with'),
       schema: runner.schema.config,
+      secretFields: runner.secretFields,
       needs: runner.needs?.bind(runner),
       problems: config => (stood && runner.problems?.(config, stood)) ?? [],
       reach,

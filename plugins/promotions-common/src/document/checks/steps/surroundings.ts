@@ -1,4 +1,5 @@
 import { StepSurroundings } from '../../../expression';
+import { charge, Work } from '../../../support/budget';
 import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
 import { bundleNameOf, defaultStepId } from '../../normalizeSteps';
@@ -48,6 +49,15 @@ export interface StepCursor {
   strategy?: string;
 }
 
+/** Starts a slice for a step, and counts the work that every step takes. */
+export function* beginStep(
+  { place }: StepCursor,
+  { vars = [], parameters = [] }: Surroundings,
+): Work {
+  yield { path: place([]), activity: 'steps' };
+  charge(10 + (vars.length + parameters.length) / 10);
+}
+
 /** Steps as they stand in the document. */
 export function asWritten(steps: Cursor[]): StepCursor[] {
   return steps.map(step => ({
@@ -69,6 +79,7 @@ export function earlierIds(
   index: number,
   { order, earlier = [] }: Pick<Surroundings, 'order' | 'earlier'>,
 ): string[] {
+  charge(((earlier.length + 1) * ids.length) / 200);
   return order === 'sideBySide'
     ? []
     : [...earlier.filter(id => !ids.includes(id)), ...ids.slice(0, index)];

@@ -9,12 +9,14 @@ import {
 import { PARAMETERS } from '../../../expression/secrets';
 import { memberNames } from '../../../expression/uses';
 import { secretParameters } from '../../../steps/secrets';
+import { Work } from '../../../support/budget';
 import { MAX_NESTING } from '../../normalizeSteps';
 import { formatPath, Path } from '../../path';
 import { shown } from '../../suggest';
 import { checkFilledIn } from '../configuration';
 import {
   asWritten,
+  beginStep,
   earlierIds,
   idsOf,
   placeFor,
@@ -30,19 +32,20 @@ import { Use } from './Use';
  *
  * @param limit - where there are more steps it looks no further
  */
-export function checkWrittenOut(
+export function* checkWrittenOut(
   steps: readonly StepCursor[],
   surroundings: Surroundings,
   limit: number,
-): number {
+): Work<number> {
   let count = 0;
-  const walk = (
+  function* walk(
     list: readonly StepCursor[],
     around: Surroundings,
     use?: Use,
-  ) => {
+  ): Work {
     const ids = idsOf(list);
     for (const [index, step] of list.entries()) {
+      yield* beginStep(step, around);
       const earlier = earlierIds(ids, index, around);
       if (count > limit) {
         return;
@@ -56,9 +59,9 @@ export function checkWrittenOut(
         continue;
       }
       const bundle = around.bundles.get(name);
-      if (bundle && (use?.depth ?? 0) < MAX_NESTING) {
+      if (bundle && !use?.isWithin(name) && (use?.depth ?? 0) < MAX_NESTING) {
         const inner = new Use(step, bundle, use);
-        walk(
+        yield* walk(
           asWritten(bundle.get('steps').items()),
           {
             ...around,
@@ -70,8 +73,8 @@ export function checkWrittenOut(
         );
       }
     }
-  };
-  walk(steps, surroundings);
+  }
+  yield* walk(steps, surroundings);
   return count;
 }
 
@@ -99,6 +102,8 @@ function checkWithin(
     checkFilledIn({
       config: step.get('with'),
       schema: runner.schema.config,
+      secretFields: runner.secretFields,
+      bundle: use.asBundle(),
       needs: runner.needs?.bind(runner),
       problems: config => (stood && runner.problems?.(config, stood)) ?? [],
       reach,
