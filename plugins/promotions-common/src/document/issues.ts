@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { charge, chargeValue, Work } from '../support/budget';
+import { charge, chargeValue } from '../support/budget';
 import { Path } from './path';
-import { precheckFields } from './schema/checkedField';
 import { didYouMean, listed, shown } from './suggest';
 import { gluedKey } from './yaml/causes';
 
@@ -46,11 +45,6 @@ export function checkSchema<T>(
   return result.success
     ? { data: result.data }
     : { issues: flatten(result.error.issues, [], keysByPath, value) };
-}
-
-/** Does the expensive checks of a schema in slices, ahead of parsing the value. */
-export function prepareSchema(schema: z.ZodType, value: unknown): Work {
-  return precheckFields(() => parseSync(schema, value));
 }
 
 /** A schema that has to wait for something is left to whoever can wait. */

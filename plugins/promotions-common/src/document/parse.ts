@@ -9,7 +9,7 @@ import { checkStages } from './checks/stages';
 import { checkSizes } from './checks/steps/sizes';
 import { checkRequests } from './checks/upstreams';
 import { Cursor } from './Cursor';
-import { checkSchema, prepareSchema } from './issues';
+import { checkSchema } from './issues';
 import { mendDocument } from './meaning/mendDocument';
 import { normalizeInSlices } from './normalize';
 import { overrunError } from './overrun';
@@ -17,6 +17,7 @@ import { formatPath } from './path';
 import { DocumentRegistry, ParsePipelineOptions } from './registry';
 import { Report } from './Report';
 import { MAX_BUNDLES } from './schema/bundles';
+import { parseInSlices } from './schema/checkedField';
 import {
   MAX_STAGES,
   PipelineDocument,
@@ -138,9 +139,9 @@ function* checkDocument(
   report: Report,
 ): Work<Pipeline | undefined> {
   checkName(nameOf(document), takenNames, report);
-  yield* prepareSchema(pipelineDocumentSchema, document.value);
-  const checked = checkSchema(pipelineDocumentSchema, document.value);
-  yield;
+  const checked = yield* parseInSlices(() =>
+    checkSchema(pipelineDocumentSchema, document.value),
+  );
   for (const { path, message, at } of checked.issues ?? []) {
     report.add(path, message, at);
   }

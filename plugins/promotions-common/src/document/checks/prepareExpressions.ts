@@ -9,25 +9,29 @@ import { Cursor } from '../Cursor';
  * Parses and plans every `${{ }}` in a value, one per slice, so that a step
  * with many expressions does not have to. Later checks report the errors.
  */
-export function* prepareExpressions(value: Cursor): Work {
-  const { text, path } = value;
-  chargeNode(text);
-  if (text?.includes('${{')) {
+export function* prepareExpressions({ value, path }: Cursor): Work {
+  const texts = new Set<string>();
+  yield { path };
+  collectTemplates(value, texts);
+  for (const text of texts) {
+    yield { text };
     for (const part of attempt(() => parseTemplate(text)) ?? []) {
       if (part.kind === 'expression') {
-        yield { path };
+        yield { text };
         attempt(() => parseExpression(part.source));
-        yield { path };
+        yield { text };
         attempt(() => planExpression(part.source, {}));
       }
     }
   }
-  const members = [...value.items(), ...value.entries().map(([, one]) => one)];
-  if (members.length > 0) {
-    yield { path };
-  }
-  for (const member of members) {
-    yield* prepareExpressions(member);
+}
+
+function collectTemplates(value: unknown, texts: Set<string>) {
+  chargeNode(value);
+  if (typeof value === 'string' && value.includes('${{')) {
+    texts.add(value);
+  } else if (typeof value === 'object' && value !== null) {
+    Object.values(value).forEach(member => collectTemplates(member, texts));
   }
 }
 

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { Work } from '../../support/budget';
-import { parseSync, prepareSchema, valueAt } from '../issues';
+import { parseSync, valueAt } from '../issues';
 import { formatPath, Path } from '../path';
+import { parseInSlices } from '../schema/checkedField';
 import { trimmed } from '../yaml/characters';
 
 type Issue = z.core.$ZodIssue;
@@ -133,9 +134,7 @@ export function* asMeant(
   let isChanged = false;
   const lists = new Set<string>();
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    yield* prepareSchema(schema, root.value);
-    const { error } = parseSync(schema, root.value);
-    yield;
+    const { error } = yield* parseInSlices(() => parseSync(schema, root.value));
     const mender = new Mender(root.value, lists, textAt);
     const changes = (error?.issues ?? []).flatMap(
       issue => mender.changesFor(issue, []) ?? [],

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { charge, oncePerBudget, Work } from '../../support/budget';
 
 /** Checks that the running parse has skipped. Undefined: checks run at once. */
-let postponed: Work[] | undefined;
+let postponed: Array<Work<string | undefined>> | undefined;
 
 /**
  * Text that a function accepts, or rejects with an error message.
@@ -24,10 +24,10 @@ export function checkedField(
       }
     });
   }
-  function* checkLater(value: string): Work {
+  function* checkLater(value: string): Work<string | undefined> {
     yield* prepare?.(value) ?? [];
     yield { text: value };
-    problemOf(value);
+    return problemOf(value);
   }
   return description =>
     z
@@ -46,22 +46,30 @@ export function checkedField(
 }
 
 /**
- * Checks the fields that `parse` visits, one per slice. A schema cannot yield,
- * so call this first: the real parse then finds the results in the budget.
+ * Runs `parse` with its checked fields in slices of their own. A schema cannot
+ * yield, so their checks are postponed. If one fails, `parse` runs again and
+ * finds the results in the budget.
  */
-export function* precheckFields(parse: () => unknown): Work {
-  const checks: Work[] = [];
+export function* parseInSlices<T>(parse: () => T): Work<T> {
+  const checks: NonNullable<typeof postponed> = [];
   yield;
   postponed = checks;
+  let result: T;
   try {
-    parse();
+    result = parse();
   } finally {
     postponed = undefined;
   }
+  let hasFailed = false;
   for (const check of checks) {
-    yield* check;
+    hasFailed = (yield* check) !== undefined || hasFailed;
+  }
+  if (hasFailed) {
+    yield;
+    result = parse();
   }
   yield;
+  return result;
 }
 
 export function messageOf(error: unknown): string {
