@@ -20,7 +20,7 @@ export type Activity =
 
 /** Describes the work up to the next yield. */
 export interface Checkpoint {
-  path?: Array<string | number>;
+  path?: ReadonlyArray<string | number>;
   /** The text that is checked, where its path is not known. */
   text?: string;
   /** Receives the charges that name no activity. Defaults to `size`. */
