@@ -1,15 +1,21 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { toError } from '@backstage/errors';
 import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changesBetween } from '../store/difference';
 import { RevisionConflictError } from '../store/Store';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
 
+const MAX_ATTEMPTS = 5;
+
 /**
  * Binds the approvals and overrides of earlier versions to the current plans.
  * Must finish before the backend reads documents or serves requests, so that no
- * change comes first.
+ * change comes first. A pipeline that fails is logged and skipped;
+ * `changePipeline` binds it later.
  */
 export async function bindStoredApprovals(
   access: PipelineAccess,
+  logger: LoggerService,
 ): Promise<void> {
   const offline: PipelineAccess = {
     ...access,
@@ -20,7 +26,14 @@ export async function bindStoredApprovals(
   };
   const unbound = await access.store.listFreightWithoutPlans(access.now());
   for (const [pipelineId, freight] of unbound) {
-    await bindPipeline(offline, pipelineId, freight);
+    try {
+      await bindPipeline(offline, pipelineId, freight);
+    } catch (error) {
+      logger.warn(
+        `Failed to bind the approvals of pipeline ${pipelineId} to plans. They are bound when the pipeline is next evaluated.`,
+        toError(error),
+      );
+    }
   }
 }
 
@@ -28,6 +41,7 @@ async function bindPipeline(
   access: PipelineAccess,
   id: string,
   freight: string[],
+  attempt = 1,
 ): Promise<void> {
   const before = await readSnapshotIfDeclared(access, id, { freight });
   const changes = before && changesBetween(before, withMissingPlans(before));
@@ -37,9 +51,9 @@ async function bindPipeline(
   try {
     await access.store.applyChanges(id, before.revision, changes, access.now());
   } catch (error) {
-    if (!(error instanceof RevisionConflictError)) {
+    if (!(error instanceof RevisionConflictError) || attempt >= MAX_ATTEMPTS) {
       throw error;
     }
-    await bindPipeline(access, id, freight);
+    await bindPipeline(access, id, freight, attempt + 1);
   }
 }

@@ -116,7 +116,7 @@ export async function createCore(
     written: (...args) => events.written(...args),
     histories: pipelineId => histories.answersFor(pipelineId),
   };
-  await bindStoredApprovals(access);
+  await bindStoredApprovals(access, logger);
   const engine = createEngine(access, events, {
     intake: config.events.intake,
     logger,
