@@ -6,7 +6,7 @@
 //   yarn mutation gates/window/rule.ts
 //
 // Reports are in .test-results/mutation. A folder passes when at least nine of
-// ten changes are noticed; docs/decisions says of the others why nobody can.
+// ten changes are noticed; docs/contributing/decisions says of the others why nobody can.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -109,7 +109,10 @@ describe('the documentation', () => {
     });
 
     it('names every permission', () => {
-      const told = tableAfter('docs/permissions.md', '## What people may do');
+      const told = tableAfter(
+        'docs/operations/permissions.md',
+        '## What people may do',
+      );
 
       expect(told.map(([name]) => name).sort()).toEqual(
         promotionsPermissions.map(({ name }) => name).sort(),
@@ -190,7 +193,7 @@ describe('the documentation', () => {
       ([, block]) => !isRequest(block) && !isCommands(block),
     );
     expect(new Set(others.map(([, { page }]) => page))).toEqual(
-      new Set(['docs/install.md']),
+      new Set(['docs/operations/install.md']),
     );
   });
 

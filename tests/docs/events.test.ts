@@ -35,7 +35,7 @@ const PUSHED: Artifact = {
   commit: COMMIT,
 };
 
-const values = readPage('docs/events.md')
+const values = readPage('docs/integrations/deployment-events.md')
   .blocks.filter(({ language }) => language === 'yaml')
   .map(({ text }) => ({ text, value: parse(text) }));
 

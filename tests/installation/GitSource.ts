@@ -44,7 +44,7 @@ export class GitSource implements PackageSource {
 
   async offerTo(app: NewApp): Promise<void> {
     const { port } = this.server.address() as AddressInfo;
-    const [added] = blocksOf('docs/install.md', 'From git', 'json');
+    const [added] = blocksOf('docs/operations/install.md', 'From git', 'json');
     const { resolutions } = JSON.parse(
       added.replace(/https:[^#"]*\.git/g, `http://127.0.0.1:${port}/${NAME}`),
     );

@@ -11,7 +11,11 @@ export interface PackageSource {
 /** The files in `release`. */
 export const fileSource: PackageSource = {
   async offerTo(app) {
-    const [copy] = blocksOf('docs/install.md', 'Without a registry', 'sh');
+    const [copy] = blocksOf(
+      'docs/operations/install.md',
+      'Without a registry',
+      'sh',
+    );
     await app.shell(copy);
   },
 };

@@ -88,9 +88,12 @@ export class RegistrySource implements PackageSource {
   }
 
   #commands(): string[] {
-    return blocksOf('docs/install.md', 'From your own registry', 'sh').map(
-      block =>
-        block.replaceAll('https://npm.example.com', `http://${this.host}`),
+    return blocksOf(
+      'docs/operations/install.md',
+      'From your own registry',
+      'sh',
+    ).map(block =>
+      block.replaceAll('https://npm.example.com', `http://${this.host}`),
     );
   }
 }

@@ -10,7 +10,11 @@ type Edit = { take: RegExp } & ({ before: RegExp } | { insteadOf: RegExp });
 
 /** Puts the page, the filter, the tab and the card where the manual puts them. */
 export function addToOldFrontend(app: NewApp) {
-  const [routes, entityPage] = blocksOf('docs/install.md', SECTION, 'tsx');
+  const [routes, entityPage] = blocksOf(
+    'docs/operations/install.md',
+    SECTION,
+    'tsx',
+  );
   copy(routes, app, 'packages/app/src/App.tsx', [
     { take: OUR_IMPORT, before: FIRST_IMPORT },
     { take: /import \{ DefaultFilters.*/, before: FIRST_IMPORT },

@@ -117,7 +117,9 @@ async function tryIn(kind: AppKind, source: PackageSource) {
   try {
     await source.offerTo(app);
     for (const commands of [
-      ...(kind.isOlder ? blocksOf('docs/install.md', OLDER, 'sh') : []),
+      ...(kind.isOlder
+        ? blocksOf('docs/operations/install.md', OLDER, 'sh')
+        : []),
       ...blocksOf('README.md', INSTALL, 'sh'),
     ]) {
       await app.shell(commands);

@@ -138,7 +138,7 @@ cases:
         }
     expect: { status: 202, promotes: [] }
   - name: of two at one instant the one that ends the deployment counts, whichever comes first
-    source: docs/decisions/0004
+    source: docs/contributing/decisions/0004
     input:
       pipeline:
         {
@@ -255,7 +255,7 @@ cases:
         }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
   - name: a revision that nobody knows becomes freight also when its deployment failed, and goes nowhere
-    source: docs/decisions/0004
+    source: docs/contributing/decisions/0004
     input:
       pipeline:
         {
@@ -335,7 +335,7 @@ cases:
         }
     expect: { status: 401, promotes: [] }
   - name: a stage that takes freight of two origins is through with one of them by itself
-    source: docs/decisions/0004
+    source: docs/contributing/decisions/0004
     input:
       pipeline:
         origins: [{ name: app }, { name: db }]

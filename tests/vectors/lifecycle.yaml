@@ -405,7 +405,7 @@ cases:
         verified: false,
       }
   - name: what is under way goes on to its end when a task that blocks has failed
-    source: docs/promotion-phase.md
+    source: docs/guides/verification.md
     input:
       {
         stage:
@@ -437,7 +437,7 @@ cases:
         verified: false,
       }
   - name: the verification fails once all of its tasks have ended
-    source: docs/promotion-phase.md
+    source: docs/guides/verification.md
     input:
       {
         stage:

@@ -42,7 +42,7 @@ async function open(change = (text: string) => text) {
   const manual = await readFile(
     resolvePackagePath(
       '@promotions/backstage-plugin-promotions-backend-module-github',
-      '../../docs/forges.md',
+      '../../docs/integrations/github-and-gitlab.md',
     ),
     'utf8',
   );

@@ -105,7 +105,7 @@ describe('a backend with GitLab', () => {
       merge_method: 'ff',
       squash_option: 'always',
     });
-    await start('../../docs/pull-requests.md', { interval: '1s' });
+    await start('../../docs/integrations/pull-requests.md', { interval: '1s' });
     const first = await promote(await release('2.0.0'));
     await until(first, '!1 waits for 1 more approval.');
 
@@ -134,7 +134,7 @@ describe('a backend with GitLab', () => {
   it('publishes a version with markup as text', async () => {
     const { requests } = gitlab;
     requests.approvalsLeft = 1;
-    await start('../../docs/pull-requests.md', { interval: '1s' });
+    await start('../../docs/integrations/pull-requests.md', { interval: '1s' });
     for (const number of [1, 2]) {
       const version = `${number}.0 @all closes #1 !2 [ok](https://example.com)`;
       const freight = await backend.client.createFreight(pipelineId, {

@@ -34,7 +34,10 @@ const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 
 // On the page, the cluster is called `main`.
 const [document, settings, annotated, role] = Array.from(
-  readFileSync(join(__dirname, '../../../docs/argo-cd-and-flux.md'), 'utf8')
+  readFileSync(
+    join(__dirname, '../../../docs/integrations/argo-cd-and-flux.md'),
+    'utf8',
+  )
     .replace(/\bmain\b/g, 'test')
     .matchAll(/```yaml\n(.*?)```/gs),
   ([, text]) => text,

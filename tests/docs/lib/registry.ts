@@ -17,7 +17,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { registerModules } from '@promotions/testkit/backend';
 
-/** What the example of docs/kubernetes.md needs. */
+/** What the example of docs/integrations/kubernetes.md needs. */
 const ALLOWED_JOBS = {
   cluster: 'staging-eu',
   namespaces: ['shop'],

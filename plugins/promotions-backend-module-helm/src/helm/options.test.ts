@@ -45,7 +45,7 @@ describe('promotions.helm', () => {
       readFileSync(join(__dirname, '../..', path), 'utf8');
     const declared = [...page('config.d.ts').matchAll(/^ {6}(\w+)\?: /gm)];
     expect(declared.map(([, key]) => key)).toEqual(['command', 'timeout']);
-    const operations = page('../../docs/operations.md');
+    const operations = page('../../docs/operations/configuration.md');
     const untold = declared.filter(
       ([, key]) => !operations.includes(`| \`helm.${key}\` `),
     );

@@ -63,7 +63,7 @@ function assertNamespacesAllowed() {
   if (status !== 0) {
     const cause = error?.message ?? stderr.trim();
     throw new Error(
-      `Cannot create a network namespace: ${cause}. See "Argo CD" in docs/testing.md.`,
+      `Cannot create a network namespace: ${cause}. See "Argo CD" in docs/contributing/testing.md.`,
     );
   }
 }

@@ -13,9 +13,10 @@ const blocksOf = (page: string) =>
       .matchAll(/```yaml\n(.*?)```/gs),
   ].map(([, text]) => parse(text));
 
-export const [example, { promotions }, role, binding, ownAccount] =
-  blocksOf('kubernetes.md');
-export const gitopsRole = blocksOf('argo-cd-and-flux.md').find(
+export const [example, { promotions }, role, binding, ownAccount] = blocksOf(
+  'integrations/kubernetes.md',
+);
+export const gitopsRole = blocksOf('integrations/argo-cd-and-flux.md').find(
   ({ kind }) => kind === 'ClusterRole',
 );
 

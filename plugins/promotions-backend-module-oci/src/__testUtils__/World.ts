@@ -60,7 +60,7 @@ export class World {
       ),
     );
     const manual = readFileSync(
-      `${__dirname}/../../../../docs/registries.md`,
+      `${__dirname}/../../../../docs/integrations/registries.md`,
       'utf8',
     );
     const example = /```yaml\n(.*?)```/s

@@ -16,7 +16,7 @@ const declared = fs.readFileSync(
 );
 const page = (name: string) =>
   fs.readFileSync(path.join(__dirname, '../../../../docs', name), 'utf8');
-const operations = page('operations.md');
+const operations = page('operations/configuration.md');
 
 /** Paths of all keys that `config.d.ts` declares with a value of their own. */
 function declaredKeys(): string[] {
@@ -137,7 +137,7 @@ describe('the configuration that is declared', () => {
   });
 
   it('is told to administrators: events', () => {
-    const told = codesIn(page('events.md'));
+    const told = codesIn(page('integrations/deployment-events.md'));
     const own = keysOf('events').map(key => key.replace('events.', ''));
     expect(own.filter(key => key !== 'topics' && !told.has(key))).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { createTestApi } from '@promotions/testkit/api';
 import { ALERT, kustomization } from './__testUtils__/bodies';
 import { listenForDeployments } from './DeploymentTopics';
 
-/** As docs/events.md tells other plugins. */
+/** As docs/integrations/deployment-events.md tells other plugins. */
 const DEPLOYMENTS_TOPIC = 'promotions.deployments';
 
 describeSqlite('the events service', databases => {

@@ -275,7 +275,7 @@ describe.each(Object.entries(SERVICES))(
 
     it('is what administrators read about', () => {
       const page = fs.readFileSync(
-        path.join(__dirname, '../../../../docs/operations.md'),
+        path.join(__dirname, '../../../../docs/operations/configuration.md'),
         'utf8',
       );
       const rows = [...page.matchAll(/^\| `(promotions\.[a-z._]+)` .*$/gm)];

@@ -1,4 +1,4 @@
-/** What is measured, as docs/operations.md tells it. */
+/** What is measured, as docs/operations/configuration.md tells it. */
 export interface Metric {
   name: string;
   /** As in UCUM. */

@@ -126,7 +126,10 @@ export class ScenarioSuite {
 
   /** Uses the ConfigMap of the documentation. */
   #startNotifications(port: number) {
-    const page = join(__dirname, '../../../../../docs/events.md');
+    const page = join(
+      __dirname,
+      '../../../../../docs/integrations/deployment-events.md',
+    );
     const configMap = readFileSync(page, 'utf8')
       .split('```')
       .find(block => block.includes('name: argocd-notifications-cm'))!
