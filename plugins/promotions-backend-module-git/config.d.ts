@@ -4,7 +4,7 @@ export interface Config {
   promotions?: {
     /** Git steps and git freight sources. */
     git?: {
-      /** Author of commits. Default: `Promotions`. */
+      /** Author of commits. Default: `Promotions <promotions@localhost>`. */
       committer?: {
         name?: string;
         email?: string;

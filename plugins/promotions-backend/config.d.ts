@@ -434,7 +434,10 @@ export interface Config {
        * seconds.
        */
       poll?: HumanDuration | string;
-      /** Time limit for sending a message. Default: 10 seconds. */
+      /**
+       * Time limit for sending a message, at most half of `lease`. Default: 10
+       * seconds.
+       */
       timeout?: HumanDuration | string;
       /** Time after which a message is dropped. Default: 1 day. */
       giveUpAfter?: HumanDuration | string;

@@ -36,9 +36,9 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  commit: z.string(),
-  branch: z.string(),
-  path: z.string(),
+  commit: z.string().describe('Hash of the commit that was checked out'),
+  branch: z.string().describe('Branch that was checked out'),
+  path: z.string().describe('Folder of the clone'),
 });
 
 type Format = NonNullable<NewState['format']>;

@@ -14,15 +14,21 @@ const config = z.strictObject({
   message: z.string().describe('Commit message'),
   path: z.string().default('.').describe('Folder of the clone'),
   author: z
-    .strictObject({ name: z.string(), email: z.string() })
+    .strictObject({
+      name: z.string().describe('Name of the author'),
+      email: z.string().describe('Email address of the author'),
+    })
     .optional()
     .describe('Author. Default: the committer'),
 });
 
 const output = z.object({
-  /** Hash of the commit, or of what was there when nothing has changed. */
-  commit: z.string(),
-  changed: z.boolean(),
+  commit: z
+    .string()
+    .describe(
+      'Hash of the new commit, or of the current one if nothing changed',
+    ),
+  changed: z.boolean().describe('Whether a commit was created'),
 });
 
 type Config = z.infer<typeof config>;

@@ -50,9 +50,9 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  number: z.number(),
-  url: z.string(),
-  id: z.string(),
+  number: z.number().describe('Number of the pull request'),
+  url: z.string().describe('URL of the pull request'),
+  id: z.string().describe('ID of the pull request on the forge'),
 });
 
 type Config = z.infer<typeof config>;

@@ -32,7 +32,7 @@ export const requestFields = {
     .min(1)
     .describe('Number of the pull request, an output of git-open-pr'),
   interval: durationField(
-    'How often to check the pull request. Default: the configured interval.',
+    'How often to check the pull request. Default: `promotions.git.pullRequests.interval`.',
     INTERVAL_LIMITS,
   ).optional(),
 };
@@ -121,8 +121,9 @@ export function endOf(
 }
 
 export const mergedOutput = z.object({
-  number: z.number(),
-  url: z.string(),
-  /** The commit that the target branch got by it. */
-  commit: z.string(),
+  number: z.number().describe('Number of the pull request'),
+  url: z.string().describe('URL of the pull request'),
+  commit: z
+    .string()
+    .describe('Hash of the resulting commit on the target branch'),
 });

@@ -41,13 +41,16 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  /** Hash that the change has on the branch. */
-  commit: z.string(),
-  branch: z.string(),
-  /** The branch has a commit of this promotion or task. */
-  pushed: z.boolean(),
-  /** How often it was tried; 0 when the branch had it already. */
-  attempts: z.number(),
+  commit: z.string().describe('Hash of the commit on the target branch'),
+  branch: z.string().describe('Target branch'),
+  pushed: z
+    .boolean()
+    .describe('Whether the branch has a commit of this promotion or task'),
+  attempts: z
+    .number()
+    .describe(
+      'Number of push attempts; 0 if the branch already had the commits',
+    ),
 });
 
 type Config = z.infer<typeof config>;

@@ -33,10 +33,9 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  tag: z.string(),
-  commit: z.string(),
-  /** False where the repository had it already. */
-  pushed: z.boolean(),
+  tag: z.string().describe('Name of the tag'),
+  commit: z.string().describe('Hash of the tagged commit'),
+  pushed: z.boolean().describe('False if the repository already had the tag'),
 });
 
 type Config = z.infer<typeof config>;

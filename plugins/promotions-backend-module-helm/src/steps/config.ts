@@ -41,7 +41,9 @@ export const config = z.strictObject({
   values: z
     .record(z.string(), z.json())
     .default({})
-    .describe('Values that take precedence over files'),
+    .describe(
+      'Values that take precedence over files. `null` removes a default of the chart',
+    ),
   includeCRDs: z
     .boolean()
     .default(false)
@@ -57,7 +59,7 @@ export const config = z.strictObject({
       error: 'This is not a version of Kubernetes, such as `1.33.0`.',
     })
     .optional()
-    .describe('Kubernetes version for the chart'),
+    .describe('Kubernetes version for the chart. Default: that of Helm'),
   apiVersions: z
     .array(
       z.string().regex(API_VERSION, {

@@ -8,11 +8,15 @@ export const syncFields = {
   prune: z
     .boolean()
     .optional()
-    .describe('Whether to delete what the source no longer has.'),
+    .describe(
+      'Whether to delete what the source no longer has. Default: the setting of the automated sync, if it is enabled.',
+    ),
   allowEmpty: z
     .boolean()
     .optional()
-    .describe('Whether to sync a source that has no resources.'),
+    .describe(
+      'Whether to sync a source that has no resources. Default: the setting of the automated sync, if it is enabled.',
+    ),
   revision: z
     .union([z.string().min(1).max(255), z.literal(false)])
     .optional()
@@ -22,7 +26,9 @@ export const syncFields = {
   healthCheck: z
     .boolean()
     .optional()
-    .describe('Whether verification waits until the Application is healthy.'),
+    .describe(
+      'Whether verification waits until the Application is healthy. Default: true.',
+    ),
 };
 
 export type SyncContext = StepContext<

@@ -32,7 +32,11 @@ export function argoCdUpdate(clusters: Clusters) {
       config: z
         .strictObject({
           ...syncFields,
-          sources: z.array(sourceUpdate).min(1).max(20),
+          sources: z
+            .array(sourceUpdate)
+            .min(1)
+            .max(20)
+            .describe('Changes to the sources of the Application.'),
         })
         .refine(...NAME_OR_SELECTOR),
       output,

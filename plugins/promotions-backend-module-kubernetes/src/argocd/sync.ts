@@ -14,11 +14,11 @@ import { assertMatches } from './selection';
 import { hasUpdates, updatedSpec } from './update';
 
 export const syncOutput = z.object({
-  revisions: z.array(z.string()),
-  attempts: z
-    .record(z.string(), attemptSchema)
-    .optional()
-    .describe('Progress by Application, while the step runs.'),
+  revisions: z
+    .array(z.string())
+    .describe('Synced revisions, one for each source'),
+  /** Progress of each Application while the step runs. */
+  attempts: z.record(z.string(), attemptSchema).optional(),
 });
 
 type Result = StepResult<z.output<typeof syncOutput>>;

@@ -19,12 +19,21 @@ export const sourceUpdate = z
       .min(0)
       .optional()
       .describe('Which of several sources, from 0.'),
-    targetRevision: word.optional(),
-    images: z.array(word).min(1).max(100).optional().describe('For Kustomize.'),
+    targetRevision: word
+      .optional()
+      .describe('New `targetRevision` of the source.'),
+    images: z
+      .array(word)
+      .min(1)
+      .max(100)
+      .optional()
+      .describe('Kustomize images to set. Other images are kept.'),
     parameters: z
       .record(word, z.string().max(10_000))
       .optional()
-      .describe('For Helm.'),
+      .describe(
+        'Helm parameters to set, as strings. Other parameters are kept.',
+      ),
   })
   .refine(
     ({ targetRevision, images, parameters }) =>

@@ -17,7 +17,9 @@ export const reconcileConfig = z.strictObject({
   healthCheck: z
     .boolean()
     .optional()
-    .describe('Whether verification waits until the object is ready.'),
+    .describe(
+      'Whether verification waits until the object is ready. Default: true.',
+    ),
 });
 
 export type ReconcileContext = StepContext<z.output<typeof reconcileConfig>>;

@@ -22,7 +22,10 @@ export const FLUX_KINDS = {
 
 export const fluxFields = {
   ...objectFields,
-  kind: z.enum(['Kustomization', 'HelmRelease']),
+  name: objectFields.name.describe('Name of the object.'),
+  kind: z
+    .enum(['Kustomization', 'HelmRelease'])
+    .describe('Kind of the object.'),
 };
 
 export type DeployingKind = z.output<typeof fluxFields.kind>;

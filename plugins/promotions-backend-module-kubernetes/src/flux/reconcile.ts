@@ -21,7 +21,7 @@ import { fluxState } from './state';
 const POLL_MS = 2_000;
 
 const output = z.object({
-  revision: z.string().optional(),
+  revision: z.string().optional().describe('Revision that Flux applied'),
   reconciled: z.array(z.string()).default([]),
   requested: z.string().optional(),
   retriedAt: z.string().optional(),

@@ -180,10 +180,8 @@ export const jobOutput = z.object({
     .string()
     .optional()
     .describe('What the container wrote to /dev/termination-log.'),
-  logged: z
-    .record(z.string(), z.string())
-    .optional()
-    .describe('While it runs: how far the log of each pod was read.'),
+  /** How far the log of each pod has been read while the step runs. */
+  logged: z.record(z.string(), z.string()).optional(),
 });
 
 export type JobOutput = z.output<typeof jobOutput>;

@@ -30,10 +30,8 @@ export interface TextFile {
  * @public
  */
 export const changeOutput = z.object({
-  /** Whether any file is different now. */
-  changed: z.boolean(),
-  /** The files that are different now. */
-  files: z.array(z.string()),
+  changed: z.boolean().describe('Whether any file changed'),
+  files: z.array(z.string()).describe('Paths of the changed files'),
 });
 
 /**

@@ -38,7 +38,7 @@ export const httpConditionSource = createConditionSource({
   description: 'Sends a request and checks the status or body of the answer',
   schema: z.strictObject({
     url: urlField,
-    method: z.enum(['GET', 'HEAD']).default('GET'),
+    method: z.enum(['GET', 'HEAD']).default('GET').describe('HTTP method'),
     headers: headersField,
     expect: expectField,
     expression: expressionField({

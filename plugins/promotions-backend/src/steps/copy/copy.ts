@@ -17,8 +17,7 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  /** How many files were copied. */
-  files: z.number(),
+  files: z.number().describe('Number of files copied'),
 });
 
 /**

@@ -20,8 +20,7 @@ const config = z.strictObject({
 });
 
 const output = z.object({
-  /** Whether it was there. */
-  deleted: z.boolean(),
+  deleted: z.boolean().describe('Whether the file or folder existed'),
 });
 
 /** `delete`: a file, or a folder with all that is in it. */

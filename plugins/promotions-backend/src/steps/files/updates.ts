@@ -17,7 +17,12 @@ export const updateFields = {
     .optional()
     .describe('Keys and their new values, such as `image.tag: 6.1.0`'),
   updates: z
-    .array(z.strictObject({ key: z.string(), value: z.json() }))
+    .array(
+      z.strictObject({
+        key: z.string().describe('Key to set'),
+        value: z.json().describe('New value'),
+      }),
+    )
     .optional()
     .describe('The same as a list, applied in order'),
   create: z

@@ -38,7 +38,8 @@ const config = z
     url: urlField,
     method: z
       .enum(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'])
-      .default('GET'),
+      .default('GET')
+      .describe('HTTP method'),
     headers: headersField,
     body: z.string().optional().describe('Text to send'),
     json: z.json().optional().describe('Value to send as JSON'),

@@ -22,13 +22,15 @@ const image = z
       .regex(/^[A-Za-z0-9_][\w.-]{0,127}$/, {
         error: 'This is not the tag of an image, such as `6.1.0`.',
       })
-      .optional(),
+      .optional()
+      .describe('New tag'),
     digest: z
       .string()
       .regex(/^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-fA-F]{32,}$/, {
         error: 'This is not the digest of an image, such as `sha256:…`.',
       })
-      .optional(),
+      .optional()
+      .describe('New digest'),
   })
   .refine(
     ({ newName, tag, digest }) => newName ?? tag ?? digest,

@@ -49,9 +49,12 @@ const config = z.strictObject({
     ])
     .default(['owners'])
     .describe(
-      '`owners` of the entity, the `requester` of the promotion, `approvers` from the gates of the stage, users and groups',
+      '`owners` of the entity, the `requester` of the promotion, `approvers` from the gates of the stage, users and groups. Default: `owners`',
     ),
-  severity: z.enum(['low', 'normal', 'high', 'critical']).default('normal'),
+  severity: z
+    .enum(['low', 'normal', 'high', 'critical'])
+    .default('normal')
+    .describe('Severity of the notification'),
 });
 
 /**
@@ -63,7 +66,12 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
     uses: 'notify',
     description: 'Sends a Backstage notification to people',
     secretFields: [],
-    schema: { config, output: z.object({ to: z.array(z.string()) }) },
+    schema: {
+      config,
+      output: z.object({
+        to: z.array(z.string()).describe('Entity references of the recipients'),
+      }),
+    },
     async run(context) {
       const { message, to, severity } = context.config;
       const { pipeline, stage, promotion } = context;

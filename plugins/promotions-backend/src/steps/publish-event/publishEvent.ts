@@ -31,7 +31,10 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
     uses: 'publish-event',
     description: 'Publishes to a granted topic of the events service',
     secretFields: [],
-    schema: { config, output: z.object({ topic: z.string() }) },
+    schema: {
+      config,
+      output: z.object({ topic: z.string().describe('Topic of the event') }),
+    },
     needs: ({ topic }) => ({ topics: [topic] }),
     async run(context) {
       const { topic, payload } = context.config;

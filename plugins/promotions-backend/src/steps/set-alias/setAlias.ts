@@ -16,7 +16,10 @@ const config = z.strictObject({
     .describe('New alias of the freight'),
 });
 
-const output = z.object({ alias: z.string(), changed: z.boolean() });
+const output = z.object({
+  alias: z.string().describe('New alias'),
+  changed: z.boolean().describe('Whether the alias changed'),
+});
 
 /** `set-alias`: gives the freight that is promoted another name for people. */
 export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {

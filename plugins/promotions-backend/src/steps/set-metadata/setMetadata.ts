@@ -29,7 +29,12 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
     uses: 'set-metadata',
     description: 'Sets metadata of the freight',
     secretFields: [],
-    schema: { config, output: z.object({ changed: z.boolean() }) },
+    schema: {
+      config,
+      output: z.object({
+        changed: z.boolean().describe('Whether the metadata changed'),
+      }),
+    },
     changesFacts: true,
     async run(context) {
       const { set } = context.config;

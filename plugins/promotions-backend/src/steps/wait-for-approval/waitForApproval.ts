@@ -61,7 +61,7 @@ const config = z.strictObject({
 
 const output = z.looseObject({
   asked: z.looseObject({}),
-  approvedBy: z.array(z.string()).optional(),
+  approvedBy: z.array(z.string()).optional().describe('Users who approved'),
 });
 
 /**

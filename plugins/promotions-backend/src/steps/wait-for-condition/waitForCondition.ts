@@ -23,7 +23,9 @@ export function waitForConditionRunner({
     secretFields: [],
     schema: {
       config: conditionConfig,
-      output: z.object({ status: z.string().optional() }),
+      output: z.object({
+        status: z.string().optional().describe('Status of the condition'),
+      }),
     },
     defaults: { timeout: PATIENCE_MS },
     problems: ({ stage, target }, place) => {

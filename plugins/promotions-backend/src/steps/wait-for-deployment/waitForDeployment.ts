@@ -46,7 +46,11 @@ export function waitForDeploymentRunner({
     secretFields: [],
     schema: {
       config,
-      output: z.object({ targets: z.array(z.string()) }),
+      output: z.object({
+        targets: z
+          .array(z.string())
+          .describe('Targets that reported the deployment'),
+      }),
     },
     defaults: { timeout: PATIENCE_MS },
     problems: ({ targets = [], required }, place) => {

@@ -40,7 +40,12 @@ export const waitRunner = createStepRunner({
   uses: 'wait',
   description: 'Waits for some time, or until a certain time',
   secretFields: [],
-  schema: { config, output: z.object({ until: z.string() }) },
+  schema: {
+    config,
+    output: z.object({
+      until: z.string().describe('End of the wait, in ISO 8601'),
+    }),
+  },
   // At that instant it is given up before it is asked once more.
   problems: ({ duration }, { timeout }) =>
     duration !== undefined && timeout !== undefined && duration >= timeout
