@@ -1,10 +1,10 @@
 import {
-  normalizePipeline,
   Pipeline,
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { DatabaseStore } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { Store } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore, write } from '@promotions/testkit/fixtures';
 
 export const SOAK_MS = 60 * 60 * 1000;
@@ -77,7 +77,7 @@ export async function fill(
 
 let made = 0;
 
-async function makeOne(store: DatabaseStore): Promise<string> {
+async function makeOne(store: Store): Promise<string> {
   made += 1;
   const name = `bench-${made}`;
   const now = new Date();

@@ -89,12 +89,11 @@ export { type StepServices } from './steps/services';
 /** @internal */
 export { editYaml } from './steps/yaml-update/editYaml';
 /** @internal */
-export { DatabaseStore } from './store/DatabaseStore';
+export { Store } from './store/Store';
 /** @internal */
 export type {
   PipelineChanges,
   PipelineDocumentUpdate,
-  Store,
   StoredSnapshot,
   WakeRef,
   WorkRef,

@@ -15,7 +15,7 @@ import { aPolicy, createTestEngine } from '@promotions/testkit/engine';
 import {
   createEventRouter,
   createRevisionMatcher,
-  DatabaseStore,
+  Store,
   Engine,
   EventReceiver,
   KnownSender,
@@ -121,7 +121,7 @@ export async function openBackend(options: {
 
 /** Writes what had happened before the case. */
 async function fill(
-  store: DatabaseStore,
+  store: Store,
   pipelineId: string,
   options: Parameters<typeof openBackend>[0],
 ): Promise<void> {
@@ -172,10 +172,7 @@ async function fill(
 }
 
 /** The store, with the longest earlier stays that a case tells of. */
-function withSoak(
-  store: DatabaseStore,
-  freight: FreightWithStatus[],
-): DatabaseStore {
+function withSoak(store: Store, freight: FreightWithStatus[]): Store {
   const told = new Map(
     freight.map(({ id, status }) => [id, status.verifiedIn]),
   );
@@ -185,7 +182,7 @@ function withSoak(
         const value: unknown = Reflect.get(target, key);
         return typeof value === 'function' ? value.bind(target) : value;
       }
-      const readSnapshot: DatabaseStore['readSnapshot'] = async (...args) => {
+      const readSnapshot: Store['readSnapshot'] = async (...args) => {
         const snapshot = await target.readSnapshot(...args);
         for (const { id, status } of snapshot?.freight ?? []) {
           for (const [stage, verified] of Object.entries(status.verifiedIn)) {

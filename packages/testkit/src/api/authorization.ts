@@ -11,7 +11,7 @@ import {
 } from '@backstage/plugin-permission-common';
 import {
   createAuthorizer,
-  DatabaseStore,
+  Store,
   KnownEnvironments,
   registerPermissions,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -35,7 +35,7 @@ export interface AuthorizationState {
 export async function createTestAuthorizer(
   state: AuthorizationState,
   services: {
-    store: DatabaseStore;
+    store: Store;
     catalog: CatalogService;
     auth: AuthService;
     environments: KnownEnvironments['current'];

@@ -17,7 +17,7 @@ const POSTGRES_START_TIMEOUT_MS = 120_000;
  * describeEachDatabase('freight', databases => {
  *   it('is stored', async () => {
  *     const { database } = await databases.create();
- *     const store = await DatabaseStore.create({ database });
+ *     const store = await Store.create({ database });
  *   });
  * });
  */

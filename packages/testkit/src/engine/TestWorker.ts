@@ -1,7 +1,7 @@
 import {
   builtInSteps,
   createRegistry,
-  DatabaseStore,
+  Store,
   dueWork,
   Engine,
   engineSteps,
@@ -38,7 +38,7 @@ export interface TestWorkerOptions extends Partial<StepWorkerOptions> {
 }
 
 interface EngineParts {
-  store: DatabaseStore;
+  store: Store;
   engine: Engine;
   access: PipelineAccess;
   registry: Registry;

@@ -1,5 +1,5 @@
 import {
-  DatabaseStore,
+  Store,
   Engine,
   WorkRef,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -17,7 +17,7 @@ type Outcome = 'Succeeded' | 'Failed';
 /** What users, workers, the queue and senders do to the engine. */
 export function engineActions(parts: {
   id: string;
-  store: DatabaseStore;
+  store: Store;
   engine: Engine;
   now: () => Date;
   /** Moves the manual clock, so that records have distinct timestamps. */

@@ -2,7 +2,7 @@ import {
   builtInConditionSources,
   createEngine,
   createRegistry,
-  DatabaseStore,
+  Store,
   Engine,
   EngineHooks,
   IntakeLimits,
@@ -69,7 +69,7 @@ export async function createTestEngine(
 
   const workers: TestWorker[] = [];
   const enqueued: WakeRef[] = [];
-  const store = await DatabaseStore.create({
+  const store = await Store.create({
     database: testDatabase.database,
     environments: environments?.current,
     enqueue: async (tx, work) => {
@@ -143,7 +143,7 @@ export async function createTestEngine(
 }
 
 async function savePipeline(
-  store: DatabaseStore,
+  store: Store,
   { pipeline = linearPipeline(), document }: TestEngineOptions,
   now: Date,
 ): Promise<string> {

@@ -1,5 +1,5 @@
 import {
-  DatabaseStore,
+  Store,
   Engine,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
@@ -13,7 +13,7 @@ type PromotionRef = Pick<Promotion, 'id'>;
 
 interface Parts {
   id: string;
-  store: DatabaseStore;
+  store: Store;
   engine: Engine;
 }
 

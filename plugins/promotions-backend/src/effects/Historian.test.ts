@@ -7,14 +7,14 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { Historian, HistoryLimits } from './Historian';
 
 const SECOND = 1_000;
 
 describeSqlite('the historian', databases => {
   function historian(
-    store: DatabaseStore,
+    store: Store,
     seconds: number,
     limits: Partial<HistoryLimits> = {},
   ) {

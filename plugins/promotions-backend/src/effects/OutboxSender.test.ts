@@ -10,7 +10,7 @@ import {
   goodDocument,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { Effects, OutboxLimits, OutboxSender } from './OutboxSender';
 
 const LIMITS: OutboxLimits = {
@@ -88,7 +88,7 @@ async function quiet(databases: TestDatabases) {
   return { ...setup, rows };
 }
 
-async function empty(store: DatabaseStore) {
+async function empty(store: Store) {
   const claimed = await store.claimOutbox('test', new Date(), 1_000, 1_000);
   await store.settleOutbox(claimed.map(({ id }) => id));
 }
@@ -194,7 +194,7 @@ describeEachDatabase('what follows from a change', databases => {
     await change({ timeline: [entry('a')] });
     // It has sent, and never gets to write that down.
     const ended = {
-      claimOutbox: (...args: Parameters<DatabaseStore['claimOutbox']>) =>
+      claimOutbox: (...args: Parameters<Store['claimOutbox']>) =>
         store.claimOutbox(args[0], args[1], 200, args[3]),
       noteReached: () => new Promise<never>(() => {}),
       deferOutbox: async () => {

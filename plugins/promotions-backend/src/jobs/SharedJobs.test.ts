@@ -5,7 +5,7 @@ import { HumanDuration } from '@backstage/types';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { SharedJobs } from './SharedJobs';
 
 /** Just before and just after a run, while the scheduler holds the job. */
@@ -21,7 +21,7 @@ describeEachDatabase('a job that one of several replicas runs', databases => {
     const stopAll = () => stops.splice(0).forEach(stop => stop());
     cleanups.push(stopAll);
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const knex = await database.getClient();
 
     /** A replica. Once it is gone, nothing of it reaches the database. */

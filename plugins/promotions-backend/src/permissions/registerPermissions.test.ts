@@ -10,13 +10,13 @@ import request from 'supertest';
 import { component } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { registerPermissions } from './registerPermissions';
 
 describeSqlite('the permissions of the plugin', databases => {
   async function setUp() {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const { id } = await store.savePipelineDocument(
       goodDocument(),
       new Date('2026-12-01T12:00:00Z'),

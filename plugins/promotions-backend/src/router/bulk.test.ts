@@ -4,7 +4,7 @@ import { approvalGate } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { brokenDocument, pendingEvent } from '@promotions/testkit/fixtures';
 import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { isPostgres, rowsOf } from '../store/dialect';
 import { downTo } from '../store/__testUtils__/migrations';
 import { termsFound } from '../store/versions/VersionStore';
@@ -78,7 +78,7 @@ describeEachDatabase('many pipelines at once', databases => {
     const { api, database, add, where } = await setUp();
     await add('1', 'bad');
     await downTo(api.knex, '20261225000003_freight_terms.js');
-    await DatabaseStore.create(database);
+    await Store.create(database);
     expect(await where('proxy:bad')).toEqual(['1']);
 
     const steps = await api.knex.transaction(async tx => {

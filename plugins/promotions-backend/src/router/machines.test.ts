@@ -14,7 +14,7 @@ import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
 import { component } from '@promotions/testkit/api';
 import { startBackend } from '@promotions/testkit/backend';
 import { toStoredEntity } from '../catalog/storedEntity';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 
 /** Tokens as the manual has them, with what each may do. */
 const MACHINES = {
@@ -29,7 +29,7 @@ const tokenOf = (name: string) => `token-of-${name}-0123456789`;
 describeSqlite('a machine with a restricted token', databases => {
   it('does what the token is for, and nothing else', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const entity = component('podinfo', 'group:default/team-a');
     const { id } = await store.savePipelineDocument(
       goodDocument({ pipeline: pipeline(), entity: toStoredEntity(entity) }),

@@ -11,12 +11,12 @@ import {
   storeWithPipeline,
   when,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 
 const NOW = when(0);
 
 describeEachDatabase('policies', databases => {
-  const create = async () => DatabaseStore.create(await databases.create());
+  const create = async () => Store.create(await databases.create());
 
   const whole = aPolicy({
     description: 'What runs at night.',
@@ -134,7 +134,7 @@ describeEachDatabase('policies', databases => {
 });
 
 describeEachDatabase('freezes', databases => {
-  const create = async () => DatabaseStore.create(await databases.create());
+  const create = async () => Store.create(await databases.create());
 
   it('are kept as they are, and replaced by id', async () => {
     const store = await create();
@@ -218,7 +218,7 @@ describeEachDatabase('freezes', databases => {
 
 describePostgres('rules of administrators', databases => {
   it('that cannot be kept are the fault of who sent them', async () => {
-    const store = await DatabaseStore.create(await databases.create());
+    const store = await Store.create(await databases.create());
     await expect(
       store.createPolicy(aPolicy({ name: 'a\u0000b' }), NOW),
     ).rejects.toThrow(InputError);
@@ -232,7 +232,7 @@ describePostgres('rules of administrators', databases => {
 
   it('of one name are made once, by whoever is first', async () => {
     const first = await databases.create();
-    const store = await DatabaseStore.create(first);
+    const store = await Store.create(first);
     const results = await Promise.allSettled(
       Array.from({ length: 8 }, (_, n) =>
         store.createPolicy(aPolicy({ id: `Y${n}` }), NOW),

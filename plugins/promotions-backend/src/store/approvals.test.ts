@@ -15,7 +15,6 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
 import { RevisionConflictError, Store } from './Store';
 
 const ADA = 'user:default/ada';
@@ -125,7 +124,7 @@ describePostgres('approvals at the same moment', databases => {
     await change({ freightCreated: [freight(1)] });
     const stores = await Promise.all(
       Array.from({ length: 3 }, async () =>
-        DatabaseStore.create(await database.replica()),
+        Store.create(await database.replica()),
       ),
     );
     const people = Array.from({ length: 9 }, (_, n) => `user:default/p${n}`);

@@ -2,7 +2,7 @@ import { TargetReport } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { tableOfRows } from './dialect';
 import { fromOptionalJson, Millis, toIso } from './rows';
-import { Store } from './Store';
+import { AskedSender, Reported } from './types';
 
 interface AskedRow {
   sender: string;
@@ -21,8 +21,9 @@ interface ReportedRow {
 }
 
 /**
- * One conditional write: of several that say the same, one is told that it is
- * news.
+ * Keeps what came of asking the controller of a sender.
+ *
+ * @returns whether that is news; of several who say the same, one is told so
  *
  * @internal
  */
@@ -49,8 +50,8 @@ export async function noteAsked(
   return changed.length > 0;
 }
 
-/** @internal */
-export async function readAsked(tx: Knex): ReturnType<Store['readAsked']> {
+/** Of all senders that were ever asked. @internal */
+export async function readAsked(tx: Knex): Promise<AskedSender[]> {
   const rows = await tx<AskedRow>('asked_senders').select('*');
   return rows.map(({ sender, error, since }) => ({
     sender,
@@ -59,11 +60,17 @@ export async function readAsked(tx: Knex): ReturnType<Store['readAsked']> {
   }));
 }
 
-/** One query, however many they are. @internal */
+/**
+ * For each place what was reported there last, where anything was.
+ *
+ * One query, however many they are.
+ *
+ * @internal
+ */
 export async function readReported(
   tx: Knex,
-  places: Parameters<Store['readReported']>[0],
-): ReturnType<Store['readReported']> {
+  places: Array<{ pipelineId: string; stage: string; target: string }>,
+): Promise<Array<Reported | undefined>> {
   const asked = tableOfRows(
     tx,
     'asked',

@@ -17,7 +17,7 @@ import { toOptionalMillis } from './rows';
 import { insertingTogether } from './insertTogether';
 import { saveKept } from './saveChanged';
 import { saveStays } from './stays';
-import { PipelineChanges, RevisionConflictError, WorkRef } from './Store';
+import { PipelineChanges, RevisionConflictError, WorkRef } from './types';
 import { saveTasks } from './tasks';
 import { lockLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from './timeline';

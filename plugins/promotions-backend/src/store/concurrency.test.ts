@@ -9,8 +9,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
-import { RevisionConflictError } from './Store';
+import { RevisionConflictError, Store } from './Store';
 
 const REPLICAS = 4;
 const AT_ONCE = 20;
@@ -24,10 +23,10 @@ describePostgres('replicas at the same moment', databases => {
     const all = await storeWithPipeline(databases);
     const stores = await Promise.all(
       Array.from({ length: REPLICAS }, async () =>
-        DatabaseStore.create(await all.database.replica()),
+        Store.create(await all.database.replica()),
       ),
     );
-    const each = <T>(work: (store: DatabaseStore, n: number) => Promise<T>) =>
+    const each = <T>(work: (store: Store, n: number) => Promise<T>) =>
       Promise.allSettled(
         Array.from({ length: AT_ONCE }, (_, n) =>
           work(stores[n % REPLICAS], n),

@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { isPostgres, rowsOf, tableOfRows } from './dialect';
-import { Observation } from './Store';
+import { Observation } from './types';
 import { conditions } from './tables/conditions';
 import { Row } from './tables/Table';
 import { WATCH_REVISION } from './watchRevision';
@@ -16,9 +16,16 @@ const SAID = conditions.columns.filter(
 );
 
 /**
+ * Extends conditions that were found as they are known, without a pass: no
+ * decision changes by it. All else is left to one: what has changed, or would
+ * have expired soon, and all that is found while something is under way in
+ * the pipeline, since that may wait for it.
+ *
  * One conditional write for all. What a pass is just writing is left to the
  * next one, and so is what has less than a third of its time left: that pass
  * may be about to write that it has expired.
+ *
+ * @returns for each whether it was extended
  *
  * @internal
  */
@@ -92,7 +99,14 @@ export async function extendConditions(
  */
 const AHEAD_MS = 2 * 60_000;
 
-/** Who extends conditions does not look at their pipelines. @internal */
+/**
+ * Lets pipelines rest that only wait for a condition to expire within the
+ * next minutes, where its time has been extended: `wakeAt` is later then.
+ *
+ * Who extends conditions does not look at their pipelines.
+ *
+ * @internal
+ */
 export async function restPipelines(tx: Knex, now: Date): Promise<void> {
   await tx.raw(
     `with resting as (

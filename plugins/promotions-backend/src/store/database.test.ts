@@ -2,7 +2,7 @@ import { createMockDirectory } from '@backstage/backend-test-utils';
 import knexFactory from 'knex';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { storeWithPipeline, when } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 
 describeSqlite('the store', databases => {
   it('lets requests and timers in between its work, however much there is', async () => {
@@ -36,7 +36,7 @@ describe('a database in a file', () => {
       useNullAsDefault: true,
     });
     try {
-      await DatabaseStore.create({ database: { getClient: async () => knex } });
+      await Store.create({ database: { getClient: async () => knex } });
       expect(await knex.raw('pragma journal_mode')).toEqual([
         { journal_mode: 'wal' },
       ]);

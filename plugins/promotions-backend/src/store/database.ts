@@ -8,7 +8,7 @@ import { placeStoredFreight } from './freightOrder';
 import { keepStatements } from './keptStatements';
 import { migrate } from './migrate';
 import { isNotPrepared, prepareWithin } from './prepared';
-import { Enqueue } from './Store';
+import { Enqueue } from './types';
 
 /**
  * The database of the plugin, and the transactions that the store works in.

@@ -3,13 +3,19 @@ import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { PipelineRow } from './pipelines';
 import { fromJson, fromOptionalJson } from './rows';
-import { DeclaredPipeline, Store } from './Store';
+import { DeclaredPipeline } from './types';
 
-/** @internal */
+/**
+ * Pipelines that are not archived, by id or entity; only what names them.
+ *
+ * @internal
+ */
 export async function findDeclared(
   tx: Knex,
-  { ids, entityRefs }: Parameters<Store['findDeclared']>[0],
-): ReturnType<Store['findDeclared']> {
+  { ids, entityRefs }: { ids: string[]; entityRefs: string[] },
+): Promise<
+  Array<{ id: string; entityRef: string; name: string; declared: number }>
+> {
   const rows = await tx<PipelineRow>('pipelines')
     .whereNull('archived_at')
     .where(query =>
@@ -42,6 +48,8 @@ export async function readDeclared(
 }
 
 /**
+ * Entities whose documents lie at addresses that begin so, in whatever case.
+ *
  * A `like` would need its wildcards escaped in two dialects; addresses of one
  * repository lie next to each other in no index anyway.
  *

@@ -1,8 +1,8 @@
 import {
   artifactVersion,
   DependencyGate,
-  DependencyState,
 } from '@promotions/backstage-plugin-promotions-common';
+import { DependencyState } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { FreightRow, toFreight } from './freight';

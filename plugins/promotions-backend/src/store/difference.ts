@@ -1,15 +1,15 @@
 import {
   FreightStatus,
   FreightWithStatus,
-  PipelineSnapshot,
   Promotion,
-  Wait,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   finalStages,
   hasPromotionEnded,
+  PipelineSnapshot,
+  Wait,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PipelineChanges } from './Store';
+import { PipelineChanges } from './types';
 import {
   Changed,
   FACT_NAMES,

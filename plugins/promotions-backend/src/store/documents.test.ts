@@ -10,14 +10,14 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 
 describeEachDatabase('documents', databases => {
   async function emptyStore() {
-    return DatabaseStore.create(await databases.create());
+    return Store.create(await databases.create());
   }
 
-  async function kinds(store: DatabaseStore, id: string) {
+  async function kinds(store: Store, id: string) {
     const { items } = await store.listTimeline(id, { limit: 50 });
     return items.map(entry => entry.kind).reverse();
   }

@@ -24,7 +24,7 @@ import {
   DocumentReading,
   NewTimelineEntry,
   PipelineDocumentUpdate,
-} from './Store';
+} from './types';
 import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from './timeline';
 
@@ -32,9 +32,15 @@ import { appendTimeline } from './timeline';
 const ACTOR = 'promotions';
 
 /**
- * Writes what the latest reading of a document found. The revision is raised,
- * and the pipeline woken, where something changed that a decision may depend
- * on; that it was read again, or that only its text changed, is none.
+ * Makes or updates the pipeline of (entityRef, ref), also by several
+ * replicas at once. A broken document never replaces a good one.
+ *
+ * Where something changed that a decision or a reader may see (document,
+ * entity, errors, state), the revision is raised and a pipeline that has a
+ * document is due at once. Appends `document.changed`, `document.broken`,
+ * `document.mended` and `pipeline.restored` (it was archived) to the
+ * timeline. The state is `Broken` while the latest reading is, also where an
+ * older document is in force.
  *
  * @internal
  */
@@ -92,7 +98,7 @@ export async function savePipelineDocument(
   return { ...toSummary(row), declared: row.declared };
 }
 
-/** @internal */
+/** Of the pipelines of the entities that are not archived. @internal */
 export async function listReadings(
   tx: Knex,
   entityRefs: string[],
@@ -110,6 +116,8 @@ export async function listReadings(
 }
 
 /**
+ * Good documents were read again, and are as they were.
+ *
  * What somebody is just writing to is left alone: nobody waits for that.
  *
  * @internal
@@ -321,8 +329,9 @@ function brokenMessage(after: PipelineRow): string {
 }
 
 /**
- * Archives what the entity no longer declares. Nothing that has happened is
- * deleted: a pipeline that is declared again goes on where it was.
+ * Archives the pipelines of the entity that are not among `keepRefs`, with
+ * `pipeline.archived` in their timelines; returns how many. Nothing is
+ * deleted but what they wait for, and nothing that is archived is ever due.
  *
  * @internal
  */

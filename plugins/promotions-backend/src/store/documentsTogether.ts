@@ -13,7 +13,7 @@ import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
 import { PipelineRow, toSummary } from './pipelines';
 import { saveStages } from './pipelineStages';
 import { fromOptionalJson } from './rows';
-import { PipelineDocumentUpdate } from './Store';
+import { PipelineDocumentUpdate } from './types';
 import { conditions } from './tables/conditions';
 import { appendTimelines } from './timeline';
 

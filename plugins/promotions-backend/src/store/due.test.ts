@@ -14,15 +14,14 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
-import { LeaseLostError, WakeRef } from './Store';
+import { LeaseLostError, Store, WakeRef } from './Store';
 
 async function setUp(databases: TestDatabases) {
   const { database, id, revision } = await storeWithPipeline(databases);
   const due: string[] = [];
   const tell = ({ kind, id: ref }: WakeRef) =>
     `${kind} ${ref === id ? 'itself' : ref}`;
-  const store = await DatabaseStore.create({
+  const store = await Store.create({
     ...database,
     enqueue: async (tx, work) => {
       expect(tx.isCompleted()).toBe(false);
@@ -135,7 +134,7 @@ describeEachDatabase('what a transaction makes due', databases => {
 
   it('is not written where it cannot be put into the queue', async () => {
     const { database, id, revision } = await storeWithPipeline(databases);
-    const store = await DatabaseStore.create({
+    const store = await Store.create({
       ...database,
       enqueue: async () => {
         throw new Error('The queue is full.');

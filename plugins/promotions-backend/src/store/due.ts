@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { WakeRef } from './Store';
+import { WakeRef } from './types';
 
 /** By transaction, in the order in which they became due. */
 const marked = new WeakMap<Knex, Map<string, WakeRef>>();

@@ -9,7 +9,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 import { migrationsDirectory } from './migrate';
 import { downTo, insertRows, rowsOf, tables } from './__testUtils__/migrations';
 
@@ -72,7 +72,7 @@ describeEachDatabase('the migration of the engine', databases => {
     const before = await rowsOf(knex);
     const indicesBefore = await indices(knex);
     await knex.migrate.up(config);
-    const store = await DatabaseStore.create(all);
+    const store = await Store.create(all);
     return { ...all, store, before, indicesBefore };
   }
 

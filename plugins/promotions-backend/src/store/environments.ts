@@ -20,7 +20,7 @@ export function partOfEnvironments(tx: Knex): Part<EnvironmentRow> {
   };
 }
 
-/** @internal */
+/** Those of the database, the strictest last. @internal */
 export async function listEnvironments(tx: Knex): Promise<Environment[]> {
   return toEnvironments(await tx<EnvironmentRow>('environments'));
 }
@@ -33,7 +33,15 @@ export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
   }));
 }
 
-/** Any stage may have come to belong to another one. @internal */
+/**
+ * Makes it, or changes it, and makes all pipelines due.
+ *
+ * Any stage may have come to belong to another one.
+ *
+ * @throws ConflictError for a name that is taken
+ *
+ * @internal
+ */
 export async function saveEnvironment(
   tx: Knex,
   { id, name, position, ...definition }: Environment,
@@ -46,7 +54,7 @@ export async function saveEnvironment(
   await wakePipelines(tx, now, undefined);
 }
 
-/** @internal */
+/** As `saveEnvironment`; false: there was none. @internal */
 export async function deleteEnvironment(
   tx: Knex,
   id: string,

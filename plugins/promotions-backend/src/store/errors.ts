@@ -1,5 +1,5 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import { LeaseLostError, WorkRef } from './Store';
+import { LeaseLostError, WorkRef } from './types';
 
 /** How PostgreSQL and SQLite say that a unique index or primary key was hit. */
 const UNIQUE_VIOLATIONS = new Set([

@@ -1,4 +1,4 @@
-import { EVENTS_IN_SNAPSHOT } from '@promotions/backstage-plugin-promotions-common';
+import { EVENTS_IN_SNAPSHOT } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeEachDatabase,
   describePostgres,

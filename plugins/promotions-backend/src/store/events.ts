@@ -2,14 +2,13 @@ import {
   EVENTS_IN_SNAPSHOT,
   PendingEvent,
   SettledEvent,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows } from './dialect';
 import { markDue } from './due';
 import { freightNamedBy } from './freightRevisions';
 import { newId } from './ids';
 import { fromJson, Millis, toJson } from './rows';
-import { Store } from './Store';
 import { Part } from './readTogether';
 
 interface EventRow {
@@ -31,6 +30,10 @@ const BATCH = 500;
 const PENDING = 'event is not null';
 
 /**
+ * Takes events in, all of them or none, and makes their pipelines due; tells
+ * for each whether it is new. One that the sender has sent before changes
+ * nothing.
+ *
  * Takes in what is new of the events, by which their pipelines are due. It locks
  * none of them: who sends events does not wait for those who change pipelines.
  *
@@ -38,7 +41,7 @@ const PENDING = 'event is not null';
  */
 export async function takeEvents(
   tx: Knex,
-  events: Parameters<Store['takeEvents']>[0],
+  events: Array<PendingEvent & { pipelineId: string }>,
   now: Date,
 ): Promise<boolean[]> {
   if (events.length === 0) {
@@ -110,7 +113,7 @@ export function pendingEvents(tx: Knex): Knex.QueryBuilder {
 /** Which of them the senders have sent before. @internal */
 export async function knownEvents(
   tx: Knex,
-  events: Parameters<Store['knownEvents']>[0],
+  events: Array<Pick<PendingEvent, 'sender' | 'id'>>,
 ): Promise<boolean[]> {
   const known = new Set<string>();
   for (const sender of new Set(events.map(event => event.sender))) {

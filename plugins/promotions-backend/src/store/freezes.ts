@@ -75,7 +75,13 @@ export async function getFreeze(
   return row && toFreeze(row);
 }
 
-/** Returns the ids of the pipelines that it wakes. @internal */
+/**
+ * Returns the ids of the pipelines that it wakes.
+ *
+ * @throws ConflictError for a name that is taken
+ *
+ * @internal
+ */
 export async function createFreeze(
   tx: Knex,
   freeze: Freeze,

@@ -16,7 +16,6 @@ import { isAbout } from './freightSearch';
 import { withStatus } from './freightStatus';
 import { fromCursor, toPage } from './paging';
 import { Millis, toOptionalMillis } from './rows';
-import { Store } from './Store';
 import { Changed } from './tables';
 import { freight } from './tables/freight';
 import { Row } from './tables/Table';
@@ -166,7 +165,13 @@ export async function takenNames(
   return rows.map(({ name }) => name);
 }
 
-type FreightQuery = Parameters<Store['listFreight']>[1];
+interface FreightQuery {
+  limit: number;
+  cursor?: string;
+  origin?: string;
+  /** What people know it by, or a part of that. */
+  search?: string;
+}
 
 /** Newest first. @internal */
 export async function listFreight(

@@ -1,5 +1,7 @@
-import { revisionNames } from '@promotions/backstage-plugin-promotions-common';
-import { shortHash } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  revisionNames,
+  shortHash,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfKeys } from './dialect';
 

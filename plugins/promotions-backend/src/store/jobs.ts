@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { RunningJob } from './Store';
+import { RunningJob } from './types';
 
 /** @internal */
 export async function noteRunning(
@@ -17,7 +17,11 @@ export async function listRunning(tx: Knex): Promise<RunningJob[]> {
   return tx<RunningJob>('running_jobs').select('job', 'beat');
 }
 
-/** @internal */
+/**
+ * @returns whether it was running with that beat; of several, one is told so
+ *
+ * @internal
+ */
 export async function forgetRunning(
   tx: Knex,
   { job, beat }: RunningJob,

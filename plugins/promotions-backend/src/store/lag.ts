@@ -2,18 +2,32 @@ import { Knex } from 'knex';
 import { pendingEvents } from './events';
 import { leaseIsOver, WORK } from './leases';
 import { Millis, toOptionalIso } from './rows';
-import { Store } from './Store';
 
 interface Waiting {
   waiting: number;
   since: Millis | null;
 }
 
-/** How much waits, and since when. @internal */
+/**
+ * How much waits, and since when.
+ *
+ * How much waits, and since when.
+ *
+ * @internal
+ */
 export async function readLag(
   tx: Knex,
   now: Date,
-): ReturnType<Store['readLag']> {
+): Promise<{
+  duePipelines: number;
+  oldestDueAt?: string;
+  claimableWork: number;
+  oldestClaimableAt?: string;
+  outbox: number;
+  oldestOutboxAt?: string;
+  pendingEvents: number;
+  oldestEventAt?: string;
+}> {
   const pipelines = await measure(
     tx,
     tx('pipelines')

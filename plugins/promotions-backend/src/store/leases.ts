@@ -1,15 +1,15 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   PromotionPlan,
-  StepRecord,
   TaskPlan,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { leaseClock } from './dialect';
 import { markDue } from './due';
 import { leaseLost } from './errors';
 import { fromJson, Millis, toIso, toMillis } from './rows';
 import { readSteps, runningSteps, upsertSteps, wakeStepsOf } from './steps';
-import { PipelineChanges, WorkLease, WorkRef } from './Store';
+import { PipelineChanges, WorkLease, WorkRef } from './types';
 import { promotions } from './tables/promotions';
 import { Row } from './tables/Table';
 import { tasks } from './tables/tasks';
@@ -36,7 +36,13 @@ interface LeaseColumns {
   abort_requested_by: string | null;
 }
 
-/** Longest waiting first. @internal */
+/**
+ * Running promotions, and tasks that are Pending or Progressing, whose lease
+ * is free or over and whose `wakeAt` has passed; who has waited longest comes
+ * first.
+ *
+ * @internal
+ */
 export async function claimableWork(
   tx: Knex,
   now: Date,
@@ -101,6 +107,10 @@ function leaseUntil(tx: Knex, now: Date, leaseMs: number): Knex.Raw {
 }
 
 /**
+ * Takes the lease for `leaseMs` and raises the fence; undefined when somebody
+ * holds it, or there is nothing to run. Of several at once, one gets it. On
+ * PostgreSQL, leases go by the clock of the database, not by `now`.
+ *
  * One conditional write: of those who try at once, one wins. A task that was
  * pending has started by it.
  *
@@ -174,7 +184,13 @@ async function toTaskLease(
   };
 }
 
-/** @internal */
+/**
+ * The heartbeat. Also extends a lease that is over but was not taken.
+ *
+ * @throws LeaseLostError when it was taken over, or the work ended
+ *
+ * @internal
+ */
 export async function extendLease(
   tx: Knex,
   work: WorkRef,
@@ -193,7 +209,13 @@ export async function extendLease(
   return { abortRequested: extended.abort_requested_by !== null };
 }
 
-/** @internal */
+/**
+ * Keeps the states of steps, by their indices: all of them or none.
+ *
+ * @throws LeaseLostError when it was taken over, or the work ended
+ *
+ * @internal
+ */
 export async function saveSteps(
   tx: Knex,
   work: WorkRef,
@@ -208,8 +230,13 @@ export async function saveSteps(
 }
 
 /**
+ * Gives the lease back; the work is claimable again at `wakeAt`, or at once
+ * where somebody wants to abort it.
+ *
  * Gives the lease back. Where an abort was asked for meanwhile, or something
  * happened that its step waits for, there is nothing to wait for.
+ *
+ * @throws LeaseLostError when it was taken over, or the work ended
  *
  * @internal
  */

@@ -1,4 +1,4 @@
-import { HeldLock } from '@promotions/backstage-plugin-promotions-common';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { Part, sortedBy } from './readTogether';

@@ -4,7 +4,13 @@ import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { COLUMNS, StepColumns, STEPS, toSteps } from './steps';
 
-/** By one query, however many promotions there are. @internal */
+/**
+ * What the steps of promotions made in repositories, by their ids.
+ *
+ * By one query, however many promotions there are.
+ *
+ * @internal
+ */
 export async function readMade(
   tx: Knex,
   promotionIds: string[],

@@ -9,7 +9,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 import { migrationsDirectory } from './migrate';
 import {
   downTo,
@@ -35,7 +35,7 @@ describeEachDatabase('the migration of gates', databases => {
 
   it('keeps what is there, and the store goes on with it', async () => {
     const { database, knex } = await withRows();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const snapshot = (await store.readSnapshot('L1'))!;
     expect(snapshot).toMatchObject({
       revision: 7,
@@ -76,7 +76,7 @@ describeEachDatabase('the migration of gates', databases => {
 
   it('goes down, and leaves what the first release had; and up again', async () => {
     const { database, knex, before } = await withRows();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     await write(
       store,
       'L1',
@@ -133,7 +133,7 @@ describeEachDatabase('migrations', databases => {
 
   it('do not run where they are switched off', async () => {
     const { knex } = await databases.createEmpty();
-    await DatabaseStore.create({
+    await Store.create({
       database: {
         getClient: async () => knex,
         migrations: { skip: true },
@@ -144,9 +144,9 @@ describeEachDatabase('migrations', databases => {
 
   it('keep what is there when the store is made again', async () => {
     const { database, knex } = await databases.createEmpty();
-    await DatabaseStore.create({ database });
+    await Store.create({ database });
     const before = await tables(knex);
-    await DatabaseStore.create({ database });
+    await Store.create({ database });
     expect(await tables(knex)).toEqual(before);
   });
 });
@@ -158,7 +158,7 @@ describePostgres('migrations', databases => {
       Array.from({ length: 6 }, () => first.replica()),
     );
     const stores = await Promise.all(
-      replicas.map(({ database }) => DatabaseStore.create({ database })),
+      replicas.map(({ database }) => Store.create({ database })),
     );
     expect(stores).toHaveLength(6);
     expect(await first.knex('knex_migrations').select('name')).toEqual(

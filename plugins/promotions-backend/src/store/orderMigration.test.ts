@@ -2,7 +2,7 @@ import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, freight, when } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 import { migrationsDirectory } from './migrate';
 import {
   downTo,
@@ -50,7 +50,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
     );
   }
 
-  async function listed(store: DatabaseStore): Promise<string[]> {
+  async function listed(store: Store): Promise<string[]> {
     const aliases: string[] = [];
     let cursor: string | undefined;
     do {
@@ -70,7 +70,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
       image('built-late', at(1)),
       image('built-last', at(12)),
     ]);
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const order = ['built-last', '1.10.0', '1.9.1', '1.9.0', 'built-late'];
     expect(await listed(store)).toEqual(order);
     expect(await store.getFreight('L2', '1.9.1')).toMatchObject({
@@ -114,7 +114,7 @@ describeEachDatabase('the migration of the order of freight', databases => {
         left_at: when(minute).getTime(),
       })),
     );
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const found = await store.getFreight('L1', freight(1).id);
     expect(found?.status.verifiedIn).toEqual({
       dev: { verifiedAt: at(1), longestSoakMs: 0, leftAt: at(5) },

@@ -12,8 +12,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { OutboxEntry } from './Store';
-import { DatabaseStore } from './DatabaseStore';
+import { OutboxEntry, Store } from './Store';
 import { writeOutbox } from './outbox';
 
 const LEASE_MS = 60_000;
@@ -32,7 +31,7 @@ function entry(kind: string, options: { seconds?: number } = {}) {
   };
 }
 
-function claim(store: DatabaseStore, worker = 'a', limit = 100) {
+function claim(store: Store, worker = 'a', limit = 100) {
   return store.claimOutbox(worker, new Date(), LEASE_MS, limit);
 }
 
@@ -271,14 +270,14 @@ describePostgres('the outbox of several replicas', databases => {
     const { database, store, change } = await quiet(
       storeWithPipeline(databases),
     );
-    const replica = await DatabaseStore.create(await database.replica());
+    const replica = await Store.create(await database.replica());
     const many = Array.from({ length: 60 }, (_, n) =>
       entry(`n${String(n).padStart(2, '0')}`),
     );
     await change({ timeline: many });
 
     const sent: string[] = [];
-    const send = async (from: DatabaseStore, worker: string) => {
+    const send = async (from: Store, worker: string) => {
       for (let idle = 0; idle < 20; ) {
         const claimed = await claim(from, worker, 7);
         idle = claimed.length === 0 ? idle + 1 : 0;

@@ -1,8 +1,8 @@
 import {
   StageRun,
   TimelineEntry,
-  Wait,
 } from '@promotions/backstage-plugin-promotions-common';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres, keyIn, leaseClock } from './dialect';
 import { newId } from './ids';
@@ -15,7 +15,7 @@ import {
   toIso,
   toJson,
 } from './rows';
-import { OutboxEntry } from './Store';
+import { OutboxEntry } from './types';
 import { oneAtATime } from './pipelineLinks';
 import { add } from './insertTogether';
 
@@ -148,6 +148,14 @@ function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
 }
 
 /**
+ * Entries that nobody holds, oldest first, held for `leaseMs` by who asked.
+ * Every change writes one for each of its timeline entries, one signal, and
+ * a notification `approval.asked` for each freight that begins to wait for
+ * people. Of a pipeline and kind nothing comes before what is older: while
+ * that is held or deferred, the younger waits. Notifications wait for none.
+ * Where the entries of a large roll-out are next, up to `limit` more come
+ * from behind them.
+ *
  * One claim at a time, so that nobody takes what is younger while somebody
  * else takes what is older.
  *
@@ -211,7 +219,7 @@ function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
     .limit(limit);
 }
 
-/** @internal */
+/** A notification was sent to these, and not to all. @internal */
 export async function noteReached(
   tx: Knex,
   id: string,
@@ -222,18 +230,23 @@ export async function noteReached(
     .update({ reached: toJson(audiences) });
 }
 
-/** @internal */
+/** They were sent. @internal */
 export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
   await tx<OutboxRow>('outbox').where(keyIn(tx, 'id', ids)).delete();
 }
 
-/** @internal */
+/**
+ * They are to be tried again after that long. With `as` the rest of what was
+ * to be sent is of that kind from then on.
+ *
+ * @internal
+ */
 export async function deferOutbox(
   tx: Knex,
   ids: string[],
   now: Date,
   delayMs: number,
-  as: 'notification' | undefined,
+  as?: 'notification',
 ): Promise<void> {
   await tx<OutboxRow>('outbox')
     .where(keyIn(tx, 'id', ids))

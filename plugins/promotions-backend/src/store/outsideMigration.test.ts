@@ -1,6 +1,6 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { freight } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 import { migrationsDirectory } from './migrate';
 import { downTo, insertRows } from './__testUtils__/migrations';
 
@@ -34,7 +34,7 @@ describeEachDatabase('the migration of what was left outside', databases => {
     await knex('pipelines').update({ wake_at: null });
     await knex.migrate.latest(config);
 
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     expect(await store.readSnapshot('L1')).toMatchObject({
       left: [
         {

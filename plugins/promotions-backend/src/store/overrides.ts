@@ -54,7 +54,13 @@ export function oldOverrides(
     .where('expires_at', '<=', now.getTime() - KEPT_MS);
 }
 
-/** Also of freight that is too old to be looked at. @internal */
+/**
+ * Undefined where it was revoked, or has been forgotten.
+ *
+ * Also of freight that is too old to be looked at.
+ *
+ * @internal
+ */
 export async function getOverride(
   tx: Knex,
   pipelineId: string,

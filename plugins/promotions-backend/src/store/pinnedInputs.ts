@@ -1,10 +1,10 @@
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres } from './dialect';
 import { add } from './insertTogether';
 import { Part } from './readTogether';
 import { fromJson, inBatches, toJson } from './rows';
-import { PipelineChanges, WorkRef } from './Store';
+import { PipelineChanges, WorkRef } from './types';
 
 const TABLE = 'pinned_inputs';
 
@@ -33,7 +33,13 @@ export function partOfPinnedInputs(
   return { columns: ['inputs'], rows };
 }
 
-/** Locks the row, because the tasks of a promotion run in parallel. @internal */
+/**
+ * Changes the pinned inputs of the work, if it has any.
+ *
+ * Locks the row, because the tasks of a promotion run in parallel.
+ *
+ * @internal
+ */
 export async function changePinnedInputs(
   tx: Knex,
   work: WorkRef,

@@ -11,7 +11,6 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
 import { RevisionConflictError, Store } from './Store';
 
 const REPLICAS = 3;
@@ -28,12 +27,12 @@ describePostgres('pipelines that wait for one another', databases => {
   /** Each pipeline depends on the production of the one before. */
   async function setUp(names: string[]) {
     const database = await databases.create();
-    const store = await DatabaseStore.create(database);
+    const store = await Store.create(database);
     const stores = [
       store,
       ...(await Promise.all(
         Array.from({ length: REPLICAS - 1 }, async () =>
-          DatabaseStore.create(await database.replica()),
+          Store.create(await database.replica()),
         ),
       )),
     ];

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isPostgres, keyIn } from './dialect';
 import { markDue } from './due';
 import { PipelineRow } from './pipelines';
-import { PipelineChanges } from './Store';
+import { PipelineChanges } from './types';
 import { WaitRow } from './waits';
 
 /*
@@ -120,7 +120,7 @@ export async function oneAtATime(tx: Knex, what: string): Promise<void> {
 export async function wakePipelines(
   tx: Knex,
   now: Date,
-  ids: string[] | undefined,
+  ids?: string[],
 ): Promise<void> {
   if (ids?.length === 0) {
     return;

@@ -15,7 +15,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 import { savePipelineDocument } from './documents';
 
 const NOW = when(60);
@@ -35,7 +35,7 @@ const documentOf = (name: string, stages: Stage[]) =>
 /** Pipelines `api`, `web` and `site`, none of which is due. */
 async function setUp(databases: TestDatabases) {
   const database = await databases.create();
-  const store = await DatabaseStore.create(database);
+  const store = await Store.create(database);
   const names = new Map<string, string>();
   const save = async (name: string, stages: Stage[]) => {
     const { id } = await store.savePipelineDocument(
@@ -223,7 +223,7 @@ describePostgres('a rule of administrators', databases => {
 
   it('and documents that come at the same moment on several replicas end', async () => {
     const { store, knex, replica } = await setUp(databases);
-    const other = await DatabaseStore.create(await replica());
+    const other = await Store.create(await replica());
     await Promise.all(
       Array.from({ length: 12 }, (_, n) =>
         n % 2

@@ -1,9 +1,11 @@
 import {
   FreezeScope,
-  matchingStages,
   Pipeline,
-  RuledStage,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  matchingStages,
+  RuledStage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { ruleWithCurrentNames } from '../environments/currentNames';
@@ -12,7 +14,7 @@ import { keyIn } from './dialect';
 import { PipelineRow } from './pipelines';
 import { fromJson, toJson } from './rows';
 import { writeOutbox } from './outbox';
-import { TellStage } from './Store';
+import { TellStage } from './types';
 import { lockRuleLinks, wakePipelines } from './pipelineLinks';
 import { appendTimelines } from './timeline';
 

@@ -8,11 +8,11 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
+import { Store } from './Store';
 
 describeEachDatabase('pipelines', databases => {
   async function storeOf(names: string[]) {
-    const store = await DatabaseStore.create(await databases.create());
+    const store = await Store.create(await databases.create());
     const ids: string[] = [];
     for (const [index, name] of names.entries()) {
       const summary = await store.savePipelineDocument(

@@ -122,7 +122,11 @@ export async function getPipeline(
   return row && toSummary(row);
 }
 
-/** @internal */
+/**
+ * With the document in force; without one where none was good yet.
+ *
+ * @internal
+ */
 export async function openPipeline(
   tx: Knex,
   id: string,
@@ -159,7 +163,7 @@ export async function getPipelineDocument(tx: Knex, id: string) {
   );
 }
 
-/** @internal */
+/** Entity refs that have a pipeline that is not archived. @internal */
 export async function listPipelineEntities(tx: Knex): Promise<string[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .whereNull('archived_at')
@@ -207,7 +211,12 @@ export async function listPipelines(
   });
 }
 
-/** @internal */
+/**
+ * Ids of pipelines whose `wakeAt` has passed, or which have events that no
+ * pass has seen; who has waited longest comes first.
+ *
+ * @internal
+ */
 export async function duePipelines(
   tx: Knex,
   now: Date,
@@ -227,7 +236,11 @@ export async function duePipelines(
   return rows.map(({ id }) => id);
 }
 
-/** @internal */
+/**
+ * The earliest `wakeAt` of all, or of those after that instant.
+ *
+ * @internal
+ */
 export async function nextWakeAt(
   tx: Knex,
   after?: Date,

@@ -49,7 +49,7 @@ export function toPolicies(rows: PolicyRow[]): Policy[] {
   return sortedBy(rows, ORDER).map(toPolicy);
 }
 
-/** In the order in which they are asked. @internal */
+/** In the order in which they are asked: position, then age. @internal */
 export async function listPolicies(
   tx: Knex,
   query: { limit: number; cursor?: string },
@@ -81,7 +81,13 @@ export async function getPolicy(
   return row && toPolicy(row);
 }
 
-/** Returns the ids of the pipelines that it wakes. @internal */
+/**
+ * Returns the ids of the pipelines that it wakes.
+ *
+ * @throws ConflictError for a name that is taken
+ *
+ * @internal
+ */
 export async function createPolicy(
   tx: Knex,
   policy: Policy,

@@ -3,13 +3,12 @@ import {
   describePostgres,
 } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
-import { ProbeClaim, ProbeRef } from './Store';
+import { ProbeClaim, ProbeRef, Store } from './Store';
 
 const NOW = new Date('2026-11-21T12:00:00.000Z');
 const MINUTE = 60_000;
 
-async function setUp(store: DatabaseStore) {
+async function setUp(store: Store) {
   const { id } = await store.savePipelineDocument(goodDocument(), NOW);
   const probe: ProbeRef = {
     pipelineId: id,
@@ -22,7 +21,7 @@ async function setUp(store: DatabaseStore) {
 
 /** One look alone, as it is taken when nothing else is due. */
 async function claim(
-  store: DatabaseStore,
+  store: Store,
   probe: ProbeRef,
   now: Date,
   holdMs: number,
@@ -41,7 +40,7 @@ function held(claimed: ProbeClaim): { hold: number; failures: number } {
 describeEachDatabase('looks at what lies outside', databases => {
   it('are for one of those that know of them', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     const claims = await Promise.all(
       [1, 2, 3, 4].map(() => claim(store, probe, NOW, MINUTE)),
@@ -56,7 +55,7 @@ describeEachDatabase('looks at what lies outside', databases => {
 
   it('are due again when who looked says so, and remember the failures', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     const { hold } = held(await claim(store, probe, NOW, MINUTE));
     await store.settleProbes([{ ...probe, hold, failures: 2, inMs: 0 }], NOW);
@@ -67,7 +66,7 @@ describeEachDatabase('looks at what lies outside', databases => {
 
   it('are for another when who looked has gone', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     held(await claim(store, probe, NOW, 0));
     expect('hold' in (await claim(store, probe, NOW, 0))).toBe(true);
@@ -75,7 +74,7 @@ describeEachDatabase('looks at what lies outside', databases => {
 
   it('are due at once when something happens in the stage, also while they are under way', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     const { hold } = held(await claim(store, probe, NOW, MINUTE));
     await store.makeProbesDue(probe.pipelineId, 'other', NOW);
@@ -91,7 +90,7 @@ describeEachDatabase('looks at what lies outside', databases => {
 
   it('are due at once when they ask something else', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     const { hold } = held(await claim(store, probe, NOW, MINUTE));
     await store.settleProbes(
@@ -104,7 +103,7 @@ describeEachDatabase('looks at what lies outside', databases => {
 
   it('are forgotten when nobody has looked for a day', async () => {
     const { database, knex } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const probe = await setUp(store);
     await claim(store, probe, NOW, 0);
     await store.forgetProbes(NOW);
@@ -121,8 +120,8 @@ describePostgres('looks of several replicas', databases => {
   it('go by the clock of the database', async () => {
     const first = await databases.create();
     const second = await first.replica();
-    const store = await DatabaseStore.create({ database: first.database });
-    const ahead = await DatabaseStore.create({ database: second.database });
+    const store = await Store.create({ database: first.database });
+    const ahead = await Store.create({ database: second.database });
     const probe = await setUp(store);
     held(await claim(store, probe, NOW, MINUTE));
     const hourAhead = new Date(Date.now() + 60 * MINUTE);

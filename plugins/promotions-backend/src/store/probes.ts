@@ -2,7 +2,7 @@ import { Knex } from 'knex';
 import { isPostgres, leaseClock, rowsOf, tableOfRows } from './dialect';
 import { sortedBy } from './readTogether';
 import { Millis } from './rows';
-import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from './Store';
+import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from './types';
 import { WATCH_REVISION } from './watchRevision';
 
 interface ClaimedRow {
@@ -23,6 +23,10 @@ interface WaitingRow {
 const FORGOTTEN_MS = 24 * 60 * 60_000;
 
 /**
+ * Takes looks that are due, or says when they will be: an answer for each, in
+ * their order. Of several replicas at once, one gets it. By the clock of the
+ * database on PostgreSQL.
+ *
  * One conditional write for all: of replicas that try at once, one gets each.
  * Taking it moves its next time to the end of the hold, so that another one
  * gets it then, should this one go before it says what came of it.
@@ -105,6 +109,8 @@ async function waitingFor(
 }
 
 /**
+ * Only for what is not as it was taken: who has taken a look holds it until the next one.
+ *
  * Nothing, where it was made due, or taken by somebody else, in the meantime.
  *
  * @internal
@@ -165,7 +171,11 @@ function locked(tx: Knex): string {
     : '';
 }
 
-/** @internal */
+/**
+ * All looks of a stage are due at once, also those that are under way.
+ *
+ * @internal
+ */
 export async function makeProbesDue(
   tx: Knex,
   pipelineId: string,
@@ -185,7 +195,7 @@ export async function makeProbesDue(
   );
 }
 
-/** @internal */
+/** Forgets what nobody has looked at for a day. @internal */
 export async function forgetProbes(tx: Knex, now: Date): Promise<void> {
   await tx('probes')
     .where('due_at', '<', dueIn(tx, now, -FORGOTTEN_MS))

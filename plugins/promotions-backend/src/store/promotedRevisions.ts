@@ -1,13 +1,12 @@
 import {
   ConditionWatch,
   OutsideRevision,
-  PromotedRevision,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
 import { keyIn } from './dialect';
 import { compact, fromJson, optional, toJson } from './rows';
-import { Store } from './Store';
 
 /** Of so many promotions it is read what they left, beside those that count now. */
 const NEWEST = 100;
@@ -74,10 +73,25 @@ export async function readPromotedRevisions(
   });
 }
 
-/** @internal */
+/**
+ * Keeps what has come to be outside after a promotion to the stage, with the
+ * step that asked for the watch by which it was learned.
+ *
+ * @internal
+ */
 export async function saveLeftOutside(
   tx: Knex,
-  { pipelineId, stage, watch, left }: Parameters<Store['saveLeftOutside']>[0],
+  {
+    pipelineId,
+    stage,
+    watch,
+    left,
+  }: {
+    pipelineId: string;
+    stage: string;
+    watch: ConditionWatch;
+    left: OutsideRevision[];
+  },
 ): Promise<void> {
   const steps = await tx('promotions as p')
     .join('promotion_steps as s', 's.promotion_id', 'p.id')

@@ -1,19 +1,21 @@
 import {
-  NewPromotion,
   Page,
   Promotion,
   PromotionPhase,
-  PromotionPlan,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPromotionEnded,
+  NewPromotion,
+  PromotionPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isPostgres, keyIn } from './dialect';
 import { isEnding } from './difference';
 import { fromCursor, toPage } from './paging';
 import { fromJson, Millis, NOT_HELD, toJson } from './rows';
 import { createSteps, partOfSteps, toSteps } from './steps';
-import { PipelineChanges } from './Store';
+import { PipelineChanges } from './types';
 import { Changed } from './tables';
 import { promotions } from './tables/promotions';
 import { Row } from './tables/Table';
@@ -189,7 +191,11 @@ export async function countOpenPromotions(
   return counts;
 }
 
-/** @internal */
+/**
+ * Records that a step of the promotion changed a place that its environment owns.
+ *
+ * @internal
+ */
 export async function markWroteToEnvironment(tx: Knex, id: string) {
   await tx(promotions.name)
     .where({ id })

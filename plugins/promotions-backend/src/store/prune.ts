@@ -2,7 +2,7 @@ import { Knex } from 'knex';
 import { oldChecks, pruneChecks } from './checks';
 import { oldOverrides, pruneOverrides } from './overrides';
 import { prunePlanParts } from './planParts';
-import { PipelineChanges } from './Store';
+import { PipelineChanges } from './types';
 
 /** So many of a kind go with one change at most. */
 const BATCH = 200;

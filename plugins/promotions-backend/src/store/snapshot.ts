@@ -1,4 +1,4 @@
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { inTurns } from '../support/inTurns';
 import { partsOfStatus, toWithStatus } from './freightStatus';
@@ -31,7 +31,7 @@ import {
   readEarlierReleases,
   toEnded,
 } from './snapshotPromotions';
-import { Store, StoredSnapshot, WatchedSnapshot } from './Store';
+import { StoredSnapshot, WatchedSnapshot } from './types';
 import { partOfAsking, toAsking } from './steps';
 import { FACT_NAMES, FactName, Facts, TABLES } from './tables';
 import { promotions } from './tables/promotions';
@@ -57,9 +57,14 @@ type DecidedRow = Pick<PipelineRow, (typeof DECIDED_COLUMNS)[number]>;
 export type DeclaredRow = DecidedRow & { document: string };
 
 /** What of a snapshot is asked for. @internal */
-export type SnapshotOptions = NonNullable<
-  Parameters<Store['readSnapshot']>[1]
-> & { freightLimit: number };
+export interface SnapshotOptions {
+  freightLimit: number;
+  freight?: string[];
+  administrationGates?: Gate[];
+  toShow?: boolean;
+  /** Reads `left` even if no report waits to be matched. */
+  withLeft?: boolean;
+}
 
 /** Undefined where no document of it was ever good. @internal */
 export async function readDecidedRow(

@@ -1,8 +1,8 @@
 import {
   Freight,
-  isControlFlow,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isControlFlow } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { eachInTurn, inTurns } from '../support/inTurns';
 import { keyIn } from './dialect';

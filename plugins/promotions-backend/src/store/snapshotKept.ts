@@ -1,4 +1,4 @@
-import { isUnfinished } from '@promotions/backstage-plugin-promotions-common';
+import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { toSummary } from './pipelines';
 import { readTogether } from './readTogether';
@@ -13,7 +13,7 @@ import {
 } from './snapshot';
 import { asksOthers, dependenciesOf, partOfAskedLocks } from './snapshotOthers';
 import { toAsking } from './steps';
-import { StoredSnapshot } from './Store';
+import { StoredSnapshot } from './types';
 import { TABLES } from './tables';
 import { partOfTasks, toTasks } from './tasks';
 

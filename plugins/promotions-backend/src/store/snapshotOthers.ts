@@ -7,16 +7,13 @@ import { Knex } from 'knex';
 import { readDependencies } from './dependencies';
 import { partOfLocks } from './locks';
 import { Part } from './readTogether';
-import { Store, StoredSnapshot } from './Store';
+import { StoredSnapshot } from './types';
 import { Row } from './tables/Table';
 
 /** Gates of the document, and those that administrators add. */
-interface Asking
-  extends Pick<StoredSnapshot, 'pipeline' | 'policies'>,
-    Pick<
-      NonNullable<Parameters<Store['readSnapshot']>[1]>,
-      'administrationGates'
-    > {}
+interface Asking extends Pick<StoredSnapshot, 'pipeline' | 'policies'> {
+  administrationGates?: Gate[];
+}
 
 function gatesOf({ pipeline, policies, administrationGates = [] }: Asking) {
   return [

@@ -3,7 +3,7 @@ import { Knex } from 'knex';
 /** Whatever happens in a stage leaves something in one of them. */
 const TABLES = ['timeline', 'promotions', 'stays', 'conditions'];
 
-/** @internal */
+/** Names of all stages that something has ever happened in. @internal */
 export async function listStageNames(
   tx: Knex,
   pipelineId: string,

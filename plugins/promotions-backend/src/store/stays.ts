@@ -1,16 +1,18 @@
 import {
   ConditionWatch,
   CurrentFreight,
-  EarlierStay,
-  EndedStay,
   Page,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  EarlierStay,
+  EndedStay,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows } from './dialect';
 import { newId } from './ids';
 import { fromCursor, toPage } from './paging';
 import { fromJson, toIso, toMillis } from './rows';
-import { StageHealthChecks } from './Store';
+import { StageHealthChecks } from './types';
 import { Changed } from './tables';
 import { Stay, stays } from './tables/stays';
 import { Row } from './tables/Table';
@@ -95,8 +97,9 @@ interface WatchedRow {
 }
 
 /**
- * What is watched for freight that is current. Within a pipeline, what came
- * last comes last.
+ * What steps have asked to be watched for freight that is current, of
+ * pipelines that are not archived; within a pipeline, what entered last comes
+ * last.
  *
  * @internal
  */

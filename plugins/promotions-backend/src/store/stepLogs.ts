@@ -4,7 +4,7 @@ import { decodeTime, monotonicFactory } from 'ulid';
 import { keyIn } from './dialect';
 import { fromCursor, toCursor, toPage } from './paging';
 import { Millis, toIso, toMillis } from './rows';
-import { NewLogLine, WorkRef } from './Store';
+import { NewLogLine, WorkRef } from './types';
 
 interface LogRow {
   id: string;

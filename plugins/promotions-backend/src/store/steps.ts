@@ -1,10 +1,12 @@
 import {
-  APPROVAL_STEP,
-  AskingStep,
   ConditionWatch,
   OutsideRevision,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  APPROVAL_STEP,
+  AskingStep,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import {
   compact,
@@ -17,7 +19,7 @@ import {
   toOptionalJson,
   toOptionalMillis,
 } from './rows';
-import { WorkRef } from './Store';
+import { WorkRef } from './types';
 import { Part, sortedBy } from './readTogether';
 import { add } from './insertTogether';
 

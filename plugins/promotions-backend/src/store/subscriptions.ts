@@ -10,7 +10,7 @@ import {
   toOptionalJson,
   toOptionalMillis,
 } from './rows';
-import { SubscriptionState } from './Store';
+import { SubscriptionState } from './types';
 
 interface SubscriptionRow {
   pipeline_id: string;
@@ -23,7 +23,7 @@ interface SubscriptionRow {
   message: string | null;
 }
 
-/** @internal */
+/** In the order of origin and index. @internal */
 export async function readSubscriptions(
   tx: Knex,
   pipelineId: string,

@@ -10,8 +10,7 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from './DatabaseStore';
-import { LeaseLostError, RevisionConflictError, WakeRef } from './Store';
+import { LeaseLostError, RevisionConflictError, Store, WakeRef } from './Store';
 
 const LEASE_MS = 20_000;
 
@@ -160,7 +159,7 @@ describeEachDatabase('tasks of stage runs', databases => {
   it('are looked at when they are made, and when somebody ends them or wants them to stop', async () => {
     const { id, database, revision } = await withRun();
     const due: WakeRef[] = [];
-    const store = await DatabaseStore.create({
+    const store = await Store.create({
       ...database,
       enqueue: async (_tx, woken) => {
         due.push(...woken.filter(({ kind }) => kind === 'task'));

@@ -1,11 +1,13 @@
 import {
-  isUnfinished,
-  NewTask,
   StageTask,
   StepRecord,
   TaskPhase,
-  TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isUnfinished,
+  NewTask,
+  TaskPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { compact, fromJson, NOT_HELD, toJson } from './rows';
 import { openRuns } from './openRuns';

@@ -17,7 +17,7 @@ import {
   toMillis,
   toOptionalJson,
 } from './rows';
-import { NewTimelineEntry } from './Store';
+import { NewTimelineEntry } from './types';
 import { add } from './insertTogether';
 
 /** @internal */

@@ -1,8 +1,8 @@
 import {
   ConditionTransition,
-  NewTransition,
   Page,
 } from '@promotions/backstage-plugin-promotions-common';
+import { NewTransition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { newId } from './ids';
 import { fromCursor, toPage } from './paging';

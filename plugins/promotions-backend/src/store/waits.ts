@@ -1,11 +1,12 @@
-import { Page, Wait } from '@promotions/backstage-plugin-promotions-common';
+import { Page } from '@promotions/backstage-plugin-promotions-common';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { newId } from './ids';
 import { fromCursor, toPage } from './paging';
 import { compact, fromOptionalJson, Millis, toIso } from './rows';
 import { deleteGone } from './saveChanged';
-import { WaitInStage } from './Store';
+import { WaitInStage } from './types';
 import { Changed } from './tables';
 import { Row } from './tables/Table';
 import { waits } from './tables/waits';
@@ -49,7 +50,13 @@ export async function saveWaits(
 
 type ListedRow = Row & WaitRow & { entity_ref: string; labels: string | null };
 
-/** Of pipelines that are not archived, oldest first. @internal */
+/**
+ * Waits of that kind of pipelines that are not archived, oldest first.
+ *
+ * @param query - `entityRefs`: only of pipelines of these entities
+ *
+ * @internal
+ */
 export async function listWaits(
   tx: Knex,
   query: {

@@ -1,4 +1,4 @@
-import { PipelineChanges } from './Store';
+import { PipelineChanges } from './types';
 
 /**
  * SQL for a number that grows whenever the input of a pipeline's probes

@@ -1,20 +1,20 @@
-import {
-  Freight,
-  PromotionFacts,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from './dialect';
 import { toFreight } from './freight';
 import { partOfPinnedInputs } from './pinnedInputs';
 import { PipelineRow } from './pipelines';
 import { fromJson, toMillis } from './rows';
-import { Store } from './Store';
+import { WorkFacts, WorkRef } from './types';
 import { TABLES } from './tables';
 import { Row } from './tables/Table';
 import { Part, readTogether, sortedBy } from './readTogether';
 
 /**
- * What steps are told about, by one query whatever the size of the pipeline.
+ * What the steps of work are told about: the pipeline and its entity as they
+ * are now, the freight that is named, in that order, and what the stage ran of
+ * other origins at an instant. Undefined: there is no such pipeline.
  *
  * @internal
  */
@@ -26,8 +26,16 @@ export async function readWorkFacts(
     freight: ids,
     at,
     inputsOf,
-  }: Parameters<Store['readWorkFacts']>[0],
-): ReturnType<Store['readWorkFacts']> {
+  }: {
+    pipelineId: string;
+    stage: string;
+    freight: string[];
+    /** ISO 8601. */
+    at: string;
+    /** The work whose pinned inputs are returned as `pinned`. */
+    inputsOf?: WorkRef;
+  },
+): Promise<WorkFacts | undefined> {
   const rows = await readTogether(tx, {
     pipeline: partOfPipeline(tx, pipelineId),
     pinned: partOfPinnedInputs(tx, inputsOf),

@@ -6,7 +6,7 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { WatchedPipelines } from './WatchedPipelines';
 
 const NOW = new Date('2026-11-21T12:00:00.000Z');
@@ -15,7 +15,7 @@ const LATER = new Date('2026-11-21T12:01:00.000Z');
 describeSqlite('the watched pipelines', databases => {
   it('are looked at once when the process starts, and left to the writer of any later document', async () => {
     const { database } = await databases.create();
-    const store = await DatabaseStore.create({ database });
+    const store = await Store.create({ database });
     const { id } = await store.savePipelineDocument(
       goodDocument({ pipeline: pipeline({ stages: [stage('dev')] }) }),
       NOW,

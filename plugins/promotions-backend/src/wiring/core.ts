@@ -22,7 +22,7 @@ import { loggedLookup } from '../outbound/lookup';
 import { createQueue } from '../queue/createQueue';
 import { serviceConditionSources } from '../sources';
 import { engineSteps } from '../steps/engineSteps';
-import { DatabaseStore } from '../store/DatabaseStore';
+import { Store } from '../store/Store';
 import { withCauses } from '../support/withCauses';
 import { Telemetry } from '../telemetry';
 import { Histories } from '../watch/Histories';
@@ -57,7 +57,7 @@ export async function createCore(
   });
   const known = new KnownEnvironments(() => config.environments);
   const environments = known.current;
-  const store = await DatabaseStore.create({
+  const store = await Store.create({
     database: services.database,
     environments,
     enqueue: queue.enqueue,

@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto';
 import http from 'node:http';
 import { AddressInfo } from 'node:net';
 import { TestDatabases } from '@promotions/testkit/databases';
-import { DatabaseStore } from '../../store/DatabaseStore';
+import { Store } from '../../store/Store';
 import { createTemplates } from '../../templates/createTemplates';
 import { noEnvironments } from '../../environments/Environments';
 import { PipelineCatalog, PipelineCatalogOptions } from '../PipelineCatalog';
@@ -89,7 +89,7 @@ export async function setUp(databases: TestDatabases) {
   const web = await serve();
   closing.push(web.close);
   const { database, knex } = await databases.create();
-  const store = await DatabaseStore.create({ database });
+  const store = await Store.create({ database });
   const config = new ConfigReader({
     backend: { reading: { allow: [{ host: web.host }] } },
   });

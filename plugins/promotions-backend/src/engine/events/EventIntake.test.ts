@@ -11,7 +11,7 @@ import {
   stage,
   when,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../../store/DatabaseStore';
+import { Store } from '../../store/Store';
 import { EventSender } from '../callers';
 import { EventIntake, IntakeOptions } from './EventIntake';
 
@@ -41,7 +41,7 @@ async function setUp(
     store?: (real: IntakeStore) => Partial<IntakeStore>;
   } = {},
 ) {
-  const store = await DatabaseStore.create(await databases.create());
+  const store = await Store.create(await databases.create());
   const { id } = await store.savePipelineDocument(goodDocument(), when(0));
   const calls: string[] = [];
   const taken: Array<[string, string[]]> = [];

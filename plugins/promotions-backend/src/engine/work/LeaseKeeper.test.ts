@@ -11,7 +11,6 @@ import {
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
 import { fencedOutboundTo } from '@promotions/testkit/engine';
-import { DatabaseStore } from '../../store/DatabaseStore';
 import { LeaseLostError, Store, WorkRef } from '../../store/Store';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LEASE_MS } from './StepWorker';
@@ -158,7 +157,7 @@ async function withRunning(databases: TestDatabases) {
   return all;
 }
 
-const claim = (store: DatabaseStore, worker: string, now: Date) =>
+const claim = (store: Store, worker: string, now: Date) =>
   store.claimWork(WORK, worker, now, LEASE_MS);
 
 describeEachDatabase(

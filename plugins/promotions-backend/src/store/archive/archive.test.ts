@@ -19,14 +19,14 @@ import {
   when,
   write,
 } from '@promotions/testkit/fixtures';
-import { DatabaseStore } from '../DatabaseStore';
+import { Store } from '../Store';
 
 /** Long after everything. */
 const LATE = 10_000;
 
 function archive(
-  store: DatabaseStore,
-  options: Partial<Parameters<DatabaseStore['archiveHistory']>[0]> = {},
+  store: Store,
+  options: Partial<Parameters<Store['archiveHistory']>[0]> = {},
 ) {
   return store.archiveHistory({
     before: at(LATE),
@@ -37,12 +37,12 @@ function archive(
   });
 }
 
-async function kept(store: DatabaseStore, id: string) {
+async function kept(store: Store, id: string) {
   const { items } = await store.listPromotions({ pipelineId: id, limit: 100 });
   return items.map(p => p.id).sort();
 }
 
-async function archived(store: DatabaseStore, id: string) {
+async function archived(store: Store, id: string) {
   const { items } = await store.listArchive(id, { limit: 1_000 });
   return items.map(({ kind, id: of }) => `${kind} ${of}`).sort();
 }
@@ -603,8 +603,8 @@ describePostgres('history of several replicas', databases => {
     }
     const replicas = [
       store,
-      await DatabaseStore.create(await made.database.replica()),
-      await DatabaseStore.create(await made.database.replica()),
+      await Store.create(await made.database.replica()),
+      await Store.create(await made.database.replica()),
     ];
 
     const results = await Promise.all([

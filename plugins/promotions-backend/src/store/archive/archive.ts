@@ -7,8 +7,7 @@ import { pruneChecks } from '../checks';
 import { isPostgres, keyIn } from '../dialect';
 import { pruneOverrides } from '../overrides';
 import { fromCursor, toPage } from '../paging';
-import { compact, fromJson, Millis, optional, toIso } from '../rows';
-import { Store } from '../Store';
+import { compact, fromJson, Millis, optional, toIso, toMillis } from '../rows';
 import { moveEvents, moveTimeline, moveTransitions } from './lists';
 import { movePromotions } from './promotions';
 import { ArchiveRow } from './records';
@@ -46,12 +45,7 @@ export async function pipelinesAfter(
 export async function archivePipeline(
   tx: Knex,
   pipelineId: string,
-  options: Pick<
-    Parameters<Store['archiveHistory']>[0],
-    'keep' | 'limit' | 'now'
-  > & {
-    before: number;
-  },
+  options: { before: number; keep: number; limit: number; now: Date },
 ): Promise<number> {
   const { before, keep, limit, now } = options;
   let moved = 0;
@@ -70,10 +64,10 @@ export async function archivePipeline(
   return moved;
 }
 
-/** @internal */
+/** Deletes archived records for good. @internal */
 export async function deleteArchived(
   tx: Knex,
-  before: number,
+  before: string,
   limit: number,
 ): Promise<number> {
   const key = ['pipeline_id', 'kind', 'id'];
@@ -81,7 +75,7 @@ export async function deleteArchived(
     .whereIn(
       key,
       tx('archive')
-        .where('at', '<', before)
+        .where('at', '<', toMillis(before))
         .orderBy('at')
         .limit(limit)
         .select(key),
@@ -98,7 +92,12 @@ type ArchiveKey = Pick<ArchiveRow, 'id' | 'kind' | 'at'> & { bytes: Millis };
 export async function listArchive(
   tx: Knex,
   pipelineId: string,
-  query: Parameters<Store['listArchive']>[1],
+  query: {
+    kind?: ArchivedRecord['kind'];
+    stages?: string[];
+    limit: number;
+    cursor?: string;
+  },
 ): Promise<Page<ArchivedRecord>> {
   const select = tx<ArchiveRow>('archive')
     .where({ pipeline_id: pipelineId })

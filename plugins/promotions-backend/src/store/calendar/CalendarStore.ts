@@ -11,7 +11,7 @@ import { FreezeRow, toFreezes } from '../freezes';
 import { FreightRow, toFreight } from '../freight';
 import { PipelineRow } from '../pipelines';
 import { PolicyRow, toPolicies } from '../policies';
-import { DeclaredPipeline } from '../Store';
+import { DeclaredPipeline } from '../types';
 import { promotions } from '../tables/promotions';
 import { DatedFreeze, freezesEndedAfter } from './pastFreezes';
 

@@ -12,7 +12,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { keyIn } from '../dialect';
 import { FreightRow, toFreight } from '../freight';
 import { toMillis } from '../rows';
-import { PipelineChanges } from '../Store';
+import { PipelineChanges } from '../types';
 import { deployments, saveDeployments } from './table';
 
 /** Of the freight that a stage has skipped, so many of the oldest are read. */

@@ -1,7 +1,5 @@
-import {
-  ENGINE_ACTOR,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
 import { keyIn, leaseClock } from '../dialect';
@@ -10,7 +8,7 @@ import { getPromotion } from '../promotions';
 import { Followed, readFollowed } from '../releases';
 import { fromJson, toJson } from '../rows';
 import { readWatched } from '../snapshot';
-import { WatchedSnapshot } from '../Store';
+import { WatchedSnapshot } from '../types';
 import { appendTimeline } from '../timeline';
 import { CHANGED, ReportProgress, ReportSubject } from './reports';
 

@@ -1,4 +1,4 @@
-import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
 import { isPostgres } from '../dialect';

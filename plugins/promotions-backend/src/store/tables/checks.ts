@@ -1,4 +1,4 @@
-import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/engine';
 import { instant, json, number, text } from './column';
 import { Table } from './Table';
 

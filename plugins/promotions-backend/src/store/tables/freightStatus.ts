@@ -2,9 +2,11 @@ import {
   Clearing,
   FreightStatus,
   Rejection,
-  RollbackMark,
 } from '@promotions/backstage-plugin-promotions-common';
-import { FreightInStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  FreightInStage,
+  RollbackMark,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
 

@@ -1,4 +1,4 @@
-import { HeldLock } from '@promotions/backstage-plugin-promotions-common';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
 import { instant, text } from './column';
 import { Table } from './Table';
 

@@ -1,4 +1,4 @@
-import { Wait } from '@promotions/backstage-plugin-promotions-common';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { text } from './column';
 import { Table } from './Table';
 

@@ -10,7 +10,7 @@ import { archivePipelines } from '../documents';
 import { saveOnlyDocuments } from '../documentsTogether';
 import { PipelineRow } from '../pipelines';
 import { fromJson, optional } from '../rows';
-import { PipelineDocumentUpdate } from '../Store';
+import { PipelineDocumentUpdate } from '../types';
 
 const USES = 'template_uses';
 

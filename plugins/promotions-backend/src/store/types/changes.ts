@@ -1,11 +1,13 @@
 import {
-  Appended,
-  PromotionFacts,
   Stage,
   StepRecord,
   StoredPlanPart,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Appended,
+  PromotionFacts,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
 import { ForgeReports } from '../forges/reports';
