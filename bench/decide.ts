@@ -6,12 +6,14 @@
  *   yarn bench:decide
  */
 import {
-  createDecider,
   Decision,
-  PipelineSnapshot,
   PipelineSummary,
   StagePermissions,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  createDecider,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { buildBoard } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { line, measure, ms } from './lib/measure';
 import { makeSnapshot, NOW, Situation } from './lib/situations';

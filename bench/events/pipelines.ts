@@ -1,8 +1,8 @@
 import {
-  normalizePipeline,
   Pipeline,
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { openStore } from '@promotions/testkit/fixtures';
 

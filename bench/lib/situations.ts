@@ -1,15 +1,17 @@
 import {
   Approval,
-  CheckAnswer,
   FreightStatus,
   FreightWithStatus,
-  normalizePipeline,
   Pipeline,
   pipelineDocumentSchema,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  CheckAnswer,
+  normalizePipeline,
   PipelineSnapshot,
   StageGate,
   stageGates,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { pipelineDocument } from './gates';
 
 /** A Thursday, at noon of whose clocks the windows are open. */

@@ -1,8 +1,6 @@
 import { Entity } from '@backstage/catalog-model';
-import {
-  normalizePipeline,
-  pipelineDocumentSchema,
-} from '@promotions/backstage-plugin-promotions-common';
+import { pipelineDocumentSchema } from '@promotions/backstage-plugin-promotions-common';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import {
   conditions,

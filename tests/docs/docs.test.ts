@@ -1,12 +1,14 @@
 import {
-  checkExpression,
-  Operation,
-  operations,
   pipelineJsonSchema,
   pipelineReadPermission,
   promotionsPermissions,
-  stepConditionScopeIn,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  checkExpression,
+  Operation,
+  operations,
+  stepConditionScopeIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { checkCommands, isCommands } from './lib/commands';

@@ -1,8 +1,8 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   freeAlias,
-  Freight,
   freightId,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import knexFactory from 'knex';
 import path from 'node:path';
 import { openStore, write } from '@promotions/testkit/fixtures';

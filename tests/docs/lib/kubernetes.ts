@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** An object as the documentation shows it for a cluster. */
 export interface ClusterObject {

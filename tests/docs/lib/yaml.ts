@@ -7,12 +7,14 @@ import { ConfigSchema, loadConfigSchema } from '@backstage/config-loader';
 import { templateEntityV1beta3Validator } from '@backstage/plugin-scaffolder-common';
 import { JsonObject } from '@backstage/types';
 import {
-  Operation,
-  operations,
   parsePipelineDocument,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { runToEnd } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  Operation,
+  operations,
+  runToEnd,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import path from 'node:path';
 import { parse } from 'yaml';
 import {

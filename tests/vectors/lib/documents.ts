@@ -1,9 +1,9 @@
 import {
-  normalizePipeline,
   Pipeline,
   pipelineDocumentSchema,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** A part of a pipeline document, as a case has it. */
 export type DocumentPart = Record<string, unknown>;

@@ -1,7 +1,5 @@
-import {
-  HeldLock,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { instant } from './values';
 

@@ -1,11 +1,13 @@
 import {
-  gateFingerprint,
   Override,
   Pipeline,
-  PipelineSnapshot,
   Stage,
-  stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  gateFingerprint,
+  PipelineSnapshot,
+  stageGates,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { readPipeline } from './documents';
 import { instant } from './values';

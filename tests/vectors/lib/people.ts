@@ -1,7 +1,5 @@
-import {
-  Approval,
-  PeopleDirectory,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Approval } from '@promotions/backstage-plugin-promotions-common';
+import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { instant } from './values';
 

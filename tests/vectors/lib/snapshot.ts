@@ -1,7 +1,5 @@
-import {
-  Pipeline,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** A snapshot of a pipeline in which nothing has happened, but what is given. */
 export function snapshotOf(

@@ -1,4 +1,8 @@
 import {
+  Stage,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   abortRun,
   applyToSnapshot,
   canAbort,
@@ -11,9 +15,7 @@ import {
   PipelineSnapshot,
   planPass,
   rerunRun,
-  Stage,
-  StageRun,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { readFreight } from './freight';
 import { pipelineOf, snapshotOf } from './snapshot';

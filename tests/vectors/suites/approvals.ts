@@ -1,4 +1,4 @@
-import { decide } from '@promotions/backstage-plugin-promotions-common';
+import { decide } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { readStage } from '../lib/documents';
 import { readFreight } from '../lib/freight';

@@ -3,8 +3,8 @@ import {
   FreightWithStatus,
   Hold,
   Promotion,
-  selectCandidates,
 } from '@promotions/backstage-plugin-promotions-common';
+import { selectCandidates } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { readStage, requestedOrigins } from '../lib/documents';
 import { freightSchema, readFreight } from '../lib/freight';

@@ -1,4 +1,5 @@
-import { decide, Gate } from '@promotions/backstage-plugin-promotions-common';
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
+import { decide } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import {
   oneConditionSchema,

@@ -1,8 +1,8 @@
+import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   decide,
   PipelineSnapshot,
-  Stage,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { conditionsSchema, readConditions } from '../lib/conditions';
 import { readPipelineWithAnyExpression } from '../lib/documents';

@@ -1,9 +1,11 @@
 import {
-  newPromotion,
-  normalizeStage,
   PromotionPhase,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  newPromotion,
+  normalizeStage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -17,12 +17,12 @@ import {
   toStoredEntity,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
-  CheckAsk,
   Environment,
   Freeze,
   Pipeline,
   Policy as PromotionPolicy,
 } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
 import express from 'express';
 import request from 'supertest';
 import { TestDatabase } from '../databases';

@@ -1,11 +1,11 @@
 import {
   ApprovalGate,
   Gate,
-  normalizeStage,
   Pipeline,
   Stage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { pipeline, stage } from '../fixtures/records';
 
 /** A stage with one step. Without upstream stages, it takes freight directly. */

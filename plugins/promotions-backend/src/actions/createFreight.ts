@@ -1,8 +1,6 @@
 import { JsonObject } from '@backstage/types';
-import {
-  CreateFreightRequest,
-  operations,
-} from '@promotions/backstage-plugin-promotions-common';
+import { CreateFreightRequest } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createFreight } from '../router/calls';
 import { parseAs } from '../router/parse';
 import { ActionsRegistryService } from '../alpha';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { getDecisions } from '../router/calls';
 import { parseAs } from '../router/parse';
 import { ActionsRegistryService } from '../alpha';

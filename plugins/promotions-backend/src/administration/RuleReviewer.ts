@@ -1,13 +1,13 @@
 import {
-  fleetEnvironment,
   Freeze,
-  isFreezeOver,
   matchesGlob,
-  matchingStages,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   didYouMean,
+  fleetEnvironment,
+  isFreezeOver,
+  matchingStages,
   timeZoneWarnings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {

@@ -1,9 +1,9 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Environment,
   NAME_HELP,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { ownedCluster } from '../outbound/clusters';
 import { host } from './host';

@@ -2,15 +2,17 @@ import {
   DocumentError,
   Freeze,
   FreezeScope,
+  parseDuration,
+  Policy,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  freezeSelectionInputSchema,
   NAME_HELP,
   NAME_PATTERN,
-  parseDuration,
   parseGates,
   ParseGatesOptions,
   parseTimeWindows,
-  Policy,
-} from '@promotions/backstage-plugin-promotions-common';
-import { freezeSelectionInputSchema } from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { entities } from './entities';
 

@@ -2,10 +2,8 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import {
-  ApprovalGate,
-  PeopleDirectory,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
+import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
 import { People } from '../engine/rules';
 import { ownersOf } from '../permissions/resources';
 import { KnownPeople } from './KnownPeople';

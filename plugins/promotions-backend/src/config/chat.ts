@@ -1,4 +1,4 @@
-import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common';
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { entities } from '../administration';
 import { NOTIFICATION_KINDS } from '../effects/notifications/kinds';

@@ -1,5 +1,5 @@
 import { ConfigReader } from '@backstage/config';
-import { rulesFor } from '@promotions/backstage-plugin-promotions-common';
+import { rulesFor } from '@promotions/backstage-plugin-promotions-common/engine';
 import { warnOfPolicies } from './rules';
 import { readConfig } from './readConfig';
 

@@ -1,14 +1,16 @@
 import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import {
-  EntityFilter,
   ClusterPart,
   Environment,
   Freeze,
-  ParseGatesOptions,
   Policy,
-  toEntityFilter,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  EntityFilter,
+  ParseGatesOptions,
+  toEntityFilter,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { PUSH_TOPICS } from '../catalog/RepositoryPushes';

@@ -2,9 +2,9 @@ import { InputError } from '@backstage/errors';
 import {
   Environment,
   Freeze,
-  ParseGatesOptions,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
+import { ParseGatesOptions } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   EnvironmentFields,
   FreezeFields,

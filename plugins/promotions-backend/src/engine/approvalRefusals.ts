@@ -3,14 +3,16 @@ import {
   ApprovalGate,
   freightVersion,
   FreightWithStatus,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   isApprover,
   isSelfApproval,
   PipelineSnapshot,
   requesterOf,
   resolveApprovers,
-  Stage,
   StepApproval,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Why somebody may not decide about the gate; undefined where they may. That

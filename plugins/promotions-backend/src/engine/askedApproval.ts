@@ -1,14 +1,14 @@
 import {
-  askStepApproval,
   Freight,
   Promotion,
   Requirement,
-  StepApproval,
-  stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  askStepApproval,
   decideForApprovers,
   setForApprovers,
+  StepApproval,
+  stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   EngineSnapshot,

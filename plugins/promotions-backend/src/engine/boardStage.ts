@@ -3,28 +3,28 @@ import {
   AutoRollbackView,
   BoardGate,
   BoardStage,
+  formatDuration,
+  freightVersion,
+  Promotion,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   comparePending,
   createDecider,
   decideStepApproval,
-  formatDuration,
-  freightVersion,
+  hasPromotionEnded,
+  healthTypes,
   instantName,
   isControlFlow,
   overridesInForce,
-  Promotion,
   releaseOutcome,
   selectCandidates,
-  Stage,
   stageFailures,
   stageGates,
   stepApprovals,
   suggestFreight,
   suggestRollback,
   toldHere,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
-  hasPromotionEnded,
-  healthTypes,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './changePipeline';
 import { withPlanDigest } from './reviewedPlans';

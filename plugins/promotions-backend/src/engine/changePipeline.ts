@@ -6,8 +6,8 @@ import {
   planPass,
   Wait,
   Waking,
-} from '@promotions/backstage-plugin-promotions-common';
-import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/engine';
+  withMissingPlans,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
 import { changesBetween, isEnding } from '../store/difference';

@@ -1,12 +1,14 @@
 import {
-  decideStepApproval,
   Decision,
   FreightWithStatus,
-  PipelineSnapshot,
   Stage,
-  StepApproval,
 } from '@promotions/backstage-plugin-promotions-common';
-import { decideForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  decideForApprovers,
+  decideStepApproval,
+  PipelineSnapshot,
+  StepApproval,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { withPlanDigest } from './reviewedPlans';
 
 /**

@@ -1,8 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
-import {
-  createDecider,
-  Decision,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
+import { createDecider } from '@promotions/backstage-plugin-promotions-common/engine';
 import { eachInTurn, inTurns } from '../support/inTurns';
 import { PipelineAccess, readSnapshot } from './changePipeline';
 import { Actor } from './callers';

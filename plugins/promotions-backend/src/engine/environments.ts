@@ -2,10 +2,12 @@ import { ConflictError } from '@backstage/errors';
 import {
   Environment,
   EnvironmentRequest,
-  isFreezeOver,
   Page,
 } from '@promotions/backstage-plugin-promotions-common';
-import { listed } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isFreezeOver,
+  listed,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { parseEnvironment } from '../administration';
 import { environmentsNamedBy } from '../environments/currentNames';

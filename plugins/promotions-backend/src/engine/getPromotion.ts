@@ -1,20 +1,20 @@
 import { NotFoundError } from '@backstage/errors';
 import {
-  APPROVAL_STEP,
-  decideTogether,
   Decision,
-  decideStepApproval,
   Freight,
-  isPassedOver,
   Promotion,
   PromotionDetails,
-  releaseOutcome,
-  stepApprovals,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  APPROVAL_STEP,
+  decideStepApproval,
+  decideTogether,
+  isPassedOver,
   plannedWork,
   planToRun,
+  releaseOutcome,
+  stepApprovals,
   withoutSealedOutput,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';

@@ -1,15 +1,17 @@
 import { NotFoundError } from '@backstage/errors';
 import {
-  canAbort,
-  canRerun,
   PipelineName,
   PipelineSummary,
   StageRun,
   StageRunDetails,
-  TASK_PHASES,
   TaskDetails,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutSealedOutput } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  canAbort,
+  canRerun,
+  TASK_PHASES,
+  withoutSealedOutput,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshotIfDeclared } from './changePipeline';
 
 /**

@@ -1,7 +1,5 @@
-import {
-  ConditionWatch,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * What is watched, from the success of a task on, for as long as its freight

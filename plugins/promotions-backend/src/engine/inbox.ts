@@ -1,15 +1,17 @@
 import {
-  decideStepApproval,
   FreightWithStatus,
   InboxItem,
   Promotion,
   Requirement,
   Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  decideStepApproval,
+  setForApprovers,
+  stageGates,
   StepApproval,
   stepApprovals,
-  stageGates,
-} from '@promotions/backstage-plugin-promotions-common';
-import { setForApprovers } from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { refusalOf, stepRefusalOf } from './approvalRefusals';
 import {
   EngineSnapshot,

@@ -4,17 +4,17 @@ import {
   Freight,
   freightVersion,
   FreightWithStatus,
-  isControlFlow,
-  PipelineSnapshot,
   type PreviewRequest,
   Stage,
-  StageGate,
-  stageGates,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   inStageOrder,
+  isControlFlow,
   memberName,
   originName,
+  PipelineSnapshot,
+  StageGate,
+  stageGates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './rules';
 

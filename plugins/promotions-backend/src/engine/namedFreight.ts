@@ -1,8 +1,8 @@
 import {
   BoardStage,
   FreightWithStatus,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Freight that the stages name and that is not on the page of freight beside

@@ -1,7 +1,5 @@
-import {
-  Promotion,
-  releaseOutcome,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../store/Store';
 
 /** Promotions of one pipeline, each with how its whole release goes or ended. */

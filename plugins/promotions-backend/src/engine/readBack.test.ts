@@ -1,7 +1,5 @@
-import {
-  Pipeline,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import fc from 'fast-check';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';

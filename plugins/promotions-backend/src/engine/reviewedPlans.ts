@@ -1,14 +1,14 @@
 import {
   Decision,
-  isStepApprovalId,
   MemberDecision,
-  PipelineSnapshot,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   contentOf,
   currentFacts,
   currentPlan,
+  isStepApprovalId,
+  PipelineSnapshot,
   planChanges,
   releasePlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';

@@ -3,15 +3,17 @@ import {
   Environment,
   Freeze,
   Gate,
+  Policy,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   isFreezeOver,
   ParseGatesOptions,
   PeopleDirectory,
   PipelineSnapshot,
-  Policy,
   rulesForEntity,
   stepApprovals,
   StageRules,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   factsWithCurrentNames,
   ruleWithCurrentNames,

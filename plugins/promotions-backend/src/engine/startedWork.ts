@@ -1,6 +1,6 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
 import {
   currentFacts,
+  PipelineSnapshot,
   plannedWork,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges, WorkRef } from '../store/Store';

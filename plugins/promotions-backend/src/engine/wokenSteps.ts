@@ -1,4 +1,4 @@
-import { APPROVAL_STEP } from '@promotions/backstage-plugin-promotions-common';
+import { APPROVAL_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges } from '../store/Store';
 
 /** Kinds of steps that wait for something of their pipeline. */

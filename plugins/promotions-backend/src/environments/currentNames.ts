@@ -3,9 +3,9 @@ import {
   FreezeScope,
   FreightWithStatus,
   Gate,
-  PipelineSnapshot,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { Environments } from './Environments';
 
 /*

@@ -7,12 +7,12 @@ import {
 } from '@backstage/plugin-permission-common';
 import {
   Board,
-  normalizePipeline,
   PipelineDocument,
   promotionCreatePermission,
   gateApprovePermission,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { ADA, ALLOW, component, createTestApi } from '@promotions/testkit/api';

@@ -1,4 +1,4 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForgeReports } from '../store/forges/reports';
 import { PipelineChanges } from '../store/Store';
 import { Ticker } from '../watch/Ticker';

@@ -4,10 +4,8 @@ import {
   CheckAnswer,
   findQuestion,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
-  withChecks,
   repositoryKey,
+  withChecks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ForgeNews,

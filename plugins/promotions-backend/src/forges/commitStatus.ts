@@ -1,7 +1,4 @@
-import {
-  CheckQuestion,
-  repositoryName,
-} from '@promotions/backstage-plugin-promotions-common';
+import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import {
   ConditionReport,
   ConditionSource,
@@ -10,7 +7,10 @@ import {
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  CheckQuestion,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { commitsOf, HASH } from './repositories';
 import { verdictOf } from './verdict';
 

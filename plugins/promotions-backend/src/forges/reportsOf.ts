@@ -1,12 +1,10 @@
 import { parseEntityRef } from '@backstage/catalog-model';
-import {
-  isControlFlow,
-  PipelineSnapshot,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   finalStages,
   freightVersion,
+  isControlFlow,
+  PipelineSnapshot,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hash } from 'node:crypto';

@@ -1,7 +1,5 @@
-import {
-  releaseOutcome,
-  ReleaseState,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ReleaseState } from '@promotions/backstage-plugin-promotions-common';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForgeDeploymentState } from '@promotions/backstage-plugin-promotions-node';
 import { Report } from '../store/forges/ReportStore';
 

@@ -2,9 +2,9 @@ import { ScmIntegrationRegistry } from '@backstage/integration';
 import {
   DocumentReach,
   Environment,
-  PipelineSnapshot,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   GrantedRepository,
   Outbound,

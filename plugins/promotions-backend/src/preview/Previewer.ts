@@ -1,12 +1,14 @@
 import {
-  decideTogether,
-  endStep,
   FileDiff,
-  isPassedOver,
-  newPromotion,
   Preview,
   PreviewRequest,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  decideTogether,
+  endStep,
+  isPassedOver,
+  newPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { ulid } from 'ulid';

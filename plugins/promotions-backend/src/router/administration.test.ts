@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, automatic, createTestApi } from '@promotions/testkit/api';
 import { expectAnswer } from './__testUtils__/expectAnswer';

@@ -1,9 +1,9 @@
 import {
   environmentManagePermission,
   freezeManagePermission,
-  operations,
   policyManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { RuleReviewer } from '../administration/RuleReviewer';
 import { PipelineAccess } from '../engine/changePipeline';

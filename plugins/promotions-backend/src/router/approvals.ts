@@ -2,8 +2,8 @@ import { NotFoundError } from '@backstage/errors';
 import {
   gateApprovePermission,
   gateOverridePermission,
-  operations,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../engine/createEngine';
 import { approve } from './calls';

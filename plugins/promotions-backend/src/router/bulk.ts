@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { PipelineAccess } from '../engine/changePipeline';
 import { findVersions } from '../fleet/bulk/findVersions';

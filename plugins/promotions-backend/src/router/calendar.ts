@@ -1,7 +1,5 @@
-import {
-  freezeManagePermission,
-  operations,
-} from '@promotions/backstage-plugin-promotions-common';
+import { freezeManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { PipelineAccess } from '../engine/changePipeline';
 import { FleetCalendar } from '../fleet/calendar/FleetCalendar';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Delivery } from '../fleet/delivery/Delivery';
 import { Fleet } from '../fleet/scope';

@@ -1,8 +1,8 @@
 import {
   Board,
   FreezePreview,
-  operations,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { BEN } from '@promotions/testkit/api';
 import { calendarWorld } from './__testUtils__/calendarWorld';

@@ -4,8 +4,8 @@ import {
   freightCreatePermission,
   freightRejectPermission,
   Rejection,
-  operations,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../engine/createEngine';
 import { Caller } from '../permissions/Caller';

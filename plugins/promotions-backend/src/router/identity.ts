@@ -1,8 +1,6 @@
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
-import {
-  operations,
-  PipelineIdentity,
-} from '@promotions/backstage-plugin-promotions-common';
+import { PipelineIdentity } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { confirmationRefusal, resourceOf } from '../identity/permissions';
 import { PipelineIdentities } from '../identity/PipelineIdentities';

@@ -1,7 +1,7 @@
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ADA, BEN } from '@promotions/testkit/api';
 import { HiddenWorld, hiddenWorld, VISIBLE } from './__testUtils__/hiddenWorld';

@@ -1,9 +1,11 @@
 import {
   LogPage,
   LogQuery,
-  operations,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPromotionEnded,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WorkRef } from '../store/Store';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { readChoices } from '../fleet/matrix/readChoices';
 import { readMatrix } from '../fleet/matrix/readMatrix';

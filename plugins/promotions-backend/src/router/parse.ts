@@ -3,7 +3,7 @@ import { Request } from 'express';
 import {
   Operation,
   OperationTypes,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 
 /** So that a hostile body cannot make the answer long. */

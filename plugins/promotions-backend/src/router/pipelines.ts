@@ -1,7 +1,5 @@
-import {
-  operations,
-  pipelineRefreshPermission,
-} from '@promotions/backstage-plugin-promotions-common';
+import { pipelineRefreshPermission } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { ChangesAccess } from '../changes/freightChanges';
 import { Engine } from '../engine/createEngine';

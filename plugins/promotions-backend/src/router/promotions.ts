@@ -1,8 +1,8 @@
 import {
   gateApprovePermission,
-  operations,
   promotionAbortPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../engine/createEngine';
 import { Previewer } from '../preview/Previewer';

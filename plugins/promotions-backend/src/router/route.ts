@@ -2,11 +2,13 @@ import { AuditorService, HttpAuthService } from '@backstage/backend-plugin-api';
 import { isResourcePermission } from '@backstage/plugin-permission-common';
 import { JsonObject, JsonValue } from '@backstage/types';
 import {
-  Operation,
-  OperationTypes,
   pipelineReadPermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Operation,
+  OperationTypes,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Request, Router } from 'express';
 import { Authorizer } from '../permissions/Authorizer';
 import { Caller } from '../permissions/Caller';

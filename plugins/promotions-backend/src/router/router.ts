@@ -3,11 +3,11 @@ import {
   HttpAuthService,
   LoggerService,
 } from '@backstage/backend-plugin-api';
+import { EngineHealth } from '@promotions/backstage-plugin-promotions-common';
 import {
-  EngineHealth,
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { ChangesAccess } from '../changes/freightChanges';

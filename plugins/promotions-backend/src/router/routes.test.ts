@@ -1,8 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
-import {
-  openApiDocument,
-  operations,
-} from '@promotions/backstage-plugin-promotions-common';
+import { openApiDocument } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import request from 'supertest';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, automatic, createTestApi } from '@promotions/testkit/api';

@@ -1,11 +1,11 @@
 import { ConflictError } from '@backstage/errors';
 import {
-  operations,
   promotionAbortPermission,
   promotionCreatePermission,
   Stage,
   StagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../engine/createEngine';
 import { Caller } from '../permissions/Caller';

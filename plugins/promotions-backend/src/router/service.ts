@@ -1,9 +1,9 @@
 import {
   EngineHealth,
   openApiDocument,
-  operations,
   pipelineJsonSchema,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { addRoute, expressPath, RouteContext } from './route';
 

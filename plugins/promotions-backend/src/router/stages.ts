@@ -1,8 +1,8 @@
 import {
   conditionReportPermission,
   holdManagePermission,
-  operations,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Engine } from '../engine/createEngine';
 import { RouterStore } from './lookUp';

@@ -1,10 +1,12 @@
 import {
-  Operation,
-  operations,
   policyManagePermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  assignmentsOf,
+  Operation,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Router } from 'express';
 import { Templates } from '../templates/createTemplates';
 import { listTemplates, previewRollout } from '../templates/reports';

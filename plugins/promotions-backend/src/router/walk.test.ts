@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { createServer, request as httpRequest, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { describeEachDatabase } from '@promotions/testkit/databases';

@@ -2,7 +2,7 @@ import {
   checkExpression,
   evaluateExpression,
   ExpressionScope,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 

@@ -1,4 +1,4 @@
-import { ExpressionError } from '@promotions/backstage-plugin-promotions-common';
+import { ExpressionError } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Characters of a message that are kept. */
 const MAX_MESSAGE = 2_000;

@@ -6,13 +6,13 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   DocumentReach,
   DocumentRegistry,
-  NAME_PATTERN,
   PIPELINE_TEMPLATE_ANNOTATION,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   assignmentsOf,
   chooseTemplate,
   FilledTemplate,
+  NAME_PATTERN,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { entitiesOf } from '../catalog/entities';
 import { toStoredEntity } from '../catalog/storedEntity';

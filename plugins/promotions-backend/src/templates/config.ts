@@ -4,10 +4,12 @@ import {
   DocumentError,
   DocumentRegistry,
   TemplateRollout,
-  operations,
   TemplateVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { runToEnd } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  operations,
+  runToEnd,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { sentenceOf } from '../administration';
 import { check } from '../config/readConfig';

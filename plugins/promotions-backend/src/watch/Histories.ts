@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { HistoryQuestion } from '@promotions/backstage-plugin-promotions-common';
+import { HistoryQuestion } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   isTerminal,

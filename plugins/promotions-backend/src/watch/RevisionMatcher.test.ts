@@ -1,4 +1,4 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {

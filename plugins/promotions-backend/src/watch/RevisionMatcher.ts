@@ -1,8 +1,8 @@
 import {
   HistoryQuestion,
+  meaningOf,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common';
-import { meaningOf } from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   DeployedSource,
   SeenDeployment,

@@ -1,8 +1,8 @@
 import {
-  CheckAsk,
   Origin,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
 import { Observation, StageHealthChecks } from '../store/Store';
 import { askCheck, CheckContext } from './checks';

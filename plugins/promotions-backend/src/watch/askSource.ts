@@ -1,11 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  renderTemplate,
-  templateSecrets,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   fieldsWithSecrets,
+  renderTemplate,
   secretFieldRefusal,
+  templateSecrets,
   withoutMarks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {

@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import {
-  CheckAsk,
   CheckGate,
   Gate,
 } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   ADA,

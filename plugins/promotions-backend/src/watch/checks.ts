@@ -9,8 +9,6 @@ import {
   PipelineSnapshot,
   templateSecrets,
   unansweredCheck,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   withChecks,
   withoutMarks,
 } from '@promotions/backstage-plugin-promotions-common/engine';

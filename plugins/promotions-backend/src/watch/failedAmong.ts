@@ -2,7 +2,7 @@ import {
   acceptDeployment,
   PipelineSnapshot,
   reportAbout,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Of revisions that may have failed, the one whose freight the target is

@@ -1,8 +1,8 @@
 import {
   ConditionWatch,
   Pipeline,
-  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { keyOf } from '../engine/healthChecks';
 import { StageHealthChecks } from '../store/Store';
 

@@ -1,10 +1,10 @@
 import {
   Condition,
   ConditionWatch,
-  pipelineContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   nothingDeployed,
+  pipelineContext,
   refersToFreight,
   sourceVariables,
 } from '@promotions/backstage-plugin-promotions-common/engine';

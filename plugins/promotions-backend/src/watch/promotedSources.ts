@@ -1,7 +1,5 @@
 import {
   Freight,
-  PipelineSnapshot,
-  PromotedRevision,
   repositoryName,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -11,6 +9,8 @@ import {
   leftFor,
   meaningOf,
   outsideLikeness,
+  PipelineSnapshot,
+  PromotedRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   DeployedSource,

@@ -1,7 +1,5 @@
-import {
-  CheckAsk,
-  ConditionWatch,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ADA } from '@promotions/testkit/engine';
 import { TestServer } from '@promotions/testkit/net';

@@ -1,11 +1,13 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   Artifact,
-  freightId,
   Origin,
-  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  freightId,
+  PipelineSnapshot,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   FreightSource,

@@ -1,7 +1,5 @@
-import {
-  askStepCondition,
-  ConditionWatch,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import { askStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeEachDatabase,

@@ -2,10 +2,10 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   Condition,
   ConditionWatch,
-  conditionWhileEmpty,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
+  conditionWhileEmpty,
   findCondition,
   isRollback,
   withConditions,

@@ -9,7 +9,8 @@ import { fatalFailure, hasEnded, targetPhases, waitsForMerge } from './phase';
 
 const WAIT_STEP = 'git-wait-for-pr';
 
-type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
+/** @public */
+export type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
 
 /**
  * The steps that a promotion can skip to finish now, leaving its remaining pull

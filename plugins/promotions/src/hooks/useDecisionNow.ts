@@ -1,9 +1,9 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   Decision,
-  memberDecisions,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../api';
 import { askTogether } from '../lib/together';
 import { Polled, usePolling } from './usePolling';

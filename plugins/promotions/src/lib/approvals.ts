@@ -5,10 +5,12 @@ import {
   BoardStage,
   Decision,
   FreightWithStatus,
-  hasApprovalExpired,
-  isSelfApproval,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  hasApprovalExpired,
+  isSelfApproval,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Who is signed in, and every group that they belong to. */
 export interface Me {

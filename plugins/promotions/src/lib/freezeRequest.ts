@@ -3,9 +3,9 @@ import {
   FreezeRequest,
   FreezeScopeRequest,
   parseDuration,
-  scheduleProblem,
   TimeWindowInput,
 } from '@promotions/backstage-plugin-promotions-common';
+import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { instantOf } from './localTime';
 
 /** What the fields of the form hold, as they are written. */

@@ -1,7 +1,5 @@
-import {
-  evaluateWindows,
-  Freeze,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freeze } from '@promotions/backstage-plugin-promotions-common';
+import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Whether a freeze keeps freight out now, and until when. */
 export type FreezeState =

@@ -3,11 +3,11 @@ import {
   compareFreight,
   Freight,
   Promotion,
-  releaseOutcome,
   ReleaseOutcome,
   ReleaseState,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
 import { rolledBackBy } from './rollback';
 import { Tone } from './tones';
 

@@ -1,7 +1,5 @@
-import {
-  failedPhase,
-  PromotionDetails,
-} from '@promotions/backstage-plugin-promotions-common';
+import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
+import { failedPhase } from '@promotions/backstage-plugin-promotions-common/engine';
 import { taskMessage } from './stageRun';
 import { stepName } from './stepProgress';
 

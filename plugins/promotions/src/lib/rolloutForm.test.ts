@@ -1,4 +1,4 @@
-import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common';
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { toForm, toRollout } from './rolloutForm';
 
 describe('the form of a roll-out', () => {

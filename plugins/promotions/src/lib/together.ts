@@ -1,11 +1,13 @@
 import {
   Decision,
-  jointDecision,
-  memberDecisions,
   Promotion,
   PromotionsApi,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  jointDecision,
+  memberDecisions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Ids of what goes with the freight, if the decision is about a set that has it. */
 export function companionsIn(

@@ -1,7 +1,6 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
   Freight,
-  personName,
   PipelineName,
   Promotion,
   StageRun,
@@ -9,6 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   memberName,
+  personName,
   setName,
   withoutMarks,
 } from '@promotions/backstage-plugin-promotions-common/engine';

@@ -1,9 +1,7 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   hasPromotionEnded,
   tell,
   withPromotionUpdates,

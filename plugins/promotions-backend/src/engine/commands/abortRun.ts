@@ -1,8 +1,8 @@
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortRun as abortionOf,
   canAbort,
-  StageRun,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../changePipeline';
 import { Actor } from '../callers';
 import { assertPossible, changeRun } from './changeRun';

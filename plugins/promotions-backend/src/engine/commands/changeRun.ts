@@ -1,11 +1,9 @@
 import { ConflictError } from '@backstage/errors';
-import {
-  Possible,
-  RunChanges,
-  StageRun,
-} from '@promotions/backstage-plugin-promotions-common';
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
   leadingRun,
+  Possible,
+  RunChanges,
   tell,
   withRuns,
   withTaskUpdates,

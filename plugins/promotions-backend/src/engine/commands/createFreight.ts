@@ -3,15 +3,15 @@ import {
   Artifact,
   CreateFreightRequest,
   defaultArtifactName,
-  freeAlias,
   Freight,
-  freightCreatedEntry,
-  freightId,
-  PipelineSnapshot,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  freeAlias,
+  freightCreatedEntry,
+  freightId,
   moveFreight,
+  PipelineSnapshot,
   placeFreight,
   tell,
 } from '@promotions/backstage-plugin-promotions-common/engine';

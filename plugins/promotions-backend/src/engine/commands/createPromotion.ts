@@ -1,19 +1,19 @@
 import {
   CreatePromotionRequest,
   CreatePromotionResponse,
-  decideTogether,
   Decision,
   freightVersion,
   FreightWithStatus,
-  memberDecisions,
-  newPromotion,
   PromotionRefusedError,
-  promotionSteps,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  decideTogether,
   mayNotEnter,
+  memberDecisions,
   memberName,
+  newPromotion,
+  promotionSteps,
   setName,
   tell,
   withNewPromotions,

@@ -1,10 +1,12 @@
 import {
-  Appended,
-  PipelineSnapshot,
   Promotion,
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import { setNameIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  Appended,
+  PipelineSnapshot,
+  setNameIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** That a promotion has ended, whether or not it had begun. */
 export function endedEntry(

@@ -1,12 +1,12 @@
 import { ConflictError } from '@backstage/errors';
 import {
   type Freight,
-  PipelineSnapshot,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   hasPromotionEnded,
   memberName,
+  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../changePipeline';
 

@@ -1,9 +1,9 @@
 import {
   ConditionWatch,
   PromotionPhase,
-  taskEnded,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  taskEnded,
   tell,
   withHealthChecks,
   withTaskUpdates,

@@ -2,11 +2,11 @@ import {
   freightVersion,
   FreightWithStatus,
   Hold,
-  selectCandidates,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   originName,
+  selectCandidates,
   tell,
   withHolds,
   withoutHold,

@@ -1,17 +1,17 @@
 import { InputError } from '@backstage/errors';
 import {
-  createDecider,
   formatDuration,
   freightVersion,
   FreightWithStatus,
-  instantName,
   Override,
   OverrideRequest,
-  PipelineSnapshot,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  createDecider,
   currentPlan,
+  instantName,
+  PipelineSnapshot,
   tell,
   withOverrides,
   withPlan,

@@ -1,14 +1,14 @@
 import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
 import {
   Condition,
-  conditionAt,
   parseDuration,
-  REPORTED_CONDITIONS,
   ReportConditionRequest,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  conditionAt,
   findCondition,
+  REPORTED_CONDITIONS,
   tell,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';

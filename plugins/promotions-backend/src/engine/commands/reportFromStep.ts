@@ -1,9 +1,7 @@
+import { Condition } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Condition,
   conditionAt,
   ENGINE_ACTOR,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   findCondition,
   tell,
   withConditions,

@@ -1,15 +1,15 @@
 import { ConflictError } from '@backstage/errors';
 import {
-  canRerun,
-  decideTogether,
   RerunRequest,
-  rerunRun,
   Stage,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   authorizeTasks,
+  canRerun,
+  decideTogether,
   planTasks,
+  rerunRun,
   waitingFor,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { NO_ENVIRONMENTS } from '../../environments/Environments';

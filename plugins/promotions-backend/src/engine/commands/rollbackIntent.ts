@@ -4,9 +4,9 @@ import {
   CreatePromotionRequest,
   Freight,
   freightVersion,
-  PipelineSnapshot,
   Rollback,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Decides at the time of the request whether a promotion is a rollback. One that

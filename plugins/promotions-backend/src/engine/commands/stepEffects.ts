@@ -1,12 +1,12 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
-  ENGINE_ACTOR,
   Freight,
   freightVersion,
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   changeFreight,
+  ENGINE_ACTOR,
   tell,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';

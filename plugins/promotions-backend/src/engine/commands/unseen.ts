@@ -2,10 +2,10 @@ import { ConflictError } from '@backstage/errors';
 import {
   CreatePromotionRequest,
   Freight,
-  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   hasStageMoved,
+  PipelineSnapshot,
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 

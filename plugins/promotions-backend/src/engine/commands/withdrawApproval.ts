@@ -1,11 +1,11 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   Decision,
-  findStepApproval,
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   approvalKey,
+  findStepApproval,
   tell,
   withoutApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';

@@ -1,8 +1,8 @@
 import {
   Environment,
   IncomingDeployment,
-  ReportedPlaces,
 } from '@promotions/backstage-plugin-promotions-common';
+import { ReportedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments, noEnvironments } from '../../environments/Environments';
 import { Store } from '../../store/Store';
 

@@ -1,9 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
-import {
-  IncomingDeployment,
-  PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common';
+import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../environments/Environments';
 import { Store } from '../../store/Store';
 import { EventOutcome, EventSender } from '../callers';

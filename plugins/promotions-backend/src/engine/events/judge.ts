@@ -1,8 +1,8 @@
 import {
-  impossibleDeployment,
   IncomingDeployment,
   matchesGlob,
 } from '@promotions/backstage-plugin-promotions-common';
+import { impossibleDeployment } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EventOutcome, EventSender } from '../callers';
 import { KnownPipeline } from './DeclaredPipelines';
 

@@ -1,5 +1,7 @@
-import { nextStep } from '@promotions/backstage-plugin-promotions-common';
-import { nextTurn } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  nextStep,
+  nextTurn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { finish, PassResult } from './finish';
 import { haltOf, throwIfLost } from './halt';
 import { cancelPointlessWaits, leaveRequestsOpen } from './openRequests';

@@ -1,12 +1,14 @@
 import {
-  ExpressionError,
-  renderTemplate,
   StepRecord,
-  stepOutputs,
-  stepVariables,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import { renderForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  ExpressionError,
+  renderForgeText,
+  renderTemplate,
+  stepOutputs,
+  stepVariables,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   StepContext,
   StepRunner,

@@ -1,4 +1,4 @@
-import { isUnfinished } from '@promotions/backstage-plugin-promotions-common';
+import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store, TaskLease } from '../../store/Store';
 import { withdrawalOf } from './finish';
 import { passOf, WorkHost } from './pass';

@@ -1,5 +1,5 @@
 import { NotFoundError } from '@backstage/errors';
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store, WorkFacts, WorkRef } from '../../store/Store';
 import { Work } from './work';
 

@@ -1,11 +1,9 @@
+import { PromotionPhase } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
   isPassedOver,
-  PromotionPhase,
-  promotionPhase,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   listed,
+  promotionPhase,
   supersededBy,
   targetPhases,
   targetsLeftOpen,

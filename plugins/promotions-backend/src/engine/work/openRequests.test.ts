@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
 import { Bench } from './__testUtils__/bench';
 import { StepSpec } from './__testUtils__/work';

@@ -1,12 +1,10 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   endAttempt,
   endStep,
-  stepLimits,
-  StepRecord,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   pointlessWaits,
   skippableWaits,
+  stepLimits,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { haltOf } from './halt';
 import { saveAll, WorkPass } from './pass';

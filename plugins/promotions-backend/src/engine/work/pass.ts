@@ -1,14 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ConditionWatch,
-  endStep,
   Promotion,
-  PromotionFacts,
   PromotionPhase,
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import { changedInputRefusal } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  changedInputRefusal,
+  endStep,
+  PromotionFacts,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   HealthCheck,

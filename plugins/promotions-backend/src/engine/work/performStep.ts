@@ -1,3 +1,4 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   endAttempt,
   ExpressionError,
@@ -5,12 +6,11 @@ import {
   startAttempt,
   StepLimits,
   stepLimits,
-  StepRecord,
   timeOut,
   timesOutAt,
   whyAbandoned,
-} from '@promotions/backstage-plugin-promotions-common';
-import { whyTargetIsAwaited } from '@promotions/backstage-plugin-promotions-common/engine';
+  whyTargetIsAwaited,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { logAnswer } from './answerLog';
 import { AttemptOutcome, hasFailed, runAttempt } from './attempt';

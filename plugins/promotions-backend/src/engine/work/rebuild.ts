@@ -1,7 +1,5 @@
-import {
-  AttemptResult,
-  StepRecord,
-} from '@promotions/backstage-plugin-promotions-common';
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { AttemptResult } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../support/messageOf';

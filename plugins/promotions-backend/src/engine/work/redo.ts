@@ -1,9 +1,9 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
+  beginAnew,
   endStep,
   hasEnded,
-  StepRecord,
-} from '@promotions/backstage-plugin-promotions-common';
-import { beginAnew } from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { WorkPass, save, saveAll } from './pass';
 import { idempotencyKeyOf } from './work';
 

@@ -2,7 +2,7 @@ import {
   CONDITION_TYPE_HELP,
   CONDITION_TYPE_PATTERN,
   REPORTED_CONDITIONS,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   HealthCheck,
   OutsideRevision,

@@ -1,5 +1,7 @@
-import { AttemptResult } from '@promotions/backstage-plugin-promotions-common';
-import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  AttemptResult,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   HealthCheck,
   isTerminal,

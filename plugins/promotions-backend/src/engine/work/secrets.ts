@@ -1,15 +1,13 @@
 import {
+  conditionReadsSecretOutput,
   decideStart,
   ExpressionError,
-  StartDecision,
-  stepSecrets,
-  StepWork,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
-  conditionReadsSecretOutput,
   fieldsWithSecretOutputs,
   fieldsWithSecrets,
   secretFieldRefusal,
+  StartDecision,
+  stepSecrets,
+  StepWork,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { RenderError } from './errors';

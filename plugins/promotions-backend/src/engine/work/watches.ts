@@ -2,8 +2,8 @@ import {
   ConditionWatch,
   DocumentReach,
   Stage,
-  toConditionWatch,
 } from '@promotions/backstage-plugin-promotions-common';
+import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionSource,
   HealthCheck,

@@ -3,8 +3,8 @@ import {
   StageTask,
   StepDefinition,
   StepRecord,
-  TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common';
+import { TaskPlan } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   PromotionLease,
   TaskLease,

@@ -1,10 +1,10 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   DocumentReach,
-  PromotionFacts,
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
 import { Outbounds } from '../../outbound';
 import { Store, WorkLease } from '../../store/Store';

@@ -1,6 +1,4 @@
 import {
-  fleetEnvironment,
-  isControlFlow,
   Page,
   PipelineName,
   Stage,
@@ -9,7 +7,9 @@ import {
   VersionQuery,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  fleetEnvironment,
   freightVersions,
+  isControlFlow,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';

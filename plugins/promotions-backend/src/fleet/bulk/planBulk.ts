@@ -2,13 +2,13 @@ import { InputError, NotAllowedError } from '@backstage/errors';
 import {
   BulkQuery,
   BulkRow,
-  fleetEnvironment,
   freightRejectPermission,
   gateApprovePermission,
-  isControlFlow,
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  fleetEnvironment,
+  isControlFlow,
   mayNotEnter,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';

@@ -3,18 +3,18 @@ import {
   Decision,
   FreightWithStatus,
   InboxItem,
-  isStepApprovalId,
-  memberDecisions,
-  PipelineSnapshot,
   Stage,
-  stageFailures,
-  suggestFreight,
-  suggestRollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   freightVersions,
+  isStepApprovalId,
+  memberDecisions,
+  PipelineSnapshot,
   setName,
   setNameIn,
+  stageFailures,
+  suggestFreight,
+  suggestRollback,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { whyUnsettled } from '../../engine/commands/unseen';

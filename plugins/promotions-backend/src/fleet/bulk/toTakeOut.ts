@@ -1,10 +1,8 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Freight,
   memberDecisions,
-  suggestRollback,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   reportAbout,
+  suggestRollback,
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {

@@ -3,11 +3,11 @@ import {
   CalendarQuery,
   FreezePreview,
   FreezeScopeRequest,
-  matchingStages,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   dateIn,
   daysOfMonth,
+  matchingStages,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseFreezeScope } from '../../administration';
 import { PipelineAccess } from '../../engine/changePipeline';

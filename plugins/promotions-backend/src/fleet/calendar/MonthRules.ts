@@ -1,14 +1,14 @@
 import {
   Calendar,
   CalendarRule,
-  matchingStages,
   Policy,
-  RuledStage,
   TimeWindow,
   WindowGate,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  matchingStages,
   openSpans,
+  RuledStage,
   Span,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DatedFreeze } from '../../store/calendar/pastFreezes';

@@ -1,8 +1,8 @@
+import { RuleReach } from '@promotions/backstage-plugin-promotions-common';
 import {
   fleetEnvironment,
   RuledStage,
-  RuleReach,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { ScopedPipeline } from '../scope';
 
 /** Counts all that a rule applies to, and names the first of it. */

@@ -1,7 +1,5 @@
-import {
-  fleetEnvironment,
-  MatrixColumn,
-} from '@promotions/backstage-plugin-promotions-common';
+import { MatrixColumn } from '@promotions/backstage-plugin-promotions-common';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../environments/Environments';
 import { ScopedPipeline } from '../scope';
 

@@ -1,10 +1,10 @@
 import {
-  fleetEnvironment,
   MatrixCell,
   MatrixRow,
   MatrixStage,
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FleetStage } from '../../store/fleet/types';
 import { ScopedPipeline } from '../scope';
 

@@ -1,4 +1,4 @@
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
 import { FleetStore, Restriction } from '../../store/fleet/FleetStore';
 import { FleetOrder, FleetPipeline, FleetStage } from '../../store/fleet/types';

@@ -1,7 +1,5 @@
-import {
-  apiLimits,
-  fleetEnvironment,
-} from '@promotions/backstage-plugin-promotions-common';
+import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Facet,
   FacetValue,

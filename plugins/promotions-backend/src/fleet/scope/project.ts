@@ -1,11 +1,11 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
   freightVersion,
-  isControlFlow,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   healthTypes,
+  isControlFlow,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../environments/Environments';

@@ -2,10 +2,10 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
   Calendar,
   Gate,
-  operations,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TestDatabase } from '@promotions/testkit/databases';
 import {
   ADA,

@@ -1,4 +1,4 @@
-import { Operation } from '@promotions/backstage-plugin-promotions-common';
+import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Response } from 'supertest';
 
 /** The status, and exactly what the operation says that it answers with it. */

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import fc from 'fast-check';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import {

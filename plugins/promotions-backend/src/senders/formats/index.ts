@@ -2,7 +2,7 @@ import { InputError } from '@backstage/errors';
 import {
   OperationTypes,
   operations,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseAs } from '../../router/parse';
 import type { SeenRevisions } from '../../watch/RevisionMatcher';
 import { EventFormat, KnownSender } from '../Sender';

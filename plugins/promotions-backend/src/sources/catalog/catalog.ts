@@ -1,7 +1,7 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { compares } from '@promotions/backstage-plugin-promotions-common';
+import { compares } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   ConditionSource,

@@ -2,7 +2,7 @@ import {
   checkExpression,
   evaluateExpression,
   ExpressionError,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   readTextFile,
   StepContext,

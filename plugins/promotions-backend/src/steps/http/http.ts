@@ -1,4 +1,4 @@
-import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common';
+import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
   OutboundResponse,

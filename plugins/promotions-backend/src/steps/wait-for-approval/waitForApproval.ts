@@ -1,12 +1,12 @@
+import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import {
   APPROVAL_STEP,
-  apiLimits,
   AskedByStep,
   askStepApproval,
   normalizeApprover,
   stepApprovalId,
   stepApprovals,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { changePipeline, readSnapshot } from '../../engine/changePipeline';

@@ -1,7 +1,5 @@
-import {
-  askStepCondition,
-  ConditionGate,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ConditionGate } from '@promotions/backstage-plugin-promotions-common';
+import { askStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { readSnapshot } from '../../engine/changePipeline';

@@ -1,10 +1,12 @@
 import {
-  evaluateTargets,
-  reportAbout,
   Stage,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasArrived } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  evaluateTargets,
+  hasArrived,
+  reportAbout,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
   StepContext,

@@ -1,7 +1,5 @@
-import {
-  formatDuration,
-  instantName,
-} from '@promotions/backstage-plugin-promotions-common';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { durationField } from '../../support/durationField';

@@ -3,11 +3,11 @@ import { parseEntityRef } from '@backstage/catalog-model';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { Card, CardBody, Link, Text } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import {
-  InboxItem,
   isStepApprovalId,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useTexts } from '../../hooks/useTexts';
@@ -39,14 +39,14 @@ import styles from './ApprovalsPage.module.css';
 
 export interface InboxCardProps {
   item: InboxItem;
-  /** Who is signed in, once that is known. */
+  /** Entity ref of the signed-in user. Undefined while loading. */
   me: string | undefined;
   onDecided(decided: Decided): void;
-  /** The list may be out of date. */
+  /** Called when the list needs a refresh. */
   onChanged(): void;
 }
 
-/** Something to approve: what it changes, how it stands, and the buttons. */
+/** A pending approval with its changes, status and actions. */
 export function InboxCard(props: InboxCardProps) {
   const t = useTexts();
   const id = useId();
@@ -55,7 +55,7 @@ export function InboxCard(props: InboxCardProps) {
   const { item } = props;
   const { pipeline, stage, freight, promotion, decision } = item;
   const title = pipeline.title ?? pipeline.name;
-  // Most entities have one pipeline, which is called as they are.
+  // Most entities have a single pipeline with the same name as the entity.
   const isNamesake = parseEntityRef(pipeline.entityRef).name === pipeline.name;
   const members = [freight, ...(item.with ?? []).map(other => other.freight)];
   return (
@@ -118,7 +118,7 @@ export function InboxCard(props: InboxCardProps) {
   );
 }
 
-/** What keeps the freight out beside the person's approval. */
+/** Lists the unmet requirements other than the user's approval. */
 function AlsoMissing(props: { item: InboxItem }) {
   const t = useTexts();
   const { gates, decision } = props.item;
@@ -140,7 +140,7 @@ function AlsoMissing(props: { item: InboxItem }) {
   );
 }
 
-/** One gate that asks the person; the backend has said that it does. */
+/** A gate that, according to the backend, the user can approve. */
 function InboxGate(props: InboxCardProps & { gate: string }) {
   const api = useApi(promotionsApiRef);
   const { item, gate, me } = props;

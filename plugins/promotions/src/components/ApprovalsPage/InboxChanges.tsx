@@ -1,23 +1,23 @@
 import { Text } from '@backstage/ui';
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import {
-  InboxItem,
   isStepApprovalId,
-} from '@promotions/backstage-plugin-promotions-common';
-import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
+  memberName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { ChangesTable, CommitsFold, FilesFold } from '../Changes';
 import { Hint } from '../common';
 import rules from '../common/rules.module.css';
 import styles from './ApprovalsPage.module.css';
 
-/** All that will ship: the version that is asked about, and the rest of its set. */
+/** Shows the changes of the freight under review and of the rest of its set. */
 export function InboxChanges({ item }: { item: InboxItem }) {
   const t = useTexts();
   const { pipeline, stage, freight, promotion } = item;
   const where = { pipelineId: pipeline.id, stage };
   const others =
     item.with?.map(member => member.freight.id) ??
-    // Backends of earlier versions name them only here.
+    // Older backends list the other members only here.
     promotion?.freight.filter(id => id !== freight.id) ??
     [];
   return (
@@ -60,7 +60,7 @@ export function InboxChanges({ item }: { item: InboxItem }) {
         </Hint>
       )}
       <FilesFold
-        // The set of a policy changes when a newer member arrives.
+        // The set selected by a policy changes when a newer member arrives.
         key={others.join()}
         {...where}
         freight={freight.id}

@@ -1,9 +1,7 @@
 import { useState } from 'react';
 import { Button, Checkbox, Link } from '@backstage/ui';
-import {
-  BulkRow,
-  memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common';
+import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { BulkResult } from '../../hooks/useBulkRun';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useRunHref } from '../../hooks/useRunHref';
@@ -16,7 +14,7 @@ import styles from './Bulk.module.css';
 
 const PAGE = 100;
 
-/** In the order of the list: what needs a person comes first. */
+/** In display order: rows that need attention come first. */
 const TONES = {
   failed: 'danger',
   refused: 'warning',
@@ -110,7 +108,7 @@ export function BulkRows(props: {
   );
 }
 
-/** Its links open beside the dialog, whose results would be lost otherwise. */
+/** Links open in a new tab, because navigating would discard the results. */
 function Line(props: {
   row: BulkRow;
   result?: BulkResult;

@@ -2,12 +2,12 @@ import { Flex, Text } from '@backstage/ui';
 import {
   Decision,
   Freight,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useVersion } from '../common';
 import { RequirementList } from './RequirementList';
 
-/** The requirements of a decision; of a set, under the name of each member. */
+/** Lists the requirements of a decision, grouped by member for a set. */
 export function MemberRequirements(props: {
   decision: Decision;
   known: readonly Freight[];

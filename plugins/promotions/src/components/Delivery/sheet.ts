@@ -1,7 +1,5 @@
-import {
-  CsvRows,
-  DeliveryFigures,
-} from '@promotions/backstage-plugin-promotions-common';
+import { DeliveryFigures } from '@promotions/backstage-plugin-promotions-common';
+import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Range } from '../../lib/deliveryRange';
 
 export type Compared = DeliveryFigures & Range & { key?: string };

@@ -1,5 +1,5 @@
 import { Radio, RadioGroup, TextField } from '@backstage/ui';
-import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common';
+import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { FreezeFields, FreezeMistake } from '../../lib/freezeRequest';
 import { ownTimeZone } from '../../lib/localTime';

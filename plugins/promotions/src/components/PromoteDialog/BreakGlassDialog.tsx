@@ -12,10 +12,10 @@ import {
   CreatePromotionResponse,
   Freight,
   FreightWithStatus,
-  memberDecisions,
   freightVersion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBreakGlass } from '../../hooks/useBreakGlass';
 import { useTexts } from '../../hooks/useTexts';
 import { isOpen, passingOf } from '../../lib/passing';

@@ -12,8 +12,8 @@ import {
   CreatePromotionResponse,
   Freight,
   FreightWithStatus,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromote } from '../../hooks/usePromote';
 import { useTexts } from '../../hooks/useTexts';
 import { freightToRestore } from '../../lib/arrival';

@@ -1,10 +1,10 @@
 import { useNavigate } from 'react-router-dom';
 import { Button, ButtonLink } from '@backstage/ui';
 import {
-  memberDecisions,
   PromotionDetails,
   StageRunDetails,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePipelineHref } from '../../hooks/usePipelineHref';
 import { useRollback } from '../../hooks/useRollback';
 import { useRunHref } from '../../hooks/useRunHref';

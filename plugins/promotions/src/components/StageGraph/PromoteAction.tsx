@@ -3,8 +3,8 @@ import {
   BoardStage,
   Decision,
   FreightWithStatus,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../hooks/useTexts';
 import { freightToRestore } from '../../lib/arrival';
 import { promoteState } from '../../lib/promoteState';

@@ -14,10 +14,12 @@ import {
   Board,
   BoardStage,
   Decision,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   jointDecision,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common';
-import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
+  memberName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../../hooks/useBoard';
 import { useTexts } from '../../hooks/useTexts';
 import { stageStatus } from '../../lib/stageStatus';

@@ -1,6 +1,9 @@
 import GetAppIcon from '@material-ui/icons/GetApp';
 import { Button } from '@backstage/ui';
-import { CsvRows, toCsv } from '@promotions/backstage-plugin-promotions-common';
+import {
+  CsvRows,
+  toCsv,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { ActionError } from './ActionError';

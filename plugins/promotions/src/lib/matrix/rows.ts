@@ -1,10 +1,10 @@
 import {
-  CsvRows,
   MatrixCell,
   MatrixQuery,
   MatrixRow,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../fleetFilter';
 import { lastPart } from '../pipelineTitle';
 import { STATUS_TONES } from '../stageStatus';

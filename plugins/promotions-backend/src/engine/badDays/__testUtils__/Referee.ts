@@ -1,7 +1,5 @@
-import {
-  PipelineSnapshot,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { Simulation } from './Simulation';
 import {
   GRACE_PERIOD,

@@ -1,8 +1,5 @@
-import {
-  Gate,
-  normalizeStage,
-  Pipeline,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { singleStagePipeline } from '@promotions/testkit/engine';
 import { Monitoring, Site } from './world';
 

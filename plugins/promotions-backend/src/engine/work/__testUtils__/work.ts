@@ -1,6 +1,5 @@
 import {
   Promotion,
-  PromotionFacts,
   ConditionWatch,
   PromotionPhase,
   Stage,
@@ -8,6 +7,7 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
   StepCondition,
