@@ -13,11 +13,11 @@ export interface Config {
         /** How often open pull requests are checked. Default: 30 seconds. */
         interval?: HumanDuration | string;
       };
-      /** Clones on the disk. Each limit is at least 1 MiB. */
+      /** On-disk clone cache. Size limits must be at least 1 MiB. */
       cache?: {
         /**
-         * Size limit of all cached clones in bytes. Those unused for longest
-         * are deleted first. Default: 10737418240 (10 GiB).
+         * Size limit of all cached clones in bytes. The least recently used are
+         * deleted first. Default: 10737418240 (10 GiB).
          */
         maxBytes?: number;
         /**

@@ -4,11 +4,14 @@ export interface Config {
   promotions?: {
     /** The step `helm-template`. */
     helm?: {
-      /** The program: a name on the path, or an absolute path. Default: `helm`. */
+      /**
+       * The Helm executable: a name on the PATH, or an absolute path. Default:
+       * `helm`.
+       */
       command?: string;
       /**
-       * Time limit for rendering one chart, from a second to an hour. Default:
-       * 1 minute.
+       * Timeout for rendering one chart, from 1 second to 1 hour. Default: 1
+       * minute.
        */
       timeout?: HumanDuration | string;
     };

@@ -23,23 +23,24 @@ export interface Config {
       }>;
       /**
        * Custom auth providers for clusters without `credentials`. Unless the
-       * provider gives a token, the cluster gets the Backstage token of
-       * Promotions, which opens the proxy to all clusters. Default: none.
+       * provider supplies a token, the cluster receives the plugin's Backstage
+       * token, which grants proxy access to all clusters. Default: none.
        */
       customAuth?: Array<{
         authProvider: string;
-        /** Their names, with the wildcards * and ?. */
+        /** Cluster names, with the wildcards * and ?. */
         clusters: string[];
       }>;
       /**
-       * What the Jobs of `kubernetes-job` may use of their namespace, for all
-       * pipelines with a grant of it. All names take the wildcards * and ?.
+       * The namespace resources that `kubernetes-job` Jobs may use, in every
+       * pipeline that is granted the namespace. All names accept the wildcards
+       * * and ?.
        */
       jobs?: Array<{
-        /** Its name in Backstage's Kubernetes plugin. */
+        /** Name of the cluster in Backstage's Kubernetes plugin. */
         cluster: string;
         namespaces: string[];
-        /** For `serviceAccount`. Default: none. */
+        /** Allowed values of `serviceAccount`. Default: none. */
         serviceAccounts?: string[];
         /** Names of Secrets for `envFromSecrets` and `volumes`. Default: none. */
         secrets?: string[];

@@ -28,8 +28,8 @@ import { createWaitForPrRunner } from './steps/waitForPr';
 /**
  * Adds the steps `git-clone`, `git-commit`, `git-push`, `git-tag`,
  * `git-open-pr`, `git-wait-for-pr` and `git-merge-pr`, and the freight source
- * `git`. Modules of forges add to `pullRequestsExtensionPoint` what the
- * steps for pull requests need.
+ * `git`. The pull request steps need a forge module that registers a provider
+ * with `pullRequestsExtensionPoint`.
  *
  * @public
  */

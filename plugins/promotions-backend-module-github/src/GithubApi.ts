@@ -23,7 +23,7 @@ const GITHUB: Omit<ForgeDialect, 'refusalOf'> = {
   textOf: refusalText,
 };
 
-/** A repository as the REST API addresses it. */
+/** GitHub REST API client for one repository. */
 export class GithubApi extends ForgeApi {
   private constructor(
     readonly owner: string,
@@ -32,7 +32,7 @@ export class GithubApi extends ForgeApi {
     super(...rest);
   }
 
-  /** @throws TerminalError where it cannot be reached as it is configured */
+  /** @throws TerminalError if the URL or the integration is invalid */
   static of(
     call: ForgeCall,
     {
@@ -49,7 +49,7 @@ export class GithubApi extends ForgeApi {
       .filter(Boolean);
     if (!owner || !name || rest.length > 0) {
       throw new TerminalError(
-        `${url.href} is not the address of a repository on GitHub. Write it like https://${url.host}/owner/name.git.`,
+        `${url.href} is not a GitHub repository URL. Expected a URL like https://${url.host}/owner/name.git.`,
       );
     }
     const path = `/repos/${owner}/${name}`;

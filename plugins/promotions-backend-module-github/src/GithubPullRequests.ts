@@ -18,10 +18,10 @@ import {
 import { GithubApi } from './GithubApi';
 import { merge } from './merge';
 
-/** Of the open requests into a branch, so many are looked at. */
+/** Pagination limit for listing the open pull requests of a branch. */
 const OPEN = { pages: 10, perPage: 50 };
 
-/** Pull requests by the REST API of GitHub. */
+/** Pull request provider for the GitHub REST API. */
 export class GithubPullRequests implements PullRequestProvider {
   readonly name = 'github';
 
@@ -99,7 +99,7 @@ export class GithubPullRequests implements PullRequestProvider {
       { path: comments, query: { per_page: '100' } },
       { status: 200, schema: commentsSchema },
     );
-    // An earlier attempt may have got so far.
+    // An earlier attempt may have posted the comment.
     if (!said.some(({ body }) => body === comment)) {
       await api.ask(
         { method: 'POST', path: comments, body: { body: comment } },

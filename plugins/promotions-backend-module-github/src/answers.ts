@@ -1,14 +1,11 @@
 import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-/*
- * What is read of the answers of the REST API. Everything else in them is
- * passed over, so that GitHub may add to it.
- */
+/* Schemas of the REST API responses. Unknown fields are ignored. */
 
 const branch = z.object({ ref: z.string(), sha: z.string() });
 
-/** As it is listed. */
+/** A pull request in a list response. */
 export const listedSchema = z.object({
   node_id: z.string(),
   number: z.number(),
@@ -23,7 +20,7 @@ export const listedSchema = z.object({
   base: branch,
 });
 
-/** As it is by itself, with what is known of merging it. */
+/** A single pull request, including its mergeability. */
 export const pullRequestSchema = listedSchema.extend({
   merged: z.boolean(),
   mergeable: z.boolean().nullable(),
@@ -55,7 +52,7 @@ export const combinedStatusSchema = z.object({
   ),
 });
 
-/** A branch, with what its classic protection asks for. */
+/** A branch with its classic protection rules. */
 export const branchSchema = z.object({
   protection: z
     .object({
@@ -66,7 +63,7 @@ export const branchSchema = z.object({
     .optional(),
 });
 
-/** The rules of a branch by rulesets. */
+/** The ruleset rules that apply to a branch. */
 export const branchRulesSchema = z.array(
   z.object({
     type: z.string(),
@@ -106,7 +103,7 @@ export const refusalSchema = z.object({
 export type ListedPullRequest = z.infer<typeof listedSchema>;
 export type GithubPullRequest = z.infer<typeof pullRequestSchema>;
 
-/** As the steps know it. */
+/** Converts a GitHub pull request to the provider-independent type. */
 export function toPullRequest(answer: ListedPullRequest): PullRequest {
   const { number, title, head, base } = answer;
   const merged = Boolean(answer.merged_at);
@@ -121,7 +118,7 @@ export function toPullRequest(answer: ListedPullRequest): PullRequest {
     sourceBranch: head.ref,
     targetBranch: base.ref,
     head: head.sha,
-    // Until it is merged this is one that was made to try it.
+    // Before the merge, this is only a test merge commit.
     ...(merged &&
       answer.merge_commit_sha && { mergeCommit: answer.merge_commit_sha }),
   };

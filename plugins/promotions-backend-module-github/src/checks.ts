@@ -2,13 +2,12 @@ import { branchRulesSchema, branchSchema } from './answers';
 import { GithubApi } from './GithubApi';
 import { readableStatuses } from './statuses';
 
-/** Names of the checks and statuses of a commit, as far as they may be read. */
+/** Names of the readable checks and statuses of a commit, by state. */
 export interface Checks {
   pending: string[];
   failed: string[];
 }
 
-/** What is known of the checks of a commit. */
 export async function readChecks(
   api: GithubApi,
   commit: string,
@@ -20,8 +19,8 @@ export async function readChecks(
 }
 
 /**
- * Names of the checks without which nothing is merged into the branch, by its
- * protection and by rulesets. Undefined where neither may be read.
+ * Returns the names of the checks required by branch protection and rulesets,
+ * or undefined if the credentials can read neither.
  */
 export async function requiredChecks(
   api: GithubApi,

@@ -7,21 +7,27 @@ import { z } from 'zod';
 import { deploymentSchema, deploymentStatusSchema } from './answers';
 import { GithubApi } from './GithubApi';
 
-/** Tells these deployments from those that ask a workflow to deploy. */
+/**
+ * Distinguishes these deployments from those that trigger a deployment
+ * workflow.
+ */
 const TASK = 'promotion';
 
 const STATES: Record<ForgeDeploymentState, string> = {
   running: 'in_progress',
   success: 'success',
   failure: 'failure',
-  // GitHub has no state for it, and `inactive` reads as if it had been live.
+  // GitHub has no canceled state, and `inactive` would imply that it was live.
   canceled: 'error',
   inactive: 'inactive',
 };
 
 const payloadSchema = z.object({ promotionKey: z.string() });
 
-/** Deployments by the REST API. GitHub creates their environments by itself. */
+/**
+ * Reports deployments through the REST API. GitHub creates missing
+ * environments.
+ */
 export function githubDeployments(
   apiOf: (call: ForgeCall) => GithubApi,
 ): ForgeDeployments {
@@ -48,7 +54,7 @@ export function githubDeployments(
         environment,
         production_environment: production,
         payload: { promotionKey: key },
-        // It is a report: GitHub is neither to merge anything nor to object.
+        // This is only a report: disable auto-merge and status checks.
         auto_merge: false,
         required_contexts: [],
       };
@@ -64,7 +70,8 @@ export function githubDeployments(
       const path = `/deployments/${id}/statuses`;
       const response = await api.send({ path, query: { per_page: '100' } });
       if (response.status === 404) {
-        // It was deleted, unless the credentials have lost the repository.
+        // The deployment was deleted, unless the credentials lost access to the
+        // repository.
         await api.ask(
           { path: '/deployments', query: { per_page: '1' } },
           { status: 200, schema: z.array(deploymentSchema) },
@@ -82,7 +89,8 @@ export function githubDeployments(
           state: STATES[state],
           description,
           log_url: url,
-          // It would end those of other components in the same repository.
+          // Would deactivate the deployments of other components in the same
+          // repository.
           auto_inactive: false,
         };
         await api.ask(

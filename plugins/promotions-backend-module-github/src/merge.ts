@@ -11,12 +11,10 @@ import {
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';
 
-/** GitHub works out by itself whether branches can be merged, soon. */
+/** Retry delay while GitHub computes mergeability. */
 const SOON_MS = 3_000;
 
-/**
- * Merges a pull request, unless GitHub, or its checks, would rather not.
- */
+/** Merges a pull request unless GitHub or its checks block it. */
 export async function merge(
   api: GithubApi,
   request: MergeRequest,
@@ -50,10 +48,10 @@ export async function merge(
         );
       }
       return /not allowed/i.test(told)
-        ? impossible(pull, `cannot be merged in this way: ${told}`)
+        ? impossible(pull, `cannot be merged with this method: ${told}`)
         : waiting(pull, `cannot be merged yet: ${told}`);
     case 409:
-      return waiting(pull, `has changed while it was being merged: ${told}`);
+      return waiting(pull, `changed during the merge: ${told}`);
     default:
       throw api.refusal(response);
   }
@@ -89,12 +87,13 @@ async function obstacleOf(
     case 'behind':
       return waiting(
         pull,
-        `is behind branch "${pull.base.ref}", whose rules require it to be up to date.`,
+        `is behind branch "${pull.base.ref}", which requires it to be up to date.`,
       );
     case 'blocked':
       return blocked(api, pull);
     case 'unstable':
-      // What has to pass has passed; the rest may fail, but is waited for.
+      // Required checks have passed. Wait for the optional ones, but allow them
+      // to fail.
       return pending(pull, (await readChecks(api, head)).pending);
     default:
       return undefined;
@@ -102,9 +101,8 @@ async function obstacleOf(
 }
 
 /**
- * The rules of the branch are not met: by a check, or by a review or whatever
- * else they may ask for. A check that failed is the reason only where it is
- * required.
+ * Branch rules are not met: a check, a review or another requirement. A failed
+ * check is the cause only if it is required.
  */
 async function blocked(
   api: GithubApi,
@@ -120,13 +118,13 @@ async function blocked(
   }
   const maybe =
     failed.length > 0 && !required
-      ? ` It may also be that ${list(failed)} failed.`
+      ? ` Another possible cause: ${list(failed)} failed.`
       : '';
   return (
     pending(pull, running) ??
     waiting(
       pull,
-      `waits for what the rules of branch "${pull.base.ref}" require, such as a review.${maybe}`,
+      `is waiting for a requirement of branch "${pull.base.ref}", such as a review.${maybe}`,
     )
   );
 }
@@ -136,7 +134,7 @@ function pending(
   names: string[],
 ): MergeAnswer | undefined {
   return names.length > 0
-    ? { ...waiting(pull, `waits for ${list(names)}.`), unattended: true }
+    ? { ...waiting(pull, `is waiting for ${list(names)}.`), unattended: true }
     : undefined;
 }
 

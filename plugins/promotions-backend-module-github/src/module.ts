@@ -15,9 +15,9 @@ import { readStatuses } from './statuses';
 import { webhooks } from './webhooks';
 
 /**
- * Lets the steps `git-open-pr`, `git-wait-for-pr` and `git-merge-pr` of the git
- * module work with repositories on GitHub, github.com or an installation of
- * one's own, and adds their statuses, deployments and webhooks.
+ * Adds GitHub and GitHub Enterprise Server support to the git module's steps
+ * `git-open-pr`, `git-wait-for-pr` and `git-merge-pr`, and provides commit
+ * statuses, deployments and webhooks.
  *
  * @public
  */

@@ -4,7 +4,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { refusalSchema } from './answers';
 
-/** What requests are about, and the access that they need. */
+/**
+ * The resource that a request addresses and the permissions it needs, for error
+ * messages.
+ */
 export interface Purpose {
   thing: string;
   access: string;
@@ -25,31 +28,31 @@ export const DEPLOYMENTS: Purpose = {
   access: 'read and write access to deployments',
 };
 
-/** An answer that is none to what was asked, in plain words. */
+/** Converts an unexpected response to an error. */
 export function refusalOf(
   { status }: OutboundResponse,
   repository: string,
   told: string,
   purpose = PULL_REQUESTS,
 ): Error {
-  const says = told && ` GitHub says: ${told}`;
+  const says = told && ` GitHub reported: ${told}`;
   switch (status) {
     case 200:
-      return new TerminalError(`${repository} has moved. Use its new address.`);
+      return new TerminalError(`${repository} has moved. Use its new URL.`);
     case 401:
       return new TerminalError(
-        `GitHub does not accept the credentials for ${repository}. Ask an administrator to renew them.`,
+        `GitHub rejected the credentials for ${repository}. Ask an administrator to renew them.`,
       );
     case 403:
       return new TerminalError(
-        `The credentials for ${repository} do not allow this. Ask an administrator for credentials with ${purpose.access}.${says}`,
+        `The credentials for ${repository} lack permission. Ask an administrator for credentials with ${purpose.access}.${says}`,
       );
     case 404:
       return new TerminalError(
-        `${repository} or ${purpose.thing} does not exist, or the credentials have no access to it. Check the address.`,
+        `${repository} or ${purpose.thing} does not exist, or the credentials cannot access it. Check the URL.`,
       );
     case 422:
-      // What another one was quicker with is found by looking again.
+      // Created concurrently: a retry will find it.
       return /already exists/i.test(told)
         ? new Error(`${repository}:${says}`)
         : new TerminalError(
@@ -57,12 +60,12 @@ export function refusalOf(
           );
     default:
       return new Error(
-        `GitHub answered ${status} about ${repository}.${says} Try again later.`,
+        `GitHub returned HTTP ${status} for ${repository}.${says} Try again later.`,
       );
   }
 }
 
-/** What an answer says for people. */
+/** Extracts the error message from a response body. */
 export function refusalText(body: unknown): string {
   const { message, errors = [] } = refusalSchema.safeParse(body).data ?? {};
   return [

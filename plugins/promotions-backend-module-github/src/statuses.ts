@@ -11,7 +11,7 @@ import { STATUSES } from './refusals';
 const PER_PAGE = 100;
 const PAGES = 10;
 
-/** Whatever else a check or status may come to is a failure. */
+/** Any other conclusion or state counts as a failure. */
 const STATES = new Map<string | null, CommitStatus['state']>([
   ['success', 'passed'],
   ['neutral', 'passed'],
@@ -19,7 +19,7 @@ const STATES = new Map<string | null, CommitStatus['state']>([
   ['pending', 'pending'],
 ]);
 
-/** GitHub has two kinds, which are listed and permitted apart. */
+/** Check runs and commit statuses have separate endpoints and permissions. */
 const KINDS: Array<{
   name: string;
   path: string;
@@ -52,7 +52,7 @@ const KINDS: Array<{
   },
 ];
 
-/** @throws TerminalError where neither kind can be read */
+/** @throws TerminalError if neither kind can be read */
 export async function readStatuses(
   api: GithubApi,
   ref: string,
@@ -65,8 +65,8 @@ export async function readStatuses(
 }
 
 /**
- * As far as the credentials allow. Fine-grained tokens may read statuses alone:
- * GitHub has no permission for checks that they could be given.
+ * Reads the kinds that the credentials allow. Fine-grained tokens can read only
+ * commit statuses, because GitHub offers no checks permission for them.
  */
 export async function readableStatuses(
   api: GithubApi,
@@ -87,7 +87,7 @@ export async function readableStatuses(
       if (listed.length === PAGES * PER_PAGE) {
         incomplete = `Only the first ${
           PAGES * PER_PAGE
-        } ${name} are read. Name those that count in \`required\`.`;
+        } ${name} are read. List the relevant ones in \`required\`.`;
       }
     } catch (error) {
       if (!isTerminal(error)) {

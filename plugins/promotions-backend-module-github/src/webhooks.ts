@@ -20,7 +20,7 @@ const request = any
     }),
   );
 
-/** By the topics of Backstage's events module for GitHub. */
+/** Payload schemas by topic of Backstage's GitHub events module. */
 const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
   'github.push': any.transform(
     ({ repository }): ForgeNews => ({ kind: 'push', repository }),
@@ -45,7 +45,7 @@ const NEWS: Record<string, z.ZodType<ForgeNews> | undefined> = {
     ),
 };
 
-/** What the webhooks of GitHub are about. */
+/** Parses GitHub webhook events. */
 export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
   topics: Object.keys(NEWS),
   read: ({ topic, eventPayload }) => NEWS[topic]?.safeParse(eventPayload).data,

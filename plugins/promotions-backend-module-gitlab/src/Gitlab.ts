@@ -19,10 +19,13 @@ const GITLAB: ForgeDialect = {
   refusalOf,
 };
 
-/** Groups and a project. A number alone would be taken for the id of any project. */
+/**
+ * A namespaced project path. A bare number would be interpreted as a project
+ * ID.
+ */
 const PROJECT = /^[\w.][\w.-]*(\/[\w.][\w.-]*)+$/;
 
-/** The installations of GitLab that Backstage has integrations for. */
+/** Creates API clients for the GitLab instances in Backstage's integrations. */
 export class Gitlab {
   constructor(
     private readonly integrations: ScmIntegrationRegistry,
@@ -33,7 +36,7 @@ export class Gitlab {
     return this.integrations.gitlab.byUrl(repositoryUrl) !== undefined;
   }
 
-  /** @throws TerminalError where it cannot be reached as it is configured */
+  /** @throws TerminalError if the URL or the integration is invalid */
   api(call: ForgeCall): ForgeApi {
     const { href, origin, pathname } = new URL(call.repository.url);
     const config = this.integrations.gitlab.byUrl(href)?.config;
@@ -41,7 +44,7 @@ export class Gitlab {
     const project = pathname.slice(root.length).replace(/\.git$/, '');
     if (!pathname.startsWith(root) || !PROJECT.test(project)) {
       throw new TerminalError(
-        `${href} is not the address of a project on GitLab. Write it like ${origin}${root}group/name.git.`,
+        `${href} is not a GitLab project URL. Expected a URL like ${origin}${root}group/name.git.`,
       );
     }
     return new ForgeApi(call, GITLAB, {

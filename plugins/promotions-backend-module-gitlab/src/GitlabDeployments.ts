@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { findCommit } from './commits';
 import { Gitlab } from './Gitlab';
 
-/** By so much the clock of GitLab may be behind. */
+/** Tolerated clock skew between GitLab and the backend. */
 const SKEW_MS = 60_000;
 
 const STATUSES: Record<ForgeDeploymentState, string> = {
@@ -17,7 +17,7 @@ const STATUSES: Record<ForgeDeploymentState, string> = {
   success: 'success',
   failure: 'failed',
   canceled: 'canceled',
-  // GitLab takes the latest success for what an environment runs.
+  // GitLab treats the latest successful deployment as the current one.
   inactive: 'success',
 };
 
@@ -26,13 +26,16 @@ const schema = z.object({
   sha: z.string(),
   status: z.string(),
   created_at: z.string(),
-  /** The job that made it. */
+  /** The CI job that created the deployment. */
   deployable: z.object({}).nullish(),
 });
 
 const environmentSchema = z.object({ name: z.string() });
 
-/** Deployments by the REST API of GitLab. They can hold no key, text or link. */
+/**
+ * Reports deployments through the GitLab REST API, which cannot store a key,
+ * description or link.
+ */
 export class GitlabDeployments implements ForgeDeployments {
   constructor(private readonly gitlab: Gitlab) {}
 
@@ -56,7 +59,7 @@ export class GitlabDeployments implements ForgeDeployments {
       .filter(
         each =>
           each.sha === commit &&
-          // One whose id was lost has never been updated.
+          // A deployment whose ID was lost has never been updated.
           each.status === 'running' &&
           !each.deployable &&
           Date.parse(each.created_at) >= since,
@@ -70,7 +73,7 @@ export class GitlabDeployments implements ForgeDeployments {
     if (production) {
       await ensureProduction(api, environment);
     }
-    // GitLab refuses a branch or tag that has been deleted since.
+    // GitLab rejects a branch or tag that has been deleted.
     const name = tag ?? branch;
     const ref = name && (await findCommit(api, name)) ? name : commit;
     const { id } = await api.ask(
@@ -95,7 +98,8 @@ export class GitlabDeployments implements ForgeDeployments {
     id: string,
     { state }: ForgeDeployment,
   ): Promise<void> {
-    // It was created so, and GitLab lets nothing that has ended run again.
+    // Deployments are created as running, and a finished one cannot be
+    // restarted.
     if (state === 'running') {
       return;
     }
@@ -105,7 +109,7 @@ export class GitlabDeployments implements ForgeDeployments {
     const response = await api.send({ path });
     const deleted =
       response.status === 404 && !/project/i.test(api.told(response));
-    // GitLab refuses the status that it has already.
+    // GitLab rejects an update to the current status.
     if (
       !deleted &&
       api.read(response, { status: 200, schema }).status !== status
@@ -118,7 +122,10 @@ export class GitlabDeployments implements ForgeDeployments {
   }
 }
 
-/** A deployment creates its environment too, but guesses the tier by the name. */
+/**
+ * Creating a deployment also creates its environment, but infers the tier from
+ * the name.
+ */
 async function ensureProduction(api: ForgeApi, name: string): Promise<void> {
   const path = '/environments';
   const found = await api.ask(
@@ -133,7 +140,7 @@ async function ensureProduction(api: ForgeApi, name: string): Promise<void> {
     path,
     body: { name, tier: 'production' },
   });
-  // Another promotion may have been quicker.
+  // Another promotion may have created it concurrently.
   if (!/already been taken/.test(api.told(response))) {
     api.read(response, { status: 201, schema: environmentSchema });
   }

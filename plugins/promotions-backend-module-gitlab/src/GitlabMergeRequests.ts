@@ -14,10 +14,10 @@ import { Gitlab } from './Gitlab';
 import { merge, readRequest } from './merge';
 import { withoutQuickActions } from './quickActions';
 
-/** Of a list of requests, so many are looked at. */
+/** Pagination limit for listing merge requests. */
 const LISTED = { pages: 10, perPage: 50 };
 
-/** Merge requests by the REST API of GitLab. */
+/** Pull request provider for GitLab merge requests. */
 export class GitlabMergeRequests implements PullRequestProvider {
   readonly name = 'gitlab';
 
@@ -45,7 +45,8 @@ export class GitlabMergeRequests implements PullRequestProvider {
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {
     const { sourceBranch, targetBranch, title, body } = request;
     const api = this.gitlab.api(call);
-    // Not every version of GitLab checks this, and nobody could merge it.
+    // Some GitLab versions skip this check and create an unmergeable merge
+    // request.
     for (const branch of [sourceBranch, targetBranch]) {
       if (!(await findCommit(api, branch))) {
         throw new TerminalError(
@@ -71,10 +72,10 @@ export class GitlabMergeRequests implements PullRequestProvider {
 
   async get(call: ForgeCall, number: number): Promise<PullRequest> {
     const found = await readRequest(this.gitlab.api(call), number);
-    // The steps would take it for a commit that somebody else has pushed.
+    // The steps would mistake the missing head for an unexpected push.
     if (found.state === 'opened' && !found.sha) {
       throw new Error(
-        `GitLab knows no commit of merge request !${number} yet. Check that branch "${found.source_branch}" exists.`,
+        `Merge request !${number} has no head commit yet. Check that branch "${found.source_branch}" exists.`,
       );
     }
     return toPullRequest(found);
@@ -104,7 +105,7 @@ export class GitlabMergeRequests implements PullRequestProvider {
       { path, query: { sort: 'desc', per_page: '100' } },
       { status: 200, schema: noteSchema.array() },
     );
-    // An earlier attempt may have got so far.
+    // An earlier attempt may have posted the note.
     if (!said.some(note => note.body === body)) {
       await api.ask(
         { method: 'POST', path, body: { body } },
@@ -133,7 +134,7 @@ export class GitlabMergeRequests implements PullRequestProvider {
       requestSchema.array(),
       LISTED,
     );
-    // Anybody can give a branch of a fork the name of one of ours.
+    // Exclude forks, whose branches can have any name.
     return found
       .filter(each => each.source_project_id === each.target_project_id)
       .map(toPullRequest);

@@ -2,8 +2,8 @@ import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
 /*
- * What is read of GitLab's answers about merge requests. What depends on its
- * version, its tier or the role of the token is optional.
+ * Schemas of GitLab's merge request responses. Fields that depend on the
+ * version, the tier or the token's role are optional.
  */
 
 export const pipelineSchema = z.object({
@@ -32,7 +32,7 @@ export const requestSchema = z.object({
   detailed_merge_status: z.string().optional(),
   has_conflicts: z.boolean().optional(),
   prepared_at: z.string().nullish(),
-  // Lists leave these out.
+  // Not included in list responses.
   head_pipeline: pipelineSchema.nullish(),
   merge_error: z.string().nullish(),
   user: z.object({ can_merge: z.boolean() }).optional(),
@@ -54,21 +54,24 @@ export const noteSchema = z.object({ body: z.string() });
 export type GitlabRequest = z.infer<typeof requestSchema>;
 export type GitlabProject = z.infer<typeof projectSchema>;
 
-/** What the target branch got. A fast-forward makes no merge commit. */
+/**
+ * The resulting commit on the target branch. A fast-forward creates no merge
+ * commit.
+ */
 export function mergeCommitOf(merged: GitlabRequest): string {
   return (
     merged.merge_commit_sha ?? merged.squash_commit_sha ?? merged.sha ?? ''
   );
 }
 
-/** As the steps know it. */
+/** Converts a merge request to the provider-independent type. */
 export function toPullRequest(answer: GitlabRequest): PullRequest {
   const { state } = answer;
   return {
     id: String(answer.id),
     number: answer.iid,
     url: answer.web_url,
-    // It is locked while it is being merged, which may yet fail.
+    // `locked` means that a merge is in progress, which may still fail.
     state: state === 'opened' || state === 'locked' ? 'open' : state,
     title: answer.title,
     body: answer.description ?? '',

@@ -7,7 +7,10 @@ const commitSchema = z.object({
   last_pipeline: pipelineSchema.nullish(),
 });
 
-/** The commit of a hash, branch or tag; undefined if the project has none. */
+/**
+ * Resolves a hash, branch or tag to a commit. Returns undefined if it does not
+ * exist.
+ */
 export async function findCommit(api: ForgeApi, ref: string) {
   const response = await api.send({
     path: `/repository/commits/${encodeURIComponent(ref)}`,

@@ -23,8 +23,8 @@ export function readRequest(
 }
 
 /**
- * Merges now or not at all. GitLab's auto-merge is not used: it would still
- * merge after the promotion has ended.
+ * Merges immediately if possible. Does not use auto-merge, which could merge
+ * after the promotion has ended.
  */
 export async function merge(
   api: ForgeApi,
@@ -52,7 +52,7 @@ export async function merge(
   if (obstacle) {
     return obstacle;
   }
-  // Where squashing is required, GitLab refuses unless it is asked for too.
+  // If squashing is required, GitLab rejects a merge that does not request it.
   const squash =
     method === 'squash' ||
     (request.squash_on_merge ?? project.squash_option === 'always');
@@ -62,14 +62,15 @@ export async function merge(
     body: { sha: head, squash },
   });
   const told = api.told(response);
-  // The token was good a moment ago, and the next look shows if it no longer is.
+  // The token was just accepted, so 401 means no merge permission. The next
+  // poll detects an expired token.
   if (response.status === 401) {
     return notPermitted(request);
   }
   if (response.status === 409) {
     return soon(request, 'has just changed.');
   }
-  // These do not say why; the request does.
+  // These responses give no reason, so read it from the merge request.
   const after =
     [405, 406, 422].includes(response.status) && !hasMoved(told)
       ? await readRequest(api, number)

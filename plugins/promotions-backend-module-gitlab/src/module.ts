@@ -14,8 +14,8 @@ import { readStatuses } from './statuses';
 import { webhooks } from './webhooks';
 
 /**
- * Adds merge requests, commit statuses, deployments and webhooks of GitLab:
- * gitlab.com or an installation of one's own. It needs the git module.
+ * Adds merge requests, commit statuses, deployments and webhooks for gitlab.com
+ * and self-managed GitLab. Requires the git module.
  *
  * @public
  */

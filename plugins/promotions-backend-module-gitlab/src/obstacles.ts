@@ -7,29 +7,31 @@ import { stateOf } from './statuses';
 
 const SOON_MS = 3_000;
 
-/** Values of `detailed_merge_status` that pass within moments. */
+/** Transient values of `detailed_merge_status`. */
 const CHECKING = ['preparing', 'unchecked', 'checking', 'approvals_syncing'];
 
-/** What other values mean. Those that are missing here are shown as they are. */
+/** Messages for the other values. Unknown values are shown verbatim. */
 const REASONS: Record<string, string> = {
   ci_must_pass:
-    'needs a pipeline that has succeeded. Run one, or its manual jobs.',
+    'requires a successful pipeline. Run a pipeline or its manual jobs.',
   discussions_not_resolved: 'has open threads. Resolve them.',
   draft_status: 'is a draft. Mark it as ready.',
   jira_association_missing:
     'must name a Jira issue in its title or description.',
-  locked_lfs_files: 'changes files that somebody has locked.',
-  locked_paths: 'changes files that somebody has locked.',
-  merge_request_blocked: 'waits for another merge request.',
-  merge_time: 'must not be merged before the time that is set for it.',
-  not_approved: 'waits for approval.',
-  requested_changes: 'waits for a reviewer who has requested changes.',
+  locked_lfs_files: 'changes locked files.',
+  locked_paths: 'changes locked files.',
+  merge_request_blocked: 'is waiting for another merge request.',
+  merge_time: 'cannot be merged before its scheduled time.',
+  not_approved: 'is waiting for approval.',
+  requested_changes: 'is waiting for a reviewer who requested changes.',
   security_policy_violations: 'violates a security policy.',
-  status_checks_must_pass: 'waits for external status checks.',
+  status_checks_must_pass: 'is waiting for external status checks.',
   title_regex: 'has a title that the project does not allow. Change it.',
 };
 
-/** The answer, where the request alone decides it. */
+/**
+ * Returns the outcome if the state of the merge request alone determines it.
+ */
 export function byState(
   request: GitlabRequest,
   head: string,
@@ -51,13 +53,13 @@ export function byState(
   if (status === undefined) {
     return waiting(
       request,
-      'must be merged by a person: promotions need GitLab 15.6 or later for that.',
+      'must be merged manually: automatic merging requires GitLab 15.6 or later.',
     );
   }
   if (request.sha !== head) {
     return soon(request, 'has just changed.');
   }
-  // Until it is prepared, its pipeline may be missing.
+  // The pipeline may be missing until the merge request is prepared.
   if (CHECKING.includes(status) || request.prepared_at === null) {
     return soon(request, 'is still being checked by GitLab.');
   }
@@ -67,24 +69,24 @@ export function byState(
       `has nothing to merge. Check branch "${request.source_branch}".`,
     );
   }
-  // The status names only the first obstacle, and conflicts come late.
+  // The status reports only the first blocker, and conflicts are checked late.
   if (request.has_conflicts || status === 'conflict') {
     return impossible(
       request,
       `conflicts with branch "${branch}". Promote again to start from its current state.`,
     );
   }
-  // A rebase would replace the commit that the promotion is to merge.
+  // A rebase would replace the commit that the promotion must merge.
   if (status === 'need_rebase') {
     return impossible(
       request,
-      `is behind branch "${branch}", which the merge method of the project does not allow. Promote again to start from its current state.`,
+      `is behind branch "${branch}", which the project's merge method does not allow. Promote again to start from its current state.`,
     );
   }
   return undefined;
 }
 
-/** What the rules of the project have against merging an open request now. */
+/** Returns the outcome if the project's rules block the merge. */
 export function byRules(
   request: GitlabRequest,
   rules: {
@@ -103,7 +105,7 @@ export function byRules(
   ) {
     return impossible(
       request,
-      `cannot be merged by ${method} in this project. Leave \`method\` out to merge as the project does.`,
+      `cannot be merged by ${method} in this project. Omit \`method\` to use the project's merge method.`,
     );
   }
   const pipeline = pipelineOf(request);
@@ -120,7 +122,7 @@ export function byRules(
   if (approvalsLeft) {
     return waiting(
       request,
-      `waits for ${approvalsLeft} more approval${
+      `is waiting for ${approvalsLeft} more approval${
         approvalsLeft > 1 ? 's' : ''
       }.`,
     );
@@ -128,13 +130,13 @@ export function byRules(
   if (status !== 'mergeable' && status !== 'ci_still_running') {
     return waiting(
       request,
-      REASONS[status] ?? `waits for what GitLab calls "${status}".`,
+      REASONS[status] ?? `is blocked by GitLab merge status "${status}".`,
     );
   }
   if (request.user?.can_merge === false) {
     return notPermitted(request);
   }
-  // Merging at once would pass those who wait in the train.
+  // A direct merge would bypass the merge train.
   if (project.merge_trains_enabled) {
     return waiting(
       request,
@@ -146,16 +148,16 @@ export function byRules(
       ? undefined
       : waiting(request, REASONS.ci_must_pass);
   }
-  // One that is not required may fail, but is waited for.
+  // Wait for an optional pipeline, but allow it to fail.
   return status === 'ci_still_running' ||
     (pipeline && stateOf(pipeline) === 'pending')
-    ? { ...waiting(request, 'waits for its pipeline.'), unattended: true }
+    ? { ...waiting(request, 'is waiting for its pipeline.'), unattended: true }
     : undefined;
 }
 
 /**
- * After a push, GitLab names the pipeline of the commit before for a while.
- * Pipelines of merged results run on a commit of their own.
+ * Ignores the previous commit's pipeline, which GitLab still reports shortly
+ * after a push. Merged results pipelines run on a separate commit.
  */
 function pipelineOf({ head_pipeline: pipeline, sha, iid }: GitlabRequest) {
   return pipeline?.sha === sha ||
@@ -167,7 +169,7 @@ function pipelineOf({ head_pipeline: pipeline, sha, iid }: GitlabRequest) {
 export function notPermitted(request: GitlabRequest): MergeAnswer {
   return waiting(
     request,
-    `waits for somebody who may merge into the protected branch "${request.target_branch}". Merge it, or ask a maintainer to allow that to the user of the token.`,
+    `requires permission to merge into the protected branch "${request.target_branch}". Merge it manually, or ask a maintainer to grant that permission to the token's user.`,
   );
 }
 

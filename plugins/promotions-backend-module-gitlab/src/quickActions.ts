@@ -1,10 +1,10 @@
 /**
- * GitLab runs lines such as `/merge` in descriptions and comments, with the
- * rights of the token. Markdown shows an escaped slash as a slash. Code blocks
- * are not spared, since versions of GitLab differ in where they end.
+ * Escapes quick actions such as `/merge`, which GitLab would run with the
+ * token's permissions. Markdown renders an escaped slash as a slash. Code
+ * blocks are escaped too, because GitLab versions disagree on where they end.
  */
 export function withoutQuickActions(markdown: string): string {
-  // GitLab drops carriage returns before it looks for commands.
+  // GitLab strips carriage returns before parsing quick actions.
   return markdown
     .replace(/[\r\0]/g, '')
     .trim()

@@ -21,39 +21,39 @@ const refusalSchema = z.object({
   error_description: z.string().optional(),
 });
 
-/** What an answer says for people. */
+/** Extracts the error message from a response body. */
 export function refusalText(body: unknown): string {
   const said = refusalSchema.safeParse(body).data;
   return said?.message ?? said?.error_description ?? said?.error ?? '';
 }
 
-/** GitLab still lets a project be read by its old path, but not changed. */
+/** A moved project can still be read, but not changed, under its old path. */
 export function hasMoved(told: string): boolean {
   return told.includes('moved projects');
 }
 
-/** An answer that is none to what was asked, in plain words. */
+/** Converts an unexpected response to an error. */
 export function refusalOf(
   { status }: OutboundResponse,
   repository: string,
   told: string,
 ): Error {
-  const says = told && ` GitLab says: ${told}`;
+  const says = told && ` GitLab reported: ${told}`;
   if (status === 405 && hasMoved(told)) {
-    return new TerminalError(`${repository} has moved. Use its new address.`);
+    return new TerminalError(`${repository} has moved. Use its new URL.`);
   }
   switch (status) {
     case 401:
       return new TerminalError(
-        `GitLab does not accept the credentials for ${repository}. Ask an administrator to renew them.${says}`,
+        `GitLab rejected the credentials for ${repository}. Ask an administrator to renew them.${says}`,
       );
     case 403:
       return new TerminalError(
-        `The credentials for ${repository} do not allow this. Ask an administrator for a token with the scope \`api\`, at least the role Developer, and access to what is protected.${says}`,
+        `The credentials for ${repository} lack permission. Ask an administrator for a token with the \`api\` scope, at least the Developer role, and access to the protected resources.${says}`,
       );
     case 404:
       return new TerminalError(
-        `${repository} or what was asked for does not exist, or the credentials have no access to it. Check the address, and \`baseUrl\` of the integration.${says}`,
+        `${repository} or the requested resource does not exist, or the credentials cannot access it. Check the URL and the integration's \`baseUrl\`.${says}`,
       );
     case 400:
     case 422:
@@ -62,7 +62,7 @@ export function refusalOf(
       );
     default:
       return new Error(
-        `GitLab answered ${status} about ${repository}. Try again later.${says}`,
+        `GitLab returned HTTP ${status} for ${repository}. Try again later.${says}`,
       );
   }
 }

@@ -17,7 +17,7 @@ const statusSchema = z.object({
   target_url: z.string().nullish(),
 });
 
-/** Of a job or a pipeline. What is not known has not ended. */
+/** Maps the status of a job or pipeline. Unknown statuses count as pending. */
 export function stateOf(run: {
   status: string;
   allow_failure?: boolean | null;
@@ -38,14 +38,15 @@ export function stateOf(run: {
 }
 
 /**
- * The jobs and external statuses of a commit, and its newest pipeline as
- * `pipeline`: one with an invalid definition fails without any job.
+ * Returns the jobs and external statuses of a commit, plus its latest pipeline
+ * as `pipeline`, because a pipeline with an invalid definition fails without
+ * any job.
  */
 export async function readStatuses(
   api: ForgeApi,
   ref: string,
 ): Promise<CommitStatuses> {
-  // Statuses are found by the whole hash alone.
+  // The statuses endpoint requires the full hash.
   const commit = await findCommit(api, ref);
   if (!commit) {
     throw new TerminalError(
@@ -62,7 +63,7 @@ export async function readStatuses(
     statusSchema.array(),
     LISTED,
   );
-  // Each pipeline of the commit has its own run of a job.
+  // A job runs once per pipeline; keep the latest run.
   const latest = new Map(
     jobs.sort((a, b) => a.id - b.id).map(job => [job.name, job]),
   );
@@ -86,7 +87,7 @@ export async function readStatuses(
       })),
     ],
     ...(jobs.length >= most && {
-      incomplete: `Only ${most} jobs of a commit are read.`,
+      incomplete: `Only the first ${most} jobs of a commit are read.`,
     }),
   };
 }

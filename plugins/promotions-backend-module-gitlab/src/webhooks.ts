@@ -24,7 +24,8 @@ const eventSchema = z.discriminatedUnion('object_kind', [
 ]);
 
 export const webhooks: NonNullable<ForgeProvider['webhooks']> = {
-  // Backstage's router may sort by `event_name`, which pipelines do not have.
+  // Use the root topic: Backstage's router may derive subtopics from
+  // `event_name`, which pipeline events lack.
   topics: ['gitlab'],
   read({ eventPayload }) {
     const event = eventSchema.safeParse(eventPayload).data;

@@ -1,5 +1,5 @@
 /**
- * The step of Promotions for Backstage that renders Helm charts.
+ * The Helm chart rendering step of Promotions for Backstage.
  *
  * @packageDocumentation
  */

@@ -10,7 +10,7 @@ import { reach } from '../git/remote';
 import { USUAL_INTERVAL_MS } from './interval';
 
 /**
- * The way of one step to the forge of one repository.
+ * A pull request provider and the call context for one repository.
  *
  * @internal
  */
@@ -20,35 +20,38 @@ export interface Forge {
 }
 
 /**
- * The forges that modules have added.
+ * Registry of the pull request providers that modules have added.
  *
  * @internal
  */
 export class Forges implements PullRequestsExtensionPoint {
   readonly #providers: PullRequestProvider[] = [];
-  /** How often what people do in them is looked at. */
+  /** Polling interval for pull requests. */
   intervalMs = USUAL_INTERVAL_MS;
 
   addProvider(...providers: PullRequestProvider[]): void {
     for (const provider of providers) {
       if (this.#providers.some(({ name }) => name === provider.name)) {
         throw new Error(
-          `Two modules bring pull requests of "${provider.name}". Remove one of them.`,
+          `Duplicate pull request provider "${provider.name}". Remove one of the modules that register it.`,
         );
       }
       this.#providers.push(provider);
     }
   }
 
-  /** What is wrong with a repository that no forge speaks for. */
+  /** Reports a problem if no provider handles the repository. */
   problems(repository: string): StepProblem[] {
-    // What is no address, or none yet, is told where it is reached.
+    // Invalid and unresolved URLs are reported when the step runs.
     return !URL.canParse(repository) || this.#of(repository)
       ? []
       : [{ path: ['repository'], message: this.#refusal(repository) }];
   }
 
-  /** @throws TerminalError where nobody speaks for it, or no grant opens it */
+  /**
+   * @throws TerminalError if no provider handles the repository or no grant
+   * covers it
+   */
   async reach(
     { outbound, signal }: Pick<StepContext<unknown>, 'outbound' | 'signal'>,
     url: string,
@@ -67,7 +70,7 @@ export class Forges implements PullRequestsExtensionPoint {
 
   #refusal(repository: string): string {
     const known = this.#providers.map(({ name }) => name).join(', ');
-    return `No installed module can open pull requests in ${repository}. Ask an administrator to install the module for its forge and to configure the integration for ${
+    return `No pull request provider for ${repository}. Ask an administrator to install the module for its forge and configure the integration for ${
       new URL(repository).host
     } (installed: ${known || 'none'}).`;
   }

@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 
-/** How often pull requests may be looked at; milliseconds. */
+/** Allowed range of the pull request polling interval, in milliseconds. */
 export const INTERVAL_LIMITS = {
   shortest: 1_000,
   longest: 24 * 60 * 60 * 1000,
@@ -13,11 +13,10 @@ const KEY = 'promotions.git.pullRequests.interval';
 export const USUAL_INTERVAL_MS = 30_000;
 
 /**
- * How often pull requests that wait for people are looked at,
- * `promotions.git.pullRequests.interval`.
+ * Reads the polling interval `promotions.git.pullRequests.interval`.
  *
  * @returns milliseconds
- * @throws InputError that names the key
+ * @throws InputError if the value is invalid
  *
  * @internal
  */
@@ -26,7 +25,7 @@ export function readInterval(config: Config): number {
     return USUAL_INTERVAL_MS;
   }
   const wrong = new InputError(
-    `The configuration is wrong: ${KEY}: must be a duration from 1 second to 1 day, such as '30s' or { minutes: 1 }`,
+    `Invalid configuration: ${KEY}: must be a duration from 1 second to 1 day, such as '30s' or { minutes: 1 }`,
   );
   let interval: number;
   try {

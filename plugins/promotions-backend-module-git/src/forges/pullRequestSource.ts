@@ -3,13 +3,16 @@ import { z } from 'zod';
 import { conditionOf, leftBy, requestFields } from '../steps/pullRequest';
 import { Forges } from './Forges';
 
-/** The condition source that follows a request that no step waits for. */
+/**
+ * Name of the condition source that tracks a pull request that no step waits
+ * for.
+ */
 export const PULL_REQUEST_SOURCE = 'git-pull-request';
 
 const { repository, number } = requestFields;
 
 /**
- * `git-pull-request`: whether a pull request is open.
+ * `git-pull-request`: reports whether a pull request is open.
  *
  * @internal
  */

@@ -18,33 +18,34 @@ import { CacheFolder, discard, USED_FILES } from './CacheFolder';
 import { CLONED, writeRef } from './refs';
 
 const copySchema = z.object({
-  /** Newest commit. All that belongs to its history is there. */
+  /** Head commit. The copy contains its full history. */
   tip: z.string(),
   format: z.enum(['sha1', 'sha256']),
-  /** Files that git keeps objects in. */
+  /** Pack and index files. */
   files: z.array(z.string().regex(/^pack-[0-9a-f]+\.(pack|idx)$/)),
 });
 
-/** The history of one branch, as it was when somebody cloned it. */
+/** A cached snapshot of the history of one branch. */
 export type BranchCopy = z.infer<typeof copySchema> & { directory: string };
 
-/** So much is fetched again each time before a copy is replaced. */
+/** A copy is replaced only once a clone has fetched this much on top of it. */
 const LEAST_NEW_BYTES = 256 * 1024;
 
-/** A copy in more parts than this is made anew, in one part. */
+/**
+ * A copy with more files is discarded, so that the next clone creates a single
+ * pack.
+ */
 const MOST_FILES = 2 * 50;
 
 /**
- * What clones have fetched, so that the next one of the same branch fetches
- * only what is new.
+ * Caches the objects of cloned branches, so that later clones fetch only new
+ * commits.
  *
- * A copy holds nothing but what belongs to the history of its branch. So who
- * may fetch the branch, with whatever credentials, may read all of it; see
- * `clone.ts` for how that is asked.
+ * A copy contains only the history of its branch, so any credentials that can
+ * fetch the branch may read all of it. See `clone.ts` for that check.
  *
- * A copy never changes: it is replaced as a whole. Clones take its files over
- * as hard links and do not need it afterwards. So no process has to wait for
- * another one, and none ever finds half of a copy.
+ * Copies are immutable and replaced atomically. Clones hard-link their files,
+ * so processes need no locks and never see a partial copy.
  *
  * @internal
  */
@@ -52,8 +53,8 @@ export class BranchCopies {
   constructor(private readonly folder: CacheFolder) {}
 
   /**
-   * Does something with the copy of a branch. Where there is none yet, the
-   * first one does it without, and others wait for the copy that it leaves.
+   * Runs `clone` with the copy of a branch. If there is none, the first caller
+   * clones without it and the others wait for the copy it creates.
    */
   async use<T>(
     branch: { url: string; ref: string; signal: AbortSignal },
@@ -75,7 +76,10 @@ export class BranchCopies {
     return result;
   }
 
-  /** Keeps what a clone holds. Where that fails, it is fetched again. */
+  /**
+   * Saves the objects of a clone. Errors are ignored: the next clone fetches
+   * them again.
+   */
   async keep(
     directory: string,
     gitDirectory: string,
@@ -113,9 +117,10 @@ export class BranchCopies {
 }
 
 /**
- * Gives a new clone all that a copy holds.
+ * Links the objects of a copy into a new clone.
  *
- * @throws Error where the copy is gone, or lacks something
+ * @throws Error if the copy is missing or incomplete
+ *
  * @internal
  */
 export async function lend(
@@ -149,7 +154,10 @@ async function bytesOfNew(
   return stats.reduce((sum, { size }) => sum + size, 0);
 }
 
-/** git never changes these files. Where there are no hard links, they are copied. */
+/**
+ * Git never modifies pack files. Falls back to copying if hard links are
+ * unsupported.
+ */
 async function linkAll(
   files: string[],
   from: string,

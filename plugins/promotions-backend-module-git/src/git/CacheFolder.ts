@@ -4,35 +4,38 @@ import { join } from 'node:path';
 import { GitLimits } from './limits';
 import { sizeOf } from './size';
 
-/** How often it is looked whether there is too much. */
+/** Minimum interval between eviction runs. */
 const TIDY_MS = 10 * 60 * 1000;
 
-/** Each folder has one of these files. When that was written, it was used. */
+/**
+ * Each cache entry has one of these files. Its modification time is the time of
+ * last use.
+ */
 export const USED_FILES = { repository: 'config', copy: 'copy.json' };
 
 /**
- * The folder of all that is kept of repositories, and the one rule by which
- * that goes. Any of it can be removed at any time.
+ * The repository cache directory and its eviction policy. Any entry can be
+ * deleted at any time.
  *
  * @internal
  */
 export class CacheFolder {
   private readonly queues = new Map<string, Promise<unknown>>();
-  /** Milliseconds of a clock that only goes on. */
+  /** Time of the last eviction run, in milliseconds of the monotonic clock. */
   private tidied = -Infinity;
 
   constructor(private readonly root: string, readonly limits: GitLimits) {}
 
-  /** Where something is kept. */
+  /** Returns the directory for a cache key. */
   directory(what: string): string {
     const name = createHash('sha256').update(what).digest('hex');
     return join(this.root, name.slice(0, 32));
   }
 
   /**
-   * Does something while nobody else of this process does it in a folder.
+   * Runs an action under an in-process lock on the directory.
    *
-   * @param signal - ends the waiting; what has begun ends by itself
+   * @param signal - aborts waiting for the lock, but not a running action
    */
   async alone<T>(
     directory: string,
@@ -77,8 +80,8 @@ export class CacheFolder {
   }
 
   /**
-   * Removes what nobody has used for long, and what has been unused longest
-   * until the rest is small enough. What is in use now stays.
+   * Evicts expired entries, then the least recently used ones until the cache
+   * fits its size limit. Skips entries in use.
    */
   async tidy(): Promise<void> {
     const { maxAgeMs, maxBytes } = this.limits;
@@ -95,8 +98,8 @@ export class CacheFolder {
 }
 
 /**
- * Removes a folder. It goes as a whole, so that no other process ever finds a
- * part of it.
+ * Removes a directory. Renames it first, so that no other process sees it
+ * partly deleted.
  *
  * @internal
  */
@@ -115,7 +118,7 @@ interface Kept {
   usedMs: number;
 }
 
-/** Unused longest first. */
+/** Lists the cache entries, least recently used first. */
 async function readKept(root: string): Promise<Kept[]> {
   const entries = await readdir(root, { withFileTypes: true }).catch(() => []);
   const kept: Kept[] = [];

@@ -9,28 +9,31 @@ import { Access, gitEnvironment, redact } from './environment';
 import { withoutAddress } from './withoutAddress';
 
 /**
- * One call of git.
+ * Options for one git invocation.
  *
  * @internal
  */
 export interface GitCall {
   cwd: string;
   signal?: AbortSignal;
-  /** The repository that the call may reach; without it, it reaches none. */
+  /**
+   * The only remote that the call may access. Without it, network access is
+   * disabled.
+   */
   access?: Access;
   env?: Record<string, string>;
   input?: string;
-  /** Exit codes other than 0 that are an answer, not a failure. */
+  /** Non-zero exit codes that do not indicate failure. */
   answers?: number[];
 }
 
 /**
- * git said no. The message holds no credentials.
+ * A failed git command. The message contains no credentials.
  *
  * @internal
  */
 export class GitError extends Error {
-  /** @param url - of the repository that it was about */
+  /** @param url - remote URL, replaced by the repository name in the message */
   constructor(readonly command: string, readonly stderr: string, url?: string) {
     const said = url ? withoutAddress(stderr, url) : stderr;
     super(`git ${command} failed: ${summary(said)}`);
@@ -38,25 +41,24 @@ export class GitError extends Error {
   }
 }
 
-// The first that takes settings from the environment. An older one would run
-// without them, and so without what keeps repositories in their place.
+// The first version that reads configuration from the environment. Older
+// versions would silently ignore the security settings.
 const MINIMUM = [2, 31];
 
 const MAX_OUTPUT = 32 * 1024 * 1024;
 
 const MESSAGES = {
-  missing: `git is not installed on the machine of the backend. Install git ${MINIMUM.join(
+  missing: `git is not installed on the backend host. Install git ${MINIMUM.join(
     '.',
   )} or later.`,
-  tooMuch:
-    'git returned more output than can be read. The repository is too large.',
+  tooMuch: 'git output exceeds the size limit. The repository is too large.',
 };
 
 /**
- * Runs git, without a shell, and gives what it said.
+ * Runs git without a shell and returns its output.
  *
- * @throws GitError when it fails, TerminalError when it is not there, and the
- * reason of the signal when that aborts; the process is killed then.
+ * @throws GitError if it fails, TerminalError if git is not installed, or the
+ * signal's reason on abort, which kills the process.
  *
  * @internal
  */
@@ -75,7 +77,7 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
     cwd: call.cwd,
     env: {
       ...gitEnvironment(call.access),
-      // A repository around the folder is none of its business.
+      // Prevent git from discovering an enclosing repository.
       GIT_CEILING_DIRECTORIES: dirname(call.cwd),
       ...call.env,
     },
@@ -95,8 +97,7 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
 }
 
 /**
- * Like `git`, for calls of which only the output matters; blanks around it are
- * taken off.
+ * Like `git`, but returns only the trimmed standard output.
  *
  * @internal
  */
@@ -111,7 +112,7 @@ let version: Promise<void> | undefined;
 
 function requireVersion(): Promise<void> {
   version ??= checkVersion().catch(error => {
-    // It may be installed by the next time.
+    // Do not cache the failure: git may be installed later.
     version = undefined;
     throw error;
   });
@@ -125,14 +126,14 @@ async function checkVersion(): Promise<void> {
     .map(Number);
   if (major < MINIMUM[0] || (major === MINIMUM[0] && minor < MINIMUM[1])) {
     throw new TerminalError(
-      `The machine of the backend has ${stdout.trim()}, which is too old. Install git ${MINIMUM.join(
+      `The backend host has ${stdout.trim()}, which is too old. Install git ${MINIMUM.join(
         '.',
       )} or later.`,
     );
   }
 }
 
-/** The lines that say what is wrong; git's hints and progress are left out. */
+/** Extracts the error lines, without hints and progress output. */
 function summary(stderr: string): string {
   const lines = stderr
     .split(/[\r\n]+/)

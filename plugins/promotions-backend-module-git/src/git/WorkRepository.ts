@@ -19,22 +19,22 @@ import { layOut } from './layOut';
 import { readRef } from './refs';
 
 const stateSchema = z.object({
-  /** Idempotency key of the step that cloned it. */
+  /** Idempotency key of the step that created the clone. */
   key: z.string(),
   url: z.string(),
   branch: z.string(),
-  /** What was checked out, once that was done. */
+  /** The cloned commit. Set once the checkout is complete. */
   base: z.string().optional(),
-  /** Commits that were made on top of it, one on the other. */
+  /** Commits created on top of the base, oldest first. */
   commits: z.array(z.string()).default([]),
   /**
-   * It was made again after a crash. What is on the branch may already hold
+   * The clone was recreated after a crash, so the branch may already contain
    * commits of this promotion.
    */
   rebuilt: z.boolean(),
-  /** How its objects are named. */
+  /** Object hash algorithm. */
   format: z.enum(['sha1', 'sha256']).default('sha1'),
-  /** What git has found out about the file system. */
+  /** File system capabilities detected by git. */
   fileSystem: z
     .array(z.string().regex(/^(filemode|symlinks|ignorecase) = (true|false)$/))
     .default([`filemode = ${process.platform !== 'win32'}`]),
@@ -42,7 +42,7 @@ const stateSchema = z.object({
 
 type State = z.infer<typeof stateSchema>;
 
-/** What is known before there is one. */
+/** The state that is known before cloning. */
 export type NewState = Omit<
   z.input<typeof stateSchema>,
   'base' | 'branch' | 'commits' | 'fileSystem'
@@ -50,8 +50,7 @@ export type NewState = Omit<
 
 const STATE_FILE = 'promotions.json';
 
-// Written anew before each use. Nothing that a step may have put into it, or
-// beside it, ever counts.
+// Rewritten before each use, so that changes made by a step never take effect.
 const configOf = ({ format, fileSystem }: State) => `[core]
 \trepositoryformatversion = 1
 \tbare = false
@@ -59,8 +58,8 @@ ${fileSystem.map(line => `\t${line}\n`).join('')}[extensions]
 \tobjectFormat = ${format}
 `;
 
-// Files are checked out as they are stored, and stored as steps leave them.
-// What else git would change in them nobody has asked for.
+// Disables content conversion, so that files are checked out and committed byte
+// for byte.
 const ATTRIBUTES = '* -text -ident !working-tree-encoding\n';
 
 const NEVER_THERE = [
@@ -73,8 +72,8 @@ const NEVER_THERE = [
 ];
 
 /**
- * A clone in the working directory of a promotion. It belongs to one worker at
- * a time, and survives being killed at any point.
+ * A clone in the working directory of a promotion. Used by one worker at a
+ * time, and safe against a crash at any point.
  *
  * @internal
  */
@@ -86,10 +85,10 @@ export class WorkRepository {
   ) {}
 
   /**
-   * Makes an empty one. What an earlier attempt of the same step has left
-   * behind is removed.
+   * Creates an empty repository, removing leftovers of an earlier attempt of
+   * the same step.
    *
-   * @throws TerminalError when something else is there.
+   * @throws TerminalError if the directory contains other files.
    */
   static async create(
     location: { workDir: string; path: string },
@@ -101,7 +100,8 @@ export class WorkRepository {
     await clear(directory, location.path, state.key);
     await mkdir(join(directory, '.git'), { recursive: true });
     const repository = new WorkRepository(directory, options, state);
-    // First of all, so that whatever comes after can be told as its own.
+    // Save the state first, so that a retry recognizes the directory as its
+    // own.
     await repository.saveState();
     const fileSystem = await layOut(repository.gitDirectory);
     repository.state = { ...state, fileSystem };
@@ -110,9 +110,9 @@ export class WorkRepository {
   }
 
   /**
-   * Opens what an earlier step has cloned.
+   * Opens a clone created by an earlier step.
    *
-   * @throws TerminalError when there is nothing.
+   * @throws TerminalError if there is none.
    */
   static async open(
     location: { workDir: string; path: string },
@@ -122,7 +122,7 @@ export class WorkRepository {
     const state = await readState(directory);
     if (!state?.base) {
       throw new TerminalError(
-        `There is no clone at "${location.path}". Add a git-clone step with this path before this one.`,
+        `No clone found at "${location.path}". Add a git-clone step with this path before this step.`,
       );
     }
     const repository = new WorkRepository(directory, options, state);
@@ -155,12 +155,12 @@ export class WorkRepository {
     return join(this.directory, '.git');
   }
 
-  /** Commits from the one that was cloned to the head, where that is known. */
+  /** The recorded commits between the base and the head. */
   get commits(): string[] {
     return this.state.commits;
   }
 
-  /** Idempotency key of the step that cloned it. */
+  /** Idempotency key of the step that created the clone. */
   get clonedBy(): string {
     return this.state.key;
   }
@@ -172,7 +172,7 @@ export class WorkRepository {
     await this.saveState();
   }
 
-  /** Notes a new commit. It is found without that too, but not as fast. */
+  /** Records a new commit. This is only an optimization for the push. */
   async committed(commit: string, parent: string): Promise<void> {
     const { commits, base } = this.state;
     if (parent === (commits[commits.length - 1] ?? base)) {
@@ -193,7 +193,7 @@ export class WorkRepository {
     return this.resolve('HEAD');
   }
 
-  /** The commit that a reference stands for. */
+  /** Resolves a ref to a commit hash. */
   async resolve(ref: string): Promise<string> {
     return (
       (await readRef(this.gitDirectory, ref)) ??
@@ -201,7 +201,7 @@ export class WorkRepository {
     );
   }
 
-  /** Whether the history of `commit` holds `ancestor`. */
+  /** Whether `ancestor` is reachable from `commit`. */
   async contains(commit: string, ancestor: string): Promise<boolean> {
     const { code } = await this.git(
       ['merge-base', '--is-ancestor', ancestor, commit],
@@ -210,7 +210,9 @@ export class WorkRepository {
     return code === 0;
   }
 
-  /** Makes it safe to use, and frees what a killed process has locked. */
+  /**
+   * Resets the git configuration and removes locks left by a killed process.
+   */
   private async seal(): Promise<void> {
     await writeFile(join(this.gitDirectory, 'config'), configOf(this.state));
     await mkdir(join(this.gitDirectory, 'info'), { recursive: true });
@@ -258,7 +260,7 @@ async function clear(
   if (entries.length === 0) {
     return;
   }
-  // Killed before it could say whose it is, a clone is an empty .git alone.
+  // A clone that was killed before saving its state leaves only an empty .git.
   const ownRest =
     entries.length === 1 &&
     entries[0] === '.git' &&
@@ -267,7 +269,7 @@ async function clear(
     );
   if (!ownRest && (await readState(directory))?.key !== key) {
     throw new TerminalError(
-      `There are files at "${path}" already. Give git-clone a path of its own.`,
+      `Directory "${path}" is not empty. Use a separate path for git-clone.`,
     );
   }
   for (const entry of entries) {

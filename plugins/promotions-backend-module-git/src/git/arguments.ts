@@ -1,7 +1,7 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
-// The rules of `git check-ref-format`, and no leading dash, so that a name can
-// never be taken for an option.
+// The rules of `git check-ref-format`, plus no leading dash, so that a name is
+// never parsed as an option.
 const FORBIDDEN_IN_NAME = [
   /^[-/.]/,
   /[/.]$/,
@@ -9,12 +9,12 @@ const FORBIDDEN_IN_NAME = [
   /\/[/.]/,
   /\.\./,
   /@\{/,
-  // Control characters, blanks and what git gives a meaning.
+  // Control characters, whitespace and git's special characters.
   /[\p{Cc}\s~^:?*[\\]/u,
 ];
 
 /**
- * Gives the branch back if git would accept it as a name.
+ * Validates a branch name and returns it.
  *
  * @internal
  */
@@ -23,7 +23,7 @@ export function checkBranch(branch: string): string {
 }
 
 /**
- * The same for a tag.
+ * Validates a tag name and returns it.
  *
  * @internal
  */
@@ -41,15 +41,15 @@ function checkName(name: string, kind: 'branch' | 'tag'): string {
     FORBIDDEN_IN_NAME.some(pattern => pattern.test(name))
   ) {
     throw new TerminalError(
-      `"${name.slice(0, 250)}" cannot be the name of a ${kind}.`,
+      `"${name.slice(0, 250)}" is not a valid ${kind} name.`,
     );
   }
   return name;
 }
 
 /**
- * Gives the address back if it is one of a repository served over HTTP and
- * holds no credentials.
+ * Validates that the URL is an HTTP(S) repository URL without credentials, and
+ * returns it.
  *
  * @internal
  */
@@ -62,22 +62,22 @@ export function checkUrl(url: string): string {
       `"${url.slice(
         0,
         250,
-      )}" is not the address of a repository. Write it like https://git.example.com/team/repo.git.`,
+      )}" is not a valid repository URL. Expected a URL like https://git.example.com/team/repo.git.`,
     );
   }
   if (parsed.protocol !== 'https:' && parsed.protocol !== 'http:') {
     throw new TerminalError(
-      `Only https and http addresses are supported, not "${parsed.protocol}".`,
+      `Only https and http URLs are supported, not "${parsed.protocol}".`,
     );
   }
   if (parsed.username || parsed.password) {
     throw new TerminalError(
-      `The address of the repository on ${parsed.host} contains credentials. Remove them. An administrator adds credentials to a grant.`,
+      `The repository URL on ${parsed.host} contains credentials. Remove them, and ask an administrator to add them to a grant.`,
     );
   }
   if (parsed.search || parsed.hash || /[\p{Cc}\s]/u.test(url)) {
     throw new TerminalError(
-      `The address of the repository on ${parsed.host} has parts that git does not understand. Write it like https://git.example.com/team/repo.git.`,
+      `The repository URL on ${parsed.host} contains a query, fragment or whitespace. Expected a URL like https://git.example.com/team/repo.git.`,
     );
   }
   return url;

@@ -1,12 +1,15 @@
 import { ChangedFile } from '@promotions/backstage-plugin-promotions-node';
 import { WorkRepository } from './WorkRepository';
 
-/** Each file begins with it; lines of files have a sign before them. */
+/**
+ * Matches the header of each file in a diff. Content lines are prefixed, so
+ * they cannot match.
+ */
 const FILE = /^(?=diff --git )/m;
 
 /**
- * How the files of a clone differ from what was cloned, committed or not. What
- * .gitignore excludes is left out, as in a commit.
+ * Lists the changes since the base commit, committed or not. Excludes ignored
+ * files, as a commit does.
  *
  * @internal
  */
@@ -18,7 +21,7 @@ export async function changedFiles(
   const diff = (...options: string[]) =>
     repository.git([
       ...['diff', '--cached', '--no-renames', '--no-ext-diff', '--no-textconv'],
-      // Other clones in there tell of their own files.
+      // Nested clones report their own changes.
       ...['--ignore-submodules=all', ...options, base, '--'],
     ]);
   const { stdout: names } = await diff('--name-status', '-z');
@@ -28,7 +31,7 @@ export async function changedFiles(
   const files: ChangedFile[] = [];
   for (let index = 0; index < fields.length; index += 2) {
     const [status, path] = fields.slice(index, index + 2);
-    // A file that becomes a link is removed first, and then made.
+    // A type change (file to symlink) appears as a deletion and an addition.
     const own = parts.splice(0, status === 'T' ? 2 : 1);
     files.push({ repository: url, path, diff: own.join('') });
   }

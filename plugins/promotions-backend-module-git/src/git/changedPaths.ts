@@ -1,4 +1,5 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { LRUCache } from 'lru-cache';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,15 +12,14 @@ const TARGET = 'refs/promotions/target';
 const HEAD = 'refs/promotions/head';
 const NAMES = ['--name-only', '--no-renames', '-z'];
 
-/** Of requests that were asked about lately: the files that they change. */
-const merged = new Map<string, string[]>();
-const KEPT = 100;
+/** Cache of the files changed by recently checked pull requests. */
+const merged = new LRUCache<string, string[]>({ max: 100 });
 
 /**
  * Checks a push of a branch or a tag.
  *
  * @param push - `remote` is the branch's current commit; absent for a new ref
- * @throws TerminalError if the push would change a place that the step may not
+ * @throws TerminalError if the push changes a path that the step may not change
  */
 export async function assertMayPush(
   access: Access,
@@ -32,7 +32,8 @@ export async function assertMayPush(
   const { base, branch: cloned } = repository;
   const list = (...args: string[]) =>
     listPaths(args, { cwd: repository.directory });
-  // Also what a later commit reverts: a tag could publish the earlier one.
+  // Include changes that a later commit reverts: a tag could publish the
+  // earlier commit.
   const committed = await list(
     ...['log', '--format=', ...NAMES, tip, `^${base}`],
     ...(remote ? [`^${remote}`] : []),
@@ -73,7 +74,10 @@ export async function assertMayPropose(
   refuse(access.refusal({ branch, paths }));
 }
 
-/** @throws TerminalError where the merge would change what belongs to others */
+/**
+ * @throws TerminalError if the merge changes a path that the step may not
+ * change
+ */
 export async function assertMayMerge(
   access: Access,
   request: { targetBranch: string; head: string },
@@ -83,15 +87,11 @@ export async function assertMayMerge(
   if (access.refusal?.({ branch }) === undefined) {
     return;
   }
-  // A request that waits for its checks is asked about again and again.
+  // A pull request that waits for its checks is polled repeatedly.
   const key = `${access.url} ${branch} ${head}`;
   const paths =
     merged.get(key) ?? (await pathsOfMerge(access, request, signal));
-  merged.delete(key);
   merged.set(key, paths);
-  if (merged.size > KEPT) {
-    merged.delete([...merged.keys()][0]);
-  }
   refuse(access.refusal({ branch, paths }));
 }
 
@@ -114,7 +114,7 @@ async function pathsOfMerge(
     );
     if (!found) {
       throw new TerminalError(
-        `The repository has no branch "${targetBranch}", or no ${head}. Push it first.`,
+        `Branch "${targetBranch}" or ${head} not found in the repository. Push it first.`,
       );
     }
     return await listPaths(

@@ -3,38 +3,37 @@ import { lstat, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { WorkRepository } from './WorkRepository';
 
-/** Mode of an entry that is another repository. */
+/** File mode of a submodule entry. */
 const SUBMODULE = '160000';
 const NEW_FILE = '100644';
-/** Filters by which a repository keeps files encrypted. */
+/** Matches encryption filters such as git-crypt. */
 const ENCRYPTS = /crypt/;
-/** Files that are named in one message. */
+/** Maximum number of files listed in a message. */
 const MOST_NAMED = 5;
 
-/** A file that is to be committed. */
 export interface Change {
   path: string;
-  /** Mode that it has then; zeros where it is removed. */
+  /** The new file mode; zeros for a deletion. */
   mode: string;
 }
 
-/** What a clone holds beside its newest commit. */
+/** The uncommitted changes of a clone. */
 export interface Changes {
   files: Change[];
-  /** Some of them are new, so that `git commit --all` would leave them out. */
+  /** Whether there are untracked files, which `git commit --all` would skip. */
   hasNew: boolean;
-  /** Files and folders that .gitignore leaves out. */
+  /** Files and directories excluded by .gitignore. */
   ignored: string[];
 }
 
-/** What steps have changed, as git-status(1) tells it in version 2. */
+/** Lists uncommitted changes by parsing `git status --porcelain=v2`. */
 export async function findChanges(
   repository: WorkRepository,
 ): Promise<Changes> {
   const entries = await list(repository, [
     ...['status', '--porcelain=v2', '-z', '--no-renames'],
     ...['--untracked-files=all', '--ignored=matching'],
-    // Other repositories in there are not looked into.
+    // Do not descend into nested repositories.
     '--ignore-submodules=dirty',
   ]);
   const changes: Changes = { files: [], hasNew: false, ignored: [] };
@@ -44,7 +43,7 @@ export async function findChanges(
       changes.ignored.push(rest);
     } else if (kind === '?') {
       changes.hasNew = true;
-      // Of all folders only those are not looked into.
+      // Only nested repositories are listed as directories.
       const mode = rest.endsWith('/') ? SUBMODULE : NEW_FILE;
       changes.files.push({ path: rest.replace(/\/$/, ''), mode });
     } else {
@@ -57,7 +56,7 @@ export async function findChanges(
   return changes;
 }
 
-/** @throws TerminalError for what must not be committed, or would be lost */
+/** @throws TerminalError if a change must not be committed or would be lost */
 export async function checkChanges(
   repository: WorkRepository,
   changes: Change[],
@@ -65,7 +64,7 @@ export async function checkChanges(
   const inner = changes.find(({ mode }) => mode === SUBMODULE);
   if (inner) {
     throw new TerminalError(
-      `"${inner.path}" is a separate repository. Give each git-clone its own path, outside the other clones.`,
+      `"${inner.path}" is a nested repository. Give each git-clone its own path, outside the other clones.`,
     );
   }
   await checkSubmodules(repository);
@@ -76,8 +75,8 @@ export async function checkChanges(
 }
 
 /**
- * git passes over what is written into the folder of a submodule, unless that
- * is a clone of its own.
+ * Git silently ignores files written into the directory of an uninitialized
+ * submodule.
  */
 async function checkSubmodules(repository: WorkRepository): Promise<void> {
   const { directory } = repository;
@@ -92,13 +91,16 @@ async function checkSubmodules(repository: WorkRepository): Promise<void> {
     );
     if (files.length > 0 && !files.includes('.git')) {
       throw new TerminalError(
-        `"${path}" is a submodule, whose files are in another repository. Clone that one, and change "${files[0]}" there.`,
+        `"${path}" is a submodule. Clone its repository and change "${files[0]}" there.`,
       );
     }
   }
 }
 
-/** Filters are programs, and not run: what they hide would be readable. */
+/**
+ * Filters are never run, so files that need encryption would be committed in
+ * plain text.
+ */
 async function checkFilters(
   repository: WorkRepository,
   changes: Change[],
@@ -111,18 +113,18 @@ async function checkFilters(
     ['check-attr', '-z', '--stdin', 'filter'],
     changes.map(({ path }) => `${path}\0`).join(''),
   );
-  // Path, `filter`, and its value.
+  // Each record is the path, `filter` and its value.
   for (let index = 0; index < fields.length; index += 3) {
     const [path, , filter] = fields.slice(index, index + 3);
     if (ENCRYPTS.test(filter)) {
       throw new TerminalError(
-        `"${path}" would not be encrypted: .gitattributes has the filter "${filter}" for it, and filters are not run here. Write to a file without it.`,
+        `"${path}" would not be encrypted: .gitattributes sets the filter "${filter}", and filters are not run. Write to a file without this filter.`,
       );
     }
   }
 }
 
-/** Whether any .gitattributes says something about the files. */
+/** Whether any parent directory of the files has a .gitattributes. */
 async function hasAttributes(
   directory: string,
   changes: Change[],
@@ -139,21 +141,24 @@ async function hasAttributes(
   return found.includes(true);
 }
 
-/** A sentence about files that steps have written and .gitignore leaves out. */
+/**
+ * Returns a message that lists the written files excluded by .gitignore, if
+ * any.
+ */
 export async function tellIgnored(
   { directory }: WorkRepository,
   { ignored }: Changes,
 ): Promise<string | undefined> {
   const named: string[] = [];
   for (const path of ignored) {
-    // Another clone in there is not meant to be committed.
+    // Nested clones are not meant to be committed.
     if (!(await exists(join(directory, path, '.git')))) {
       named.push(`"${path}"`);
     }
   }
   const more = named.length - MOST_NAMED;
   return named.length > 0
-    ? `Not committed because .gitignore excludes it: ${named
+    ? `Not committed, excluded by .gitignore: ${named
         .slice(0, MOST_NAMED)
         .join(', ')}${more > 0 ? ` and ${more} more` : ''}.`
     : undefined;

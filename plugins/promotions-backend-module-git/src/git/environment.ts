@@ -1,7 +1,6 @@
 /**
- * What a process of git is told. Nothing of the machine's or a person's own
- * configuration counts, and what a repository could bring along to have
- * programs run is switched off.
+ * The environment of git processes. Ignores system and user configuration, and
+ * disables every feature through which a repository could run programs.
  */
 
 import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node';
@@ -13,19 +12,20 @@ export interface Credentials {
 }
 
 /**
- * The way to the one repository that a process of git may reach.
+ * URL and credentials of the one remote that a git process may access.
  *
  * @internal
  */
 export interface Access {
   url: string;
   credentials?: Credentials;
-  /** What the host's name stood for when it was checked. */
+  /** The IP addresses that the host resolved to when it was validated. */
   addresses?: string[];
   refusal?: GrantedRepository['refusal'];
 }
 
-// Where programs and temporary files are, and how the network is reached.
+// Variables for locating programs and temporary files, and for proxy and TLS
+// settings.
 const INHERITED = [
   'PATH',
   'SystemRoot',
@@ -58,12 +58,12 @@ const SETTINGS: Record<string, string> = {
   'core.protectNTFS': 'true',
   'credential.helper': '',
   'fetch.recurseSubmodules': 'false',
-  // What was fetched stays in one file, which others can take over.
+  // Keep fetched objects in a pack file, which other clones can reuse.
   'fetch.unpackLimit': '1',
   'gc.auto': '0',
-  // Elsewhere than the grant said is refused, also by a redirect.
+  // A redirect could lead outside the grant.
   'http.followRedirects': 'false',
-  // A transfer of less than 1 KiB a second for a minute is given up.
+  // Abort a transfer that stays below 1 KiB/s for a minute.
   'http.lowSpeedLimit': '1024',
   'http.lowSpeedTime': '60',
   'maintenance.auto': 'false',
@@ -75,8 +75,8 @@ const SETTINGS: Record<string, string> = {
 };
 
 /**
- * The environment of one process of git. Credentials go through it as a header
- * that is bound to the address, so that they are on no command line.
+ * Builds the environment of a git process. Credentials are passed as a header
+ * scoped to the origin, so that they never appear on a command line.
  *
  * @internal
  */
@@ -88,13 +88,13 @@ export function gitEnvironment(access?: Access): Record<string, string> {
       `Authorization: Basic ${basic(access.credentials)}`,
     ]);
   }
-  // An address in place of a name stands for itself.
+  // An IPv6 literal needs no resolution.
   if (access?.addresses?.length && !access.url.includes('//[')) {
     settings.push(['http.curloptResolve', resolution(access)]);
   }
   const environment: Record<string, string> = {
     LC_ALL: 'C',
-    // A file, so that nothing can be looked up below it.
+    // Not a directory, so that nothing can be read from it.
     HOME: '/dev/null',
     GIT_CONFIG_NOSYSTEM: '1',
     GIT_CONFIG_GLOBAL: '/dev/null',
@@ -104,10 +104,10 @@ export function gitEnvironment(access?: Access): Record<string, string> {
     GIT_EDITOR: 'true',
     GIT_PAGER: 'cat',
     GIT_OPTIONAL_LOCKS: '0',
-    // What other versions of git would make anew by default may differ.
+    // The defaults differ between git versions.
     GIT_DEFAULT_HASH: 'sha1',
     GIT_DEFAULT_REF_FORMAT: 'files',
-    // Without an address nothing may be reached at all.
+    // Without a remote, allow no protocol.
     GIT_ALLOW_PROTOCOL: access ? 'http:https' : 'none',
     GIT_CONFIG_COUNT: String(settings.length),
   };
@@ -125,7 +125,7 @@ export function gitEnvironment(access?: Access): Record<string, string> {
 }
 
 /**
- * Takes credentials, in all forms in which they are used, out of a text.
+ * Removes credentials from a text, in all encodings in which they are used.
  *
  * @internal
  */
@@ -143,8 +143,8 @@ export function redact(text: string, credentials?: Credentials): string {
 }
 
 /**
- * Keeps git to the addresses that were checked, so that no other answer for
- * the name can come in between. git knows this setting from 2.37 on.
+ * Pins the host to the validated IP addresses to prevent DNS rebinding.
+ * Requires git 2.37 or later.
  */
 function resolution({ url, addresses = [] }: Access): string {
   const { hostname, port, protocol } = new URL(url);

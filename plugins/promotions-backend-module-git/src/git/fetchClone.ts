@@ -9,12 +9,12 @@ import { WorkRepository } from './WorkRepository';
 
 /** @internal */
 export interface WantedClone {
-  /** Left out: the default branch of the repository. */
+  /** Defaults to the repository's default branch. */
   branch?: string;
   depth?: number;
-  /** What was cloned before, where that has to be made again. */
+  /** The previously cloned commit, when the clone is being recreated. */
   before?: string;
-  /** The clone holds what was copied of this branch. */
+  /** Set if the clone was seeded from a cached copy of the branch. */
   copy?: object;
   signal: AbortSignal;
 }
@@ -22,18 +22,18 @@ export interface WantedClone {
 /** @internal */
 export interface Fetched {
   branch: string;
-  /** What is to be checked out. */
+  /** The commit to check out. */
   commit: string;
   isAsBefore: boolean;
-  /** The files are there already. */
+  /** The fetch has already checked out the files. */
   isCheckedOut?: boolean;
-  /** Head of the branch, if its whole history was fetched and nothing else. */
+  /** Head of the branch, if exactly its full history was fetched. */
   tip?: string;
 }
 
 /**
- * Fetches the commit that was cloned before, so that the steps after it find
- * and make the same again; else, or where nobody has it any more, the newest.
+ * Fetches the previously cloned commit, so that later steps produce the same
+ * result. Fetches the branch head if there is no such commit or it is gone.
  *
  * @internal
  */
@@ -55,14 +55,14 @@ export async function fetchClone(
       }
     );
   };
-  // Of a part of the history it cannot be told whether the branch has it.
+  // A shallow history cannot show whether the branch contains the commit.
   const early = depth && before && (await asBefore(before));
   if (early) {
     return early;
   }
   const head = await fetchHead(repository, access, wanted);
   if (!head && copy) {
-    // Only who may fetch the branch may have what was copied of it.
+    // The cached copy may only be used by a caller that can fetch the branch.
     throw new Error(
       `${repositoryName(access.url)} no longer has branch "${wanted.branch}".`,
     );
@@ -84,13 +84,13 @@ export async function fetchClone(
     throw new TerminalError(
       `${repositoryName(access.url)} has no branch "${
         wanted.branch
-      }". Create it, or name another one.`,
+      }". Create it or use another branch.`,
     );
   }
   return { ...head, isAsBefore: false, tip: depth ? undefined : head.commit };
 }
 
-/** @returns undefined where there is no such branch */
+/** @returns undefined if the branch does not exist */
 async function fetchHead(
   repository: WorkRepository,
   access: Access,
@@ -98,7 +98,7 @@ async function fetchHead(
 ): Promise<Pick<Fetched, 'branch' | 'commit' | 'isCheckedOut'> | undefined> {
   const call = { cwd: repository.directory, signal: wanted.signal };
   const options = optionsOf(wanted);
-  // Else it may be another commit that is wanted.
+  // When recreating a clone, another commit may have to be checked out.
   const isCheckedOut = wanted.before === undefined;
   let { branch } = wanted;
   if (branch === undefined) {
@@ -106,7 +106,7 @@ async function fetchHead(
     const refs = { local: CLONED, options, checkOut: isCheckedOut, note };
     branch = await fetchDefaultBranch(access, refs, call);
   } else {
-    // Without force: git refuses what does not follow the copy.
+    // Do not force: git must reject a head that does not descend from the copy.
     const specs = [`refs/heads/${branch}:${CLONED}`];
     const refs = { specs, options, checkOut: isCheckedOut };
     if (!(await fetchRefs(access, refs, call))) {
@@ -120,7 +120,7 @@ function optionsOf({ depth }: WantedClone): string[] {
   return depth ? [`--depth=${depth}`] : [];
 }
 
-/** What git refuses is not there. */
+/** Returns undefined if git fails. */
 async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   return answer.catch(error => {
     if (error instanceof GitError) {
@@ -130,7 +130,11 @@ async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   });
 }
 
-/** Puts the files of what was fetched into the clone. @internal */
+/**
+ * Checks out the fetched commit.
+ *
+ * @internal
+ */
 export async function checkOut(
   repository: WorkRepository,
   { branch, commit, isAsBefore, isCheckedOut }: Fetched,

@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * Who a commit is by.
+ * A commit author or committer.
  *
  * @internal
  */
@@ -12,7 +12,7 @@ export interface Identity {
 }
 
 /**
- * The identity that commits are made under, `promotions.git.committer`.
+ * Reads the committer identity from `promotions.git.committer`.
  *
  * @internal
  */
@@ -25,7 +25,8 @@ export function readCommitter(config: Config): Identity {
 }
 
 /**
- * Tells git who commits, and when. The same always gives the same hash.
+ * Sets author, committer and dates explicitly, so that commit hashes are
+ * reproducible.
  *
  * @internal
  */
@@ -46,7 +47,7 @@ export function identityEnvironment(
 }
 
 /**
- * Who, and when, as git writes it into its objects.
+ * Formats an identity and a date as in git objects.
  *
  * @internal
  */
@@ -61,7 +62,7 @@ function secondsOf(date: string): string {
 function check(text: string): string {
   if (!text.trim() || /[<>\p{Cc}]/u.test(text)) {
     throw new TerminalError(
-      `"${text.slice(0, 100)}" cannot be the name or address of an author.`,
+      `"${text.slice(0, 100)}" is not a valid author name or email address.`,
     );
   }
   return text.trim();

@@ -2,17 +2,18 @@ import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { git } from './Git';
 
-/** What every repository consists of, see gitrepository-layout(5). */
+/** The standard directories of a repository; see gitrepository-layout(5). */
 const FOLDERS = ['hooks', 'info', 'objects/info', 'objects/pack', 'refs/heads'];
 
-/** What git has found out, by device. */
+/** Cache of file system capabilities, by device. */
 const fileSystems = new Map<number, string[]>();
 
 /**
- * Makes an empty repository, but for its configuration. git is started only for
- * the first one on a file system.
+ * Creates an empty repository without a configuration. Runs `git init` only
+ * once per file system.
  *
- * @returns settings that say what the file system can do
+ * @returns the settings that describe the file system's capabilities
+ *
  * @internal
  */
 export async function layOut(gitDirectory: string): Promise<string[]> {

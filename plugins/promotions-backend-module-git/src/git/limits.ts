@@ -3,16 +3,16 @@ import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * How much of repositories is kept on the disk.
+ * Disk limits for repositories.
  *
  * @internal
  */
 export interface GitLimits {
-  /** Of all that is cached. */
+  /** Maximum total size of the cache. */
   maxBytes: number;
-  /** Milliseconds after which what nobody has used is removed. */
+  /** Unused cache entries are evicted after this time. */
   maxAgeMs: number;
-  /** Of one repository, cached or in the working directory of a promotion. */
+  /** Maximum size of one repository, in the cache or in a working directory. */
   maxRepositoryBytes: number;
 }
 
@@ -32,7 +32,8 @@ const PATH = 'promotions.git.cache';
 /**
  * Reads `promotions.git.cache`.
  *
- * @throws InputError that names the key which is wrong
+ * @throws InputError if a value is invalid
+ *
  * @internal
  */
 export function readGitLimits(config: Config): GitLimits {
@@ -70,5 +71,5 @@ function age(config: Config, key: string, standard: number): number {
 }
 
 function wrong(key: string, why: string): InputError {
-  return new InputError(`The configuration is wrong: ${PATH}.${key}: ${why}`);
+  return new InputError(`Invalid configuration: ${PATH}.${key}: ${why}`);
 }

@@ -4,8 +4,8 @@ import { Access } from './environment';
 import { git } from './Git';
 
 /**
- * Where a repository that has moved says that it is, as a part of a sentence;
- * empty where it says nothing of use. Nobody goes there.
+ * Describes the redirect target of a repository as a sentence fragment, or
+ * returns an empty string if it is unknown. Does not follow the redirect.
  *
  * @internal
  */
@@ -17,7 +17,7 @@ export async function whereTo(access: Access): Promise<string> {
       access,
       env: {
         GIT_DIR: '/dev/null',
-        // Credentials are left out of it by git.
+        // Git redacts credentials in the trace.
         GIT_TRACE_CURL: '1',
         GIT_TRACE_CURL_NO_DATA: '1',
       },
@@ -35,5 +35,5 @@ export async function whereTo(access: Access): Promise<string> {
   const name = repositoryName(origin + pathname.replace(/\/info\/refs$/, ''));
   return origin === new URL(access.url).origin
     ? ` to ${name}`
-    : ` to ${name} at another address`;
+    : ` to ${name} on another host`;
 }

@@ -6,11 +6,11 @@ import { Identity, identityEnvironment } from './identity';
 import { WorkRepository } from './WorkRepository';
 
 /**
- * Puts the commits on top of the remote branch, in a folder of its own, so
- * that the clone stays as it is whatever happens.
+ * Rebases the commits onto the remote branch in a temporary worktree, so that
+ * the clone is never modified.
  *
- * @returns the new head; the remote one when that has the changes already.
- * @throws TerminalError that names the files on which they collide.
+ * @returns the new head, or the remote head if it already has the changes.
+ * @throws TerminalError that lists the conflicting files.
  *
  * @internal
  */
@@ -64,13 +64,11 @@ async function pick(
     );
     const names = files.stdout.split('\0').filter(Boolean);
     throw new TerminalError(
-      `Branch "${where.branch}" of ${
+      `Rebase failed: branch "${where.branch}" of ${
         where.url
       } has conflicting changes in ${names
         .map(name => `"${name}"`)
-        .join(
-          ', ',
-        )}, so the change could not be applied on top. Clone the branch that you push to, so that the change is made there.`,
+        .join(', ')}. Clone the branch that you push to.`,
     );
   }
   const staged = await git(['diff', '--cached', '--quiet', 'HEAD', '--'], {
@@ -78,7 +76,7 @@ async function pick(
     answers: [1],
   });
   if (staged.code === 1) {
-    // Author, date and message stay as they are.
+    // Preserve the author, date and message.
     await git(
       [
         ...['commit', '--quiet', '--no-verify', '--cleanup=verbatim'],

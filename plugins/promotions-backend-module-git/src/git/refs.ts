@@ -1,14 +1,15 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
-/** The commit that a promotion starts from, in its clone. */
+/** Ref of the commit that a promotion starts from. */
 export const CLONED = 'refs/promotions/cloned';
 
 /**
- * What a reference stands for, without starting git. Clones are always made to
- * keep references as files of their own.
+ * Reads a loose ref without starting git. Clones always use the `files` ref
+ * format.
  *
- * @returns undefined where git has to be asked
+ * @returns undefined if git is needed to resolve it
+ *
  * @internal
  */
 export async function readRef(
@@ -22,7 +23,12 @@ export async function readRef(
     : /^([0-9a-f]{40}|[0-9a-f]{64})\n$/.exec(text)?.[1];
 }
 
-/** Makes a reference in a clone that nobody else works on. @internal */
+/**
+ * Writes a ref without locking. The caller must have exclusive use of the
+ * clone.
+ *
+ * @internal
+ */
 export async function writeRef(
   gitDirectory: string,
   ref: string,
@@ -33,7 +39,11 @@ export async function writeRef(
   await writeFile(file, `${hash}\n`);
 }
 
-/** Gives the only branch of a new clone its name. @internal */
+/**
+ * Names the only branch of a new clone and points HEAD at it.
+ *
+ * @internal
+ */
 export async function nameBranch(
   gitDirectory: string,
   branch: string,

@@ -10,9 +10,9 @@ import { git, GitCall, GitError, gitOutput } from './Git';
 import { whereTo } from './moved';
 
 /**
- * The way to a repository that a grant opens.
+ * Validates a repository URL and resolves its access from the grants.
  *
- * @throws TerminalError when the address is none, or no grant covers it.
+ * @throws TerminalError if the URL is invalid or no grant covers it.
  *
  * @internal
  */
@@ -20,12 +20,12 @@ export async function reach(outbound: Outbound, url: string): Promise<Access> {
   return outbound.repository(checkUrl(url));
 }
 
-// Else git looks for a repository around the folder that it runs in, whose
-// configuration would count.
+// Prevents git from discovering an enclosing repository and using its
+// configuration.
 const NO_REPOSITORY = { GIT_DIR: '/dev/null' };
 
 /**
- * References of a repository and their hashes.
+ * Lists the refs of a remote with their hashes.
  *
  * @internal
  */
@@ -53,7 +53,7 @@ export async function listRemote(
 }
 
 /**
- * Name of the branch that a repository shows first.
+ * Returns the name of a remote's default branch.
  *
  * @internal
  */
@@ -71,19 +71,18 @@ export async function defaultBranch(
   const branch = /^ref: refs\/heads\/(\S+)\tHEAD$/m.exec(output)?.[1];
   if (!branch) {
     throw new TerminalError(
-      `${repositoryName(
-        access.url,
-      )} does not say which branch is its default. Name the branch.`,
+      `${repositoryName(access.url)} has no default branch. Specify a branch.`,
     );
   }
   return checkBranch(branch);
 }
 
 /**
- * Fetches references into a local repository.
+ * Fetches refs into a local repository.
  *
- * @param refs - `checkOut`: also puts the files into the folder, which has none
- * @returns undefined when the repository has no such reference.
+ * @param refs - `checkOut` also checks out the files into the empty working
+ * tree
+ * @returns false if the remote has no such ref.
  *
  * @internal
  */
@@ -128,11 +127,12 @@ export async function fetchRefs(
 }
 
 /**
- * Fetches the branch that a repository shows first. Its name is in what the
- * server says anyway, so that it need not be asked for.
+ * Fetches the default branch. Reads its name from the packet trace to save a
+ * request.
  *
- * @param note - a file to write that to
- * @returns the name
+ * @param refs - `traceFile` is the temporary file for the trace
+ * @returns the branch name
+ *
  * @internal
  */
 export async function fetchDefaultBranch(
@@ -157,7 +157,9 @@ export async function fetchDefaultBranch(
   }
 }
 
-/** Whether a repository has no such commit, or lets nobody ask for it. */
+/**
+ * Whether the remote does not have the commit, or does not allow fetching it.
+ */
 export function isUnknown(error: unknown): boolean {
   return (
     error instanceof GitError &&
@@ -165,7 +167,7 @@ export function isUnknown(error: unknown): boolean {
   );
 }
 
-/** Whether something else than the repositories was in the way. */
+/** Whether the error is a network failure. */
 export function isBrokenOff(error: unknown): boolean {
   return (
     error instanceof GitError &&
@@ -176,7 +178,8 @@ export function isBrokenOff(error: unknown): boolean {
 }
 
 /**
- * Says in plain words, and once and for all, what trying again cannot mend.
+ * Converts git errors that a retry cannot fix into a `TerminalError` with a
+ * clear message.
  *
  * @internal
  */
@@ -199,24 +202,28 @@ export async function explained<T>(
   }
 }
 
-/** It is not followed, since the grant is for the address that was asked. */
+/**
+ * Redirects are not followed, because the grant covers only the requested URL.
+ */
 async function reasonOfRedirect(
   access: Access,
   stderr: string,
 ): Promise<string | undefined> {
   if (/returned error: 30[18]/.test(stderr)) {
-    return `has moved${await whereTo(access)}. Use its new address.`;
+    return `has moved${await whereTo(access)}. Use its new URL.`;
   }
   if (/returned error: 30[237]/.test(stderr)) {
     const to = await whereTo(access);
-    return `redirects${to}, and redirects are not followed. It may be a login page: check the address and the credentials of its grant.`;
+    return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and the grant's credentials.`;
   }
   return undefined;
 }
 
 const OTHER_FORMAT = /mismatched algorithms/;
 
-/** Whether a repository names its objects by other hashes than the local one. */
+/**
+ * Whether the remote uses a different hash algorithm than the local repository.
+ */
 export function isOtherFormat(error: unknown): boolean {
   const { cause } = error as Error;
   return cause instanceof GitError && OTHER_FORMAT.test(cause.stderr);
@@ -224,16 +231,16 @@ export function isOtherFormat(error: unknown): boolean {
 
 function reasonOf(stderr: string): string | undefined {
   if (/could not read (Username|Password)|Authentication failed/.test(stderr)) {
-    return 'requires credentials, and its grant has none that it accepts. Ask an administrator to add valid credentials to the grant.';
+    return "requires credentials, and the grant's are missing or invalid. Ask an administrator to add valid credentials to the grant.";
   }
   if (/The requested URL returned error: 403/.test(stderr)) {
-    return 'does not allow this with the credentials of its grant. Ask an administrator for credentials with write access.';
+    return "denied access with the grant's credentials. Ask an administrator for credentials with write access.";
   }
   if (/repository '.*' not found/.test(stderr)) {
-    return 'does not exist, or the credentials of its grant have no access to it. Check the address.';
+    return "does not exist, or the grant's credentials cannot access it. Check the URL.";
   }
   if (OTHER_FORMAT.test(stderr)) {
-    return 'uses SHA-256 for its objects, which is not supported. Use a repository with SHA-1.';
+    return 'uses SHA-256 objects, which are not supported. Use a SHA-1 repository.';
   }
   return undefined;
 }

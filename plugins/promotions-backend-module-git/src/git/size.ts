@@ -2,12 +2,12 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** How often what grows is measured. */
+/** Interval between size checks. */
 const EVERY_MS = 500;
 
 /**
- * Bytes of all files of a folder. What goes while it is measured counts
- * nothing, and links are not followed.
+ * Returns the total size of a directory in bytes. Skips files deleted meanwhile
+ * and does not follow symlinks.
  *
  * @internal
  */
@@ -28,17 +28,18 @@ export async function sizeOf(directory: string): Promise<number> {
 }
 
 /**
- * Does something that fills a folder, and stops it when there is too much.
+ * Runs an operation and aborts it when the directory exceeds the size limit.
  *
- * @param work - stops when its signal is aborted
- * @throws TerminalError when the folder takes more than it may
+ * @param work - must stop when its signal is aborted
+ * @throws TerminalError if the limit is exceeded
+ *
  * @internal
  */
 export async function withinSize<T>(
   options: {
     directory: string;
     maxBytes: number;
-    /** What the error says, such as the name of the repository. */
+    /** Subject of the error message, such as the repository name. */
     what: string;
     signal: AbortSignal;
   },
@@ -50,9 +51,9 @@ export async function withinSize<T>(
     if ((await sizeOf(directory)) > maxBytes) {
       tooLarge.abort(
         new TerminalError(
-          `${what} takes more than ${told(
+          `${what} exceeds the size limit of ${told(
             maxBytes,
-          )}, which is the limit. Fetch less of it, or ask an administrator to raise promotions.git.cache.maxRepositoryBytes.`,
+          )}. Fetch less history, or ask an administrator to raise promotions.git.cache.maxRepositoryBytes.`,
         ),
       );
     }

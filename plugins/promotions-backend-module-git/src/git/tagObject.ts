@@ -3,10 +3,10 @@ import { Identity, signature } from './identity';
 import { WorkRepository } from './WorkRepository';
 
 /**
- * Writes an annotated tag into a clone. Its hash depends on nothing but what
- * is given, so that doing it again gives the same tag.
+ * Creates an annotated tag object. Its hash depends only on the options, so a
+ * retry produces the same tag.
  *
- * @returns its hash
+ * @returns the hash of the tag object
  *
  * @internal
  */
@@ -22,7 +22,7 @@ export async function makeTag(
 ): Promise<string> {
   const { tag, commit, message, tagger, date } = options;
   if (!message.trim()) {
-    throw new TerminalError('The message of the tag is empty. Write one.');
+    throw new TerminalError('The tag message must not be empty.');
   }
   return repository.output(['mktag'], {
     input: [

@@ -1,13 +1,16 @@
 import { StepOwner } from '@promotions/backstage-plugin-promotions-node';
 import { gitOutput } from './Git';
 
-/** Which promotion or task, and which step of it, a commit was made by. */
+/**
+ * Trailers that identify the promotion or task, and the step, that created a
+ * commit.
+ */
 const OWNER = { promotion: 'Promotion', task: 'Promotion-Task' } as const;
 const STEP = 'Promotion-Step';
 const FREIGHT = 'Promotion-Freight';
 
 /**
- * Adds the lines by which a commit is found again after a crash.
+ * Appends the trailers that identify a commit after a crash.
  *
  * @internal
  */
@@ -29,8 +32,8 @@ export function withTrailers(
 }
 
 /**
- * The steps of one promotion or task whose commits are among `revisions`:
- * idempotency key to hash, oldest first.
+ * Finds the commits of a promotion or task in `revisions`. Returns a map from
+ * step idempotency key to hash, oldest first.
  *
  * @internal
  */
@@ -46,7 +49,7 @@ export async function findStepCommits(
       '-z',
       '--reverse',
       '--fixed-strings',
-      // Git looks for it anywhere in the message; what counts is below.
+      // This matches anywhere in the message; the trailers are checked below.
       `--grep=${OWNER[kind]}: ${id}`,
       `--format=%H%x1e${values(OWNER[kind])}%x1e${values(STEP)}`,
       ...revisions,

@@ -4,32 +4,36 @@ import { fetchRefs } from './remote';
 import { findStepCommits } from './trailers';
 import { WorkRepository } from './WorkRepository';
 
-/** Where the last look at the remote branch is kept. */
+/** Ref of the last fetched head of the remote branch. */
 const REMOTE_REF = 'refs/promotions/remote';
 
 /**
- * What a remote branch lacks of a clone.
+ * The commits of a clone that are missing from a remote branch.
  *
  * @internal
  */
 export interface Unpublished {
-  /** Head of the remote branch; absent where there is no such branch. */
+  /** Head of the remote branch; absent if the branch does not exist. */
   remote?: string;
   head: string;
-  /** Local commits that the branch has in no form, oldest first. */
+  /** Local commits with no equivalent on the branch, oldest first. */
   commits: string[];
-  /** They lie on the head of the branch, with nothing else between. */
+  /** Whether they can be pushed as a fast-forward. */
   fastForward: boolean;
-  /** The newest commit of this promotion or task that the branch has. */
+  /** The newest commit of this promotion or task on the branch. */
   published?: string;
-  /** Nobody has looked: the branch is taken to be as it was cloned. */
+  /**
+   * The branch was not fetched and is assumed to be unchanged since the clone.
+   */
   isAssumed?: boolean;
 }
 
 /**
- * What the branch that was cloned lacks if nothing has happened to it since.
+ * Returns the unpublished commits, assuming that the cloned branch has not
+ * moved.
  *
- * @returns undefined where it has to be looked at
+ * @returns undefined if the branch must be fetched
+ *
  * @internal
  */
 export async function assumeUnmoved(
@@ -43,9 +47,9 @@ export async function assumeUnmoved(
 }
 
 /**
- * Looks at a remote branch as it is now. A commit counts as being there when
- * the branch holds it, or holds another one that the same step of the same
- * promotion or task made, before a rebase or before a crash.
+ * Fetches a remote branch and finds the commits that it lacks. A commit counts
+ * as published if the branch contains it, or a commit that the same step
+ * created before a rebase or a crash.
  *
  * @internal
  */
@@ -63,8 +67,7 @@ export async function findUnpublished(
   const published = await findStepCommits(
     repository.directory,
     wanted.owner,
-    // The one that was cloned first is not known any more once the clone had
-    // to be made again.
+    // The original base is unknown once the clone has been recreated.
     repository.rebuilt ? [remote] : [remote, `^${repository.base}`],
     wanted.signal,
   );
@@ -91,7 +94,7 @@ export async function findUnpublished(
 }
 
 /**
- * Fetches the head of a remote branch; undefined where there is no such one.
+ * Fetches the head of a remote branch. Returns undefined if it does not exist.
  *
  * @internal
  */
@@ -108,7 +111,7 @@ export async function fetchBranch(
     access,
     {
       specs: [`+refs/heads/${branch}:${REMOTE_REF}`],
-      // The whole history is searched then.
+      // A recreated clone needs the full history for the search.
       options: repository.rebuilt && shallow === 'true' ? ['--unshallow'] : [],
     },
     { cwd: repository.directory, signal },

@@ -1,7 +1,8 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * What git says about a repository, in which its address becomes its name.
+ * Replaces the repository URL in git output with the repository name, and
+ * removes the host.
  *
  * @internal
  */
@@ -10,5 +11,5 @@ export function withoutAddress(text: string, url: string): string {
   return text
     .replaceAll(url, repositoryName(url))
     .replaceAll(` to ${hostname} port ${port}`, '')
-    .replaceAll(`resolve host: ${hostname}`, 'find its host');
+    .replaceAll(`resolve host: ${hostname}`, 'resolve its host');
 }

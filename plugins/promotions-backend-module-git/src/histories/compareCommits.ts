@@ -5,7 +5,7 @@ import {
 import { gitOutput } from '../git/Git';
 import { COMMIT_FORMAT, readCommits } from '../sources/commits';
 
-/** What lies between two commits that a repository has. */
+/** Compares two commits of a local repository. */
 export async function compareCommits(
   directory: string,
   { from, to, limit, signal }: ComparisonQuery,

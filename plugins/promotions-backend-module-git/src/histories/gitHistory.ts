@@ -11,15 +11,21 @@ import { RepositoryCache } from '../sources/RepositoryCache';
 import { compareCommits } from './compareCommits';
 import { createMemory } from './memory';
 
-/** How far back it is looked: what is older was not promoted lately. */
+/**
+ * Maximum history depth. Older commits are unlikely to have been promoted
+ * recently.
+ */
 const MOST_COMMITS = 20_000;
 
-/** What `git revert` writes, of a merge with the commit that it was merged into. */
+/**
+ * The message written by `git revert`. For a merge it also names the mainline
+ * parent.
+ */
 const REVERTS =
   /^This reverts commit ([0-9a-f]{40,64})(?:, reversing\s+changes made to ([0-9a-f]{40,64}))?/m;
 
 /**
- * Answers from a copy of the repository that holds commits alone.
+ * Creates a commit history backed by commit-only clones.
  *
  * @internal
  */
@@ -29,7 +35,7 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
   return {
     async held(query) {
       const { commit, among, outbound, repository } = query;
-      // What is kept is for those alone who may read the repository.
+      // Check access before reading the cache.
       const access = await reach(outbound, repository);
       const commits = await histories(`${access.url} ${commit}`, () =>
         read(cache, access, query),
@@ -62,22 +68,22 @@ export function createGitHistory(cache: RepositoryCache): CommitHistory {
           directory => compareCommits(directory, query),
         ),
       );
-      // It is not remembered: the commit may be on its way.
+      // A missing commit is not cached, because it may be pushed later.
       return unlessUnknown(found);
     },
   };
 }
 
 /**
- * The commit and those before it, without what has been reverted since; none
- * where the repository does not have it.
+ * Returns the commit and its ancestors, without reverted commits. Empty if the
+ * commit does not exist.
  */
 async function read(
   cache: RepositoryCache,
   access: Access,
   { commit, signal }: HistoryQuery,
 ): Promise<ReadonlySet<string>> {
-  // By its hash, since nobody has said on which branch it is.
+  // Fetch by hash, because the branch is unknown.
   const found = cache.fetch(
     access,
     { ref: commit, detail: 'commits', signal },
@@ -95,7 +101,7 @@ async function read(
   return (await unlessUnknown(found)) ?? new Set();
 }
 
-/** Undefined where the repository does not have what is asked for. */
+/** Returns undefined if the remote does not have the commit. */
 async function unlessUnknown<T>(answer: Promise<T>): Promise<T | undefined> {
   return answer.catch(error => {
     if (isUnknown(error)) {
@@ -115,7 +121,7 @@ async function findReverted(
     ['log', '-z', '--grep=^This reverts commit ', '--format=%H%n%b', commit],
     call,
   );
-  // Newest first: a revert that was reverted itself takes nothing back.
+  // Newest first, so that a revert that was itself reverted is skipped.
   for (const revert of reverts.split('\0')) {
     const [, gone, onto] = REVERTS.exec(revert) ?? [];
     if (!history.has(gone) || reverted.has(revert.split('\n', 1)[0])) {

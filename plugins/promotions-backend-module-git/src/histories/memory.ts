@@ -1,18 +1,17 @@
-/** Answers that are kept: many ask about the same commits. */
+import { LRUCache } from 'lru-cache';
+
+/** Maximum number of cached results. Many callers query the same commits. */
 const KEPT = 20;
 
 /**
- * Remembers the newest answers, also while they are being found. What fails is
- * asked for again.
+ * Caches the most recent results, including pending ones. Failures are not
+ * cached.
  */
 export function createMemory<T>() {
-  const answers = new Map<string, Promise<T>>();
+  const answers = new LRUCache<string, Promise<T>>({ max: KEPT });
   return async (key: string, ask: () => Promise<T>): Promise<T> => {
     const answer = answers.get(key) ?? ask();
     answers.set(key, answer);
-    if (answers.size > KEPT) {
-      answers.delete([...answers.keys()][0]);
-    }
     try {
       return await answer;
     } catch (error) {

@@ -11,8 +11,8 @@ import { fetchRefs, isUnknown } from '../git/remote';
 import { withinSize } from '../git/size';
 
 /**
- * How much of a repository is kept: `commits` alone, or `trees` too, so that
- * it can be told which files a commit touches. Never what is in the files.
+ * The objects to fetch: only `commits`, or also `trees` to find the files that
+ * a commit touches. Blobs are never fetched.
  *
  * @internal
  */
@@ -23,12 +23,12 @@ const FILTERS: Record<Detail, string> = {
   trees: 'blob:none',
 };
 
-// A lock that is older was left behind by a process that was killed.
+// An older lock file was left by a killed process.
 const STALE_LOCK_MS = 10 * 60 * 1000;
 
 /**
- * Bare repositories that hold what was fetched, so that the next look fetches
- * only what is new. They can be removed at any time.
+ * Cache of bare repositories, so that each poll fetches only new objects.
+ * Entries can be deleted at any time.
  *
  * @internal
  */
@@ -39,7 +39,7 @@ export class RepositoryCache {
     this.folder = new CacheFolder(root, limits);
   }
 
-  /** As {@link fetchAll}, for one reference. */
+  /** Like {@link fetchAll}, for a single ref. */
   async fetch<T>(
     access: Access,
     { ref, ...wanted }: Omit<Wanted, 'refs'> & { ref: string },
@@ -53,11 +53,11 @@ export class RepositoryCache {
   }
 
   /**
-   * Fetches references, and reads the repository while nothing else changes
-   * it. Should it turn out to be damaged, it is made again.
+   * Fetches refs and reads the repository under a lock. Recreates the
+   * repository if it is corrupt.
    *
-   * @param read - given the folder, and the hash of the commit of each
-   * @throws Error when the repository does not have one of them
+   * @param read - receives the directory and the commit hash of each ref
+   * @throws Error if the remote lacks one of the refs
    */
   async fetchAll<T>(access: Access, wanted: Wanted, read: Read<T>): Promise<T> {
     const directory = this.folder.directory(`${wanted.detail} ${access.url}`);
@@ -86,7 +86,7 @@ export class RepositoryCache {
           ) {
             throw error;
           }
-          // It may be what was kept that is wrong, or too much.
+          // The cached repository may be corrupt or too large.
           await discard(directory);
           if (isNew) {
             throw error;
@@ -101,12 +101,12 @@ export class RepositoryCache {
     return result;
   }
 
-  /** As {@link CacheFolder.tidy}. */
+  /** See {@link CacheFolder.evict}. */
   tidy(): Promise<void> {
     return this.folder.tidy();
   }
 
-  /** @returns whether there was none. */
+  /** @returns whether the repository was created. */
   private async prepare(
     directory: string,
     url: string,
@@ -117,7 +117,7 @@ export class RepositoryCache {
       await mkdir(directory, { recursive: true, mode: 0o700 });
       await git(['init', '--quiet', '--bare', directory], { cwd: directory });
     }
-    // Written at each use, and so tells when that was.
+    // Written on each use, so that its modification time records the last use.
     await writeFile(
       join(directory, USED_FILES.repository),
       configOf(url, detail),
@@ -135,7 +135,7 @@ interface Wanted {
 
 type Read<T> = (directory: string, hashes: string[]) => Promise<T>;
 
-/** What a reference is called here. */
+/** Returns the local name of a remote ref. */
 function localRef(ref: string): string {
   return `refs/promotions/${createHash('sha256').update(ref).digest('hex')}`;
 }
@@ -162,7 +162,7 @@ async function fetchAndRead<T>(
       `${repositoryName(access.url)} no longer has ${refs.join(' or ')}.`,
     );
   }
-  // Tags may be objects of their own, which point at the commit.
+  // Peel annotated tags to their commits.
   const { stdout } = await git(
     ['rev-parse', ...refs.map(ref => `${localRef(ref)}^{commit}`)],
     call,
@@ -170,7 +170,7 @@ async function fetchAndRead<T>(
   return read(directory, stdout.trim().split('\n'));
 }
 
-// A named remote is what lets a repository hold only a part.
+// A partial clone requires a named remote.
 function configOf(url: string, detail: Detail): string {
   return `[core]
 \trepositoryformatversion = 1

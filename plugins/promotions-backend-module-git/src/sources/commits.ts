@@ -13,21 +13,29 @@ export interface Look {
 /** @internal */
 export interface Commits {
   head: string;
-  /** Only what came after this commit. */
+  /** Include only commits after this one. */
   since?: string;
   paths: string[];
 }
 
-/** For `git log -z`, to be read by {@link readCommits}. @internal */
+/**
+ * Format for `git log -z`, parsed by {@link readCommits}.
+ *
+ * @internal
+ */
 export const COMMIT_FORMAT = '--format=%H%x1f%ct%x1f%an%x1f%s';
 
-/** What git has written by {@link COMMIT_FORMAT}. @internal */
+/**
+ * Parses git output in {@link COMMIT_FORMAT}.
+ *
+ * @internal
+ */
 export function readCommits(output: string) {
   return output
     .split('\0')
     .filter(Boolean)
     .map(record => {
-      // Whatever else was asked for stands in the lines after it.
+      // Any additional fields follow on the next lines.
       const [head] = record.split('\n', 1);
       const [commit, seconds, author, ...subject] = head.split('\x1f');
       return {
@@ -41,11 +49,12 @@ export function readCommits(output: string) {
 }
 
 /**
- * The commits of a branch that touch any of the paths, compared with their
- * first parents, oldest first. A merge counts as one commit. None was made
- * before the one that it follows, whatever the clock of its author says.
+ * Lists the first-parent commits of a branch that touch any of the paths,
+ * oldest first. A merge counts as one commit. Timestamps are clamped so that
+ * they never decrease, even with a skewed author clock.
  *
- * @param wanted - `notBefore` is when the commit before them was made
+ * @param query - `notBefore` is the timestamp of the preceding commit
+ *
  * @internal
  */
 export async function listCommits(
@@ -68,7 +77,7 @@ export async function listCommits(
     .reverse()
     .map(({ commit, subject, author, committedAt, rest }) => {
       notBefore = committedAt > notBefore ? committedAt : notBefore;
-      // GitLab names it in the body, which is not kept.
+      // GitLab names the merge request in the body, which is not stored.
       const changeRequest = changeRequestIn(rest, 'gitlab');
       return {
         commit,
@@ -80,7 +89,11 @@ export async function listCommits(
     });
 }
 
-/** How many commits {@link listCommits} has without a limit. @internal */
+/**
+ * Counts the commits that {@link listCommits} would return without a limit.
+ *
+ * @internal
+ */
 export async function countCommits(
   { directory, signal }: Look,
   wanted: Commits,
@@ -97,9 +110,8 @@ function range({ head, since, paths }: Commits): string[] {
 }
 
 /**
- * The newest commit that two histories have in common: `before` itself, unless
- * the history of `head` was rewritten. Undefined where there is none, or where
- * `before` is not to be had any more.
+ * Returns the merge base, which is `before` unless the history of `head` was
+ * rewritten. Undefined if there is none or `before` no longer exists.
  *
  * @internal
  */
@@ -122,7 +134,10 @@ export async function commonAncestor(
   }
 }
 
-/** `*`, `**` and `?` as in .gitignore files; else a file, or a whole folder. */
+/**
+ * Converts a path to a pathspec: a glob as in .gitignore, or a literal file or
+ * directory.
+ */
 function pathspec(path: string): string {
   const relative = path.replace(/^(\.?\/)+/, '');
   return /[*?[]/.test(relative)

@@ -8,14 +8,12 @@ export const gitConfig = z
   .strictObject({
     url: z
       .string()
-      .describe(
-        'Address of the repository: http or https, without credentials',
-      ),
+      .describe('Repository URL: http or https, without credentials'),
     name: z
       .string()
       .min(1)
       .optional()
-      .describe('Key in expressions. Default: the last part of the address'),
+      .describe('Key in expressions. Default: the last segment of the URL'),
     branch: z
       .string()
       .optional()
@@ -27,7 +25,7 @@ export const gitConfig = z
       .max(100)
       .default([])
       .describe(
-        'Only commits that change one of these files, folders or patterns become freight',
+        'Only commits that change one of these files, directories or patterns become freight',
       ),
     tags: z
       .strictObject({
@@ -36,15 +34,15 @@ export const gitConfig = z
           .regex(/^[^*?]*(?:[*?][^*?]*){0,3}$/, 'Use at most three wildcards.')
           .max(100)
           .default('*')
-          .describe('Names of tags, with the wildcard *'),
+          .describe('Tag name pattern, with the wildcard *'),
         constraint: z
           .string()
           .refine(text => readVersionRange(text) !== null, {
-            message: 'Write a range of semantic versions, such as ^1.2.0.',
+            message: 'Must be a semantic version range, such as ^1.2.0.',
           })
           .default('*')
           .describe(
-            'Range of versions. Pre-releases are included only if it names one, such as >=1.0.0-0',
+            'Version range. Pre-releases are included only if it names one, such as >=1.0.0-0',
           ),
       })
       .optional()
@@ -55,11 +53,10 @@ export const gitConfig = z
       .min(1)
       .max(100)
       .default(20)
-      .describe('Maximum number of new commits or tags at once, newest first'),
+      .describe('Maximum number of new commits or tags per poll, newest first'),
   })
   .refine(value => !value.tags || (!value.branch && value.paths.length === 0), {
-    message:
-      'Watch either tags or a branch: leave out `tags`, or `branch` and `paths`.',
+    message: '`tags` cannot be combined with `branch` or `paths`.',
     path: ['tags'],
   });
 
@@ -68,7 +65,11 @@ export type GitContext = SourceContext<z.infer<typeof gitConfig>> & {
   cursor?: unknown;
 };
 
-/** What every commit of a repository has in common as an artifact. @internal */
+/**
+ * Artifact fields shared by all commits of a repository.
+ *
+ * @internal
+ */
 export function artifactBase({ url, name }: GitContext['config']) {
   return {
     kind: 'commit' as const,
@@ -77,7 +78,12 @@ export function artifactBase({ url, name }: GitContext['config']) {
   };
 }
 
-/** Undefined where it was made for something else. @internal */
+/**
+ * Parses a cursor. Returns undefined if it belongs to a different
+ * configuration.
+ *
+ * @internal
+ */
 export function readCursor<T extends { watched: string }>(
   schema: z.ZodType<T>,
   cursor: unknown,
@@ -87,8 +93,12 @@ export function readCursor<T extends { watched: string }>(
   return data?.watched === watched ? data : undefined;
 }
 
-/** Says that there was too much. @internal */
+/**
+ * Returns the note for a poll that exceeded the limit.
+ *
+ * @internal
+ */
 export function leavesOut(limit: number, count: number, what: string): string {
   const counted = count === 1 ? what : `${what}s`;
-  return `At most ${limit} are taken at once, which leaves out ${count} ${counted}.`;
+  return `Skipped ${count} ${counted}: the limit is ${limit} per poll.`;
 }

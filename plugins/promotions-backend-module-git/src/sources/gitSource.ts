@@ -9,7 +9,8 @@ import { watchBranch } from './watchBranch';
 import { watchTags } from './watchTags';
 
 /**
- * The freight source `git`: new commits of a branch, or new versions by tag.
+ * The freight source `git`: discovers new commits on a branch, or new version
+ * tags.
  *
  * @internal
  */

@@ -8,15 +8,15 @@ import {
 export interface VersionTag {
   tag: string;
   version: Version;
-  /** Hash of the commit. */
+  /** Commit hash. */
   commit: string;
 }
 
 /**
- * Names of tags and the commits that they stand for.
+ * Maps tag names to commit hashes.
  *
- * @param refs - `refs/tags/…` to hash; that of `refs/tags/…^{}` is the commit
- * where a tag is an object of its own
+ * @param refs - `refs/tags/…` to hash; for an annotated tag, `refs/tags/…^{}`
+ * is the commit
  *
  * @internal
  */
@@ -32,8 +32,8 @@ export function commitsOfTags(refs: Map<string, string>): Map<string, string> {
 }
 
 /**
- * Tags that are versions within the constraint, lowest first. Not `v1` where it
- * stands for the commit of `v1.4.2`: it moves on with each release.
+ * Returns the version tags that satisfy the constraint, lowest first. Skips
+ * floating tags, such as a `v1` that points at the same commit as `v1.4.2`.
  *
  * @internal
  */
@@ -54,7 +54,7 @@ export function versionTags(
     .sort(lowestFirst);
 }
 
-/** What tags with more numbers are called with fewer, each with its commit. */
+/** Returns the shorter prefixes of each tag, paired with its commit. */
 function shortNames(commits: Map<string, string>): Set<string> {
   const names = new Set<string>();
   for (const [tag, commit] of commits) {
@@ -72,10 +72,10 @@ function lowestFirst(a: VersionTag, b: VersionTag): number {
 }
 
 /**
- * Says why none of the tags counts.
+ * Explains why no tag qualifies.
  *
- * @param all - of the repository
- * @param matching - those that match the pattern
+ * @param all - all tags of the repository
+ * @param matching - the tags that match the pattern
  *
  * @internal
  */
@@ -101,20 +101,20 @@ export function whyNoTagCounts(
   if (matching.size === 0) {
     return `${seen(
       all.size,
-    )}, and none matches the pattern \`${pattern}\`. ${shown}`;
+    )}, but none matches the pattern \`${pattern}\`. ${shown}`;
   }
   if (!highest) {
-    return `${seen(names.length)}, and none names a version. ${shown}`;
+    return `${seen(names.length)}, but none is a version. ${shown}`;
   }
   const onlyPrereleases = versions.every(({ version }) => version.isPrerelease);
   const hint = onlyPrereleases
-    ? ' Pre-releases count where the constraint names one, as in `>=1.0.0-0`.'
+    ? ' Pre-releases are included only if the constraint names one, as in `>=1.0.0-0`.'
     : '';
   return `${seen(
     names.length,
-  )}, and none is a version within \`${constraint}\`. ${shown}${hint}`;
+  )}, but none satisfies \`${constraint}\`. ${shown}${hint}`;
 }
 
 function seen(count: number): string {
-  return count === 1 ? 'There is one tag' : `There are ${count} tags`;
+  return count === 1 ? 'Found 1 tag' : `Found ${count} tags`;
 }

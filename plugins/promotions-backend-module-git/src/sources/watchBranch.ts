@@ -9,20 +9,20 @@ import { commonAncestor, countCommits, listCommits } from './commits';
 import { artifactBase, GitContext, leavesOut, readCursor } from './config';
 import { RepositoryCache } from './RepositoryCache';
 
-// What was seen last. It counts only for the same question.
+// State of the last poll. Valid only for the same configuration.
 const cursorSchema = z.object({
   watched: z.string(),
   commit: z.string().regex(/^[0-9a-f]{40,64}$/),
-  /** When the newest commit that counts was made. */
+  /** Timestamp of the newest matching commit. */
   madeAt: z.string().optional(),
-  /** Why none has counted so far. */
+  /** Why no commit has matched so far. */
   message: z.string().optional(),
 });
 
 /**
- * The commits that a branch has got since the last look; at the first one the
- * newest alone. Of a history that was rewritten all that is new in it counts,
- * as far as it is known where that begins.
+ * Discovers the commits added since the last poll, or only the newest on the
+ * first poll. After a history rewrite, returns the commits after the merge
+ * base, if there is one.
  *
  * @internal
  */
@@ -46,7 +46,7 @@ export async function watchBranch(
     throw new Error(
       `${repositoryName(
         access.url,
-      )} has no branch "${branch}". Create it, or name another one.`,
+      )} has no branch "${branch}". Create it or use another branch.`,
     );
   }
   if (remote === cursor?.commit) {
@@ -71,7 +71,7 @@ export async function watchBranch(
           ? (await countCommits(look, asked)) - limit
           : 0;
       if (rewritten && commits.length === 0) {
-        // It went back: what was the newest before is so again.
+        // The branch was reset, so an older commit is the newest again.
         commits = await listCommits(look, { head, paths, limit: 1 });
       }
       const message =

@@ -13,15 +13,15 @@ import { artifactBase, GitContext, leavesOut, readCursor } from './config';
 import { RepositoryCache } from './RepositoryCache';
 import { commitsOfTags, VersionTag, versionTags, whyNoTagCounts } from './tags';
 
-/** Of a hash, so much tells whether a tag was moved. */
+/** Length of the hash prefix stored to detect a moved tag. */
 const SHORT = 12;
 
-// What was seen last. It counts only for the same question.
+// State of the last poll. Valid only for the same configuration.
 const cursorSchema = z.object({
   watched: z.string(),
-  /** The highest version: all that was kept once. */
+  /** The highest version. Only in cursors written by older releases. */
   version: z.string().optional(),
-  /** Every tag that counts, and the beginning of its commit's hash. */
+  /** Every matching tag, with its abbreviated commit hash. */
   tags: z.record(z.string(), z.string()).optional(),
   newest: z.custom<CommitArtifact>().optional(),
 });
@@ -29,8 +29,8 @@ const cursorSchema = z.object({
 type Cursor = z.infer<typeof cursorSchema>;
 
 /**
- * The tags that have come since the last look, or were moved; at the first one
- * the highest alone.
+ * Discovers the tags added or moved since the last poll, or only the highest on
+ * the first poll.
  *
  * @internal
  */
@@ -74,7 +74,7 @@ export async function watchTags(
   const artifacts = await readArtifacts(cache, access, context, taken);
   const newest = newestOf(artifacts, before?.newest, seen);
   return {
-    // What is returned last is what the repository has as its newest.
+    // The last artifact must be the repository's newest.
     artifacts:
       newest && artifacts.length > 0 && artifacts.at(-1) !== newest
         ? [...artifacts, newest]
@@ -96,7 +96,7 @@ function isNewTo({ tags, version }: Cursor): (tag: VersionTag) => boolean {
   return tag => tag.version.key > highest;
 }
 
-/** With what each commit says, the newest last. */
+/** Reads the commit metadata of the tags, newest last. */
 async function readArtifacts(
   cache: RepositoryCache,
   access: Access,
@@ -124,13 +124,16 @@ async function readArtifacts(
   );
 }
 
-/** The same order as that of the freight. */
+/** Uses the same order as freight. */
 function orderOf(artifact: CommitArtifact): string {
   const { createdAt = '' } = artifact;
   return freightOrder({ id: '', createdAt, artifacts: [artifact] });
 }
 
-/** Of what is new, and of what was the newest, if that is there still. */
+/**
+ * Picks the newest of the new artifacts and the previous newest, if its tag is
+ * unchanged.
+ */
 function newestOf(
   artifacts: CommitArtifact[],
   before: CommitArtifact | undefined,
@@ -148,9 +151,10 @@ function moved(before: Cursor | undefined, taken: VersionTag[]): string[] {
   return taken.flatMap(({ tag, commit }) =>
     before?.tags && Object.hasOwn(before.tags, tag)
       ? [
-          `The tag ${tag} was moved from commit ${
-            before.tags[tag]
-          } to ${commit.slice(0, SHORT)}.`,
+          `Tag ${tag} moved from commit ${before.tags[tag]} to ${commit.slice(
+            0,
+            SHORT,
+          )}.`,
         ]
       : [],
   );

@@ -19,14 +19,14 @@ import { NewState, WorkRepository } from '../git/WorkRepository';
 const config = z.strictObject({
   url: z
     .string()
-    .describe('Address of the repository: http or https, without credentials'),
+    .describe('Repository URL: http or https, without credentials'),
   branch: z
     .string()
     .optional()
     .describe(
       'Branch to check out. Default: the default branch of the repository',
     ),
-  path: z.string().default('.').describe('Folder in the working directory'),
+  path: z.string().default('.').describe('Path in the working directory'),
   depth: z
     .number()
     .int()
@@ -38,7 +38,7 @@ const config = z.strictObject({
 const output = z.object({
   commit: z.string().describe('Hash of the commit that was checked out'),
   branch: z.string().describe('Branch that was checked out'),
-  path: z.string().describe('Folder of the clone'),
+  path: z.string().describe('Directory of the clone'),
 });
 
 type Format = NonNullable<NewState['format']>;
@@ -50,7 +50,8 @@ interface Clone extends Fetched {
 /**
  * `git-clone`: checks out one branch of a repository.
  *
- * @param copies - what earlier clones have fetched; without it, all is fetched
+ * @param copies - cache of earlier clones; without it, everything is fetched
+ *
  * @internal
  */
 export const createGitCloneRunner = (
@@ -103,7 +104,7 @@ export const createGitCloneRunner = (
             await checkOut(repository, fetched);
             return { ...fetched, repository };
           } catch (error) {
-            // It may not be for those who have asked.
+            // The caller may not be authorized to read the cached objects.
             await rm(join(gitDirectory, 'objects'), {
               recursive: true,
               force: true,
@@ -133,7 +134,7 @@ function commitOf(before: unknown): string | undefined {
   return output.safeParse(before).data?.commit;
 }
 
-/** Repositories name their objects by one of two kinds of hashes. */
+/** Tries SHA-1 first, then SHA-256. */
 async function cloneAnyFormat<T>(
   clone: (format: Format) => Promise<T>,
 ): Promise<T> {
@@ -146,8 +147,8 @@ async function cloneAnyFormat<T>(
 }
 
 /**
- * Fetches only what a copy of the branch lacks. Where the copy turns out to be
- * of another history, or damaged, all is fetched, and a new copy made of that.
+ * Fetches only what the cached copy lacks. If the copy is corrupt or has a
+ * different history, fetches everything and replaces it.
  */
 function cloneByCopy(
   copies: BranchCopies,

@@ -12,7 +12,7 @@ import { WorkRepository } from '../git/WorkRepository';
 
 const config = z.strictObject({
   message: z.string().describe('Commit message'),
-  path: z.string().default('.').describe('Folder of the clone'),
+  path: z.string().default('.').describe('Directory of the clone'),
   author: z
     .strictObject({
       name: z.string().describe('Name of the author'),
@@ -34,9 +34,9 @@ const output = z.object({
 type Config = z.infer<typeof config>;
 
 /**
- * `git-commit`: commits all changes of a clone. The hash depends on nothing but
- * the promotion or task, the changes and the parent, so that doing it again
- * gives the same commit.
+ * `git-commit`: commits all changes of a clone. The hash depends only on the
+ * promotion or task, the changes and the parent, so a retry produces the same
+ * commit.
  *
  * @internal
  */
@@ -78,7 +78,7 @@ async function commit(
   const { message, author } = context.config;
   const owner = stepOwner(context);
   if (!message.trim()) {
-    throw new TerminalError('The message of the commit is empty. Write one.');
+    throw new TerminalError('The commit message must not be empty.');
   }
   const parent = await repository.head();
   await repository.git(
@@ -101,8 +101,8 @@ async function commit(
 }
 
 /**
- * Either there is no difference, or an earlier attempt has committed it: here,
- * or, where the clone has been made anew since, on the branch.
+ * Either nothing changed, or an earlier attempt already committed it: locally,
+ * or on the branch if the clone was recreated.
  */
 async function nothingToCommit(
   repository: WorkRepository,
@@ -118,9 +118,7 @@ async function nothingToCommit(
   const hash = own.get(context.idempotencyKey);
   return {
     status: 'Succeeded' as const,
-    message: hash
-      ? `Committed ${hash.slice(0, 12)}.`
-      : 'There was nothing to commit.',
+    message: hash ? `Committed ${hash.slice(0, 12)}.` : 'Nothing to commit.',
     output: {
       commit: hash ?? (await repository.head()),
       changed: hash !== undefined,

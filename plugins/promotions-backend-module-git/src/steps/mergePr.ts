@@ -29,14 +29,14 @@ const config = z.strictObject({
 });
 
 /**
- * `git-merge-pr`: merges a pull request as soon as the forge lets it.
+ * `git-merge-pr`: merges a pull request as soon as the forge allows it.
  *
  * @internal
  */
 export function createMergePrRunner(forges: Forges) {
   return createStepRunner({
     uses: 'git-merge-pr',
-    description: 'Merges a pull request as soon as that is possible',
+    description: 'Merges a pull request as soon as it is mergeable',
     secretFields: [],
     schema: { config, output: mergedOutput },
     defaults: { timeout: PATIENCE_MS, errorThreshold: WAITING_ERROR_THRESHOLD },
@@ -93,7 +93,7 @@ export function createMergePrRunner(forges: Forges) {
   });
 }
 
-/** Somebody has pushed to its branch. */
+/** The result for a pull request whose head is not the expected commit. */
 function refusal({ number, head, state }: PullRequest, expected: string) {
   const was = state === 'merged' ? 'was merged' : 'is';
   return {

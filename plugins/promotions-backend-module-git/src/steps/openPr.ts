@@ -27,7 +27,9 @@ import {
 } from './pullRequestMarks';
 import { promoted, usualBody, withdrawalComment } from './pullRequestText';
 
-/** Nobody waits for it: every so many intervals is often enough. */
+/**
+ * Multiplier of the polling interval for a pull request that no step waits for.
+ */
 const FOLLOWED_AT = 4;
 
 const config = z.strictObject({
@@ -58,9 +60,9 @@ const output = z.object({
 type Config = z.infer<typeof config>;
 
 /**
- * `git-open-pr`: opens a pull request, unless this step, or somebody for the
- * same branches, has opened one. Those of earlier promotions to the same place
- * are superseded by it.
+ * `git-open-pr`: opens a pull request, or reuses one opened by this step or for
+ * the same branches. Closes those of earlier promotions to the same destination
+ * as superseded.
  *
  * @internal
  */
@@ -112,7 +114,10 @@ export function createOpenPrRunner(forges: Forges) {
   });
 }
 
-/** A promotion that does not wait for the request ends while it is open. */
+/**
+ * Keeps tracking the pull request, which may still be open when the promotion
+ * ends.
+ */
 function followed(
   { number, url: about }: PullRequest,
   { config: { repository }, target }: StepContext<Config>,
@@ -129,7 +134,10 @@ function followed(
   };
 }
 
-/** Its own in whatever state it is, else an open one of the same branches. */
+/**
+ * Finds this step's pull request in any state, or else an open one for the same
+ * branches.
+ */
 async function findRequest(
   forge: Forge,
   context: StepContext<Config>,
@@ -149,7 +157,7 @@ async function findRequest(
     return own ?? taken;
   }
   await assertMayPropose(call.repository, context.config, context.signal);
-  // An earlier promotion used the same branch, which brings this version now.
+  // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = newRequest(context);
   return provider.edit(call, { number: taken.number, title, body });
 }
@@ -164,8 +172,8 @@ async function open(
     return await forge.provider.open(forge.call, newRequest(context));
   } catch (error) {
     context.signal.throwIfAborted();
-    // It may have been opened, and only the answer got lost, or another one
-    // was opened in the meantime.
+    // The response may have been lost, or another pull request opened
+    // concurrently.
     const found = isTerminal(error)
       ? undefined
       : await findRequest(forge, context).catch(() => undefined);
@@ -177,8 +185,8 @@ async function open(
 }
 
 /**
- * What earlier promotions have proposed for the same place is not to be merged
- * any more. Whatever people have opened is theirs.
+ * Closes the pull requests of earlier promotions to the same destination. Never
+ * closes one opened by a user.
  */
 async function closeEarlier(
   { provider, call }: Forge,
@@ -201,13 +209,13 @@ async function closeEarlier(
   for (const request of earlier) {
     try {
       await provider.close(call, { number: request.number, comment });
-      context.logger.info(`Closed ${request.url}, which this one supersedes`);
+      context.logger.info(`Closed superseded pull request ${request.url}`);
     } catch (error) {
       if (!isTerminal(error)) {
         throw error;
       }
       context.logger.warn(
-        `${request.url} is superseded, but could not be closed. Close it manually. ${error}`,
+        `Failed to close superseded pull request ${request.url}. Close it manually. ${error}`,
       );
     }
   }

@@ -10,23 +10,23 @@ import {
 import { z } from 'zod';
 import { INTERVAL_LIMITS } from '../forges/interval';
 
-/** How long people may take, unless the document says something else. */
+/** Default timeout of the steps that wait for a pull request. */
 export const PATIENCE_MS = 7 * 24 * 60 * 60 * 1000;
 
-/** What lies outside may be away for a moment. */
+/** Tolerates a brief forge outage. */
 export const ERROR_THRESHOLD = 5;
 
-/** Of what waits for people, an hour without an answer is no reason to give up. */
+/** A step that waits for a review should survive a longer outage. */
 export const WAITING_ERROR_THRESHOLD = 60;
 
-/** What the stage shows of a request. */
+/** Type of the stage condition for a pull request. */
 export const REQUEST_CONDITION = 'PullRequestOpen';
 
-/** By which the steps that follow git-open-pr know the request. */
+/** Fields that identify the pull request in the steps after git-open-pr. */
 export const requestFields = {
   repository: z
     .string()
-    .describe('Address of the repository: http or https, without credentials'),
+    .describe('Repository URL: http or https, without credentials'),
   number: z
     .int()
     .min(1)
@@ -37,7 +37,7 @@ export const requestFields = {
   ).optional(),
 };
 
-/** What the board says of a request. */
+/** Builds the stage condition for a pull request. */
 export function conditionOf(
   request: PullRequest,
   { target }: Pick<StepContext<unknown>, 'target'>,
@@ -64,7 +64,10 @@ export function stateOf({ number, state }: PullRequest): string {
   }
 }
 
-/** A forge that is busy is asked again when it says, however often that is. */
+/**
+ * Retries after the delay that a rate-limited forge requests, without counting
+ * an error.
+ */
 export async function unlessBusy<T extends Record<string, unknown>>(
   run: () => Promise<StepResult<T>>,
 ): Promise<StepResult<T>> {
@@ -82,7 +85,7 @@ export async function unlessBusy<T extends Record<string, unknown>>(
   }
 }
 
-/** The commit by which controllers tell that the merge is deployed. */
+/** The merge commit, which verification compares with the deployed revision. */
 export function leftBy(
   { mergeCommit, targetBranch: branch }: PullRequest,
   repository: string,
@@ -91,9 +94,9 @@ export function leftBy(
 }
 
 /**
- * The end of what waits for a merge; nothing as long as it is open.
+ * Returns the final step result, or undefined while the pull request is open.
  *
- * @param repository - its address without credentials
+ * @param repository - URL without credentials
  */
 export function endOf(
   request: PullRequest,

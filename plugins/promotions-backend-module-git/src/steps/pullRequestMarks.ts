@@ -6,8 +6,8 @@ import {
 import { createHash } from 'node:crypto';
 
 /*
- * Comments in the body of a request that people do not see, and by which
- * promotions know again what they have opened.
+ * The context from which markers are built: hidden comments in the body that
+ * identify the pull requests opened by promotions.
  */
 
 type Marked = Pick<
@@ -21,7 +21,7 @@ type Marked = Pick<
   | 'task'
 >;
 
-/** Whether this step has opened it, in whatever attempt. */
+/** Whether any attempt of this step opened the pull request. */
 export function isOwn(
   { body }: Pick<PullRequest, 'body'>,
   context: Marked,
@@ -30,8 +30,8 @@ export function isOwn(
 }
 
 /**
- * Whether promotions have opened it for what this one promotes to as well: the
- * same stage and target, and freight of the same origin.
+ * Whether a promotion opened the pull request for the same destination: the
+ * same stage, target and freight origin.
  */
 export function isOfSamePlace(
   { body, sourceBranch }: Pick<PullRequest, 'body' | 'sourceBranch'>,
@@ -40,7 +40,7 @@ export function isOfSamePlace(
   return body.includes(placeMark(context, sourceBranch));
 }
 
-/** Whether any step of the same promotion or task has opened it. */
+/** Whether any step of the same promotion or task opened the pull request. */
 export function isOfSameOwner(
   { body }: Pick<PullRequest, 'body'>,
   context: Marked,
@@ -64,8 +64,8 @@ function stepMark({ idempotencyKey }: Marked): string {
 }
 
 /**
- * With the branch in it, a body that a person has copied into another request
- * does not make that one of promotions.
+ * Includes the branch, so that a body copied into another pull request does not
+ * match.
  */
 function placeMark(context: Marked, sourceBranch: string): string {
   const { pipeline, stage, target, task, freight } = context;
@@ -75,7 +75,7 @@ function placeMark(context: Marked, sourceBranch: string): string {
     stage.name,
     target?.name,
     task?.name,
-    // One member alone must not close the request of a set.
+    // Promoting a single member must not close the pull request of a set.
     ...promoted.map(one => freight.find(({ id }) => id === one)?.origin),
     sourceBranch,
   ];

@@ -10,7 +10,10 @@ import {
 
 const asText = (value: string) => escapeForgeText(value, 'markdown');
 
-/** `1.2.0 (calm-otter) to prod (eu)`: what is promoted, and where to, as Markdown. */
+/**
+ * Describes the freight and its destination as Markdown:
+ * `1.2.0 (calm-otter) to prod (eu)`.
+ */
 export function promoted(context: StepContext<unknown>): string {
   const { freight, stage, target } = context;
   const { freight: ids } = stepOwner(context);
@@ -24,7 +27,7 @@ export function withdrawalComment({ message, url }: Withdrawal): string {
   return url ? `${asText(message)} See ${url}.` : asText(message);
 }
 
-/** What a request says where the document says nothing else. */
+/** The default body of a pull request. */
 export function usualBody(context: StepContext<unknown>): string {
   const { pipeline, promotion, uiBaseUrl } = context;
   return [

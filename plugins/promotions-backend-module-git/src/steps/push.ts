@@ -24,7 +24,7 @@ import { rebase } from '../git/rebase';
 import { WorkRepository } from '../git/WorkRepository';
 
 const config = z.strictObject({
-  path: z.string().default('.').describe('Folder of the clone'),
+  path: z.string().default('.').describe('Directory of the clone'),
   targetBranch: z
     .string()
     .optional()
@@ -36,7 +36,7 @@ const config = z.strictObject({
     .max(100)
     .optional()
     .describe(
-      'Number of attempts if others push at the same time. Default: no limit',
+      'Maximum number of attempts when pushes conflict. Default: no limit',
     ),
 });
 
@@ -56,8 +56,8 @@ const output = z.object({
 type Config = z.infer<typeof config>;
 
 /**
- * So often a server may say that another push is under way, without any that
- * arrives: a lock may have been left behind.
+ * Maximum number of rejected pushes while the branch does not move, which
+ * suggests a stale lock on the server.
  */
 const MOST_WITHOUT_CHANGE = 10;
 
@@ -70,11 +70,10 @@ interface Push {
 }
 
 /**
- * `git-push`: brings the commits of a clone onto a branch. Unless that is still
- * as it was cloned, it looks first whether they are there. Where others have
- * pushed to the branch since it was cloned, the steps from the clone on are done
- * anew, as what they have read may have changed. To another branch, which they
- * have not read, the commits are put on top of what it has.
+ * `git-push`: pushes the commits of a clone to a branch. Unless the branch is
+ * unchanged since the clone, first checks whether it already has them. If the
+ * cloned branch has moved, the steps are rerun from the clone, because their
+ * input may have changed. For any other branch, the commits are rebased.
  *
  * @internal
  */
@@ -108,7 +107,8 @@ export function createGitPushRunner(committer: Identity) {
       for (let attempts = before ?? 0; ; attempts++) {
         const state = assumed ?? (await look(push));
         if (hasMoved(push, state)) {
-          // Before the first attempt, others were not first but earlier.
+          // A branch that moved before the first push also counts as an
+          // attempt.
           const isLost = attempts === before;
           return beginAnew(push, state, isLost ? attempts + 1 : attempts);
         }
@@ -118,18 +118,18 @@ export function createGitPushRunner(committer: Identity) {
         checkAttempts(push, attempts);
         if (last) {
           context.logger.info(
-            `Another push to branch "${push.branch}" came first. Trying again.`,
+            `Push to branch "${push.branch}" lost to a concurrent push. Retrying.`,
           );
         }
         const tip = await onTop(push, state);
         if (tip === state.remote) {
-          // Others have made the very same changes.
+          // The branch already contains identical changes.
           return succeeded(push, { ...state, tip, attempts });
         }
         const refusal = await send(push, state, tip);
         assumed = undefined;
         if (refusal === 'moved') {
-          // Nothing was tried yet.
+          // Nothing was pushed, so this is not an attempt.
           attempts -= 1;
           continue;
         }
@@ -163,26 +163,28 @@ function unchangedBase({ base, url, branch }: WorkRepository): OutsideRevision {
   return { revision: base, repository: url, branch, unchanged: true };
 }
 
-/** How often others came first, where that is why it is run again. */
+/** Number of earlier attempts, if the step is rerun after a conflict. */
 function attemptsBefore({
   lastOutput,
 }: StepContext<Config>): number | undefined {
   return output.safeParse(lastOutput).data?.attempts;
 }
 
-/** @throws Error when it was tried as often as it may be. */
+/** @throws Error if `maxAttempts` is reached. */
 function checkAttempts(push: Push, attempts: number) {
   const { maxAttempts } = push.context.config;
   if (maxAttempts !== undefined && attempts >= maxAttempts) {
     throw new Error(
-      `Other pushes to branch "${push.branch}" of ${repositoryName(
+      `Push to branch "${push.branch}" of ${repositoryName(
         push.repository.url,
-      )} came first ${maxAttempts} times. Try again later, or raise maxAttempts.`,
+      )} lost to a concurrent push ${maxAttempts} times. Retry later, or raise maxAttempts.`,
     );
   }
 }
 
-/** Whether the steps since the clone have worked on what is no longer so. */
+/**
+ * Whether the cloned branch has moved, so that the steps worked on stale files.
+ */
 function hasMoved({ repository, branch }: Push, state: Unpublished): boolean {
   const isDone = isThere(state) && state.published !== undefined;
   return branch === repository.branch && !state.fastForward && !isDone;
@@ -198,7 +200,7 @@ function beginAnew(push: Push, state: Unpublished, attempts: number) {
     )} has moved to ${state.remote?.slice(
       0,
       12,
-    )} since it was cloned. The steps run again, starting from the clone.`,
+    )} since it was cloned. Restarting from the clone step.`,
     output: { commit: state.head, branch, pushed: false, attempts },
     retryAfterMs: delay(attempts),
     redoFrom: repository.clonedBy,
@@ -216,7 +218,7 @@ async function look(push: Push): Promise<Unpublished> {
     throw new TerminalError(
       `Branch "${branch}" of ${repositoryName(
         repository.url,
-      )} was removed after it had been cloned.`,
+      )} was deleted after it was cloned.`,
     );
   }
   return state;
@@ -228,7 +230,7 @@ function isThere(
   return state.remote !== undefined && state.commits.length === 0;
 }
 
-/** The commit that is to become the head of the branch. */
+/** Returns the commit to push, rebasing if necessary. */
 async function onTop(push: Push, state: Unpublished): Promise<string> {
   if (state.fastForward || !state.remote) {
     return state.head;
@@ -242,11 +244,10 @@ async function onTop(push: Push, state: Unpublished): Promise<string> {
 }
 
 /**
- * Pushes, without force: the branch moves only if it is still where it was
- * looked at, or behind.
+ * Pushes as a fast-forward only.
  *
- * @returns what git said when another push came first; `moved` where the branch
- * is not as it was assumed to be, and nothing was sent
+ * @returns the git error if a concurrent push won, or `moved` if the branch is
+ * not at the assumed commit and nothing was pushed
  */
 async function send(
   { repository, access, branch, context }: Push,
@@ -259,10 +260,10 @@ async function send(
     remote: before.remote,
     tip,
   });
-  // Looking and rebasing took a while, in which others may have taken over.
+  // The worker may have lost its lease while fetching and rebasing.
   await context.beforeEffect();
   const ref = `refs/heads/${branch}`;
-  // The tip is known to follow what is expected, so that nothing is lost.
+  // The tip descends from the expected commit, so this cannot discard commits.
   const lease = before.isAssumed ? [`--force-with-lease=${ref}:${from}`] : [];
   try {
     const { stderr } = await explained(access, () =>
@@ -270,7 +271,7 @@ async function send(
         access,
       }),
     );
-    // An earlier attempt has brought it there.
+    // An earlier attempt already pushed it.
     return before.isAssumed && /^Everything up-to-date$/m.test(stderr)
       ? 'moved'
       : undefined;
@@ -291,7 +292,7 @@ async function send(
       ? new TerminalError(
           `${repositoryName(
             repository.url,
-          )} refused the push to branch "${branch}". ${error.message}`,
+          )} rejected the push to branch "${branch}". ${error.message}`,
           { cause: error },
         )
       : error;
@@ -308,7 +309,7 @@ function isRefusal(error: unknown): error is GitError {
   return error instanceof GitError && /\[remote rejected\]/.test(error.stderr);
 }
 
-/** Goes on from what the branch has, so that later steps build on it. */
+/** Moves the clone to the branch head, so that later steps build on it. */
 async function succeeded(
   { repository, branch }: Push,
   result: { tip: string; published?: string; attempts: number },
@@ -316,8 +317,8 @@ async function succeeded(
   const { tip, published, attempts } = result;
   const head = await repository.head();
   if (tip !== head && !(await repository.contains(tip, head))) {
-    // Files that were changed and not committed stay as they are. If they are
-    // in the way the clone stays, and the next push finds what is there.
+    // Preserves uncommitted changes. If they conflict, the clone stays as it is
+    // and the next push detects the published commits.
     await repository.git(['reset', '--quiet', '--keep', tip], {
       answers: [1, 128],
     });
@@ -328,7 +329,7 @@ async function succeeded(
     message:
       attempts > 0 && published
         ? `Pushed ${commit.slice(0, 12)} to branch "${branch}".`
-        : `Branch "${branch}" has ${commit.slice(0, 12)} already.`,
+        : `Branch "${branch}" already has ${commit.slice(0, 12)}.`,
     output: { commit, branch, pushed: published !== undefined, attempts },
     left: [
       {
@@ -341,10 +342,7 @@ async function succeeded(
   };
 }
 
-/**
- * Milliseconds until the next attempt. It grows with each, and differs, so that
- * two do not meet again.
- */
+/** Exponential backoff with jitter, in milliseconds. */
 function delay(attempts: number): number {
   const most = Math.min(100 * 2 ** attempts, 3_000);
   return most * (0.3 + 0.7 * Math.random());

@@ -18,7 +18,7 @@ import { WorkRepository } from '../git/WorkRepository';
 
 const config = z.strictObject({
   tag: z.string().describe('Name of the tag'),
-  path: z.string().default('.').describe('Folder of the clone'),
+  path: z.string().default('.').describe('Directory of the clone'),
   commit: z
     .string()
     .regex(/^[0-9a-f]{40,64}$/, 'must be the full hash of a commit')
@@ -48,15 +48,15 @@ interface Tagging {
 }
 
 /**
- * `git-tag`: puts a tag on a commit of a clone, in the repository that it came
- * from. It never moves one.
+ * `git-tag`: tags a commit of a clone and pushes the tag. Never moves an
+ * existing tag.
  *
  * @internal
  */
 export function createGitTagRunner(committer: Identity) {
   return createStepRunner({
     uses: 'git-tag',
-    description: 'Puts a tag on a commit and pushes it',
+    description: 'Tags a commit and pushes the tag',
     secretFields: [],
     files: () => ({}),
     schema: { config, output },
@@ -81,9 +81,9 @@ export function createGitTagRunner(committer: Identity) {
         status: 'Succeeded',
         message: pushed
           ? `Tagged ${short} as "${tag}".`
-          : `${short} is tagged as "${tag}" already.`,
+          : `${short} is already tagged as "${tag}".`,
         output: { tag, commit, pushed },
-        // Some who deploy it name the tag, others the commit.
+        // Some controllers report the tag as their revision, others the commit.
         left: [commit, tag].map(revision => ({ revision, ...told })),
       };
     },
@@ -103,18 +103,18 @@ async function commitOf(
   );
   if (code !== 0) {
     throw new TerminalError(
-      `The clone of ${repositoryName(
+      `Commit ${asked} not found in the clone of ${repositoryName(
         repository.url,
-      )} has no commit ${asked}. Clone a branch that has it, with enough of its history.`,
+      )}. Clone a branch that contains it, with sufficient depth.`,
     );
   }
   return asked;
 }
 
 /**
- * Whether the repository has the tag.
+ * Whether the remote has the tag.
  *
- * @throws TerminalError where it is on another commit.
+ * @throws TerminalError if it points at another commit.
  */
 async function isThere(tagging: Tagging): Promise<boolean> {
   const { repository, access, commit, context } = tagging;
@@ -124,24 +124,24 @@ async function isThere(tagging: Tagging): Promise<boolean> {
     cwd: repository.directory,
     signal: context.signal,
   });
-  // An annotated one is an object of its own; what it is on comes after.
+  // Prefer the peeled ref of an annotated tag.
   const found = refs.get(`${ref}^{}`) ?? refs.get(ref);
   if (found !== undefined && found !== commit) {
     throw new TerminalError(
-      `The tag "${tag}" of ${repositoryName(
+      `Tag "${tag}" of ${repositoryName(
         repository.url,
-      )} is on ${found.slice(0, 12)} already, and not on ${commit.slice(
+      )} already points at ${found.slice(0, 12)}, not ${commit.slice(
         0,
         12,
-      )}. Tags are not moved: choose another name, or remove the tag.`,
+      )}. Tags are never moved: choose another name or delete the tag.`,
     );
   }
   return found !== undefined;
 }
 
 /**
- * Whether a tag that is there may have come from here: from an earlier attempt
- * whose answer was lost, or on a commit that is new with this promotion.
+ * Whether this promotion may have created the existing tag: in an earlier
+ * attempt whose response was lost, or on one of its own commits.
  */
 async function mayBeOwn(tagging: Tagging): Promise<boolean> {
   const { repository, commit, context } = tagging;
@@ -154,7 +154,7 @@ async function mayBeOwn(tagging: Tagging): Promise<boolean> {
   return context.attempt > 1 || own.size > 0;
 }
 
-/** @returns false when somebody else has just put it there */
+/** @returns false if the tag was created concurrently */
 async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
   const { repository, access, commit, context } = tagging;
   const { tag, message } = context.config;
@@ -185,7 +185,7 @@ async function push(tagging: Tagging, committer: Identity): Promise<boolean> {
     }
     throw error instanceof GitError && /\[remote rejected\]/.test(error.stderr)
       ? new TerminalError(
-          `${repositoryName(repository.url)} refused the tag "${tag}". ${
+          `${repositoryName(repository.url)} rejected tag "${tag}". ${
             error.message
           }`,
           { cause: error },

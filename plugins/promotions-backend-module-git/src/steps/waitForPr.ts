@@ -12,8 +12,8 @@ import {
 } from './pullRequest';
 
 /**
- * `git-wait-for-pr`: waits until a pull request is merged, and fails when it
- * is closed otherwise.
+ * `git-wait-for-pr`: waits until a pull request is merged. Fails if it is
+ * closed without merging.
  *
  * @internal
  */
@@ -35,7 +35,7 @@ export function createWaitForPrRunner(forges: Forges) {
         return (
           endOf(request, context, call.repository.url) ?? {
             status: 'Running',
-            message: `Pull request #${number} waits to be merged.`,
+            message: `Waiting for pull request #${number} to be merged.`,
             conditions: [conditionOf(request, context)],
             retryAfterMs: interval,
           }

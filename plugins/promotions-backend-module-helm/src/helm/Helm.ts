@@ -7,26 +7,26 @@ import { helmEnvironment } from './environment';
 import { HelmOptions } from './options';
 
 /**
- * One call of Helm.
+ * Options for one Helm invocation.
  *
  * @internal
  */
 export interface HelmCall {
-  /** A private folder, of which Helm may do what it likes. */
+  /** A private temporary directory, used as Helm's home. */
   home: string;
-  /** What it reads. */
+  /** Standard input. */
   input?: string;
   signal: AbortSignal;
 }
 
-// The first that can leave out the schema of a chart. Those before it are not
-// maintained any more.
+// The first version with `--skip-schema-validation`. Older versions are
+// unmaintained.
 const MINIMUM = [3, 16];
 
 const MAX_OUTPUT = 16 * 1024 * 1024;
 
 /**
- * The `helm` of the machine.
+ * Runs the `helm` executable of the backend host.
  *
  * @internal
  */
@@ -36,11 +36,11 @@ export class Helm {
   constructor(private readonly options: HelmOptions) {}
 
   /**
-   * Runs Helm, without a shell, and gives what it said, also when it fails.
+   * Runs Helm without a shell and returns its output, even if it fails.
    *
-   * @throws TerminalError when it is not there, is too old or says too much,
-   * Error when it takes too long, and the reason of the signal when that
-   * aborts; the process is killed then.
+   * @throws TerminalError if Helm is missing, too old or exceeds the output
+   * limit; Error on timeout; or the signal's reason on abort, which kills the
+   * process.
    */
   async run(args: string[], call: HelmCall): Promise<ProgramResult> {
     if (!this.fits) {
@@ -66,20 +66,20 @@ export class Helm {
         signal: AbortSignal.any([signal, timeout]),
         maxOutput: MAX_OUTPUT,
         messages: {
-          missing: `Helm is not installed on the machine of the backend: there is no program '${command}'. Install Helm ${MINIMUM.join(
+          missing: `Helm is not installed on the backend host: '${command}' not found. Install Helm ${MINIMUM.join(
             '.',
-          )} or later there, or set its path in promotions.helm.command.`,
-          tooMuch: `Helm wrote more than ${
+          )} or later, or set its path in promotions.helm.command.`,
+          tooMuch: `Helm output exceeds the limit of ${
             MAX_OUTPUT / 1024 ** 2
-          } MiB, which is the limit. Render the chart in parts, with values that leave something out.`,
+          } MiB. Render the chart in parts, using values to disable resources.`,
         },
       });
     } catch (error) {
       if (error === timeout.reason && !signal.aborted) {
         throw new Error(
-          `Helm took longer than ${
+          `Helm timed out after ${
             timeoutMs / 1000
-          } seconds, and was stopped. Find out what takes so long, or ask an administrator to raise promotions.helm.timeout.`,
+          } seconds. Check the chart, or ask an administrator to raise promotions.helm.timeout.`,
           { cause: error },
         );
       }
@@ -96,7 +96,7 @@ export class Helm {
     const [, major, minor] = /^v(\d+)\.(\d+)\./.exec(said) ?? [];
     if (code !== 0 || major === undefined) {
       throw new TerminalError(
-        `'${this.options.command}' did not report a Helm version, but: ${said}. Correct promotions.helm.command.`,
+        `'${this.options.command}' did not report a Helm version. Output: ${said}. Check promotions.helm.command.`,
       );
     }
     const [least, leastMinor] = MINIMUM;
@@ -105,7 +105,7 @@ export class Helm {
       (Number(major) === least && Number(minor) < leastMinor);
     if (old) {
       throw new TerminalError(
-        `The machine of the backend has Helm ${said}, which is too old. Install Helm ${MINIMUM.join(
+        `The backend host has Helm ${said}, which is too old. Install Helm ${MINIMUM.join(
           '.',
         )} or later.`,
       );

@@ -10,12 +10,13 @@ import { dirname, join, relative, sep } from 'node:path';
 import { checkSchemas } from './schemas';
 
 /**
- * Copies a chart out of the working directory, without links and without what
- * git keeps for itself, so that Helm sees what was looked at and nothing else.
+ * Copies a chart out of the working directory, without symlinks and git
+ * metadata, so that Helm sees only validated files.
  *
- * @param path - as in a document
- * @param to - absolute, and not there yet
- * @throws TerminalError that says what is wrong with the chart
+ * @param path - relative to the working directory
+ * @param to - absolute path that does not exist yet
+ * @throws TerminalError if the chart is invalid
+ *
  * @internal
  */
 export async function copyChart(
@@ -27,13 +28,13 @@ export async function copyChart(
   const chart = await safePath(workDir, path);
   if ((await kindOf(chart)) !== 'folder') {
     throw new TerminalError(
-      `There is no folder '${path}' in the working directory. Name the folder of the chart in \`path\`.`,
+      `Directory '${path}' not found. Set \`path\` to the chart directory.`,
     );
   }
   const files = await filesIn(chart, path);
   if (!files.includes('Chart.yaml')) {
     throw new TerminalError(
-      `There is no Chart.yaml in '${path}'. Name the folder of the chart in \`path\`.`,
+      `Chart.yaml not found in '${path}'. Set \`path\` to the chart directory.`,
     );
   }
   for (const file of files) {
@@ -47,13 +48,14 @@ export async function copyChart(
 }
 
 /**
- * Copies files of values, under names that say nothing to Helm: it would take
- * some for addresses, and a comma for the end of a name.
+ * Copies values files under neutral names, because Helm treats some names as
+ * URLs and splits names at commas.
  *
- * @param paths - as in a document
- * @param to - absolute
- * @returns the copies, absolute
- * @throws TerminalError that says what is wrong with a file
+ * @param paths - relative to the working directory
+ * @param to - absolute path
+ * @returns the absolute paths of the copies
+ * @throws TerminalError if a file cannot be read
+ *
  * @internal
  */
 export async function copyValues(
@@ -72,12 +74,12 @@ export async function copyValues(
   return copies;
 }
 
-// What Helm renders, or hands out as it is.
+// Chart directories whose files Helm renders or outputs verbatim.
 const RENDERED = ['templates', 'charts', 'crds'];
 
 /**
- * @throws TerminalError where the manifests would become a part of the chart
- * that they are made from
+ * @throws TerminalError if the output file would become part of the chart
+ *
  * @internal
  */
 export async function checkOutPath(
@@ -91,7 +93,7 @@ export async function checkOutPath(
   const [folder] = relative(chart, file).split(sep);
   if (RENDERED.includes(folder)) {
     throw new TerminalError(
-      `'${outPath}' lies in '${folder}' of the chart, and would itself be rendered next time. Name another file in \`outPath\`.`,
+      `'${outPath}' is inside the chart's '${folder}' directory and would be rendered next time. Change \`outPath\`.`,
     );
   }
 }

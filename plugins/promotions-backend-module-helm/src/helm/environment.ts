@@ -1,15 +1,19 @@
 import { devNull } from 'node:os';
 import { join } from 'node:path';
 
-/** Where programs are. Proxies and certificates are of no use: Helm connects to nothing. */
+/**
+ * Only what is needed to locate programs. Helm makes no connections, so it
+ * needs no proxy or TLS settings.
+ */
 const INHERITED = ['PATH', 'SystemRoot'];
 
 /**
- * The environment of one process of Helm. Nothing of the machine's or a
- * person's own configuration counts: no plugins, repositories, registries,
- * and no cluster, also not the one that the backend may run in.
+ * Builds the environment of a Helm process. Ignores system and user
+ * configuration: plugins, repositories, registries and clusters, including the
+ * one that the backend runs in.
  *
- * @param home - a private folder, of which Helm may do what it likes
+ * @param home - a private temporary directory
+ *
  * @internal
  */
 export function helmEnvironment(home: string): Record<string, string> {

@@ -1,7 +1,8 @@
 /**
- * What Helm has said, in one line and without the names of temporary files.
+ * Condenses Helm's error output to one line and replaces temporary paths.
  *
- * @param names - of files and folders to what a document calls them
+ * @param names - maps temporary paths to the paths in the step configuration
+ *
  * @internal
  */
 export function messageOf(stderr: string, names: Map<string, string>): string {
@@ -13,7 +14,7 @@ export function messageOf(stderr: string, names: Map<string, string>): string {
   const lines = named
     .split(/[\r\n]+/)
     .map(line => line.trim())
-    // There are no flags that a person could set.
+    // Users cannot pass flags to Helm.
     .filter(line => line !== '' && !line.startsWith('Use --debug flag'));
   const error = lines.findIndex(line => line.startsWith('Error: '));
   return lines

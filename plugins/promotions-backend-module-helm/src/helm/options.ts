@@ -4,14 +4,14 @@ import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { isAbsolute } from 'node:path';
 
 /**
- * What an administrator says about Helm.
+ * The `promotions.helm` configuration.
  *
  * @internal
  */
 export interface HelmOptions {
-  /** A name that is on the path of the backend, or an absolute path. */
+  /** A name on the backend's PATH, or an absolute path. */
   command: string;
-  /** Milliseconds that rendering one chart may take. */
+  /** Timeout for rendering one chart. */
   timeoutMs: number;
 }
 
@@ -28,7 +28,8 @@ const LONGEST_MS = 60 * 60 * 1000;
 /**
  * Reads `promotions.helm`.
  *
- * @throws InputError that names the key which is wrong
+ * @throws InputError if a value is invalid
+ *
  * @internal
  */
 export function readHelmOptions(config: Config): HelmOptions {
@@ -38,7 +39,7 @@ export function readHelmOptions(config: Config): HelmOptions {
 function readCommand(config: Config): string {
   const command =
     config.getOptional(`${PATH}.command`) ?? DEFAULT_HELM_OPTIONS.command;
-  // A relative path would mean another program in every folder.
+  // A relative path would resolve differently in every directory.
   const fits =
     typeof command === 'string' &&
     !/\p{Cc}/u.test(command) &&
@@ -74,5 +75,5 @@ function readTimeout(config: Config): number {
 }
 
 function wrong(key: string, why: string): InputError {
-  return new InputError(`The configuration is wrong: ${PATH}.${key}: ${why}`);
+  return new InputError(`Invalid configuration: ${PATH}.${key}: ${why}`);
 }

@@ -4,36 +4,36 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 
 /**
- * Helm checks values against the schemas of a chart, and reads what these refer
- * to: any file of the machine, and in some versions any address. A chart comes
- * from a repository, so its schemas are looked at before Helm does.
+ * Helm resolves references in a chart's values schema to any local file and, in
+ * some versions, any URL. Charts are untrusted, so their schemas are checked
+ * before Helm runs.
  */
 const SCHEMA = 'values.schema.json';
 
-/** Those that Helm knows without looking anywhere. */
+/** Meta-schemas that Helm resolves without fetching. */
 const DRAFTS =
   /^https?:\/\/json-schema\.org\/(draft-0[3467]|draft\/(2019-09|2020-12))\/schema#?$/;
 
-// Where Helm looks for charts within a chart; elsewhere an archive is a file.
+// Subchart archives. Helm treats an archive elsewhere as a plain file.
 const ARCHIVE = /(^|\/)charts\/[^/]+\.tgz$/;
 
 const REFERENCES = ['$ref', '$dynamicRef', '$recursiveRef'];
 
-// Headers and contents of an archive begin at multiples of this.
+// Tar headers and contents are aligned to this size.
 const TAR_BLOCK = 512;
 
 const MAX_UNPACKED = 100 * 1024 * 1024;
 
 const SKIP = 'set `skipSchemaValidation`';
 
-/** What is said of a file of a chart, by its path from the chart. */
+/** Maps a chart-relative path to the path shown in messages. */
 type Place = (file: string) => string;
 
 /**
- * @param chart - absolute
- * @param files - of the chart, by their paths from it
- * @throws TerminalError where a schema refers to anything but itself, or may
- * do so
+ * @param chart - absolute path
+ * @param files - paths relative to the chart
+ * @throws TerminalError if a schema has, or may have, an external reference
+ *
  * @internal
  */
 export async function checkSchemas(
@@ -49,7 +49,7 @@ export async function checkSchemas(
       throw new TerminalError(
         `The archive ${place(
           file,
-        )} holds a ${SCHEMA}, or may hold one, which could refer to files on the machine. Unpack the archive there, or ${SKIP}.`,
+        )} may contain a ${SCHEMA}, which could reference files on the backend host. Unpack the archive in place, or ${SKIP}.`,
       );
     }
   }
@@ -62,19 +62,19 @@ function checkSchema(bytes: Buffer, place: string): void {
       new TextDecoder('utf-8', { fatal: true }).decode(bytes),
     );
   } catch (error) {
-    throw new TerminalError(`${place} is not JSON. Fix it, or ${SKIP}.`, {
+    throw new TerminalError(`${place} is not valid JSON. Fix it, or ${SKIP}.`, {
       cause: error,
     });
   }
   const outside = referenceOutside(schema);
   if (outside !== undefined) {
     throw new TerminalError(
-      `${place} refers to '${outside}', and nothing outside the schema is read. Put the content into the schema, or ${SKIP}.`,
+      `${place} references '${outside}', but external references are not allowed. Inline the content, or ${SKIP}.`,
     );
   }
 }
 
-/** The first reference of a schema that leads out of it. */
+/** Returns the first external reference of a schema. */
 function referenceOutside(schema: unknown): string | undefined {
   const open = [schema];
   for (let value = open.pop(); value !== undefined; value = open.pop()) {
@@ -99,8 +99,8 @@ function staysInside(key: string, value: string): boolean {
 }
 
 /**
- * Whether there may be a schema in an archive, or in one within it. What cannot
- * be looked into may hold anything.
+ * Whether an archive may contain a schema. True for nested and unreadable
+ * archives.
  */
 async function mayHold(file: string): Promise<boolean> {
   let tar: Buffer;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-// Helm's own rules, so that an error has its place in the document.
+// Helm's own naming rules, checked early so that errors point at the field.
 const RELEASE_NAME =
   /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const NAMESPACE = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
@@ -10,24 +10,23 @@ const API_VERSION =
 
 /** The configuration of `helm-template`. */
 export const config = z.strictObject({
-  path: z.string().describe('Folder of the chart, in the working directory'),
+  path: z.string().describe('Chart directory in the working directory'),
   outPath: z
     .string()
-    .describe('File for the manifests. Missing folders are created'),
+    .describe('Output file for the manifests. Missing directories are created'),
   releaseName: z
     .string()
     .max(53)
     .regex(RELEASE_NAME, {
       error:
-        'This is not the name of a release. It has lower-case letters, digits, dashes and dots, such as `podinfo-prod`.',
+        'Invalid release name. Use lowercase letters, digits, dashes and dots, such as `podinfo-prod`.',
     })
     .describe('Name of the release'),
   namespace: z
     .string()
     .max(63)
     .regex(NAMESPACE, {
-      error:
-        'This is not the name of a namespace. It has lower-case letters, digits and dashes.',
+      error: 'Invalid namespace. Use lowercase letters, digits and dashes.',
     })
     .optional()
     .describe('Namespace of the release. Default: `default`'),
@@ -56,15 +55,17 @@ export const config = z.strictObject({
   kubeVersion: z
     .string()
     .regex(KUBE_VERSION, {
-      error: 'This is not a version of Kubernetes, such as `1.33.0`.',
+      error: 'Invalid Kubernetes version. Expected a version such as `1.33.0`.',
     })
     .optional()
-    .describe('Kubernetes version for the chart. Default: that of Helm'),
+    .describe(
+      "Kubernetes version for the chart. Default: Helm's built-in version",
+    ),
   apiVersions: z
     .array(
       z.string().regex(API_VERSION, {
         error:
-          'This is not a version of an API, such as `monitoring.coreos.com/v1`.',
+          'Invalid API version. Expected a version such as `monitoring.coreos.com/v1`.',
       }),
     )
     .max(500)
@@ -73,7 +74,9 @@ export const config = z.strictObject({
   skipSchemaValidation: z
     .boolean()
     .default(false)
-    .describe('Whether to skip the schema of the chart for its values'),
+    .describe(
+      "Whether to skip validating the values against the chart's schema",
+    ),
 });
 
 export type HelmTemplateConfig = z.output<typeof config>;

@@ -17,8 +17,8 @@ import { config, HelmTemplateConfig } from './config';
 const MAX_MESSAGE = 2000;
 
 /**
- * `helm-template`: renders a chart into a file, so that it can be committed.
- * It reaches nothing but the chart and its values.
+ * `helm-template`: renders a chart into a file that can be committed. Helm can
+ * read only the chart and its values.
  *
  * @internal
  */
@@ -46,7 +46,7 @@ export function createHelmTemplateRunner(options: HelmOptions) {
       if (before === 'same') {
         return {
           status: 'Succeeded',
-          message: `${outPath} is what ${path} renders to already.`,
+          message: `${outPath} is already up to date with ${path}.`,
           output: { changed: false, files: [] },
         };
       }
@@ -79,7 +79,8 @@ async function render(
 
   const { code, stdout, stderr } = await helm.run(
     argumentsOf(context.config, chart, files),
-    // Values may hold secrets, which are in no file and on no command line.
+    // Pass values on stdin, so that secrets never appear in a file or on a
+    // command line.
     { home, input: asYaml(values), signal },
   );
   const names = new Map([
@@ -87,23 +88,26 @@ async function render(
     ...files.map((file, index) => [file, valuesFiles[index]] as const),
     [`${folder}/`, ''],
   ]);
-  // Secrets first: what is joined or cut may not be known for one any more.
+  // Redact first: a secret may be unrecognizable after lines are joined or
+  // truncated.
   const told = messageOf(context.withoutSecrets(stderr), names).slice(
     0,
     MAX_MESSAGE,
   );
   if (code !== 0) {
     throw new TerminalError(
-      `Helm could not render '${path}': ${told || `it ended with ${code}.`}`,
+      `Helm could not render '${path}': ${told || `exit code ${code}.`}`,
     );
   }
   if (told !== '') {
-    context.logger.warn(`Helm says: ${told}`);
+    context.logger.warn(`Helm reported: ${told}`);
   }
   return stdout;
 }
 
-/** Nothing of a document can become an option of its own. */
+/**
+ * Builds the arguments so that no configured value can be parsed as an option.
+ */
 function argumentsOf(
   wanted: HelmTemplateConfig,
   chart: string,
@@ -112,7 +116,7 @@ function argumentsOf(
   return [
     'template',
     ...valuesFiles.map(file => `--values=${file}`),
-    // The last wins.
+    // The last values file takes precedence.
     '--values=-',
     ...(wanted.namespace ? [`--namespace=${wanted.namespace}`] : []),
     ...(wanted.kubeVersion ? [`--kube-version=${wanted.kubeVersion}`] : []),
@@ -127,7 +131,10 @@ function argumentsOf(
   ];
 }
 
-/** JSON is YAML but for some characters, which YAML wants to be escaped. */
+/**
+ * JSON is valid YAML, except for some characters that YAML requires to be
+ * escaped.
+ */
 function asYaml(values: HelmTemplateConfig['values']): string {
   return JSON.stringify(values).replace(
     /[\u007f-\u009f\ufeff\ufffe\uffff]/g,
@@ -138,7 +145,7 @@ function asYaml(values: HelmTemplateConfig['values']): string {
 async function inPrivateFolder<T>(
   work: (folder: string) => Promise<T>,
 ): Promise<T> {
-  // Under its real name, by which Helm calls it in what it says.
+  // Resolve symlinks, because Helm's messages use the real path.
   const folder = await realpath(
     await mkdtemp(join(tmpdir(), 'promotions-helm-')),
   );

@@ -28,8 +28,7 @@ const MAX_WAIT_MS = 1000;
 export function argoCdCondition(watches: Watches) {
   return createConditionSource({
     uses: 'argocd',
-    description:
-      'The health of Applications of Argo CD, and what they have deployed.',
+    description: 'The health and deployed revisions of Argo CD Applications.',
     schema: z
       .strictObject({ ...selectionFields, ...reportFields })
       .refine(...NAME_OR_SELECTOR),
@@ -90,7 +89,7 @@ async function refresh(
       metadata: { annotations: { [REFRESH]: 'normal' } },
     });
   } catch (error) {
-    // Conditions also work with a read-only role, or where writes are refused.
+    // Conditions must also work with a read-only role or grant.
     if (!(error instanceof ClusterError || isTerminal(error))) {
       throw error;
     }

@@ -9,7 +9,7 @@ export const syncFields = {
     .boolean()
     .optional()
     .describe(
-      'Whether to delete what the source no longer has. Default: the setting of the automated sync, if it is enabled.',
+      'Whether to delete resources that are no longer in the source. Default: the setting of the automated sync, if it is enabled.',
     ),
   allowEmpty: z
     .boolean()

@@ -7,7 +7,10 @@ import { SourceUpdate } from './update';
 
 const MAX_REVISION_LENGTH = 200;
 
-/** The check that holds verification back until the synced revisions are healthy. */
+/**
+ * Builds the check that blocks verification until the synced revisions are
+ * healthy.
+ */
 export function healthCheckOf(
   application: Application,
   synced: string[],

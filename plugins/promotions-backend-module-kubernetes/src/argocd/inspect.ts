@@ -5,7 +5,7 @@ import { SyncContext } from './context';
 import { expectationsOf } from './promoted';
 import { hasUpdates } from './update';
 
-/** Why an Application must not be synced now. */
+/** A reason not to sync an Application now. */
 export interface Obstacle {
   /** `refresh`: the comparison may be outdated, so another one may help. */
   action: 'wait' | 'refresh' | 'fail';
@@ -22,7 +22,7 @@ export function pruningOf({ spec }: Application, { config }: SyncContext) {
   };
 }
 
-/** Whether the step has to see a new comparison before it syncs. */
+/** Whether the step must inspect a fresh comparison before it syncs. */
 export function needsInspection(
   application: Application,
   context: SyncContext,
@@ -57,7 +57,7 @@ export async function inspect(
     return refresh(error?.message ?? 'Argo CD cannot compare it.');
   }
   if (!hasUpdates(sourcesOf(sync.comparedTo), context.config.sources ?? [])) {
-    return refresh('Argo CD compares other sources than this step has set.');
+    return refresh('Argo CD compared different sources than this step set.');
   }
   const revisions = spec?.sourceHydrator
     ? [status.sourceHydrator?.lastSuccessfulOperation?.drySHA ?? '']
@@ -74,7 +74,7 @@ export async function inspect(
       )}, which does not contain the promoted revision ${missing}. Check its targetRevision, or set \`revision: false\`.`,
     );
   }
-  // Unlike Argo CD's own check, hooks do not count as what remains.
+  // Unlike in Argo CD's own check, hooks do not count as remaining resources.
   const managed = resources.filter(({ hook }) => !hook);
   const isEmpty = managed.length > 0 && managed.every(r => r.requiresPruning);
   return isEmpty && !pruningOf(application, context).allowEmpty

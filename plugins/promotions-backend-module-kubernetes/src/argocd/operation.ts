@@ -19,7 +19,7 @@ import { hasUpdates, updatedSpec } from './update';
 /** Covers a comparison that overlaps a hydration, and a mirror that lags. */
 const MAX_REFRESHES = 5;
 
-/** What a running step remembers about an Application. */
+/** Per-Application state that the step stores between polls. */
 export const attemptSchema = z.object({
   refreshes: z.number(),
   /** `finishedAt` of the sync that had ended before the step began. */
@@ -34,8 +34,8 @@ export type Progress =
   | { status: 'Running'; message: string; attempt: Attempt; patch?: object };
 
 /**
- * Decides the next move towards one sync of an Application. Where it matters
- * what is synced: refresh, inspect the comparison, then sync those revisions.
+ * Decides the next action for syncing an Application once. If the revision
+ * matters: refresh, inspect the comparison, then sync those revisions.
  */
 export async function nextMove(
   application: Application,
@@ -66,7 +66,7 @@ export async function nextMove(
     return running(
       isOwn(operation, context)
         ? syncing
-        : `another operation on ${metadata.name} to end`,
+        : `another operation on ${metadata.name} to finish`,
       isRunning(state) ? state?.message : undefined,
     );
   }
@@ -114,7 +114,7 @@ export async function nextMove(
   };
 }
 
-/** The patch that ends the step's own sync, if there is one. */
+/** Returns the patch that cancels the step's own sync, if there is one. */
 export function cancellation(
   { operation, status }: Application,
   context: SyncContext,
@@ -126,8 +126,8 @@ export function cancellation(
   if (!isRunning(state)) {
     return { operation: null };
   }
-  // Argo CD does not even terminate an operation while a window blocks it, and
-  // it would keep out manual syncs until then.
+  // Argo CD does not terminate an operation that a sync window blocks, and that
+  // operation would block manual syncs.
   return state?.message?.includes('blocked by sync window') &&
     !state.syncResult?.resources?.length
     ? { operation: null, status: { operationState: null } }
@@ -157,7 +157,7 @@ function syncRequest(
     operation: {
       initiatedBy: {
         username: initiator(context),
-        // Sync windows with `manualSync` make an exception for people only.
+        // Sync windows with `manualSync` exempt only manual syncs.
         automated: context.promotion?.trigger !== 'person',
       },
       sync: {

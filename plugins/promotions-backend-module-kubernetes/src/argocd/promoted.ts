@@ -2,7 +2,7 @@ import { Expectation, expectPushed } from '../gitops/promoted';
 import { Application, sourcesOf } from './application';
 import { SyncContext } from './context';
 
-/** The revisions that the step has to find in the sources of an Application. */
+/** The revisions that the sources of an Application must contain. */
 export function expectationsOf(
   { spec }: Application,
   { config: { revision, sources: updates }, left }: SyncContext,

@@ -26,7 +26,9 @@ export const reportFields = {
       reportAs: z.string().optional(),
     })
     .optional()
-    .describe('Set by steps: it is Unknown while something else is deployed.'),
+    .describe(
+      'Set by steps: the condition is Unknown while another revision is deployed.',
+    ),
 };
 
 export type ReportConfig = ObjectPlace &
@@ -103,6 +105,6 @@ function otherRevision({ name }: ObjectPlace): ConditionReport {
   return {
     status: 'Unknown',
     reason: 'OtherRevision',
-    message: `Application ${name} does not run what was promoted.`,
+    message: `Application ${name} is not running the promoted revision.`,
   };
 }

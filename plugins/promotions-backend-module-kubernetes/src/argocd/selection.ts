@@ -35,7 +35,7 @@ export function needsSelection({
   return { clusters: [{ cluster, namespace, name, selector }] };
 }
 
-/** @throws TerminalError if the selector matches nothing, or too much */
+/** @throws TerminalError if the selector matches no Applications or too many */
 export function assertMatches(
   { cluster, namespace, selector }: Selection,
   count: number,

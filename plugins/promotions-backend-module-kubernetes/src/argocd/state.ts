@@ -13,12 +13,12 @@ import {
 
 /** The part of an Application that the watch caches. */
 export interface ApplicationState extends ArgoCdState {
-  /** The last status may stand until the sync ends. */
+  /** The previous status may be kept until the sync ends. */
   provisional?: boolean;
   isOutOfSync?: boolean;
   /** ISO 8601: when to request a comparison, unless one is requested already. */
   refreshAt?: string;
-  /** What was applied last. */
+  /** The last applied sync. */
   applied?: {
     revisions: string[];
     sources: Source[];

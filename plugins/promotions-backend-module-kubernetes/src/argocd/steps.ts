@@ -11,7 +11,7 @@ const defaults = { timeout: 30 * 60_000 };
 export function argoCdSync(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-sync',
-    description: 'Syncs Applications of Argo CD.',
+    description: 'Syncs Argo CD Applications.',
     schema: {
       config: z.strictObject(syncFields).refine(...NAME_OR_SELECTOR),
       output,
@@ -26,8 +26,7 @@ export function argoCdSync(clusters: Clusters) {
 export function argoCdUpdate(clusters: Clusters) {
   return createStepRunner({
     uses: 'argocd-update',
-    description:
-      'Changes the sources of Applications of Argo CD, and syncs them.',
+    description: 'Updates the sources of Argo CD Applications and syncs them.',
     schema: {
       config: z
         .strictObject({

@@ -26,7 +26,7 @@ type Result = StepResult<z.output<typeof syncOutput>>;
 const POLL_MS = 2_000;
 const MAX_CONFLICTS = 5;
 
-/** Syncs each selected Application once, however often and wherever it is run. */
+/** Syncs each selected Application exactly once, across retries and workers. */
 export async function sync(
   clusters: Clusters,
   context: SyncContext,
@@ -58,7 +58,10 @@ export async function sync(
   }
 }
 
-/** Ends the step's own syncs: one that waits for a window would deploy much later. */
+/**
+ * Cancels the step's own syncs: one that waits for a sync window would deploy
+ * much later.
+ */
 export async function stopSync(clusters: Clusters, context: SyncContext) {
   const { cluster, applications } = await select(clusters, context);
   for (const application of applications) {
