@@ -40,7 +40,7 @@ const routes = (
   </FlatRoutes>
 );
 
-/** An app on the old frontend system, as many companies still run one. */
+/** Example app that uses the legacy frontend system. */
 export default app.createRoot(
   <>
     <AlertDisplay />

@@ -8,7 +8,7 @@ import {
   scmIntegrationsApiRef,
 } from '@backstage/integration-react';
 
-/** What the catalog needs besides the defaults. */
+/** APIs that the catalog plugin requires in addition to the defaults. */
 export const apis: AnyApiFactory[] = [
   createApiFactory({
     api: scmIntegrationsApiRef,

@@ -18,8 +18,8 @@ interface DemoUser {
 }
 
 /**
- * Takes a visitor's word for who they are, as long as `demo.enabled` is set
- * and the user is one of `demo.users`. Never use it where anything matters.
+ * Signs in any user of `demo.users` without authentication if `demo.enabled` is
+ * set. Never use it in production.
  */
 export const demoAuthModule = createBackendModule({
   pluginId: 'auth',
@@ -66,7 +66,7 @@ export function createDemoAuthenticator(rootConfig: Config) {
       }
       const user = users.find(({ ref }) => ref === req.header(HEADER));
       if (!user) {
-        throw new AuthenticationError('This is not one of the demo users');
+        throw new AuthenticationError('Unknown demo user');
       }
       return { result: user };
     },

@@ -41,14 +41,14 @@ const RELEASE_MANAGERS = 'group:default/release-managers';
 const SRE = 'group:default/sre';
 const PLATFORM = 'group:default/platform-team';
 
-/** What owners do in their stages, short of production. */
+/** Granted to owners for their non-production stages. */
 const OF_OWNERS = [
   promotionCreatePermission,
   promotionAbortPermission,
   holdManagePermission,
 ];
 
-/** What keeps production running; the glass is theirs to break. */
+/** Production operations, including break-glass overrides. */
 const OF_SRE = [
   promotionCreatePermission,
   promotionAbortPermission,
@@ -58,24 +58,24 @@ const OF_SRE = [
   conditionReportPermission,
 ];
 
-/** Nobody decides alone that the rules do not count. */
+/** Withheld so that a release manager cannot bypass gates alone. */
 const NOT_OF_RELEASE_MANAGERS = [
   gateOverridePermission,
   conditionReportPermission,
 ];
 
-/** Prefixes of the permissions that everybody but visitors has. */
+/** Prefixes of the permissions granted to everyone except visitors. */
 const OTHER_PLUGINS = ['catalog.', 'scaffolder.'];
 
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
 /**
- * Everyone who is signed in looks, visitors do no more than that. Owners make
- * freight of their components and promote it up to production; into production
- * goes what release managers promote. In the environment of payments owners may
- * ask for a promotion: a policy requires two approvals there.
- * Gates say who may approve. Whatever is not listed here is denied.
+ * Permission policy of the demo. All signed-in users can read; visitors can
+ * only read. Owners create freight for their components and promote it to
+ * non-production stages. Release managers promote to production. In the
+ * payments environment, owners can request a promotion, which a policy subjects
+ * to two approvals. Gates define the approvers. Everything else is denied.
  */
 export class DemoPolicy implements PermissionPolicy {
   async handle(

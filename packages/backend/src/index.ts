@@ -33,6 +33,6 @@ backend.add(demoPolicyModule);
 
 backend.start().catch(error => {
   console.error(error);
-  // A backend of which a part is missing answers, but does not work.
+  // A partially started backend would keep serving requests without working.
   process.exit(1);
 });

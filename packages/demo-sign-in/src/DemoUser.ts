@@ -1,6 +1,6 @@
 import { ConfigApi } from '@backstage/frontend-plugin-api';
 
-/** Someone whom a visitor of the demo can be. */
+/** A user that a visitor of the demo can sign in as. */
 export interface DemoUser {
   ref: string;
   name: string;

@@ -7,7 +7,7 @@ import { forgetOnSignOut, remembered } from './remembered';
 import { SignInFailed } from './SignInFailed';
 import { UserChoice } from './UserChoice';
 
-/** Signs in as one of the users of the demo, and stays so until signing out. */
+/** Signs in as a demo user. The selection persists until sign-out. */
 export function SignInPage({ onSignInSuccess }: SignInPageProps) {
   const users = readDemoUsers(useApi(configApiRef));
   const [chosen, setChosen] = useState(remembered.get);

@@ -3,7 +3,7 @@ import { identityApiRef, useApi } from '@backstage/frontend-plugin-api';
 import PeopleIcon from '@material-ui/icons/People';
 import { useEffect, useState } from 'react';
 
-/** Says who is signed in, and leads back to the choice of users. */
+/** Shows the current user and returns to the user selection when clicked. */
 export function SwitchUser() {
   const identity = useApi(identityApiRef);
   const [name, setName] = useState<string>();

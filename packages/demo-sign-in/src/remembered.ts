@@ -2,7 +2,7 @@ import { IdentityApi } from '@backstage/frontend-plugin-api';
 
 const KEY = 'promotions.demo.user';
 
-/** The user whom this browser signed in as last, until signing out. */
+/** The demo user that last signed in with this browser. Cleared on sign-out. */
 export const remembered = {
   get: () => localStorage.getItem(KEY) ?? undefined,
   set: (ref: string) => localStorage.setItem(KEY, ref),

@@ -23,7 +23,7 @@ import {
 import { people, podinfo } from '../src/__testUtils__/entity';
 import { FakePromotionsApi } from '../src/__testUtils__/FakePromotionsApi';
 
-// A page to work on the components with: boards in memory, no backend.
+// Development app with in-memory boards and no backend.
 const fakeApi = new FakePromotionsApi(
   busyBoard(),
   straightBoard(),

@@ -13,7 +13,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * The REST API of Promotions, as the pages use it.
+ * Client for the Promotions REST API.
  *
  * @public
  */
@@ -22,7 +22,7 @@ export const promotionsApiRef = createApiRef<PromotionsApi>({
 });
 
 /**
- * The calls that are about many pipelines at once.
+ * Client for the endpoints that span multiple pipelines.
  *
  * @public
  */
@@ -30,7 +30,7 @@ export const promotionsFleetApiRef = createApiRef<FleetApi>({
   id: 'plugin.promotions.fleet',
 });
 
-/** The client of the backend, with the identity of whoever is signed in. */
+/** Backend client that sends the credentials of the signed-in user. */
 const client = {
   deps: { discoveryApi: discoveryApiRef, fetchApi: fetchApiRef },
   factory: (apis: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) =>

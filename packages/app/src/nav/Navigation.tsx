@@ -18,7 +18,7 @@ export function Navigation({ navItems }: NavContentComponentProps) {
     <SidebarItem icon={() => item.icon} to={item.href} text={item.title} />
   ));
   const settings = nav.take('page:user-settings');
-  // Its own item tells how many are unread.
+  // Replaced by `NotificationsSidebarItem`, which shows the unread count.
   nav.take('page:notifications');
   return (
     <Sidebar>

@@ -23,7 +23,7 @@ import { PromotionPage } from './PromotionPage';
 import { TemplatesPage } from './TemplatesPage';
 import { VersionsPage } from './VersionsPage';
 
-/** The pages of their own, below the one path of the plugin. */
+/** Routes of the standalone pages under the plugin's root path. */
 export function Router() {
   return (
     <Routes>

@@ -7,11 +7,11 @@ import { ActionError } from '../common';
 import styles from './Approvals.module.css';
 
 export interface ApprovalFormProps {
-  /** What is decided about, for the names of the buttons. */
+  /** Used in the accessible names of the buttons. */
   names: { freight: string; stage: string; gate: string };
   approve: boolean;
   reject: boolean;
-  /** One's own decision, where there is one to take back. */
+  /** The user's own decision, if there is one to withdraw. */
   mine?: Approval;
   /** Digest of the current plan. */
   plan?: string;
@@ -21,11 +21,11 @@ export interface ApprovalFormProps {
     plan: string | undefined,
   ): Promise<unknown>;
   onWithdraw?(): Promise<unknown>;
-  /** It was refused, so that what is on the page may be out of date. */
+  /** Called when the request fails, in which case the page may be stale. */
   onFailed(): void;
 }
 
-/** Approve, reject with a comment, or take one's decision back. */
+/** Form to approve, reject with a comment, or withdraw a decision. */
 export function ApprovalForm(props: ApprovalFormProps) {
   const t = useTexts();
   const { names, mine, onWithdraw } = props;
@@ -33,7 +33,7 @@ export function ApprovalForm(props: ApprovalFormProps) {
   const [comment, setComment] = useState('');
   const [missing, setMissing] = useState(false);
   const [doing, setDoing] = useState<Approval['decision'] | 'withdraw'>();
-  // The page updates itself, so a newer plan can arrive unnoticed.
+  // The page refreshes automatically, so a newer plan can arrive unnoticed.
   const [viewedPlan, setViewedPlan] = useState(props.plan);
 
   const attempt = async (

@@ -11,10 +11,10 @@ import { NotWaiting } from './NotWaiting';
 import styles from '../common/rules.module.css';
 
 const PAGE = 20;
-/** The most that the API gives in one answer. */
+/** Maximum page size of the API. */
 const MOST = 100;
 
-/** What the person may approve now, with all that there is to know of it. */
+/** Lists the approvals that are waiting for the signed-in user. */
 export function ApprovalsPage() {
   const t = useTexts();
   const me = useMe();

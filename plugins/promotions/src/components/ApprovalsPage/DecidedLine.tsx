@@ -13,7 +13,7 @@ import { missingApprovals } from '../../lib/approvals';
 import { ActionError } from '../common';
 import { nameOf } from './nameOf';
 
-/** What the person has decided last, and how it stands since. */
+/** The user's latest approval or rejection, with the resulting decision. */
 export interface Decided {
   item: InboxItem;
   gate: string;
@@ -21,7 +21,7 @@ export interface Decided {
   decision: Decision;
 }
 
-/** Says what was decided, and lets it be taken back at once. */
+/** Confirms an approval or rejection and offers to withdraw it. */
 export function DecidedLine(props: {
   decided: Decided;
   onChanged(): void;

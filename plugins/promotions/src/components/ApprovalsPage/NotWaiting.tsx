@@ -7,7 +7,10 @@ import { usePolling } from '../../hooks/usePolling';
 import { useTexts } from '../../hooks/useTexts';
 import { Empty } from '../common';
 
-/** For who follows a link after others have decided, or is not asked. */
+/**
+ * Shown when a linked approval is already decided or is not assigned to the
+ * user.
+ */
 export function NotWaiting({ pipeline, ...chosen }: LinkedDecision) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

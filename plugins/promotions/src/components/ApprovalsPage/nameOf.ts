@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { memberName } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Members of a set often have the same version. */
+/** Includes the origin for members of a set, which often share a version. */
 export function nameOf(item: InboxItem): string {
   return (item.with ? memberName : freightVersion)(item.freight);
 }

@@ -10,11 +10,11 @@ import styles from './Bulk.module.css';
 
 const ACTIONS = ['promote', 'approve', 'reject', 'rollBack'] as const;
 
-/** What can be done with the chosen pipelines in one environment. */
+/** Bulk actions for the selected pipelines in one environment. */
 export function BulkBar(props: {
   selection: Array<{ pipelineId: string; entityRef: string }>;
   environments: string[];
-  /** Something was done, and its dialog is closed. */
+  /** Called after the dialog of a performed action closes. */
   onDone(): void;
 }) {
   const { selection, environments, onDone } = props;

@@ -18,11 +18,11 @@ import { Dialog, Hint, Problem } from '../common';
 import { BulkRows } from './BulkRows';
 import styles from './Bulk.module.css';
 
-/** The decision of each row, then what came of it. */
+/** Previews the decision for each row, then shows the results. */
 export function BulkDialog(props: {
   task: BulkTask;
   onClose(): void;
-  /** After `onClose`, if anything was tried. */
+  /** Called after `onClose` if any action was attempted. */
   onDone(): void;
 }) {
   const { task } = props;
@@ -42,7 +42,7 @@ export function BulkDialog(props: {
   const number = String(open.length);
   const leave = results.size > 0 ? t('bulk.close') : t('bulk.cancel');
 
-  // The button that was pressed goes away with the last row.
+  // Receives focus, because the submit button disappears after the last row.
   const leaveButton = useRef<HTMLButtonElement>(null);
   const isOver = results.size > 0 && open.length === 0;
   useEffect(() => {

@@ -10,7 +10,7 @@ import { DayDetails } from './DayDetails';
 import { DayMarks } from './DayMarks';
 import styles from './Calendar.module.css';
 
-/** The days on which there is anything. The present month begins with today. */
+/** Lists the days that have entries. The current month starts at today. */
 export function Agenda(props: {
   calendar: Calendar;
   date: string;

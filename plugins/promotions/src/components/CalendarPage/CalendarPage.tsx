@@ -14,7 +14,7 @@ import { MonthGrid } from './MonthGrid';
 import { useCalendar } from './useCalendar';
 import styles from './Calendar.module.css';
 
-/** Windows, freezes and releases, past and to come. */
+/** Calendar of past and upcoming windows, freezes and releases. */
 export function CalendarPage() {
   const t = useTexts();
   const language = useLanguage();

@@ -14,7 +14,6 @@ import styles from './Calendar.module.css';
 
 const TIMES = 24;
 
-/** All that the calendar knows of one day. */
 export function DayDetails(props: { calendar: Calendar; day: CalendarDay }) {
   const t = useTexts();
   const language = useLanguage();

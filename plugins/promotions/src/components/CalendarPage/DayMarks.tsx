@@ -9,7 +9,7 @@ import styles from './Calendar.module.css';
 const RULES = 3;
 const COUNTS = ['deployments', 'failures', 'planned'] as const;
 
-/** A few words, in the colour of what they are about. */
+/** A short label, colored by kind. */
 export function Mark(props: {
   kind: DayRule['state'] | (typeof COUNTS)[number];
   children: string;
@@ -21,11 +21,11 @@ export function Mark(props: {
   );
 }
 
-/** A day at a glance. */
+/** Summary of a day's rules and counts. */
 export function DayMarks(props: { day: CalendarDay; rules: CalendarRule[] }) {
   const t = useTexts();
   const { day } = props;
-  // What reads the same is there once, such as a freeze that was changed.
+  // Deduplicates identical labels, such as those of an edited freeze.
   const rules = new Map(
     rulesOn(day, props.rules).map(({ state, rule }) => [
       t(`calendar.${state}`, { name: rule.name }),

@@ -7,7 +7,10 @@ import { dateAfterKey, dateName, monthOf, weeksOf } from '../../lib/calendar';
 import { DayMarks } from './DayMarks';
 import styles from './Calendar.module.css';
 
-/** One stop for Tab. It is drawn before its month has come, to keep the focus. */
+/**
+ * Month grid with a single tab stop. Renders before the data loads so that it
+ * keeps focus.
+ */
 export function MonthGrid(props: {
   calendar?: Calendar;
   date: string;
@@ -20,7 +23,7 @@ export function MonthGrid(props: {
   const { calendar, date: chosen, today, onChoose } = props;
   const weeks = weeksOf(monthOf(chosen));
   const chosenButton = useRef<HTMLButtonElement>(null);
-  /** Where keys have led, until the address has followed. */
+  /** Target date of keyboard navigation, until the URL catches up. */
   const goal = useRef<string>();
   useLayoutEffect(() => {
     if (goal.current) {

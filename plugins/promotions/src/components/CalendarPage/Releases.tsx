@@ -16,7 +16,7 @@ import { Loading, Problem } from '../common';
 import { Mark } from './DayMarks';
 import styles from './Calendar.module.css';
 
-/** Tells the time of the day. */
+/** Formats a timestamp as a time of day. */
 export type Clock = (at: string) => string;
 
 interface Props {
@@ -26,7 +26,7 @@ interface Props {
 
 const PAGE = 15;
 
-/** Requests that time alone lets in on the day. */
+/** Promotion requests that only wait for a time on this day. */
 export function PlannedReleases({ day, clock }: Props) {
   const t = useTexts();
   const hrefOf = useRunHref();
@@ -51,7 +51,7 @@ export function PlannedReleases({ day, clock }: Props) {
   );
 }
 
-/** The deployments of the day, the latest first. */
+/** The day's deployments, newest first. */
 export function PastReleases({ day, clock }: Props) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);

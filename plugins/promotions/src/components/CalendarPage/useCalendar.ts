@@ -9,7 +9,7 @@ import { ownTimeZone } from '../../lib/localTime';
 
 const EVERY = 60_000;
 
-/** The day and time zone that the address names, and the month around it. */
+/** Reads the day and time zone from the URL and loads that month. */
 export function useCalendar() {
   const api = useApi(promotionsFleetApiRef);
   const [filter] = useFleetFilter();
@@ -31,7 +31,7 @@ function todayIn(timeZone: string): string {
   try {
     return dateIn(timeZone, Date.now());
   } catch {
-    // The backend says what is wrong with the zone.
+    // The backend reports the invalid time zone.
     return dateIn('UTC', Date.now());
   }
 }

@@ -1,7 +1,7 @@
 import { Link } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
 
-/** The number of a change request; a link where its forge is known. */
+/** A change request number, linked if its URL is available. */
 export function ChangeRequestLink(props: { number: string; url?: string }) {
   const t = useTexts();
   const { number, url } = props;

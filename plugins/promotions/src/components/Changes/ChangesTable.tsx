@@ -8,7 +8,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { artifactChanges } from '../../lib/artifactChanges';
 import styles from './Changes.module.css';
 
-/** Artifact by artifact, what a stage runs and what it is to run. */
+/** Compares the current and target freight of a stage by artifact. */
 export function ChangesTable(props: {
   from: Freight | undefined;
   to: Freight;

@@ -9,16 +9,16 @@ import { Hint, RelativeTime, Sentence } from '../common';
 import { ChangeRequestLink } from './ChangeRequestLink';
 import styles from './CommitList.module.css';
 
-/** So many are seen at once. */
+/** Number of commits shown before the list is expanded. */
 const FIRST = 10;
 
 export interface CommitListProps {
   changes: ArtifactChanges;
-  /** There are others beside it. */
+  /** Whether to show the artifact name, because there are several lists. */
   named: boolean;
 }
 
-/** The commits of one artifact that come to a stage, or are taken back. */
+/** Lists the commits of one artifact that a promotion adds or reverts. */
 export function CommitList(props: CommitListProps) {
   const t = useTexts();
   const [all, setAll] = useState(false);

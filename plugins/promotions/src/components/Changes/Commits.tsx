@@ -7,7 +7,9 @@ import { Fold, Hint, Loading } from '../common';
 import { CommitList } from './CommitList';
 import { NotLoaded } from './NotLoaded';
 
-/** Every commit between what a stage runs and what comes, once it is known. */
+/**
+ * Lists the commits between a stage's current freight and the target freight.
+ */
 export function Commits({ changes }: { changes: Changes }) {
   const t = useTexts();
   const { data, error, loading, refresh } = changes;
@@ -39,7 +41,9 @@ export function Commits({ changes }: { changes: Changes }) {
   );
 }
 
-/** Of what was built from a commit, the commit tells all. */
+/**
+ * An artifact built from a commit has no entries; that commit's list covers it.
+ */
 function isTold({ commits, message, compareUrl }: ArtifactChanges): boolean {
   return commits.length > 0 || Boolean(message ?? compareUrl);
 }
@@ -50,7 +54,7 @@ interface About {
   freight: string;
 }
 
-/** The same for those who ask for it. */
+/** Collapsible commit list that loads when it is expanded. */
 export function CommitsFold(props: About) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

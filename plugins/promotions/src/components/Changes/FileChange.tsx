@@ -8,10 +8,10 @@ import { DiffLine, readDiff } from '../../lib/fileDiff';
 import { Fold, Hint } from '../common';
 import styles from './FileChange.module.css';
 
-/** One file with the lines that change, folded under its path. */
+/** Collapsible diff of one file. */
 export function FileChange(props: {
   file: FileDiff;
-  /** Its repository is to be named too. */
+  /** Whether to show the repository name. */
   named: boolean;
   open: boolean;
 }) {
@@ -49,7 +49,7 @@ export function FileChange(props: {
             className={styles.diff}
             role="region"
             aria-label={t('files.changesOf', { path })}
-            // It scrolls in itself, which the keyboard can do too.
+            // The region scrolls, so it must be keyboard focusable.
             // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
             tabIndex={0}
           >

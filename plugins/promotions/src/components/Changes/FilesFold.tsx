@@ -17,15 +17,15 @@ export interface FilesFoldProps {
   pipelineId: string;
   stage: string;
   freight: string;
-  /** Ids of what goes with it. */
+  /** IDs of the other freight in the set. */
   with?: string[];
-  /** What would run, where that is known. */
+  /** The steps that would run, if available. */
   steps?: Step[];
 }
 
 /**
- * How a promotion would change files. The backend tries the steps for it, so it
- * is asked only once somebody wants to see.
+ * Previews the file changes of a promotion. The backend dry-runs the steps for
+ * this, so the preview loads only when expanded.
  */
 export function FilesFold(props: FilesFoldProps) {
   const t = useTexts();

@@ -2,7 +2,7 @@ import { Alert, Button } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
 import { errorKind, errorMessage } from '../../lib/errorKind';
 
-/** That something good to know is missing, which need not stop anybody. */
+/** Non-blocking notice that optional information failed to load. */
 export function NotLoaded(props: {
   error: Error;
   title: string;
@@ -12,7 +12,7 @@ export function NotLoaded(props: {
   const kind = errorKind(props.error);
   const reasons = {
     other: errorMessage(props.error),
-    // A backend that cannot tell it yet answers so too.
+    // Older backends without the endpoint also return 404.
     notFound: undefined,
     notAllowed: t('problem.notAllowed'),
     signedOut: t('problem.signedOut'),

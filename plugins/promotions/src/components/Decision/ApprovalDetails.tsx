@@ -8,13 +8,13 @@ import { PlanChanges } from './PlanChanges';
 import { WhoList } from './WhoList';
 import styles from './Decision.module.css';
 
-/** How far an approval is, with what each person has decided. */
+/** Shows the progress of an approval gate and each approver's decision. */
 export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const t = useTexts();
   const { count, missing, approvals, rejections, ignored, unknown } =
     props.progress;
   const nobody = approvals.length + rejections.length + ignored.length === 0;
-  // People who approved the same plan see one list.
+  // Approvers of the same plan share one list of changes.
   const changesByPlan = new Map(
     ignored.flatMap(({ plan, changes }) =>
       changes ? [[plan, changes] as const] : [],
@@ -60,7 +60,7 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   );
 }
 
-/** What people have said before anybody asked whether it is enough. */
+/** Lists approvals that were given before the gate was evaluated. */
 export function EarlyVoices(props: { approvals: Approval[] }) {
   const t = useTexts();
   const { approvals } = props;
@@ -79,7 +79,7 @@ export function EarlyVoices(props: { approvals: Approval[] }) {
   ) : null;
 }
 
-/** What one person has said, and where it does not count, why not. */
+/** One approver's decision, with the reason if it is ignored. */
 function Voice(props: { approval: Approval; why?: string }) {
   const t = useTexts();
   const { approval, why } = props;

@@ -2,7 +2,9 @@ import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { Countdown, Hint } from '../common';
 
-/** When time alone lets freight go, and when anything changes at all. */
+/**
+ * Shows when the freight becomes eligible and when the decision next changes.
+ */
 export function DecisionTimes(props: { decision: Decision }) {
   const t = useTexts();
   const { verdict, eligibleAt, nextChangeAt } = props.decision;

@@ -3,10 +3,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { Actor, ExactTime, RelativeTime, Remaining } from '../common';
 import styles from './Decision.module.css';
 
-/** Who has passed over a gate, why, and for how long. */
+/** Shows who overrode a gate, the reason and the expiry. */
 export function OverrideDetails(props: {
   override: Override;
-  /** Of a decision of the past. */
+  /** Whether the override belongs to a past decision. */
   asItWas: boolean;
 }) {
   const t = useTexts();

@@ -17,13 +17,13 @@ import styles from './Decision.module.css';
 
 export interface RequirementListProps {
   decision: Decision;
-  /** It was taken then, and is not asked again. */
+  /** Whether this is a recorded decision, which is not re-evaluated. */
   asItWas?: boolean;
-  /** What the person can do about one of them. */
+  /** Renders the actions for a requirement. */
   actions?(requirement: Requirement): ReactNode;
 }
 
-/** Every requirement of a decision, met or not, in the order it was asked. */
+/** Lists all requirements of a decision, met or not, in evaluation order. */
 export function RequirementList(props: RequirementListProps) {
   return (
     <ol className={styles.list}>

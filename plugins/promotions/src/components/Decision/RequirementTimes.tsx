@@ -3,10 +3,12 @@ import { useTexts } from '../../hooks/useTexts';
 import { Countdown, ExactTime, Since } from '../common';
 import styles from './Decision.module.css';
 
-/** Since when a requirement is as it is, and how long it still will be. */
+/** Shows when a requirement entered its status and when that status ends. */
 export function RequirementTimes(props: {
   requirement: Requirement;
-  /** Of a decision of the past: nothing runs down any more. */
+  /**
+   * Whether this is a past decision. Shows fixed times instead of countdowns.
+   */
   asItWas: boolean;
 }) {
   const t = useTexts();

@@ -2,7 +2,7 @@ import { parseActor } from '../../lib/actors';
 import { Actor } from '../common';
 import styles from './Decision.module.css';
 
-/** Who can do something: people and groups by link, all else by name. */
+/** Lists actors. Users and groups are linked; others are plain text. */
 export function WhoList(props: { label: string; who: string[] }) {
   return (
     <p className={styles.meta}>

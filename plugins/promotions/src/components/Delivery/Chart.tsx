@@ -8,11 +8,14 @@ import styles from './Chart.module.css';
 
 const STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** A bar for each period. It is one stop for Tab; arrow keys go from bar to bar. */
+/**
+ * Bar chart with one bar per period. Has a single tab stop; arrow keys move
+ * between bars.
+ */
 export function Chart(props: {
   metric: Metric;
   metrics: DeliveryMetrics;
-  /** The start of a period. */
+  /** Start of the selected period. */
   chosen?: string;
   onChoose(period: string): void;
 }) {

@@ -1,7 +1,7 @@
 import { Select } from '@backstage/ui';
 import styles from './Delivery.module.css';
 
-/** One of a few values, each of which says what it is. */
+/** A select whose options are self-explanatory, so it has no visible label. */
 export function Choice<T extends string>(props: {
   label: string;
   values: readonly T[];

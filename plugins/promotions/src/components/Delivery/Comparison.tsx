@@ -21,10 +21,10 @@ import styles from './Delivery.module.css';
 const FIRST_ROWS = 15;
 const MORE_ROWS = 100;
 
-/** The numbers as a table, each of whose groups leads to its own metrics. */
+/** Table of metrics in which each group links to its own metrics. */
 export function Comparison(props: {
   filter: DeliveryFilter;
-  /** By environment. */
+  /** Grouped by environment. */
   metrics: DeliveryMetrics;
 }) {
   const t = useTexts();

@@ -9,7 +9,7 @@ import styles from './Delivery.module.css';
 
 const NO_DAYS = { first: undefined, last: undefined };
 
-/** Which deployments are counted. */
+/** Filters for the deployments that the metrics include. */
 export function Controls(props: { range: Range }) {
   const t = useTexts();
   const [fleet] = useFleetFilter();

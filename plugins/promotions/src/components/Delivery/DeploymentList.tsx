@@ -24,7 +24,7 @@ const BEHIND: Record<Metric, DeploymentQuery> = {
   restoreTime: { failed: true, sort: 'restoreTime' },
 };
 
-/** The deployments behind a metric. */
+/** Lists the deployments that a metric is computed from. */
 export function DeploymentList(props: {
   filter: DeliveryFilter;
   metric: Metric;

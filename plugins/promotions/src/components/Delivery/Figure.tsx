@@ -3,7 +3,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { Metric, useReadings } from './useReadings';
 import styles from './Delivery.module.css';
 
-/** One metric, with what it rests on. */
+/** Shows a metric with notes on its underlying data. */
 export function Figure(props: { metric: Metric; figures: DeliveryFigures }) {
   const t = useTexts();
   const { text, notes } = useReadings()(props.metric, props.figures);

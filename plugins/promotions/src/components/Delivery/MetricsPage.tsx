@@ -16,7 +16,9 @@ import { Metric, METRICS } from './useReadings';
 import { useView } from './useView';
 import styles from './Delivery.module.css';
 
-/** The four delivery metrics of a part of the fleet, and what is behind them. */
+/**
+ * Shows the four delivery metrics of the filtered fleet and their deployments.
+ */
 export function MetricsPage() {
   const t = useTexts();
   const language = useLanguage();

@@ -2,7 +2,7 @@ import { ReactNode } from 'react';
 import { Card, CardBody } from '@backstage/ui';
 import styles from './Delivery.module.css';
 
-/** A table whose first column names its rows. */
+/** A table that uses its first column as row headers. */
 export function Rows<T>(props: {
   rows: T[];
   keyOf(row: T): string;

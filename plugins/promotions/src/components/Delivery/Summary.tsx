@@ -29,8 +29,9 @@ import styles from './Delivery.module.css';
 const ALL = '*';
 
 /**
- * The metrics of all pipelines of an entity, for its tab. They stand below the
- * cards of all stages, so they count all, and anew when a card changes.
+ * Delivery metrics of all pipelines of an entity, for its tab. They appear
+ * below the stage cards, so they include all stages and refresh when a stage
+ * run changes.
  */
 export function EntityDelivery({ board }: { board: Board }) {
   const t = useTexts();
@@ -98,7 +99,7 @@ export function EntityDelivery({ board }: { board: Board }) {
   );
 }
 
-/** The metrics of what a group owns, for its page. */
+/** Delivery metrics of the entities that a group owns, for the group page. */
 export function GroupDeliveryCard() {
   const t = useTexts();
   const owner = stringifyEntityRef(useEntity().entity);
@@ -123,7 +124,7 @@ export function GroupDeliveryCard() {
 
 function Figures(props: {
   metrics: Polled<DeliveryMetrics>;
-  /** In place of the total. */
+  /** Shown instead of the total. */
   part?: DeliveryFigures;
   empty: string;
 }) {

@@ -23,7 +23,7 @@ const COLUMNS: Record<string, (row: Compared) => CsvRows[number][number]> = {
   rollbacks: row => row.rollbacks,
 };
 
-/** Plain numbers under headings that are the same in every language. */
+/** Builds CSV rows with unformatted numbers and untranslated headers. */
 export function sheetOf(rows: Compared[]): CsvRows {
   return [
     Object.keys(COLUMNS),

@@ -3,7 +3,7 @@ import { DeliveryQuery } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { usePolling } from '../../hooks/usePolling';
 
-/** They change slowly, and a fleet takes a while to count. */
+/** Metrics change slowly and are expensive to compute for a large fleet. */
 const EVERY = 5 * 60_000;
 
 export function useMetrics(query: DeliveryQuery, enabled = true) {

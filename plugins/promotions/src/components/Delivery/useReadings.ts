@@ -12,18 +12,18 @@ export const METRICS = [
 
 export type Metric = (typeof METRICS)[number];
 
-/** In place of a number that there is nothing to compute from. */
+/** Placeholder for a metric without data. */
 export const NOTHING = '–';
 
 interface Reading {
-  /** Absent where nothing was measured. */
+  /** Undefined if there is no data. */
   value?: number;
   text: string;
-  /** Sentences: what it rests on, and what it leaves out. */
+  /** Sentences that describe which data is included and excluded. */
   notes: Array<string | false>;
 }
 
-/** A metric as people read it. */
+/** Returns a function that formats a metric for display. */
 export function useReadings(): (
   metric: Metric,
   figures: DeliveryFigures,

@@ -15,7 +15,9 @@ function viewOf(params: URLSearchParams) {
     last: text('last'),
     stages: oneOf('stages', STAGES) ?? 'final',
     by: oneOf('by', GROUPINGS) ?? 'environment',
-    /** Whose deployments are listed, and the start of the bar that they are of. */
+    /**
+     * The selected metric and period start, which filter the deployment list.
+     */
     metric: oneOf('metric', METRICS) ?? 'frequency',
     period: text('period'),
   };
@@ -23,7 +25,7 @@ function viewOf(params: URLSearchParams) {
 
 export type View = ReturnType<typeof viewOf>;
 
-/** What the page shows, kept in the address beside the filter of the fleet. */
+/** View state of the page, stored in the URL next to the fleet filter. */
 export function useView(): [View, (changes: Partial<View>) => void] {
   const [params, change] = useAddress();
   return [viewOf(params), change];

@@ -8,7 +8,7 @@ import { Actor, Actors, EnvironmentMark, Hint, Warnings } from '../common';
 import { Facts, SourceFact } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
-/** One environment, who releases there, and what belongs to it. */
+/** Shows an environment with its owners and the resources it owns. */
 export function EnvironmentCard(props: { environment: Environment }) {
   const t = useTexts();
   const { environment } = props;
@@ -61,7 +61,7 @@ export function EnvironmentCard(props: { environment: Environment }) {
   );
 }
 
-/** Each as it is written down, with the part that is meant. */
+/** Formats each owned resource with its branches, paths or namespaces. */
 function placesOf(owns: OwnedPlaces): string[] {
   const part = (of: string, ...parts: Array<string[] | undefined>) => {
     const named = parts.flatMap(each => each ?? []);

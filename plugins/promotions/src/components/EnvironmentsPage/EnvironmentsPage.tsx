@@ -7,7 +7,7 @@ import { RuleList } from '../common';
 import { EnvironmentCard } from './EnvironmentCard';
 import { NewEnvironmentDialog } from './NewEnvironmentDialog';
 
-/** The parts of the outside world that belong to administrators. */
+/** Lists the environments that administrators manage. */
 export function EnvironmentsPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

@@ -26,7 +26,9 @@ const FIELDS = [
 
 type Fields = Record<(typeof FIELDS)[number], string>;
 
-/** With one repository. Whatever else belongs to it is said through the API. */
+/**
+ * Creates an environment with one repository. Other resources require the API.
+ */
 export function NewEnvironmentDialog(props: {
   onClose(): void;
   onCreated(): void;

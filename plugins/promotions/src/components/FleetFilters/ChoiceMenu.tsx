@@ -8,13 +8,14 @@ import {
 import { useTexts } from '../../hooks/useTexts';
 import styles from './FleetFilters.module.css';
 
-/** Of a longer list, only what is in sight is drawn. */
+/** Lists with more options are virtualized. */
 const MANY = 100;
 
 /**
- * Keys reach the list through its search field, which does not say so and takes
- * no props. A `tabIndex` on the list would end choosing by typing and Enter.
- * Whichever option is drawn first marks it.
+ * Marks the menu's search field as a combobox. It handles the list's keyboard
+ * input, but has no such role and accepts no props. A `tabIndex` on the list
+ * would break selection by typing and Enter. Called by the first rendered
+ * option.
  */
 function markCombobox(inMenu: HTMLElement | null) {
   const field = inMenu
@@ -24,7 +25,9 @@ function markCombobox(inMenu: HTMLElement | null) {
   field?.setAttribute('aria-expanded', 'true');
 }
 
-/** A button that says what is chosen, and opens a list to search and choose from. */
+/**
+ * A button that shows the selection and opens a searchable multi-select list.
+ */
 export function ChoiceMenu(props: {
   label: string;
   options: Array<{ id: string; label: string }>;

@@ -10,11 +10,13 @@ import styles from './FleetFilters.module.css';
 
 type List = (typeof FILTER_LISTS)[number];
 
-/** Chooses a part of the fleet, which pages read with `useFleetFilter`. */
+/**
+ * Filter controls for the fleet. Pages read the result with `useFleetFilter`.
+ */
 export function FleetFilters(props: {
-  /** The page's own controls. */
+  /** Additional controls of the page. */
   children?: ReactNode;
-  /** The page's own parameters that are cleared with the filters. */
+  /** Additional URL parameters that are cleared with the filters. */
   alsoClears?: string[];
 }) {
   const t = useTexts();
@@ -56,7 +58,8 @@ export function FleetFilters(props: {
         <ChoiceMenu
           key={key}
           label={t(`filters.${key}`)}
-          // What an old link has chosen must be there to be taken back.
+          // Include values from an outdated link so that they can be
+          // deselected.
           options={[
             ...new Set([...(offered[key] ?? []), ...(filter[key] ?? [])]),
           ].map(id => ({ id, label: labelOf(key, id) }))}

@@ -24,7 +24,7 @@ import {
 } from '../../routes';
 import styles from './FleetPage.module.css';
 
-/** Leads only to what the person may see. */
+/** Navigation that links only to the pages the user is permitted to see. */
 export function FleetNav() {
   const t = useTexts();
   const root = useRouteRef(rootRouteRef);
@@ -85,7 +85,7 @@ export function FleetNav() {
 interface NavLink {
   href?: string;
   label: string;
-  /** The page shows the part of the fleet that is chosen now. */
+  /** Whether the link preserves the current fleet filter. */
   filtered?: boolean;
 }
 

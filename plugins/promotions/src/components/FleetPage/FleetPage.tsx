@@ -4,7 +4,7 @@ import { useKeptFocus } from '../../hooks/useKeptFocus';
 import { FleetNav } from './FleetNav';
 import styles from './FleetPage.module.css';
 
-/** The pages about all pipelines, with a way from each to the others. */
+/** Layout and navigation of the pages that span all pipelines. */
 export function FleetPage() {
   const keptFocus = useKeptFocus();
   return (

@@ -4,7 +4,7 @@ import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
 import { ConfirmButton } from '../common';
 
-/** Ends a freeze, after asking once more. */
+/** Button that ends a freeze after confirmation. */
 export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
@@ -14,7 +14,7 @@ export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
     try {
       await api.deleteFreeze(id);
     } catch (error) {
-      // Somebody else may have ended it before.
+      // Another user may have ended it already.
       onEnded();
       throw error;
     }

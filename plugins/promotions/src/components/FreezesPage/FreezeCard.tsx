@@ -19,7 +19,7 @@ import { EndFreeze } from './EndFreeze';
 import rules from '../common/rules.module.css';
 import styles from './FreezesPage.module.css';
 
-/** One freeze: whether it holds now, why, for what, and how it ends. */
+/** Shows the state, reason, scope and windows of a freeze. */
 export function FreezeCard(props: { freeze: Freeze; onChanged(): void }) {
   const t = useTexts();
   useTick(1000);

@@ -14,7 +14,10 @@ import { Loading, Problem } from '../common';
 import { ReachFold } from '../ScopeFacts';
 import styles from './NewFreeze.module.css';
 
-/** What the backend says a freeze would apply to. Freezing never waits for it. */
+/**
+ * Previews the stages that a freeze would affect. Never blocks submitting the
+ * form.
+ */
 export function FreezeHits({
   scope,
 }: {

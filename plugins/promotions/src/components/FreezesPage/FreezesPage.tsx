@@ -9,7 +9,7 @@ import { RuleList } from '../common';
 import { FreezeCard } from './FreezeCard';
 import { NewFreezeDialog } from './NewFreezeDialog';
 
-/** What keeps freight out of stages for a time, now or later. */
+/** Lists active and scheduled freezes. */
 export function FreezesPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

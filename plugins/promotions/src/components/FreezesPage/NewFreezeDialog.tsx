@@ -24,9 +24,9 @@ import { ScopeFields } from './ScopeFields';
 import { WindowFields } from './WindowFields';
 import styles from './NewFreeze.module.css';
 
-/** A freeze with one window. Those with several are made through the API. */
+/** Creates a freeze with one window. Multiple windows require the API. */
 export function NewFreezeDialog(props: {
-  /** What is chosen at first. */
+  /** Initial selection. */
   entityRefs?: string[];
   environments?: string[];
   onClose(): void;

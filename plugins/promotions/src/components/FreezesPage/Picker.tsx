@@ -12,15 +12,15 @@ import { useTexts } from '../../hooks/useTexts';
 import { shortRef } from '../../lib/fleetFilter';
 import styles from './NewFreeze.module.css';
 
-/** Of what matches, and of what is chosen. The rest is found by searching. */
+/** Maximum number of matches, and of selected values, to display. */
 const SHOWN = 8;
 
-/** Chooses several of thousands. */
+/** Multi-select that scales to thousands of options. */
 export function Picker(props: {
   of: keyof FreezeSelection;
-  /** Left out where all that there is can be shown. */
+  /** Omit if all options fit in the list. */
   search?: { value: string; onChange(text: string): void };
-  /** Undefined until they are known. */
+  /** Undefined while loading. */
   matches?: string[];
   value: string[];
   onChange(value: string[]): void;
@@ -43,7 +43,7 @@ export function Picker(props: {
           aria-label={t(`freezeScope.${of}Search`)}
           placeholder={t(`freezeScope.${of}Search`)}
           autoComplete="off"
-          // Enter would send the form, and freeze everything.
+          // Enter would submit the form and freeze everything.
           onKeyDown={event =>
             event.key === 'Enter'
               ? event.preventDefault()
@@ -93,7 +93,7 @@ export function Picker(props: {
   );
 }
 
-/** A picker of what is all known already. */
+/** A picker that filters an already loaded list. */
 export function ListPicker({
   all,
   ...props
@@ -112,7 +112,7 @@ export function ListPicker({
   );
 }
 
-/** So that `api` is found among `billing-api` and a hundred like it. */
+/** Sorts by length so that `api` ranks above `billing-api`. */
 export function closestFirst(matches: string[]): string[] {
   return [...new Set(matches)].sort(
     (a, b) => shortRef(a).length - shortRef(b).length,

@@ -16,7 +16,7 @@ import { closestFirst, ListPicker, Picker } from './Picker';
 
 const SEARCHED = 50;
 
-/** What a freeze applies to. */
+/** Form fields for the scope of a freeze. */
 export function ScopeFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;
@@ -67,7 +67,7 @@ export function ScopeFields(props: {
   );
 }
 
-/** What administrators gave a title, and production before what leads there. */
+/** Sorts environments with a title first, then downstream before upstream. */
 function likeliestFirst(upstreamFirst: MatrixColumn[]): string[] {
   return [...upstreamFirst]
     .reverse()
@@ -77,7 +77,7 @@ function likeliestFirst(upstreamFirst: MatrixColumn[]): string[] {
 
 async function findComponents(api: FleetApi, name: string): Promise<string[]> {
   const { items, nextCursor } = await api.getMatrix({ name, limit: SEARCHED });
-  // The one of that very name may come after many that only contain it.
+  // The exact match may be on a later page than the partial matches.
   const exact =
     nextCursor && /^[\w.-]+$/.test(name)
       ? (await api.getMatrix({ entityRef: [`component:${name}`] })).items

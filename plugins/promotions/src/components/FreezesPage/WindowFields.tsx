@@ -5,7 +5,7 @@ import { FreezeFields, FreezeMistake } from '../../lib/freezeRequest';
 import { ownTimeZone } from '../../lib/localTime';
 import { DateTimeField } from '../common';
 
-/** When a freeze holds: once, or again and again. */
+/** Form fields for a one-time or recurring freeze window. */
 export function WindowFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;

@@ -29,13 +29,13 @@ export interface ChosenFreightProps {
   onClear(): void;
 }
 
-/** What the chosen freight is made of, and that the stages now speak of it. */
+/** Shows the artifacts, status and actions of the selected freight. */
 export function ChosenFreight(props: ChosenFreightProps) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { board, freight } = props;
   const { rejections } = freight.status;
-  // Its tile names one stage, and the others only under a mouse.
+  // The tile shows only the first stage; the others are in a tooltip.
   const { verifiedIn } = freightMarks(freight, board.stages);
   const rejected = rejections.some(({ stage }) => !stage);
   return (
@@ -101,7 +101,10 @@ export function ChosenFreight(props: ChosenFreightProps) {
   );
 }
 
-/** What people know an artifact by; an image is pulled by its whole name. */
+/**
+ * Display name of an artifact. Images use the full repository, which is needed
+ * to pull them.
+ */
 function placeOf(artifact: Artifact): string {
   switch (artifact.kind) {
     case 'generic':
@@ -113,7 +116,7 @@ function placeOf(artifact: Artifact): string {
   }
 }
 
-/** Why it was rejected and where, and how to take that back. */
+/** Shows the reason and stage of a rejection, with a button to lift it. */
 function RejectionLine(props: ChosenFreightProps & { rejection: Rejection }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

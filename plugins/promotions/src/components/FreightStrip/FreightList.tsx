@@ -21,13 +21,13 @@ export interface FreightListProps {
   stages: BoardStage[];
   selected?: string;
   onSelect(freight: string | undefined): void;
-  /** The end of the list has come into sight. */
+  /** Called when the end of the list scrolls into view. */
   onEnd(): void;
 }
 
 /**
- * A row of freight. Only what is in sight is rendered, so that five thousand
- * scroll like five. The list holds the focus; arrow keys move within it.
+ * Virtualized horizontal list of freight. The list keeps the focus; arrow keys
+ * move the active option.
  */
 export function FreightList(props: FreightListProps) {
   const { freight, stages, selected, onSelect, onEnd } = props;

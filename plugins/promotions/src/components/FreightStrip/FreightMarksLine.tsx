@@ -12,8 +12,9 @@ import { FreightMarks } from '../../lib/freightMarks';
 import styles from './FreightStrip.module.css';
 
 /**
- * The stages that rejected, rolled back, run, verified, approved or cleared freight. A stage
- * shows in the first chip that is true of it; the title and the spoken text say all.
+ * Shows the stages that rejected, rolled back, run, verified, approved or
+ * cleared freight. A stage appears only in the first matching chip; the tooltip
+ * and screen reader text are complete.
  */
 export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
   const t = useTexts();
@@ -105,7 +106,7 @@ function Chip(props: { tone: string; Icon: typeof BlockIcon; text: string }) {
   );
 }
 
-/** Tiles are narrow: the first stage, and how many more. */
+/** Returns the first stage and a count of the rest, to fit a narrow tile. */
 function few([first, ...more]: string[]): string {
   return more.length > 0 ? `${first} +${more.length}` : first;
 }

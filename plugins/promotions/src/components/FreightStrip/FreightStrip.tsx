@@ -25,12 +25,12 @@ export interface FreightStripProps {
   live: LiveBoard;
   selected?: string;
   onSelect(freight: string | undefined): void;
-  /** Freight was rejected, or that was taken back. */
+  /** Called after freight is rejected or a rejection is lifted. */
   onChanged(): void;
   actions?: ReactNode;
 }
 
-/** All freight of a pipeline, newest first, to look at and to choose from. */
+/** Searchable list of a pipeline's freight, newest first. */
 export function FreightStrip(props: FreightStripProps) {
   const { board, live, selected, onSelect } = props;
   const t = useTexts();
@@ -89,7 +89,7 @@ export function FreightStrip(props: FreightStripProps) {
         <CardBody className={styles.body}>
           {shown.length > 0 ? (
             <FreightList
-              // Another search is another list, seen from its start.
+              // Resets the scroll position when the filter changes.
               key={`${origin} ${query}`}
               freight={shown}
               stages={board.stages}
@@ -103,7 +103,7 @@ export function FreightStrip(props: FreightStripProps) {
           <div className={styles.foot}>
             {chosen ? (
               <ChosenFreight
-                // Other freight is another form.
+                // Resets the form when the selection changes.
                 key={chosen.id}
                 board={board}
                 freight={chosen}

@@ -18,16 +18,16 @@ export interface FreightTileProps {
   freight: FreightWithStatus;
   marks: FreightMarks;
   selected: boolean;
-  /** The arrow keys stand on it. */
+  /** Whether this is the active option for keyboard navigation. */
   active: boolean;
-  /** 1-based, and how many there are. */
+  /** 1-based position in the list. */
   position: number;
   count: number;
   left: number;
   onToggle(): void;
 }
 
-/** One freight of the strip: an option of the list that it is in. */
+/** One option of the freight list. */
 export function FreightTile(props: FreightTileProps) {
   const t = useTexts();
   const { id, freight } = props;
@@ -41,7 +41,7 @@ export function FreightTile(props: FreightTileProps) {
       className={styles.tile}
       data-active={props.active}
       style={{ left: props.left }}
-      // Keys are handled by the list, which holds the focus.
+      // The list has the focus and handles keyboard input.
       onClick={props.onToggle}
       onKeyDown={undefined}
       tabIndex={-1}
@@ -71,7 +71,7 @@ export function FreightTile(props: FreightTileProps) {
   );
 }
 
-/** What it is made of, where nobody has said what is new. */
+/** Lists the artifacts of freight that has no subject. */
 function Contents({ freight }: { freight: FreightWithStatus }) {
   const t = useTexts();
   const shown = freight.artifacts.slice(0, MOST_ARTIFACTS);

@@ -3,7 +3,7 @@ import { OriginNote } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../hooks/useTexts';
 import { Sentence } from '../common';
 
-/** Why origins that look for freight themselves find none. */
+/** Explains why polling origins found no freight. */
 export function OriginNotes(props: { notes: OriginNote[] }) {
   const t = useTexts();
   return (

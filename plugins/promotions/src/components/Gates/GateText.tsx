@@ -13,10 +13,10 @@ import { Actor } from '../common';
 import { windowText } from './WindowList';
 import styles from './Gates.module.css';
 
-/** What a gate asks, in words. */
+/** Describes a gate in plain text. */
 export function GateText(props: {
   gate: Gate;
-  /** Name of the policy that makes it mandatory. */
+  /** Name of the policy that requires the gate. */
   policy?: string;
 }) {
   const t = useTexts();

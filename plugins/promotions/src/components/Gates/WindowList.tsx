@@ -4,12 +4,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { ownTimeZone } from '../../lib/localTime';
 
-/** When a window is open, in words; instants by the clock of the reader. */
+/** Describes a window, with timestamps in the user's time zone. */
 export function windowText(window: TimeWindow): string {
   return describeWindow(window, { timeZone: ownTimeZone() });
 }
 
-/** Several windows, one below the other. */
 export function WindowList(props: { windows: TimeWindow[] }) {
   return (
     <>

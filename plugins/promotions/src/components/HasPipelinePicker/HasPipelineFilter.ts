@@ -1,7 +1,7 @@
 import { EntityFilter } from '@backstage/plugin-catalog-react';
 import { isPromotionsAvailable, WITH_PIPELINE } from '../../lib/hasPipeline';
 
-/** Leaves the entities that declare a pipeline. */
+/** Matches entities that declare a pipeline. */
 export class HasPipelineFilter implements EntityFilter {
   getCatalogFilters() {
     return WITH_PIPELINE;

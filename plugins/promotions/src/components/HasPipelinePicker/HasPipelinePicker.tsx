@@ -12,7 +12,7 @@ import { HasPipelineFilter } from './HasPipelineFilter';
 type Filters = DefaultEntityFilters & { hasPipeline?: HasPipelineFilter };
 
 /**
- * A filter of the catalog page: only entities that declare a pipeline.
+ * Catalog filter that shows only entities that declare a pipeline.
  *
  * @public
  */

@@ -11,8 +11,8 @@ import { freightCommits } from '../../lib/freightSubject';
 import { ChangeRequestLink } from '../Changes';
 
 /**
- * The commits that freight was made of, and their change requests. They follow
- * from the freight and the app's integrations, so a row asks nobody.
+ * Links to the source commits of freight and their change requests. The links
+ * are derived from the freight and the app's integrations, without a request.
  */
 export function CommitLinks({ freight }: { freight: Freight }) {
   const commits = freightCommits(freight);

@@ -28,10 +28,10 @@ import { RequirementList } from '../Decision';
 import { CommitLinks } from './CommitLinks';
 import styles from './History.module.css';
 
-/** One thing that changed, with the decision of that time folded away. */
+/** A timeline entry with a collapsible view of its recorded decision. */
 export function EventEntry(props: {
   entry: TimelineEntry;
-  /** Entries of several stages are listed. */
+  /** Whether the list contains entries of multiple stages. */
   showStage: boolean;
   freightById: ReadonlyMap<string, Freight>;
 }) {
@@ -79,7 +79,7 @@ export function EventEntry(props: {
   );
 }
 
-/** The decision as it was, once somebody asks for it. */
+/** Collapsible view of the decision recorded with an entry. */
 function Kept(props: { entry: TimelineEntry; decision: Decision }) {
   const t = useTexts();
   const id = useId();
@@ -95,7 +95,7 @@ function Kept(props: { entry: TimelineEntry; decision: Decision }) {
           className={styles.unfold}
           aria-expanded={open}
           aria-controls={open ? id : undefined}
-          // Many entries have such a button.
+          // Distinguishes this button from those of other entries.
           aria-label={t('history.about', { question, message: entry.message })}
           onPress={() => setOpen(!open)}
         >

@@ -6,10 +6,10 @@ import { Hint, Loading, Problem } from '../common';
 import { EventEntry } from './EventEntry';
 import styles from './History.module.css';
 
-/** All that has changed, who did it, and why it was let through. */
+/** Lists all timeline events with their actors and decisions. */
 export function EventList(props: {
   pipelineId: string;
-  /** The one stage; the whole pipeline if absent. */
+  /** Limits the list to one stage. Defaults to the whole pipeline. */
   stage?: string;
   freightById: ReadonlyMap<string, Freight>;
 }) {

@@ -8,10 +8,10 @@ import { HistoryFilters } from './HistoryFilters';
 import { ReleaseList } from './ReleaseList';
 import styles from './History.module.css';
 
-/** What was released, and all else that has happened for whoever wants it. */
+/** Release history, with a switch to show all events. */
 export function History(props: {
   pipelineId: string;
-  /** The one stage; the whole pipeline if absent. */
+  /** Limits the history to one stage. Defaults to the whole pipeline. */
   stage?: string;
   live: LiveBoard;
 }) {

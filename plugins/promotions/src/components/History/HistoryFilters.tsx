@@ -5,13 +5,12 @@ import styles from './History.module.css';
 
 const ALL = '*';
 
-/** What to see of the history. */
 export function HistoryFilters(props: {
-  /** Names to choose from. */
+  /** Stage names to select from. */
   stages: string[];
   stage: string | undefined;
   onStage(stage: string | undefined): void;
-  /** Absent where it is not releases that are listed. */
+  /** Undefined when events are listed instead of releases. */
   filter: ReleaseFilter | undefined;
   onFilter(filter: ReleaseFilter): void;
 }) {

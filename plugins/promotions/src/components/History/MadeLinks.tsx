@@ -8,10 +8,10 @@ import { useForge } from '../../hooks/useForge';
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 
-/** Of each kind: steps that run for each target make many. */
+/** Limit per kind, because per-target steps can create many. */
 const MOST = 3;
 
-/** The change requests and commits that the promotion itself made. */
+/** Links to the change requests and commits that a promotion created. */
 export function MadeLinks({ promotion }: { promotion: Promotion }) {
   const t = useTexts();
   const runHref = useRunHref();

@@ -12,12 +12,12 @@ import { CommitLinks } from './CommitLinks';
 import { MadeLinks } from './MadeLinks';
 import styles from './History.module.css';
 
-/** One release: what came where, how that ended, who did it, and when. */
+/** Shows the freight, stage, outcome, actor and time of a release. */
 export function ReleaseEntry(props: {
   release: Release;
-  /** Id of the freight that it went back from. */
+  /** ID of the freight that was rolled back. */
   from: string | undefined;
-  /** Releases to several stages are listed. */
+  /** Whether the list contains releases of multiple stages. */
   showStage: boolean;
   freightById: ReadonlyMap<string, Freight>;
 }) {
@@ -31,7 +31,8 @@ export function ReleaseEntry(props: {
   const isPerson = trigger !== 'policy';
   const news =
     (outcome.state !== 'Succeeded' && outcome.message) ||
-    // Why a policy went back; people say it in their own words.
+    // The reason for an automatic rollback. A user's reason is shown
+    // separately.
     (!isPerson && reason);
   const before = from === undefined ? undefined : freightById.get(from);
   const known = promotion.freight.flatMap(one => freightById.get(one) ?? []);

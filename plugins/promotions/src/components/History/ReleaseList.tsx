@@ -11,11 +11,11 @@ import { Hint, Loading, Problem } from '../common';
 import { ReleaseEntry } from './ReleaseEntry';
 import styles from './History.module.css';
 
-/** What was released to which stage, day by day, the newest first. */
+/** Lists releases grouped by day, newest first. */
 export function ReleaseList(props: {
   pipelineId: string;
   stage: string | undefined;
-  /** Releases to several stages are listed. */
+  /** Whether the list contains releases of multiple stages. */
   showStage: boolean;
   live: LiveBoard;
   filter: ReleaseFilter;

@@ -32,11 +32,11 @@ import styles from './MatrixPage.module.css';
 
 const OVERSCAN = 5;
 
-/** In pixels; rows grow with the person's font. */
+/** Root font size in pixels. Row heights scale with it. */
 const fontSize = () =>
   parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
 
-/** Draws only the rows in sight, and the one with the focus. */
+/** Virtualized grid that renders the visible rows and the focused row. */
 export function MatrixGrid(props: {
   matrix: {
     rows: MatrixRow[];
@@ -44,7 +44,7 @@ export function MatrixGrid(props: {
     order: MatrixQuery['order'];
     more: boolean;
   };
-  /** The rows are those of the previous filter. */
+  /** Whether the rows still belong to the previous filter. */
   isBusy: boolean;
   selected: ReadonlyMap<string, unknown>;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;
@@ -82,7 +82,7 @@ export function MatrixGrid(props: {
     grid,
     rows,
     widthOf: row => columnsIn(row, columns, isPhone).length + 2,
-    // Bars cover the lower edge of a phone.
+    // Toolbars cover the bottom of a phone screen.
     block: isPhone ? 'center' : 'nearest',
     onToggle: row => onSelect([row], !selected.has(row.pipelineId)),
     onSweep: swept => onSelect(swept, true),

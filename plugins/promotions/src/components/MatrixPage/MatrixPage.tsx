@@ -19,7 +19,7 @@ import { MatrixGrid } from './MatrixGrid';
 import { SavedViews } from './SavedViews';
 import { SelectionBar } from './SelectionBar';
 
-/** What runs where: all pipelines that the person may see, by environment. */
+/** Shows the deployed versions of all readable pipelines by environment. */
 export function MatrixPage() {
   const t = useTexts();
   const [params] = useAddress();

@@ -14,12 +14,12 @@ import { StatusBadge } from '../common';
 import { StageTile } from './StageTile';
 import styles from './MatrixPage.module.css';
 
-/** The cells of one row. Scrolling does not draw them again. */
+/** The cells of one row, memoized so that scrolling does not re-render them. */
 export const PipelineCells = memo(function Cells(props: {
   row: MatrixRow;
   columns: MatrixColumn[];
   isPhone: boolean;
-  /** The cell that Tab leads to, if it is in this row. */
+  /** Column of the grid's tab stop, if it is in this row. */
   tabStop?: number;
   isSelected: boolean;
   onSelect(rows: MatrixRow[], isSelected: boolean): void;

@@ -21,7 +21,10 @@ import { ActionError, Dialog } from '../common';
 
 const LONGEST_NAME = 32;
 
-/** Opens, saves and deletes views. The button names the one that is shown. */
+/**
+ * Menu to open, save and delete views. The button shows the name of the current
+ * view.
+ */
 export function SavedViews() {
   const t = useTexts();
   const [params, setParams] = useSearchParams();

@@ -4,7 +4,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { BulkBar } from '../Bulk';
 import styles from './MatrixPage.module.css';
 
-/** How many rows are selected, and what can be done with them. */
+/** Shows the number of selected rows and the bulk actions. */
 export function SelectionBar(props: {
   rows: MatrixRow[];
   isBusy: boolean;

@@ -16,10 +16,13 @@ import { STATUS_TONES } from '../../lib/stageStatus';
 import { EnvironmentMark, RelativeTime, StatusBadge } from '../common';
 import styles from './StageTile.module.css';
 
-/** What a pipeline runs in an environment. Only what needs a person has a colour. */
+/**
+ * Shows a pipeline's version in one environment. Only states that need
+ * attention are colored.
+ */
 export function StageTile(props: {
   cell: MatrixCell;
-  /** Given where no column names it. */
+  /** Set if no column header shows the environment. */
   environment?: MatrixColumn;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;

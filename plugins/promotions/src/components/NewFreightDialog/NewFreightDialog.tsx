@@ -24,7 +24,7 @@ import styles from './NewFreightDialog.module.css';
 
 type Kind = 'image' | 'generic';
 
-/** Freight with one artifact, pushed by hand. */
+/** Creates freight with a single artifact manually. */
 export function NewFreightDialog(props: {
   pipelineId: string;
   origins: string[];

@@ -24,11 +24,11 @@ const TONES: Record<Attention['kind'], Tone> = {
   none: 'success',
 };
 
-/** The one thing that needs a person. */
+/** Shows the most urgent item that needs attention. */
 export function AttentionLine(props: {
   board: Board;
   freightById: ReadonlyMap<string, Freight>;
-  /** What this person may approve, of any pipeline. */
+  /** The user's pending approvals across all pipelines. */
   inbox: InboxItem[];
   hrefOf(stage: string): string | undefined;
 }) {

@@ -28,10 +28,10 @@ import { AttentionLine } from './AttentionLine';
 import { StageLine } from './StageLine';
 import styles from './OverviewCard.module.css';
 
-/** Pipelines that the card shows in full. */
+/** Maximum number of pipelines on the card. */
 const MOST = 3;
 
-/** A card for the overview of an entity: where each stage is. */
+/** Entity overview card with the status of each stage. */
 export function OverviewCard() {
   const t = useTexts();
   const { entity } = useEntity();
@@ -39,7 +39,8 @@ export function OverviewCard() {
   const { data, error, loading, refresh } = usePipelines(
     stringifyEntityRef(entity),
   );
-  // Who may not be asked has none; the card has more to say than that.
+  // Errors are ignored, so that the card also works without access to the
+  // inbox.
   const inbox = useInbox();
   const entityHref = entityRoute?.(entityRouteParams(entity));
   const tabHref = entityHref && `${entityHref}/${ENTITY_TAB_PATH}`;
@@ -84,7 +85,7 @@ function PipelineLine(props: {
   pipeline: PipelineSummary;
   inbox: InboxItem[];
   tabHref: string | undefined;
-  /** There are several, so each says its name. */
+  /** Whether to show the pipeline name, because there are several. */
   named: boolean;
 }) {
   const { pipeline, tabHref, named } = props;

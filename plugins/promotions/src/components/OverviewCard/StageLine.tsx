@@ -8,7 +8,7 @@ import { stageStatus } from '../../lib/stageStatus';
 import { Hint, StatusBadge, useVersion } from '../common';
 import styles from './OverviewCard.module.css';
 
-/** The stages in a line, in the order in which freight reaches them. */
+/** Shows the stages in a row, in promotion order. */
 export function StageLine(props: {
   board: Board;
   freightById: ReadonlyMap<string, Freight>;

@@ -6,7 +6,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { RuleList } from '../common';
 import { PolicyCard } from './PolicyCard';
 
-/** What administrators say about all pipelines, in the order it is asked. */
+/** Lists the policies in evaluation order. */
 export function PoliciesPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

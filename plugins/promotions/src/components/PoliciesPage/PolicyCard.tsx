@@ -8,7 +8,6 @@ import { GateText } from '../Gates';
 import { ScopeFacts } from '../ScopeFacts';
 import styles from '../common/rules.module.css';
 
-/** One policy, and what it says. */
 export function PolicyCard(props: { policy: Policy }) {
   const t = useTexts();
   const language = useLanguage();

@@ -33,34 +33,39 @@ export interface BreakGlassDialogProps {
   pipelineId: string;
   stage: BoardStage;
   freight: Freight;
-  /** What the stage runs of the same origin. */
+  /** The stage's current freight of the same origin. */
   current: Freight | undefined;
-  /** Ids of freight of other origins that goes with it. */
+  /** IDs of freight from other origins to promote with it. */
   with?: string[];
-  /** Ids of what the person has seen the stage run. */
+  /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   freightById: ReadonlyMap<string, FreightWithStatus>;
-  /** What the person has said already. */
+  /** Initial value of the reason field. */
   reason?: string;
   onClose(): void;
-  /** Without a response where the person may not promote. */
+  /** `response` is undefined if the user is not permitted to promote. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }
 
-/** People may still approve: to pass them over is a choice of its own. */
+/**
+ * Preselects approvals only if nothing else blocks, because approvers may still
+ * approve.
+ */
 function standingInTheWay(choices: Requirement[]): string[] {
   const open = choices.filter(isOpen);
   const others = open.filter(({ kind }) => kind !== 'approval');
   return (others.length > 0 ? others : open).map(({ id }) => id);
 }
 
-/** Passes over gates and freezes for freight, or a set, in one stage. */
+/**
+ * Overrides gates and freezes for freight, or a set of freight, in one stage.
+ */
 export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const t = useTexts();
   const version = useVersion();
   const formId = useId();
   const { pipelineId, stage, freight, onClose } = props;
-  // Through a stage of control flow freight passes on its own.
+  // Freight passes through a control flow stage automatically.
   const promote = stage.permissions.promote && !stage.controlFlow;
   const [chosen, setChosen] = useState<ReadonlySet<string>>();
   const [reason, setReason] = useState(props.reason ?? '');
@@ -86,8 +91,8 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const possible =
     passing && passing.availability.length === 0 && passing.choices.length > 0;
   if (passing && !chosen) {
-    // What stands in the way as the person sees it first, and nothing that
-    // comes later; what was not asked yet may turn out to be met.
+    // Preselect once, from the first decision the user sees. Requirements that
+    // were not evaluated may turn out to be met.
     setChosen(new Set(standingInTheWay(passing.choices)));
   }
   const gates = (passing?.choices ?? [])
@@ -97,7 +102,7 @@ export function BreakGlassDialog(props: BreakGlassDialogProps) {
   const left = (passing?.choices ?? []).filter(
     requirement => isOpen(requirement) && !gates.includes(requirement.id),
   );
-  // What people and time decide can be left to them.
+  // If the remaining requirements are only waiting, the promotion is requested.
   const isLeft =
     left.length > 0 && left.every(({ status }) => status === 'Waiting');
 

@@ -13,14 +13,17 @@ import { WhatShips } from './WhatShips';
 
 const KEEP = 'keep';
 
-/** What goes with the freight, of each other origin of the stage. */
+/**
+ * Selects the freight to promote along with it, for each other origin of the
+ * stage.
+ */
 export function Companions(props: {
   pipelineId: string;
   stage: BoardStage;
   freight: Freight;
   with?: string[];
   freightById: ReadonlyMap<string, FreightWithStatus>;
-  /** Without it they are only shown. */
+  /** If omitted, the selection is read-only. */
   onWith?(ids: string[] | undefined): void;
   busy?: boolean;
 }) {

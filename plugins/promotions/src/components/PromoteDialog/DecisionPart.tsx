@@ -11,7 +11,7 @@ import { MemberRequirements } from '../Decision';
 import { WaitsFor } from './WaitsFor';
 import styles from './PromoteDialog.module.css';
 
-/** Whether it may go now; in full where something is not met. */
+/** Shows the decision, expanded if the promotion is blocked. */
 export function DecisionPart(props: {
   promote: Pick<Promote, 'offer' | 'changed'>;
   decision: Decision;

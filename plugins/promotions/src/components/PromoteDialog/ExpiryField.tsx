@@ -8,10 +8,10 @@ const HOURS = [1, 4, 24];
 const OWN = 'own';
 const HOUR = 60 * 60_000;
 
-/** So many hours from when it is used, or an instant as a field has it. */
+/** Hours from submission, or the value of a date-time field. */
 export type Expiry = { hours: number } | { at: string };
 
-/** When it ends; nothing for an instant that is not there or not to come. */
+/** Returns the expiry time, or undefined if it is missing or in the past. */
 export function expiryAt(expiry: Expiry, now: Date): string | undefined {
   if ('hours' in expiry) {
     return new Date(now.getTime() + expiry.hours * HOUR).toISOString();
@@ -20,7 +20,7 @@ export function expiryAt(expiry: Expiry, now: Date): string | undefined {
   return at && Date.parse(at) > now.getTime() ? at : undefined;
 }
 
-/** For how long an override counts. */
+/** Field for the expiry of an override. */
 export function ExpiryField(props: {
   value: Expiry;
   onChange(value: Expiry): void;

@@ -5,11 +5,11 @@ import { requirementName } from '../../lib/requirementName';
 import { Sentence } from '../common';
 import styles from './PromoteDialog.module.css';
 
-/** Which gates and freezes are to be passed over. */
+/** Selects the gates and freezes to override. */
 export function GateChoice(props: {
   choices: Requirement[];
   chosen: string[];
-  /** Somebody wants to go on without any. */
+  /** Whether the form was submitted with nothing selected. */
   missing: boolean;
   onChange(ids: string[]): void;
 }) {

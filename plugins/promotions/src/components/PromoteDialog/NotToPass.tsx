@@ -4,7 +4,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { Sentence } from '../common';
 import styles from './PromoteDialog.module.css';
 
-/** What is not met and cannot be overridden, and what to do instead. */
+/** Lists the unmet requirements that cannot be overridden. */
 export function NotToPass(props: { availability: Requirement[] }) {
   const t = useTexts();
   return (

@@ -32,21 +32,21 @@ export interface PromoteDialogProps {
   pipelineId: string;
   stage: BoardStage;
   freight: Freight;
-  /** What the stage runs of the same origin. */
+  /** The stage's current freight of the same origin. */
   current: Freight | undefined;
-  /** Ids of freight of other origins that goes with it. */
+  /** IDs of freight from other origins to promote with it. */
   with?: string[];
-  /** Ids of what the person has seen the stage run. */
+  /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   freightById: ReadonlyMap<string, FreightWithStatus>;
   onWith(ids: string[] | undefined): void;
   onClose(): void;
   onDone(response: CreatePromotionResponse): void;
-  /** The person would rather pass over what is not met, for that reason. */
+  /** Switches to the break-glass dialog with the reason entered so far. */
   onBreakGlass(reason: string): void;
 }
 
-/** What a promotion would change, before anything does. */
+/** Previews a promotion and asks for confirmation. */
 export function PromoteDialog(props: PromoteDialogProps) {
   const t = useTexts();
   const version = useVersion();
@@ -164,7 +164,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
         {!refused && (
           <Button
             isPending={busy}
-            // Until the backend has said that it may go, or be requested.
+            // Disabled until the dry run returns a decision.
             isDisabled={!decision}
             onPress={() => promote.submit(reason)}
           >

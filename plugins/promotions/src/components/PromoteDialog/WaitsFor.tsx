@@ -9,7 +9,7 @@ import { Sentence } from '../common';
 import { DecisionTimes, WhoList } from '../Decision';
 import styles from './PromoteDialog.module.css';
 
-/** What a request would wait for, and who is told that it does. */
+/** Lists what a promotion request would wait for and who would be notified. */
 export function WaitsFor(props: { decision: Decision }) {
   const t = useTexts();
   const waiting = jointRequirements(props.decision).filter(
@@ -36,7 +36,7 @@ export function WaitsFor(props: { decision: Decision }) {
   );
 }
 
-/** Only people are told; time and other systems need nobody to tell them. */
+/** Only approval gates send notifications. */
 function Told(props: { requirement: Requirement }) {
   const t = useTexts();
   const { kind, who } = props.requirement;

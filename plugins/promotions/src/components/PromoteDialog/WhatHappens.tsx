@@ -5,7 +5,7 @@ import { FilesFold } from '../Changes';
 import { Fold } from '../common';
 import styles from './PromoteDialog.module.css';
 
-/** The steps that will run, and what they will write. */
+/** Lists the steps that will run and the files they will change. */
 export function WhatHappens(props: {
   pipelineId: string;
   stage: string;

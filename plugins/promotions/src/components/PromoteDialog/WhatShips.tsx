@@ -6,7 +6,9 @@ import { ChangesTable, Commits } from '../Changes';
 import { Fold, FreightName, useVersion } from '../common';
 import styles from './PromoteDialog.module.css';
 
-/** What a stage runs, what it is to run, and every commit between the two. */
+/**
+ * Compares a stage's current and target freight, with the commits between them.
+ */
 export function WhatShips(props: {
   title?: string;
   pipelineId: string;
@@ -47,7 +49,7 @@ export function WhatShips(props: {
       {changes.known ? (
         <Fold
           title={t('ships.exact')}
-          // Of several, the line above tells one.
+          // The summary above covers only one artifact.
           open={
             !changes.loading &&
             !hasCommits &&

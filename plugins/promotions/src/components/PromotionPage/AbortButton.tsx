@@ -3,7 +3,7 @@ import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../hooks/useTexts';
 import { ConfirmButton } from '../common';
 
-/** Stops a promotion, after asking once more. */
+/** Button that aborts a promotion after confirmation. */
 export function AbortButton(props: { promotionId: string; onAborted(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

@@ -7,7 +7,9 @@ import { Section } from '../common';
 import { RequirementList } from '../Decision';
 import styles from './PromotionPage.module.css';
 
-/** What the steps under way ask people, and where those answer. */
+/**
+ * Lists the approvals that running steps wait for, with a link to the inbox.
+ */
 export function AskedPeople(props: { asks: Decision[]; mayApprove: boolean }) {
   const t = useTexts();
   const approvals = useRouteRef(approvalsRouteRef)?.();

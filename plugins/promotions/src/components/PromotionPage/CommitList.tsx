@@ -13,7 +13,7 @@ import styles from './PromotionPage.module.css';
 
 const SHORT = 8;
 
-/** The commits and change requests that the steps say they made. */
+/** Lists the commits and change requests in the outputs of the steps. */
 export function CommitList(props: { steps: StepRecord[] }) {
   const t = useTexts();
   const commits = stepCommits(props.steps);

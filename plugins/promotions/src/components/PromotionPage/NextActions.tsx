@@ -15,10 +15,10 @@ import { ActionError, useVersion } from '../common';
 import { RunActions } from '../StageRun';
 import styles from './PromotionPage.module.css';
 
-/** What a person can do about a release that failed. */
+/** Recovery actions for a failed release. */
 export function NextActions(props: {
   promotion: PromotionDetails;
-  /** What followed from it, with what may be done with it. */
+  /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: StageNow;
   onChanged(): void;

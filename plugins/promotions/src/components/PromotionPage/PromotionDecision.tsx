@@ -7,7 +7,10 @@ import { ExactTime, Hint, Loading, Section, StatusBadge } from '../common';
 import { DecisionTimes, MemberRequirements } from '../Decision';
 import styles from './PromotionPage.module.css';
 
-/** Why it waits, as of now; or why it was let in, as it was then. */
+/**
+ * Shows the current decision of a pending promotion, otherwise the recorded
+ * one.
+ */
 export function PromotionDecision(props: { promotion: PromotionDetails }) {
   const { promotion } = props;
   return promotion.phase === 'Pending' ? (
@@ -21,7 +24,7 @@ function DecisionNow(props: { promotion: PromotionDetails }) {
   const t = useTexts();
   const { data, loading } = useDecisionNow(props.promotion);
   if (!loading && !data?.decision) {
-    // The stage may be gone, or the backend does not answer.
+    // The stage may have been removed, or the backend is unreachable.
     return <KeptDecision promotion={props.promotion} />;
   }
   return (

@@ -10,7 +10,7 @@ import { isUnderWay, releaseOf, reportsOf } from '../../lib/release';
 import { Actor, Duration, RelativeTime } from '../common';
 import styles from './PromotionPage.module.css';
 
-/** Who, when and why. */
+/** Shows the actors, times, trigger and reason of a promotion. */
 export function PromotionFacts(props: {
   promotion: PromotionDetails;
   now: StageNow;

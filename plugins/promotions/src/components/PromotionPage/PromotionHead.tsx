@@ -17,7 +17,9 @@ import { StatusBadge, useVersion } from '../common';
 import { AbortButton } from './AbortButton';
 import styles from './PromotionPage.module.css';
 
-/** What is promoted where, how it fares, and the way back. */
+/**
+ * Page header with the freight, stage, status and a link back to the entity.
+ */
 export function PromotionHead(props: {
   promotion: PromotionDetails;
   rolledBack: RolledBackFreight[];

@@ -23,7 +23,7 @@ import { ReleaseNotice } from './ReleaseNotice';
 import { RollbackNotice } from './RollbackNotice';
 import styles from './PromotionPage.module.css';
 
-/** One release: how it goes, what it changes and why it was let in, live. */
+/** Live page of one release, with its progress, changes and decision. */
 export function PromotionPage() {
   const { id = '' } = useParams();
   const { data, error, loading, refresh } = usePromotion(id);
@@ -50,7 +50,7 @@ export function PromotionPage() {
 
 function Release(props: {
   promotion: PromotionDetails;
-  /** Why what is shown may be out of date. */
+  /** Set if the last refresh failed, so the data may be stale. */
   error: Error | undefined;
   refresh(): void;
 }) {

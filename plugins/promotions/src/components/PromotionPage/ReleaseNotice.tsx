@@ -16,10 +16,12 @@ import { Sentence, useVersion } from '../common';
 import { NextActions } from './NextActions';
 import styles from './PromotionPage.module.css';
 
-/** What it waits for; or what went wrong, and what to do about it. */
+/**
+ * Shows what a release is waiting for, or its failure and the recovery actions.
+ */
 export function ReleaseNotice(props: {
   promotion: PromotionDetails;
-  /** What followed from it, with what may be done with it. */
+  /** The stage run that the promotion started, with its permissions. */
   run: StageRunDetails | undefined;
   now: StageNow;
   onChanged(): void;
@@ -92,13 +94,13 @@ export function ReleaseNotice(props: {
 
 function Part(props: {
   part: FailedPart;
-  /** What is said above already. */
+  /** The message shown above, which is not repeated. */
   told: string | undefined;
 }) {
   const { name, href, message } = props.part;
   return (
     <li>
-      {/* The router would not scroll to a place on the page. */}
+      {/* A router link would not scroll to an anchor. */}
       <a
         href={href}
         {...(!href.startsWith('#') && { target: '_blank', rel: 'noopener' })}

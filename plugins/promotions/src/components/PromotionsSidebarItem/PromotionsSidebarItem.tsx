@@ -4,7 +4,10 @@ import AccountTreeOutlinedIcon from '@material-ui/icons/AccountTreeOutlined';
 import { useTexts } from '../../hooks/useTexts';
 import { rootRouteRef } from '../../routes';
 
-/** Leads to the list of pipelines, in apps that have it. */
+/**
+ * Sidebar link to the Promotions page. Renders nothing if the page is not
+ * mounted.
+ */
 export function PromotionsSidebarItem() {
   const t = useTexts();
   const path = useRouteRef(rootRouteRef)?.();

@@ -4,7 +4,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { Sentence } from '../common';
 import styles from './PromotionsTab.module.css';
 
-/** Everything that is wrong with the document, and what holds meanwhile. */
+/**
+ * Lists the errors of a pipeline document and whether its last valid version is
+ * in effect.
+ */
 export function DocumentErrors(props: { pipeline: PipelineSummary }) {
   const t = useTexts();
   const { document } = props.pipeline;

@@ -5,7 +5,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { Section } from '../common';
 import { History } from '../History';
 
-/** What was released to all stages, unless somebody hides it. */
+/** Collapsible release history of all stages. */
 export function PipelineHistory(props: {
   pipelineId: string;
   live: LiveBoard;

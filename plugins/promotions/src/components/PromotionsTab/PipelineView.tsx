@@ -47,14 +47,14 @@ const NOTHING_CHOSEN = {
 interface Offer extends Sight {
   stage: string;
   freight: string;
-  /** Ids of freight of other origins that goes with it. */
+  /** IDs of freight from other origins to promote with it. */
   with?: string[];
   breakGlass?: boolean;
-  /** What the person has said already. */
+  /** The reason entered so far. */
   reason?: string;
 }
 
-/** One pipeline: its document, its freight, its stages. */
+/** Shows the document status, freight and stages of one pipeline. */
 export function PipelineView(props: PipelineViewProps) {
   const t = useTexts();
   const version = useVersion();
@@ -119,7 +119,7 @@ export function PipelineView(props: PipelineViewProps) {
       onDone: (response: CreatePromotionResponse | undefined) => {
         setDone({ ...offer, response });
         setOffer(undefined);
-        // What was done is told behind the panel.
+        // Close the panel, which would cover the confirmation.
         change({ stage: undefined, view: undefined });
         changed();
       },
@@ -212,7 +212,7 @@ export function PipelineView(props: PipelineViewProps) {
           <StagePanel
             board={board}
             live={live}
-            // It steps aside for the dialog, as both want the focus.
+            // Hidden while a dialog is open, because both trap focus.
             stage={dialog ? undefined : open}
             decision={panelDecision}
             view={state.view}
@@ -264,7 +264,7 @@ export function PipelineView(props: PipelineViewProps) {
   );
 }
 
-/** What a person has started is told until it has gone well, or has not. */
+/** Whether the user's promotion has finished, which hides its confirmation. */
 function isOver(
   board: Board | undefined,
   response: CreatePromotionResponse | undefined,

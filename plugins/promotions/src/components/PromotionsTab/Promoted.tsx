@@ -3,11 +3,17 @@ import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions
 import { useRunHref } from '../../hooks/useRunHref';
 import { useTexts } from '../../hooks/useTexts';
 
-/** That a promotion was started or requested, or gates were passed over. */
+/**
+ * Confirms that a promotion was started or requested, or that gates were
+ * overridden.
+ */
 export function Promoted(props: {
-  /** Absent where gates were passed over, and nothing was promoted. */
+  /** Undefined if gates were overridden without promoting. */
   response: CreatePromotionResponse | undefined;
-  /** What kept it waiting was overridden, whoever had asked for it. */
+  /**
+   * Whether an override unblocked the promotion, regardless of who requested
+   * it.
+   */
   isHelped?: boolean;
   stage: string;
   freight: string;
@@ -43,7 +49,7 @@ export function Promoted(props: {
   );
 }
 
-/** It had been done before the person asked. */
+/** Whether the same promotion had already succeeded before the request. */
 export function cameTooLate(response: CreatePromotionResponse | undefined) {
   return (
     response?.outcome === 'existing' &&
@@ -64,6 +70,6 @@ function textOf(
   if (!response) {
     return 'passedOver';
   }
-  // One that has to wait says so by its decision.
+  // The verdict distinguishes a waiting request from a started promotion.
   return response.decision.verdict === 'Waiting' ? 'requested' : 'promoted';
 }

@@ -9,7 +9,7 @@ import { Empty, Loading, Problem } from '../common';
 import { PipelineView } from './PipelineView';
 import styles from './PromotionsTab.module.css';
 
-/** The tab of an entity: its pipelines, one at a time. */
+/** Entity tab that shows one of the entity's pipelines at a time. */
 export function PromotionsTab() {
   const t = useTexts();
   const keptFocus = useKeptFocus();

@@ -23,7 +23,7 @@ export interface TabHeadProps {
   onRefreshed(): void;
 }
 
-/** Which pipeline this is, how its document is, and how to read it anew. */
+/** Shows the pipeline selector, the document status and a refresh button. */
 export function TabHead(props: TabHeadProps) {
   const t = useTexts();
   const { pipelines, pipeline, board } = props;

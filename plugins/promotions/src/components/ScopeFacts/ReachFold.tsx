@@ -7,10 +7,12 @@ import { shortRef } from '../../lib/fleetFilter';
 import { Fold } from '../common';
 import styles from './ScopeFacts.module.css';
 
-/** How many stages a rule applies to and, once opened, which. */
+/** Shows how many stages a rule applies to, and lists them when expanded. */
 export function ReachFold(props: {
   reach: RuleReach;
-  /** Open at once, and without links, which would leave the form. */
+  /**
+   * Starts expanded and omits links, which would navigate away from the form.
+   */
   inForm?: boolean;
 }) {
   const t = useTexts();

@@ -7,11 +7,11 @@ import { useTexts } from '../../hooks/useTexts';
 import { SelectionFacts } from './SelectionFacts';
 import styles from './ScopeFacts.module.css';
 
-/** Which stages of which entities a rule is about, and where it comes from. */
+/** Shows the scope and source of a rule. */
 export function ScopeFacts(props: {
   scope: FreezeScope;
   source: Freeze['source'];
-  /** Further facts. */
+  /** Additional facts. */
   children?: ReactNode;
 }) {
   const t = useTexts();
@@ -56,12 +56,11 @@ export function ScopeFacts(props: {
   );
 }
 
-/** Facts beside each other. */
+/** Horizontal description list. */
 export function Facts(props: { children: ReactNode }) {
   return <dl className={styles.facts}>{props.children}</dl>;
 }
 
-/** Where a rule comes from. */
 export function SourceFact(props: { source: Freeze['source'] }) {
   const t = useTexts();
   return (
