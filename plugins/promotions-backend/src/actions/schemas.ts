@@ -29,8 +29,21 @@ function overrideSchema(z: ActionsZod) {
       reason: z.string(),
       at: z.string(),
       expiresAt: z.string(),
+      plan: z.string().optional(),
     })
     .describe('The override or clearing');
+}
+
+function planChangesSchema(z: ActionsZod) {
+  return z
+    .array(
+      z.object({
+        path: z.string(),
+        before: z.string().optional(),
+        after: z.string().optional(),
+      }),
+    )
+    .describe('How the plan has changed');
 }
 
 function approvalProgressSchema(z: ActionsZod) {
@@ -42,6 +55,9 @@ function approvalProgressSchema(z: ActionsZod) {
     decision: z.enum(['approve', 'reject']),
     at: z.string(),
     comment: z.string().optional(),
+    plan: z.string().optional(),
+    environment: z.string().optional(),
+    stale: z.boolean().optional(),
   });
   return z
     .object({
@@ -50,7 +66,12 @@ function approvalProgressSchema(z: ActionsZod) {
       from: z.array(z.string()),
       approvals: z.array(approval),
       rejections: z.array(approval),
-      ignored: z.array(approval.extend({ why: z.string() })),
+      ignored: z.array(
+        approval.extend({
+          why: z.string(),
+          changes: planChangesSchema(z).optional(),
+        }),
+      ),
       unknown: z.array(z.string()),
     })
     .describe('Progress of an approval gate');
@@ -86,6 +107,10 @@ export function decisionSchema(z: ActionsZod) {
         who: z.array(z.string()).optional().describe('Who or what can meet it'),
         policy: optionalText(),
         override: overrideSchema(z).optional(),
+        staleOverrides: z
+          .array(overrideSchema(z).extend({ changes: planChangesSchema(z) }))
+          .optional(),
+        runningPlanChanges: planChangesSchema(z).optional(),
         approval: approvalProgressSchema(z).optional(),
         details: z.record(z.unknown()).optional(),
         url: optionalText(),

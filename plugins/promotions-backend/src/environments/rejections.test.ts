@@ -104,8 +104,8 @@ describeEachDatabase('a rejection for a stage', databases => {
         api
           .call('delete', `/pipelines/${api.id}/rejections`, user)
           .query(rejection);
-      await lift(BEN).expect(403);
-      await lift().expect(204);
+      expect((await lift(BEN)).status).toBe(403);
+      expect((await lift()).status).toBe(204);
     },
   );
 });

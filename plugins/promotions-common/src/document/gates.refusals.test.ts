@@ -32,7 +32,7 @@ describe('a gate is refused, with place and advice, when', () => {
         'approval',
       ],
       [
-        '[0].aproval 9:11 There is no key `aproval` here. Did you mean `approval`? The keys here are `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check` and `noUpstreamFailure`.',
+        '[0].aproval 9:11 There is no key `aproval` here. Did you mean `approval`? The keys here are `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
         '[1].approval.counts 10:23 There is no key `counts` here. Did you mean `count`? The keys here are `count`, `from`, `preventSelfApproval` and `expiresAfter`.',
         '[2].window 11:11 The gate has no window. Put one into `allow` or `deny`.',
         '[2].window.allows 11:21 There is no key `allows` here. Did you mean `allow`? The keys here are `allow`, `deny` and `timeZone`.',
@@ -47,7 +47,7 @@ describe('a gate is refused, with place and advice, when', () => {
       'it is of no kind, or of several',
       ['{ name: nothing }', '{ wait: 15m, lock: database, approval: {} }'],
       [
-        '[0] 9:9 The gate has no requirement. Add one of `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check` and `noUpstreamFailure`.',
+        '[0] 9:9 The gate has no requirement. Add one of `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
         '[1] 10:9 The gate is of 3 kinds: `approval`, `wait` and `lock`. Make a gate of each.',
       ],
     ],

@@ -66,7 +66,7 @@ describe('the gates of a policy', () => {
         'promotions.policies[0].gates',
       ),
     ).toEqual([
-      'promotions.policies[0].gates[1].aproval There is no key `aproval` here. Did you mean `approval`? The keys here are `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check` and `noUpstreamFailure`.',
+      'promotions.policies[0].gates[1].aproval There is no key `aproval` here. Did you mean `approval`? The keys here are `name`, `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
       "promotions.policies[0].gates[2].wait '15' is not a duration. Write it with its unit, like 15s, 15m or 15h.",
       'promotions.policies[0].gates[3].name `freeze/x` is not a name. Use lower-case letters, digits and dashes, beginning and ending with a letter or a digit, at most 63 characters.',
       'promotions.policies[0].gates[6] This must be a map of keys and values, but is text.',

@@ -183,7 +183,7 @@ describe('a pipeline document is refused, with place and advice, when', () => {
         'spec.stages[1].gates[1].condition.target 10:59 There is no target `us`, only `eu`. Add it to the stage.',
         'spec.stages[1].gates[1].condition.in 10:67 The list is empty, so nothing meets the gate. Name at least one status.',
         "spec.stages[1].gates[2].condition 11:11 The gate does not say what the status must be. Add one of `equals`, `notEquals`, `in` and `matches`, such as `equals: 'True'`.",
-        'spec.stages[1].gates[3] 12:11 The gate has no requirement. Add one of `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check` and `noUpstreamFailure`.',
+        'spec.stages[1].gates[3] 12:11 The gate has no requirement. Add one of `condition`, `expression`, `approval`, `window`, `wait`, `lock`, `dependency`, `check`, `noUpstreamFailure` and `verifiedIn`.',
         'spec.stages[1].gates[4] 13:11 The gate is of 2 kinds: `condition` and `expression`. Make a gate of each.',
         expect.stringMatching(
           /^spec\.stages\[1\]\.gates\[4\]\.condition\.matches 13:62 The pattern \(\?=a\) is not a valid RE2 expression: .* RE2 has neither look-arounds nor back-references\.$/,

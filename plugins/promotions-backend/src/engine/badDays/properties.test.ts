@@ -31,6 +31,8 @@ describeSqlite('random bad days in a simulated world', databases => {
         { databases, random, setup: randomSetup(random) },
         simulation => playRandomDay(simulation, ACTIONS_PER_DAY),
       );
+      // `play` has thrown on any violation; an empty day would prove nothing.
+      expect(history).not.toHaveLength(0);
       for (const { kind } of history) {
         counts.set(kind, (counts.get(kind) ?? 0) + 1);
       }

@@ -80,6 +80,9 @@ const requestDuringFreeze: Action = async (simulation, [site]) => {
   await act.hotfix(simulation, site, version + 1);
 };
 
+const breakVersion: Action = (simulation, place) =>
+  act.breakTarget(simulation, place, 400, place[1].running?.version);
+
 /** A version that worked cannot be promoted or synced again for a while. */
 const breakWayBack: Action = async (simulation, place) => {
   const { random, now } = simulation;
@@ -100,9 +103,6 @@ const flap: Action = async (simulation, place) => {
     await simulation.wait(45);
   }
 };
-
-const breakVersion: Action = (simulation, place) =>
-  act.breakTarget(simulation, place, 400, place[1].running?.version);
 
 const breakEverything: Action = (simulation, place) =>
   act.breakTarget(simulation, place, simulation.random.pick([70, 300]));
