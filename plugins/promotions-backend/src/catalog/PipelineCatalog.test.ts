@@ -343,6 +343,8 @@ describeSqlite('the pipelines of the catalog', databases => {
     expect(queries.map(({ sql }) => sql.split(' ')[0])).toEqual([
       'select',
       'update',
+      // Edited pipelines to compare after the page.
+      'select',
       'select',
       // Which entities have a template.
       'select',

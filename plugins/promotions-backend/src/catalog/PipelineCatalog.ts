@@ -57,8 +57,11 @@ export class PipelineCatalog {
    * that are gone. Nothing is archived when the catalog does not answer.
    */
   async syncAll(signal?: AbortSignal): Promise<void> {
-    await this.#readAll(signal);
-    await this.options.identities.resolve();
+    try {
+      await this.#readAll(signal);
+    } finally {
+      await this.options.identities.resolve();
+    }
   }
 
   async #readAll(signal?: AbortSignal): Promise<void> {
@@ -101,6 +104,7 @@ export class PipelineCatalog {
         ),
       );
       await store.noteRead(unchanged, now());
+      await this.options.identities.resolveEdits();
     }
     const templated = await this.options.templated?.entityRefs();
     for (const entityRef of await store.listPipelineEntities()) {
@@ -125,8 +129,11 @@ export class PipelineCatalog {
 
   /** Reads the documents of the entity, as far as they have changed. */
   async sync(entityRef: string): Promise<void> {
-    await this.#syncByRef(entityRef);
-    await this.options.identities.resolve();
+    try {
+      await this.#syncByRef(entityRef);
+    } finally {
+      await this.options.identities.resolve();
+    }
   }
 
   /** Whether there is nothing to do about the entity. */

@@ -19,6 +19,8 @@ import {
 
 const BATCH_SIZE = 500;
 const MAX_ATTEMPTS = 5;
+/** A comparison reads all pipelines, so a sync runs this many times as long before the next. */
+const COOLDOWN_FACTOR = 4;
 const ORPHAN_ANNOTATION = 'backstage.io/orphan';
 
 export interface PipelineIdentitiesOptions {
@@ -43,14 +45,52 @@ export class PipelineIdentities {
   readonly store: IdentityStore;
   readonly #fingerprints: FingerprintStore;
   #isBackfilled = false;
+  /** Settles when the last requested comparison ends. */
+  #last: Promise<void> = Promise.resolve();
+  #queued?: { includesNew: boolean };
+  #cooldownEnd = 0;
 
   constructor(private readonly options: PipelineIdentitiesOptions) {
     this.store = new IdentityStore(options.database);
     this.#fingerprints = new FingerprintStore(options.database);
   }
 
-  /** Follows renames, then releases new pipelines or asks for their confirmation. */
-  async resolve(): Promise<void> {
+  /** Follows renames, then releases new and edited pipelines or marks them unconfirmed. */
+  resolve(): Promise<void> {
+    return this.#enqueue(true);
+  }
+
+  /**
+   * Releases edited pipelines during a sync, which must end with `resolve`. New
+   * ones wait for that, because their predecessors may not be archived yet.
+   */
+  async resolveEdits(): Promise<void> {
+    if (
+      (await this.#fingerprints.hasUncheckedEdits()) &&
+      this.options.now().getTime() >= this.#cooldownEnd
+    ) {
+      await this.#enqueue(false);
+    }
+  }
+
+  /** One comparison runs at a time. All callers that arrive meanwhile share the next. */
+  #enqueue(includesNew: boolean): Promise<void> {
+    if (this.#queued) {
+      this.#queued.includesNew ||= includesNew;
+      return this.#last;
+    }
+    const queued = { includesNew };
+    const run = () => {
+      this.#queued = undefined;
+      return this.#compare(queued.includesNew);
+    };
+    this.#queued = queued;
+    this.#last = this.#last.then(run, run);
+    return this.#last;
+  }
+
+  async #compare(includesNew: boolean): Promise<void> {
+    const start = this.options.now().getTime();
     if (!this.#isBackfilled) {
       await this.#fingerprints.backfill();
       this.#isBackfilled = true;
@@ -61,7 +101,9 @@ export class PipelineIdentities {
       }
     }
     if (await this.#fingerprints.hasUnchecked()) {
-      await this.#check(await this.#fingerprints.list());
+      await this.#check(await this.#fingerprints.list(), includesNew);
+      const end = this.options.now().getTime();
+      this.#cooldownEnd = end + (end - start) * COOLDOWN_FACTOR;
     }
   }
 
@@ -133,14 +175,14 @@ export class PipelineIdentities {
     return isComplete;
   }
 
-  async #check(all: Fingerprinted[]): Promise<void> {
+  async #check(all: Fingerprinted[], includesNew: boolean): Promise<void> {
     const now = this.options.now();
     const archived = all.filter(({ isNewlyArchived }) => isNewlyArchived);
     const active = all.filter(({ archivedAt }) => archivedAt === undefined);
-    const subjects = active.filter(
-      each =>
-        each.unchecked ||
-        (archived.length > 0 && isRecentArrival(each, now.getTime())),
+    const subjects = active.filter(each =>
+      each.unchecked
+        ? includesNew || !each.unchecked.isNew
+        : archived.length > 0 && isRecentArrival(each, now.getTime()),
     );
     const wanted = new Set(
       subjects.flatMap(each => (each.unchecked ? each.marks : [])),
@@ -154,7 +196,11 @@ export class PipelineIdentities {
       const entity = present.get(ref);
       return !entity || entity.metadata.annotations?.[ORPHAN_ANNOTATION];
     });
-    const index = new Resemblances(all, new Set(vanishing), now.getTime());
+    const index = await Resemblances.create(
+      all,
+      new Set(vanishing),
+      now.getTime(),
+    );
     while (subjects.length > 0) {
       const checks = eachInTurn(subjects.splice(0, BATCH_SIZE), subject => ({
         subject,

@@ -88,21 +88,25 @@ function subscriptionMark({ uses, config }: Subscription): Mark {
 }
 
 function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
-  const { id, entityRef, pipeline } = declared;
+  const { id, entityRef, entity, pipeline } = declared;
   const named = placesNamed(
     { ...stage, conditions: [], gates: [], verification: undefined },
     { id, entityRef, name: pipeline.name },
+    entity,
   );
-  // A place that depends on the entity differs between its users.
-  const isFixed = (text: string) => !/\bentity\./.test(text);
+  // A place that still depends on the entity is the same only within that entity.
+  const scopeOf = (text: string) =>
+    text.includes('${{') && /\bentity[.[]/.test(text) ? `${entityRef} ` : '';
   const addresses = [...named.addresses]
-    .filter(text => isAddress(text) && isFixed(text))
+    .filter(isAddress)
     .slice(0, MAX_ADDRESSES_PER_STAGE)
-    .map(normalize);
+    .map(text => scopeOf(text) + normalize(text));
   const paths = [...named.paths].filter(
     text => !isAddress(text) && /[/.]/.test(text.replace(/\$\{\{.*/, '')),
   );
-  const files = paths.filter(isFixed).slice(0, MAX_MARKS);
+  const files = paths
+    .slice(0, MAX_MARKS)
+    .map(path => scopeOf(path) + posix.normalize(path));
   return [
     ...(named.clusters ?? []).map(place => mark('writtenAddress', place)),
     ...addresses.flatMap(address =>
@@ -110,9 +114,7 @@ function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
         ? mark('writtenAddress', address)
         : [
             mark('repository', address),
-            ...files.map(file =>
-              mark('writtenFile', address, posix.normalize(file)),
-            ),
+            ...files.map(file => mark('writtenFile', address, file)),
           ],
     ),
   ];

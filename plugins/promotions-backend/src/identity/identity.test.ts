@@ -236,6 +236,25 @@ describeEachDatabase('the identity of a pipeline', databases => {
     }
   });
 
+  it('pauses a copy within the component whose address depends on the entity', async () => {
+    // The stage is manual, so its step never runs.
+    const named = (name: string) =>
+      `${document(name)}    - name: edge
+      promotion:
+        manual: true
+        steps: [{ uses: http, with: { url: 'https://deploy.example.com/\${{ entity.metadata.name }}' } }]
+`;
+    const file = fileUrl('shop', 'promotions.yaml');
+    world.files.set(file, named('app'));
+    const [{ id }] = await world.sync({});
+    await world.push(id, 'good', '1.0.0');
+    world.files.set(file, `${named('app')}---${named('app2')}`);
+    expect((await world.sync({})).map(p => [p.name, p.unconfirmed])).toEqual([
+      ['app', undefined],
+      ['app2', true],
+    ]);
+  });
+
   it('needs no confirmation for a new service in a shared catalog file', async () => {
     await world.publishTemplate();
     await world.establish(fromTemplate(1));

@@ -22,10 +22,13 @@ const pipeline = (
 });
 const archived = { archivedAt: NOW };
 
-function resembled(subject: Fingerprinted, others: Fingerprinted[]) {
-  return new Resemblances([subject, ...others], new Set(['orphan']), NOW)
-    .of(subject)
-    .map(({ id }) => id);
+async function resembled(subject: Fingerprinted, others: Fingerprinted[]) {
+  const index = await Resemblances.create(
+    [subject, ...others],
+    new Set(['orphan']),
+    NOW,
+  );
+  return index.of(subject).map(({ id }) => id);
 }
 
 describe('a new pipeline', () => {
@@ -49,8 +52,10 @@ describe('a new pipeline', () => {
       [pipeline('a', [address], { hasRestrictions: true })],
     ],
     ['several', ['a', 'b'].map(id => pipeline(id, [file], archived))],
-  ])('resembles %s', (_, others) => {
-    expect(resembled(subject, others)).toEqual(others.map(({ id }) => id));
+  ])('resembles %s', async (_, others) => {
+    expect(await resembled(subject, others)).toEqual(
+      others.map(({ id }) => id),
+    );
   });
 
   it.each<[string, Fingerprinted[]]>([
@@ -67,24 +72,42 @@ describe('a new pipeline', () => {
         pipeline('b', [declaration]),
       ],
     ],
-  ])('does not resemble %s', (_, others) => {
-    expect(resembled(subject, others)).toEqual([]);
+  ])('does not resemble %s', async (_, others) => {
+    expect(await resembled(subject, others)).toEqual([]);
   });
 
-  it('resembles one that has just left its shared catalog file', () => {
+  it('resembles one that has just left its shared catalog file', async () => {
     const others = [
       pipeline('a', [declaration], archived),
       pipeline('b', [declaration]),
     ];
-    expect(resembled(subject, others)).toEqual(['a']);
+    expect(await resembled(subject, others)).toEqual(['a']);
   });
 
-  it('is not hidden by an unconfirmed decoy', () => {
+  it.each([
+    [true, ['a']],
+    [false, []],
+  ])(
+    'resembles one of its entity with its subscription if that has restrictions: %s',
+    async (hasRestrictions, ids) => {
+      const sibling = pipeline('a', [image], {
+        entityRef: 'new',
+        hasRestrictions,
+      });
+      const subscribers = ['b', 'c'].map(id => pipeline(id, [image]));
+      expect(await resembled(subject, [sibling])).toEqual(ids);
+      expect(await resembled(subject, [sibling, ...subscribers])).toEqual(ids);
+    },
+  );
+
+  it('is not hidden by an unconfirmed decoy', async () => {
     const decoy = pipeline('b', [file], {
       isUnconfirmed: true,
       hasHistory: false,
     });
-    expect(resembled(subject, [pipeline('a', [file]), decoy])).toEqual(['a']);
+    expect(await resembled(subject, [pipeline('a', [file]), decoy])).toEqual([
+      'a',
+    ]);
   });
 });
 
@@ -94,12 +117,12 @@ describe('a pipeline that starts to write a file', () => {
     [false, []],
   ])(
     'resembles its earlier writer if that has restrictions: %s',
-    (hasRestrictions, ids) => {
+    async (hasRestrictions, ids) => {
       const subject = pipeline('b', [file], {
         unchecked: { isNew: false, marks: [file] },
       });
       expect(
-        resembled(subject, [pipeline('a', [file], { hasRestrictions })]),
+        await resembled(subject, [pipeline('a', [file], { hasRestrictions })]),
       ).toEqual(ids);
     },
   );
@@ -108,7 +131,7 @@ describe('a pipeline that starts to write a file', () => {
 describe('the marks of a document', () => {
   const registry = createRegistry();
   registry.addStepRunner(...builtInSteps);
-  const written = (url: string, path?: string) => {
+  const written = (url: string, path?: string, name = 'a') => {
     const steps = [
       { uses: 'http', with: { url } },
       ...(path
@@ -125,7 +148,8 @@ describe('the marks of a document', () => {
       registry,
     );
     return marksOf({
-      ...{ id: 'a', entityRef: 'a', ref: 'dir:.', entity: {} },
+      ...{ id: 'a', entityRef: name, ref: 'dir:.' },
+      entity: { metadata: { name } },
       pipeline: pipelines![0],
     }).filter(mark => kindOf(mark).startsWith('written'));
   };
@@ -142,8 +166,16 @@ describe('the marks of a document', () => {
     );
   });
 
-  it('leave out places that differ for each entity', () => {
-    expect(written(url, 'apps/${{ entity.metadata.name }}.yaml')).toEqual([]);
+  it('fill in the entity', () => {
+    expect(
+      written(url, '${{ stage.name }}/${{ entity.metadata.name }}.yaml'),
+    ).toEqual(written(url, 'prod/a.yaml'));
+  });
+
+  it('keep the places of entities apart that are unknown before a promotion', () => {
+    const path = 'apps/${{ entity.metadata.name }}/${{ freight.alias }}.yaml';
+    expect(written(url, path)).toHaveLength(1);
+    expect(written(url, path)).not.toEqual(written(url, path, 'b'));
   });
 });
 

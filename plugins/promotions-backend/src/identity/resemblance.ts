@@ -1,3 +1,4 @@
+import { eachInTurn, inTurns } from '../support/inTurns';
 import { kindOf, Mark, MarkKind } from './fingerprint';
 
 /** How far apart the two halves of a rename may be. */
@@ -53,25 +54,43 @@ export class Resemblances {
   readonly #live = new Map<Mark, Fingerprinted[]>();
   /** Entities with an established pipeline, by mark. */
   readonly #users = new Map<Mark, Set<string>>();
+  /** Pipelines with restrictions, by entity. */
+  readonly #restricted = new Map<string, Fingerprinted[]>();
 
-  /** @param vanishing - entities that are orphaned or no longer in the catalog */
-  constructor(
+  /**
+   * Indexes the pipelines without blocking the event loop.
+   *
+   * @param vanishing - entities that are orphaned or no longer in the catalog
+   */
+  static async create(
     all: Fingerprinted[],
+    vanishing: ReadonlySet<string>,
+    now: number,
+  ): Promise<Resemblances> {
+    const index = new Resemblances(vanishing, now);
+    await inTurns(eachInTurn(all, pipeline => index.#add(pipeline)));
+    return index;
+  }
+
+  private constructor(
     private readonly vanishing: ReadonlySet<string>,
     private readonly now: number,
-  ) {
-    for (const pipeline of all) {
-      const isGone = this.#isGone(pipeline);
-      const isEstablished =
-        !isGone && !pipeline.isUnconfirmed && !pipeline.unchecked?.isNew;
-      for (const mark of pipeline.marks) {
-        if (pipeline.hasHistory) {
-          entry(isGone ? this.#gone : this.#live, mark, []).push(pipeline);
-        }
-        if (isEstablished) {
-          entry(this.#users, mark, new Set()).add(pipeline.entityRef);
-        }
+  ) {}
+
+  #add(pipeline: Fingerprinted): void {
+    const isGone = this.#isGone(pipeline);
+    const isEstablished =
+      !isGone && !pipeline.isUnconfirmed && !pipeline.unchecked?.isNew;
+    for (const mark of pipeline.marks) {
+      if (pipeline.hasHistory) {
+        entry(isGone ? this.#gone : this.#live, mark, []).push(pipeline);
       }
+      if (isEstablished) {
+        entry(this.#users, mark, new Set()).add(pipeline.entityRef);
+      }
+    }
+    if (pipeline.hasRestrictions) {
+      entry(this.#restricted, pipeline.entityRef, []).push(pipeline);
     }
   }
 
@@ -86,6 +105,15 @@ export class Resemblances {
         if (other !== subject && this.#isEvidence(mark, subject, other)) {
           entry(shared, other, []).push(mark);
         }
+      }
+    }
+    // A copy within the entity finds the restricted versions, whoever else subscribes.
+    for (const other of this.#restricted.get(subject.entityRef) ?? []) {
+      const subscriptions = other.marks.filter(
+        mark => kindOf(mark) === 'subscription' && subject.marks.includes(mark),
+      );
+      if (other !== subject && subscriptions.length > 0) {
+        entry(shared, other, []).push(...subscriptions);
       }
     }
     return [...shared]
@@ -133,7 +161,9 @@ export class Resemblances {
     }
     const sharesPlace = [...kinds].some(isWritten);
     if (subject.entityRef === other.entityRef) {
-      return sharesPlace;
+      return (
+        sharesPlace || (kinds.has('subscription') && other.hasRestrictions)
+      );
     }
     const hints = [
       kinds.has('entityName') || kinds.has('pipelineName'),

@@ -50,7 +50,7 @@ export interface PipelineRow {
   /** JSON: the marks of all documents that it has had. */
   fingerprint: string | null;
   declaration: string | null;
-  /** JSON: see `Unchecked`. Pauses automation. */
+  /** JSON: see `Unchecked`. Pauses automatic promotion. */
   unchecked: string | null;
   /** JSON: see `Resemblance`. Pauses automation. */
   resembles: string | null;

@@ -40,7 +40,7 @@ export interface TemplatedPipelinesOptions {
   library: TemplateLibrary;
   planner: Planner;
   uses: TemplateUses;
-  identities: Pick<PipelineIdentities, 'resolve'>;
+  identities: Pick<PipelineIdentities, 'resolve' | 'resolveEdits'>;
   catalog: CatalogService;
   auth: AuthService;
   logger: LoggerService;
@@ -69,8 +69,11 @@ export class TemplatedPipelines {
       const templates = await library.all();
       const isOutdated = async () =>
         signal?.aborted || waves(await library.all()) !== waves(templates);
-      await this.#wave(templates, isOutdated, signal);
-      await this.options.identities.resolve();
+      try {
+        await this.#wave(templates, isOutdated, signal);
+      } finally {
+        await this.options.identities.resolve();
+      }
       if (!(await isOutdated())) {
         await library.finish(templates);
         return;
@@ -120,6 +123,7 @@ export class TemplatedPipelines {
       const plans = await planner.plan(entities, templates);
       plans.forEach(({ entityRef }) => unseen.delete(entityRef));
       await this.#apply(plans, signal);
+      await this.options.identities.resolveEdits();
     }
     const left = [...unseen];
     while (left.length > 0 && !(await isOutdated())) {

@@ -166,8 +166,11 @@ function switchedOff(
     return `The pipeline document allows only people to promote to ${stage.name}.`;
   }
   if (policy?.enabled) {
-    return index.snapshot.unconfirmed
-      ? 'Automatic promotion is paused until this pipeline is confirmed.'
+    if (index.snapshot.unconfirmed) {
+      return 'Automatic promotion is paused until this pipeline is confirmed.';
+    }
+    return index.snapshot.unchecked
+      ? 'Automatic promotion is paused while this pipeline is compared with others. No action is required.'
       : undefined;
   }
   return policy?.policy === undefined

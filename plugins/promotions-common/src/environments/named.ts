@@ -35,11 +35,13 @@ const CONTENT = new Set([
  * All places that the steps, tasks, conditions and gates of a stage name.
  * Expressions are filled in where their values are known before a promotion.
  *
+ * @param entity - Optional. Without it, expressions that use `entity` are not filled in.
  * @public
  */
 export function placesNamed(
   stage: Stage,
   pipeline: Pick<Pipeline, 'name'> & { id: string; entityRef: string },
+  entity?: Record<string, unknown>,
 ): NamedPlaces {
   const addresses = new Set<string>();
   const paths = new Set<string>();
@@ -50,6 +52,7 @@ export function placesNamed(
     vars: stage.promotion.vars,
     stage: stageContext(stage),
     pipeline: pipelineContext(pipeline),
+    ...(entity && { entity }),
   };
   const add = (value: unknown, values: Record<string, unknown> = known) => {
     const filled = fillIn(value, values);

@@ -76,6 +76,8 @@ export interface PipelineSnapshot {
   holds: Hold[];
   /** It may continue another pipeline, so policies neither promote nor roll back. */
   unconfirmed?: boolean;
+  /** It is new or changed and awaits comparison with other pipelines, so policies do not promote. */
+  unchecked?: boolean;
   /** All pending and running ones, and the newest of each stage and freight. */
   promotions: Promotion[];
   /**

@@ -128,13 +128,14 @@ function watchNextSet(
 }
 
 function isAutomatic(
-  { holds, autoPromotion, unconfirmed }: PipelineSnapshot,
+  { holds, autoPromotion, unconfirmed, unchecked }: PipelineSnapshot,
   stage: Stage,
   origin: string,
 ): boolean {
   return (
     !stage.promotion.manual &&
     !unconfirmed &&
+    !unchecked &&
     own(autoPromotion, stage.name)?.enabled === true &&
     !holds.some(hold => hold.stage === stage.name && hold.origin === origin)
   );

@@ -66,6 +66,17 @@ export class FingerprintStore {
     return row !== undefined;
   }
 
+  /** Whether an existing pipeline awaits comparison. */
+  async hasUncheckedEdits(): Promise<boolean> {
+    const row = await this.database.single(async tx =>
+      tx('pipelines')
+        .whereRaw('unchecked is not null and archived_at is null')
+        .where('unchecked', 'like', '%"isNew":false%')
+        .first('id'),
+    );
+    return row !== undefined;
+  }
+
   async noteArchivalChecked(ids: string[]): Promise<void> {
     await this.database.write(async tx =>
       tx('pipelines')

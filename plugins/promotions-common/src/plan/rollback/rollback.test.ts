@@ -134,6 +134,10 @@ describe('automatic rollback', () => {
     expect(created(pass(prod({ unconfirmed: true })))).toEqual([]);
   });
 
+  it('does not wait for the comparison of an edited pipeline', () => {
+    expect(created(pass(prod({ unchecked: true })))).toHaveLength(1);
+  });
+
   it.each([
     ['lost its health', prod(), 'answered 503'],
     ['failed', broken(), 'The deployment failed'],
