@@ -18,6 +18,9 @@ exports.up = async function up(knex) {
       key(table, 'plan').comment('<definition digest>.<inputs digest>');
     });
   }
+  await knex.schema.alterTable('approvals', table => {
+    table.text('environment').comment('Of a rejection at a mandatory gate');
+  });
   await knex.schema.alterTable('promotions', table => {
     table.text('plan_digest');
   });
@@ -56,5 +59,6 @@ exports.down = async function down(knex) {
   await knex.schema.dropTable('plan_parts');
   await knex.raw('alter table promotions drop column plan_digest');
   await knex.raw('alter table overrides drop column plan');
+  await knex.raw('alter table approvals drop column environment');
   await knex.raw('alter table approvals drop column plan');
 };

@@ -39,10 +39,11 @@ export { plannedWork } from './plan/promotions';
 export { leadingRun } from './plan/runsTogether';
 export {
   authorizeTasks,
-  changedInputRefusal,
+  bindTaskAuthorizations,
   type PlannedTask,
   planTasks,
 } from './plan/taskAuthorization';
+export { findApproval } from './decision/gateDecisions';
 export * from './releasePlan';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';

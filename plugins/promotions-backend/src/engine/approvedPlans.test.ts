@@ -1,3 +1,4 @@
+import { mockServices } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { startBackend } from '@promotions/testkit/backend';
@@ -8,6 +9,8 @@ import {
 import {
   ADA,
   aFreeze,
+  aPolicy,
+  approvalGate,
   boardStages,
   createTestEngine,
   RITA,
@@ -18,11 +21,15 @@ import {
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { downTo } from '../store/__testUtils__/migrations';
 import { migrationsDirectory } from '../store/migrate';
+import { RevisionConflictError } from '../store/Store';
 import { bindStoredApprovals } from './bindStoredApprovals';
 
 type Stage = Omit<StageDocument, 'name'>;
 
 const GATES: Stage['gates'] = [{ name: 'release', approval: { count: 2 } }];
+const MANDATORY = {
+  policies: [aPolicy('safe', { gates: [approvalGate('release')] })],
+};
 const CHANGED = [
   { path: 'steps.write.with.value', before: '"good"', after: '"6.6.6"' },
 ];
@@ -70,12 +77,13 @@ async function setUp(
         { ...about, gate: 'release', decision: 'approve', ...request },
         actor,
       ),
-    override: (gate: string) =>
+    override: (gate: string, plan?: string) =>
       engine.overrideGates(
         id,
         {
           ...about,
           gates: [gate],
+          plan,
           reason: 'Hotfix.',
           expiresAt: '2026-01-11T00:00:00Z',
         },
@@ -102,21 +110,23 @@ describeEachDatabase('an approval', databases => {
 
     await dev.edit(writing('good'));
     expect((await dev.decision()).verdict).toBe('Eligible');
+
+    await dev.edit(writing('new'));
+    await dev.approve(RITA);
+    await dev.approve(UMA);
+    expect((await dev.decision()).verdict).toBe('Eligible');
   });
 
-  it('can be given again, and starts the request with the new plan', async () => {
-    const dev = await setUp(databases);
+  it('at a mandatory gate starts the request with the new plan', async () => {
+    const dev = await setUp(databases, writing('good', []), MANDATORY);
     const { id } = await dev.request();
-    await dev.approve(RITA);
     await dev.edit({
-      gates: GATES,
       promotion: { steps: [{ ...write('first'), id: 'first' }, write('new')] },
     });
     const { steps } = await dev.details({ id });
     expect(steps.map(step => step.id)).toEqual(['first', 'write']);
 
-    await dev.approve(UMA);
-    await dev.approve(RITA);
+    await dev.approve(RITA, { gate: 'safe/release' });
     expect(await dev.store.getPromotion(id)).toMatchObject({
       promotion: { phase: 'Running' },
       plan: { stage: { promotion: { steps: [{}, write('new')] } } },
@@ -143,7 +153,7 @@ describeEachDatabase('an approval', databases => {
     await downTo(dev.knex, '20261228000001_plans.js');
     await dev.knex.migrate.latest({ directory: migrationsDirectory() });
 
-    await bindStoredApprovals(dev.access);
+    await bindStoredApprovals(dev.access, mockServices.logger.mock());
     expect((await dev.decision()).verdict).toBe('Eligible');
     await dev.edit(writing('6.6.6'));
     expect((await dev.requirement()).approval?.ignored).toMatchObject([
@@ -153,6 +163,32 @@ describeEachDatabase('an approval', databases => {
     expect((await dev.requirement('freeze/winter')).status).not.toBe(
       'Overridden',
     );
+  });
+});
+
+describeSqlite('binding approvals at startup', databases => {
+  it.each([
+    ['an error', new Error('Disk full'), 1],
+    ['endless conflicts', new RevisionConflictError(), 5],
+  ])('skips a pipeline after %s', async (_name, error, attempts) => {
+    const dev = await setUp(databases);
+    await dev.approve();
+    await dev.knex('approvals').update({ plan: null });
+    const logger = mockServices.logger.mock();
+    const save = jest.spyOn(dev.store, 'applyChanges').mockRejectedValue(error);
+
+    await bindStoredApprovals(dev.access, logger);
+    expect(save).toHaveBeenCalledTimes(attempts);
+    expect(logger.warn).toHaveBeenCalledWith(
+      expect.stringContaining(dev.id),
+      error,
+    );
+
+    save.mockRestore();
+    await dev.engine.reconcile(dev.id);
+    expect(await dev.knex('approvals').pluck('plan')).toEqual([
+      expect.any(String),
+    ]);
   });
 });
 
@@ -264,14 +300,51 @@ describeSqlite('a changed plan', databases => {
     expect((await dev.decision()).verdict).toBe('Eligible');
   });
 
-  it('does not start a request if the approvers were changed too', async () => {
+  it('refuses an override of the plan that was viewed before', async () => {
+    const dev = await setUp(databases, writing('good', []), {
+      freezes: [aFreeze('winter')],
+    });
+    const gate = 'freeze/winter';
+    const promote = (request: object) =>
+      dev.engine.createPromotion(
+        dev.id,
+        { ...dev.about, reason: 'Hotfix.', ...request },
+        RITA,
+      );
+    const { plan } = await dev.decision();
+    expect((await promote({ dryRun: true })).decision.plan).toBe(plan);
+    await dev.edit(writing('6.6.6', []));
+
+    const conflict = { name: 'ConflictError' };
+    await expect(dev.override(gate, plan)).rejects.toMatchObject(conflict);
+    await expect(promote({ override: [gate], plan })).rejects.toMatchObject(
+      conflict,
+    );
+    await dev.override(gate, (await dev.decision()).plan);
+    expect((await dev.decision()).verdict).toBe('Eligible');
+  });
+
+  it("does not start a request that only the document's gates cover", async () => {
     const dev = await setUp(databases);
     const promotion = await dev.request();
-    await dev.edit(writing('6.6.6', [{ name: 'release', approval: {} }]));
-    await dev.approve();
+    await dev.edit(writing('6.6.6'));
+    await dev.approve(RITA);
+    await dev.approve(UMA);
     expect(await dev.details(promotion)).toMatchObject({
       phase: 'Pending',
       message: expect.stringContaining('Abort it, and promote again.'),
+    });
+  });
+
+  it('does not affect a request from before the upgrade', async () => {
+    const dev = await setUp(databases);
+    const { id } = await dev.request();
+    await dev.knex('promotions').update({ plan_digest: null });
+    await dev.edit(writing('6.6.6', [{ name: 'release', approval: {} }]));
+    await dev.approve();
+    expect(await dev.store.getPromotion(id)).toMatchObject({
+      promotion: { phase: 'Running' },
+      plan: { stage: { promotion: { steps: [write('good')] } } },
     });
   });
 

@@ -1,9 +1,14 @@
+import { ConflictError } from '@backstage/errors';
 import {
   Decision,
+  Freight,
+  freightVersion,
   isStepApprovalId,
   MemberDecision,
   PipelineSnapshot,
   Promotion,
+  Requirement,
+  Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   contentOf,
@@ -13,11 +18,49 @@ import {
   releasePlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../store/Store';
+import { findFreight, findStage } from './lookUp';
 import { readFacts, withPinnedInputs } from './work/facts';
 import { ofPromotion } from './work/work';
 
+/** Requirements that cannot be overridden, and what to do instead. */
+export const AVAILABILITY: Record<string, string> = {
+  origin: 'Nothing overrides it.',
+  rejected: 'Withdraw the rejection.',
+  upstream: 'Clear the version for the stage.',
+  soak: 'Clear the version for the stage.',
+};
+
+/** Whether a user may approve or override the requirement. */
+function isReviewable({ kind, status }: Requirement): boolean {
+  const isOpen = status === 'Unmet' || status === 'Waiting';
+  return kind === 'approval' || (isOpen && !Object.hasOwn(AVAILABILITY, kind));
+}
+
+/** @throws ConflictError if the request names another plan than the current one */
+export function assertPlanUnchanged(
+  snapshot: PipelineSnapshot,
+  request: { stage: string; freight: string; plan?: string },
+): void {
+  if (request.plan === undefined) {
+    return;
+  }
+  const stage = findStage(snapshot, request.stage);
+  const freight = findFreight(snapshot, request.freight);
+  if (request.plan !== currentPlan(snapshot, stage, freight).digest) {
+    throw planChangedError(stage, freight);
+  }
+}
+
+export function planChangedError(stage: Stage, freight: Freight): Error {
+  return new ConflictError(
+    `The plan of ${freightVersion(freight)} for ${
+      stage.name
+    } has changed since you viewed it. Review it and try again.`,
+  );
+}
+
 /**
- * Adds the digest that an approver sends back. Lists of decisions omit it,
+ * Adds the digest for approvals and overrides. Lists of decisions omit it,
  * because it costs a hash for each freight.
  */
 export function withPlanDigest(
@@ -27,7 +70,7 @@ export function withPlanDigest(
   const ofMember = <T extends MemberDecision>(member: T): T => {
     const stage = snapshot.pipeline.stages.find(s => s.name === member.stage);
     const freight =
-      member.requirements.some(({ kind }) => kind === 'approval') &&
+      member.requirements.some(isReviewable) &&
       snapshot.freight.find(({ id }) => id === member.freight);
     return stage && freight
       ? { ...member, plan: currentPlan(snapshot, stage, freight).digest }

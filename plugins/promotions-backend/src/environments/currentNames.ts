@@ -19,7 +19,12 @@ export type Rule = FreezeScope & { gates?: Gate[] };
 
 type Facts = Pick<
   PipelineSnapshot,
-  'pipeline' | 'freight' | 'promotions' | 'runs' | 'taskAuthorizations'
+  | 'pipeline'
+  | 'freight'
+  | 'promotions'
+  | 'runs'
+  | 'approvals'
+  | 'taskAuthorizations'
 >;
 
 /** Returns the stage as a member of the environment. */
@@ -78,16 +83,11 @@ export function factsWithCurrentNames<T extends Facts>(
     freight: facts.freight.map(one => freightWithCurrentNames(known, one)),
     promotions: facts.promotions.map(one => withCurrentName(known, one)),
     runs: facts.runs.map(one => withCurrentName(known, one)),
-    taskAuthorizations: facts.taskAuthorizations?.map(one => {
-      const { environment } =
-        one.environment === undefined
-          ? facts.pipeline.stages.find(({ name }) => name === one.stage) ?? one
-          : one;
-      return {
-        ...withCurrentName(known, one),
-        definition: stageIn(known, one.definition, known.find(environment)),
-      };
-    }),
+    approvals: facts.approvals.map(one => withCurrentName(known, one)),
+    taskAuthorizations: facts.taskAuthorizations?.map(one => ({
+      ...withCurrentName(known, one),
+      definition: stageIn(known, one.definition, known.find(one.environment)),
+    })),
   };
 }
 

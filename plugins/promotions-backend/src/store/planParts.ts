@@ -62,7 +62,8 @@ export async function prunePlanParts(
 
 /**
  * Lists, by pipeline, the freight with approvals or overrides that an earlier
- * version stored without a plan.
+ * version stored without a plan, or mandatory gate rejections without an
+ * environment.
  *
  * @internal
  */
@@ -79,6 +80,9 @@ export async function listFreightWithoutPlans(
         // Approvals of steps have no plan.
         .whereNot('gate', 'like', 'step:%')
         .whereNot('gate', 'like', 'task:%'),
+      withoutPlan('approvals')
+        .where({ decision: 'reject', environment: null })
+        .where('gate', 'like', '%/%'),
       withoutPlan('overrides').where('expires_at', '>', now.getTime()),
     ]);
   const freight = new Map<string, string[]>();

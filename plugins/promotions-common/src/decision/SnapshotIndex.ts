@@ -19,6 +19,7 @@ import { compareText } from '../time/instant';
 import { Approvers, resolveApprovers } from './approvers';
 import {
   approvalsByFreight,
+  environmentRejections,
   freightById,
   itsFreight,
   letThrough,
@@ -188,9 +189,17 @@ export class SnapshotIndex {
     return this.#runs().get(stage)?.get(freight)?.reduce(newer);
   }
 
-  /** What people have said about gates. */
+  /** Decisions at the stage's gates, and rejections for its environment. */
   approvals(stage: string, freight: string): readonly Approval[] {
-    return this.#approvals().get(stage)?.get(freight) ?? [];
+    const own = this.#approvals().get(stage)?.get(freight) ?? [];
+    const inherited = environmentRejections(this.snapshot.approvals)
+      .get(freight)
+      ?.filter(
+        one =>
+          one.stage !== stage &&
+          one.environment === this.stage(stage)?.environment,
+      );
+    return inherited ? [...own, ...inherited] : own;
   }
 
   /** Freight to its overrides, expired ones among them; none: undefined. */

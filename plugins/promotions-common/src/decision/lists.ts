@@ -51,3 +51,11 @@ export function itsFreight({ freight }: { freight: string }): string {
 export const approvalsByFreight = ofList(
   (all: readonly Approval[]) => new StageGroups(all, itsFreight),
 );
+
+/** Rejections at mandatory gates, which apply to a whole environment. */
+export const environmentRejections = ofList((all: readonly Approval[]) =>
+  groups(
+    all.filter(({ environment }) => environment !== undefined),
+    itsFreight,
+  ),
+);

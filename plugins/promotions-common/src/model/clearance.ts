@@ -44,6 +44,11 @@ export const approvalFields = {
     .describe(
       'Digest of the approved plan. Absent for rejections and for steps.',
     ),
+  environment: text
+    .optional()
+    .describe(
+      'Of a rejection at a mandatory gate: the environment of the stage at the time. The rejection applies to every stage in it.',
+    ),
   stale: flag
     .optional()
     .describe('The plan has changed since, so the approval does not count.'),

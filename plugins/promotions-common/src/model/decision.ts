@@ -145,7 +145,7 @@ export const memberDecisionFields = {
   plan: text
     .optional()
     .describe(
-      'Digest of the plan, to send with an approval. Present where a decision is about one freight and has approvals.',
+      'Digest of the plan, to send with an approval or override. Present where a decision is about one freight and has approvals, or a gate or freeze that is not met.',
     ),
   verdict: verdictSchema,
   requirements: z

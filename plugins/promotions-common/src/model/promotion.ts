@@ -164,7 +164,7 @@ export const promotionFields = {
     .describe('The environment of the stage when it was requested.'),
   planDigest: text
     .optional()
-    .describe('Identifies the steps, tasks and approval gates that it stores.'),
+    .describe('Identifies the steps and tasks that it stores.'),
   rollbackOf: text
     .optional()
     .describe(

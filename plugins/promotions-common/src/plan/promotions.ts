@@ -10,7 +10,7 @@ import {
   StepDefinition,
   StepRecord,
 } from '../model';
-import { requestDigest } from '../releasePlan/pending';
+import { planDefinition } from '../releasePlan/releasePlan';
 import { NewPromotion } from '../state';
 import { stepRecords } from './stepRecords';
 
@@ -52,7 +52,7 @@ export function newPromotion(options: {
     ...(options.stage.environment !== undefined && {
       environment: options.stage.environment,
     }),
-    planDigest: requestDigest(options.stage),
+    planDigest: planDefinition(options.stage).digest,
     ...(options.rollbackOf !== undefined && { rollbackOf: options.rollbackOf }),
     ...(options.rollback && { rollback: options.rollback }),
     decision: options.decision,

@@ -2,7 +2,8 @@ import { decideTogether, memberDecisions } from '../decision';
 import { toldHere } from '../decision/toldHere';
 import { memberName, namesOfChange, setNameIn } from '../freight/name';
 import { Decision, isControlFlow, PipelineSnapshot, Promotion } from '../model';
-import { planToRun, requestDigest } from '../releasePlan/pending';
+import { planToRun } from '../releasePlan/pending';
+import { planDefinition } from '../releasePlan/releasePlan';
 import { isSuperseding, supersedingActor } from '../steps/superseding';
 import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
@@ -53,7 +54,9 @@ export function planStarts(context: PassContext): PassChanges {
           message: '',
           decision,
           ...(declared &&
-            plan === 'current' && { planDigest: requestDigest(declared) }),
+            plan === 'current' && {
+              planDigest: planDefinition(declared).digest,
+            }),
           ...(locks.length > 0 && { locks }),
         });
         changes.timeline.push({
@@ -115,7 +118,7 @@ function whyObsolete(
     return `${stage} belongs to another environment than when the promotion was requested. Abort it, and promote again.`;
   }
   return plan === 'none'
-    ? `The plan and the approval gates of ${stage} have changed since the promotion was requested. Abort it, and promote again.`
+    ? `The plan of ${stage} has changed since the promotion was requested. Abort it, and promote again.`
     : undefined;
 }
 

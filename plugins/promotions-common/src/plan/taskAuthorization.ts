@@ -1,5 +1,4 @@
 import { decide } from '../decision';
-import { fingerprint } from '../decision/fingerprint';
 import { freightById } from '../decision/lists';
 import { toldHere } from '../decision/toldHere';
 import { declaredTasks } from '../lifecycle';
@@ -14,10 +13,10 @@ import {
   TaskPhase,
   TaskPlan,
 } from '../model';
-import { currentFacts, planDefinition, releasePlan } from '../releasePlan';
+import { currentFacts, planDefinition } from '../releasePlan/releasePlan';
 import { put } from '../state/lists';
-import type { PromotionFacts } from '../steps/variables';
 import { isOpen } from './gates';
+import { inputDigests, readsEditableFreight } from './taskInputs';
 
 const HOW_TO_AUTHORIZE =
   'To authorize it, get the approvals that the stage requires and run the tasks again.';
@@ -57,13 +56,49 @@ export function authorizeTasks<S extends PipelineSnapshot>(
       environment,
       freight: member.id,
       definition: { ...stage, promotion: { ...stage.promotion, steps: [] } },
-      inputs: inputsOf(stage, { ...facts, freight }),
+      inputs: inputDigests(stage, { ...facts, freight }),
     };
   });
   return {
     ...snapshot,
     taskAuthorizations: put(snapshot.taskAuthorizations ?? [], added, one =>
       JSON.stringify([one.stage, one.origin]),
+    ),
+  };
+}
+
+/**
+ * Binds the authorizations that the upgrade created to the current environment
+ * and inputs of their stages. Drops those of stages without an environment.
+ *
+ * @public
+ */
+export function bindTaskAuthorizations<S extends PipelineSnapshot>(
+  snapshot: S,
+): S {
+  const bind = (unbound: TaskAuthorization): TaskAuthorization[] => {
+    const stage = snapshot.pipeline.stages.find(s => s.name === unbound.stage);
+    if (stage?.environment === undefined) {
+      return [];
+    }
+    const entry = snapshot.current.find(
+      one => one.stage === stage.name && one.origin === unbound.origin,
+    );
+    const members = snapshot.freight.filter(({ id }) => id === entry?.freight);
+    const facts = currentFacts(snapshot, stage, members);
+    return [
+      {
+        ...unbound,
+        environment: stage.environment,
+        freight: entry?.freight,
+        inputs: inputDigests(unbound.definition, facts),
+      },
+    ];
+  };
+  return {
+    ...snapshot,
+    taskAuthorizations: snapshot.taskAuthorizations?.flatMap(one =>
+      one.environment === undefined ? bind(one) : one,
     ),
   };
 }
@@ -101,7 +136,6 @@ export function planTasks(options: {
   const { snapshot, stage, run, phase } = options;
   const source = taskSource(snapshot, stage, run);
   const authorization = authorizationOf(snapshot, run);
-  const obstacle = authorization && obstacleOf(options);
   return declaredTasks(source, phase).map(definition => {
     const plan = { stage: stageOfTask(source, definition, run) };
     if (run.environment === undefined) {
@@ -111,35 +145,10 @@ export function planTasks(options: {
       const readOnly = `This task is read-only, because no promotion or rerun has authorized it in its current form. ${HOW_TO_AUTHORIZE}`;
       return { definition, plan, readOnly };
     }
-    return obstacle
-      ? { definition, plan, readOnly: obstacle }
-      : {
-          definition,
-          plan: { ...plan, inputs: inputsFor(authorization, run) },
-        };
+    return continuesPromotion(run)
+      ? { definition, plan }
+      : { definition, ...restrict(plan, authorization, options) };
   });
-}
-
-/**
- * Returns why an authorized task may no longer write: a value that it reads,
- * such as an annotation of the entity, has changed.
- *
- * @public
- */
-export function changedInputRefusal(
-  { stage, inputs: authorized }: TaskPlan,
-  facts: PromotionFacts,
-): string | undefined {
-  const changed =
-    authorized &&
-    Object.entries(inputsOf(stage, facts)).find(
-      ([path, digest]) =>
-        Object.hasOwn(authorized, path) && authorized[path] !== digest,
-    );
-  return (
-    changed &&
-    `This task is read-only, because \`${changed[0]}\` has changed since it was authorized. ${HOW_TO_AUTHORIZE}`
-  );
 }
 
 function authorizationOf(
@@ -155,40 +164,75 @@ function authorizationOf(
       environment !== undefined &&
       one.stage === stage &&
       one.origin === entry?.origin &&
-      (one.environment ?? environment) === environment,
+      one.environment === environment,
   );
 }
 
-/** The promotion's decision covers these tasks, even if a freeze began since. */
+/**
+ * The promotion's decision covers these tasks, even if a freeze began since.
+ * They read its pinned inputs, which users cannot edit.
+ */
 function continuesPromotion({ promotionId, round }: StageRun): boolean {
   return promotionId !== undefined && round === 1;
 }
 
-/** Returns why even unchanged tasks may not write now. */
-function obstacleOf(options: {
-  snapshot: PipelineSnapshot;
-  stage: Stage;
-  run: StageRun;
-  now: Date;
-}): string | undefined {
+/**
+ * Checks the inputs and the decision for a task whose definition is authorized.
+ * One check is enough, because the task's inputs are pinned when it is created.
+ */
+function restrict(
+  plan: TaskPlan,
+  { inputs = {}, freight: authorizedFreight }: TaskAuthorization,
+  options: {
+    snapshot: PipelineSnapshot;
+    stage: Stage;
+    run: StageRun;
+    now: Date;
+  },
+): Omit<PlannedTask, 'definition'> {
   const { snapshot, stage, run, now } = options;
-  if (continuesPromotion(run)) {
-    return undefined;
-  }
+  const unauthorized = (cause: string) => ({
+    plan,
+    readOnly: `This task is read-only, because ${cause}. ${HOW_TO_AUTHORIZE}`,
+  });
   const freight = freightById(snapshot.freight).get(run.freight);
   // The snapshot has only the freezes of the stage's current environment.
   if (!freight || stage.environment !== run.environment) {
-    return `This task is read-only, because the stage has left the environment. ${HOW_TO_AUTHORIZE}`;
+    return unauthorized('the stage has left the environment');
   }
-  const unmet = decide({ snapshot, stage, freight, now }).requirements.find(
-    requirement => stopsWrites(requirement) && isOpen(requirement),
+  const isSameFreight = authorizedFreight === freight.id;
+  const facts = currentFacts(snapshot, stage, [freight]);
+  const changed = Object.entries(inputDigests(plan.stage, facts)).find(
+    ([path, digest]) =>
+      (isSameFreight || !path.startsWith('freight')) && inputs[path] !== digest,
   );
-  return (
-    unmet &&
-    `This task is read-only. ${toldHere(
-      unmet,
-    )} Run the tasks again when that no longer applies.`
+  if (changed) {
+    return unauthorized(
+      `\`${changed[0]}\` has changed since it was authorized`,
+    );
+  }
+  const unmet = decide({ snapshot, stage, freight, now }).requirements.filter(
+    isOpen,
   );
+  // The values of another version are covered only by that version's decision.
+  if (
+    !isSameFreight &&
+    readsEditableFreight(plan.stage) &&
+    !unmet.every(stopsWrites)
+  ) {
+    return unauthorized(
+      'it reads the metadata, labels or alias of a version that does not meet the requirements of the stage',
+    );
+  }
+  const obstacle = unmet.find(stopsWrites);
+  return obstacle
+    ? {
+        plan: { ...plan, keepsSecrets: true },
+        readOnly: `This task is read-only. ${toldHere(
+          obstacle,
+        )} Run the tasks again when that no longer applies.`,
+      }
+    : { plan };
 }
 
 function stopsWrites({ kind, policy }: Requirement): boolean {
@@ -227,31 +271,4 @@ function stageOfTask(
   } = stage;
   const { forEachTarget: _forEachTarget, ...promotion } = stage.promotion;
   return { ...rest, environment, promotion: { ...promotion, steps } };
-}
-
-/** Returns the digest of each value that the expressions of the stage read. */
-function inputsOf(stage: Stage, facts: PromotionFacts): Record<string, string> {
-  const { inputs } = releasePlan(stage, facts).inputs.content;
-  return Object.fromEntries(
-    Object.entries(inputs as Record<string, unknown>).map(([path, value]) => [
-      path,
-      fingerprint(value ?? null),
-    ]),
-  );
-}
-
-/** Values of one freight say nothing about another. */
-function inputsFor(
-  { inputs = {}, freight }: TaskAuthorization,
-  run: StageRun,
-): Record<string, string> {
-  if (continuesPromotion(run)) {
-    // These tasks read the promotion's pinned inputs, which nobody can edit.
-    return {};
-  }
-  return Object.fromEntries(
-    Object.entries(inputs).filter(
-      ([path]) => freight === run.freight || !path.startsWith('freight'),
-    ),
-  );
 }

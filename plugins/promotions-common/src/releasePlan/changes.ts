@@ -9,11 +9,13 @@ const MAX_VALUE_LENGTH = 200;
 /** Characters shown before the first difference in a long value. */
 const CONTEXT_LENGTH = 40;
 
-/** @public */
 export type PlanContent = Record<string, unknown>;
 
 /** Returns both halves of a plan as one object. @public */
-export function contentOf({ definition, inputs }: ReleasePlan): PlanContent {
+export function contentOf({
+  definition,
+  inputs,
+}: ReleasePlan): Record<string, unknown> {
   return { ...definition.content, ...inputs.content };
 }
 
@@ -24,8 +26,8 @@ export function contentOf({ definition, inputs }: ReleasePlan): PlanContent {
  * @public
  */
 export function planChanges(
-  before: PlanContent,
-  after: PlanContent,
+  before: Record<string, unknown>,
+  after: Record<string, unknown>,
 ): PlanChange[] {
   const changes = differences('', before, after);
   const rest = changes.length - MAX_CHANGES;

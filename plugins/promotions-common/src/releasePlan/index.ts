@@ -1,5 +1,10 @@
 export { isStale, type PlanBound, withPlan } from './binding';
-export * from './changes';
+export { contentOf, planChanges } from './changes';
 export * from './missingPlans';
 export { planToRun } from './pending';
-export * from './releasePlan';
+export {
+  currentFacts,
+  currentPlan,
+  type ReleasePlan,
+  releasePlan,
+} from './releasePlan';

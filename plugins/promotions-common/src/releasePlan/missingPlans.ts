@@ -7,13 +7,15 @@ const NO_PLAN = 'none';
 
 /**
  * Binds the approvals and overrides that an earlier version stored without a
- * plan to the current one.
+ * plan to the current one, and its rejections to their environments.
  *
  * @public
  */
 export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
   const { approvals, overrides } = snapshot;
-  if (!approvals.some(needsPlan) && !overrides.some(hasNoPlan)) {
+  const isUnbound = (one: Approval) =>
+    needsPlan(one) || withEnvironment(snapshot, one) !== one;
+  if (!approvals.some(isUnbound) && !overrides.some(hasNoPlan)) {
     return snapshot;
   }
   let next = snapshot;
@@ -23,10 +25,33 @@ export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
     return { ...unbound, plan: plan?.digest ?? NO_PLAN };
   };
   const bound = {
-    approvals: approvals.map(one => (needsPlan(one) ? bind(one) : one)),
+    approvals: approvals.map(one =>
+      needsPlan(one) ? bind(one) : withEnvironment(snapshot, one),
+    ),
     overrides: overrides.map(one => (hasNoPlan(one) ? bind(one) : one)),
   };
   return { ...next, ...bound };
+}
+
+/**
+ * Binds a rejection at a mandatory gate to the stage's environment, so that it
+ * outlasts a renamed stage. The document's own gates can simply be removed.
+ *
+ * @public
+ */
+export function withEnvironment(
+  { pipeline }: PipelineSnapshot,
+  approval: Approval,
+): Approval {
+  const { decision, gate, stage } = approval;
+  // The id of a mandatory gate is `<policy>/<gate>`.
+  const environment =
+    decision === 'reject' &&
+    approval.environment === undefined &&
+    gate.includes('/') &&
+    !isStepApprovalId(gate) &&
+    pipeline.stages.find(({ name }) => name === stage)?.environment;
+  return environment ? { ...approval, environment } : approval;
 }
 
 function hasNoPlan({ plan }: PlanBound): boolean {

@@ -6,11 +6,8 @@ import { PromotionFacts, promotionVariables } from '../steps/variables';
 import { definitionOf } from './definition';
 import { InputPath, inputPathsOf, valuesAt } from './inputs';
 
-/** One half of a plan. @public */
-export interface PlanPart {
-  digest: string;
-  content: Record<string, unknown>;
-}
+/** One half of a plan. */
+export type PlanPart = ReleasePlan['definition'];
 
 /**
  * Everything that decides what the release of one freight to one stage writes.
@@ -26,9 +23,9 @@ export interface ReleasePlan {
    * `forEachTarget`, `vars`, `steps`, `stepOrder`, `verification`,
    * `promotionTasks`, and each value of `stage` that an expression reads.
    */
-  definition: PlanPart;
+  definition: { digest: string; content: Record<string, unknown> };
   /** `artifacts`, and in `inputs` each other value that an expression reads. */
-  inputs: PlanPart;
+  inputs: { digest: string; content: Record<string, unknown> };
 }
 
 interface StageCache {
@@ -58,7 +55,7 @@ function partOf(content: Record<string, unknown>): PlanPart {
   return { digest: fingerprint(content), content };
 }
 
-/** Returns the half of the plan that comes from the document. @public */
+/** Returns the half of the plan that comes from the document. */
 export function planDefinition(stage: Stage): PlanPart {
   return cacheOf(stage).definition;
 }

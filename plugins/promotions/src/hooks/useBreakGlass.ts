@@ -4,9 +4,10 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   CreatePromotionResponse,
   Decision,
+  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../api';
-import { isRefusal } from '../lib/errorKind';
+import { isConflict, isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { withRefusal } from '../lib/passing';
 import { askTogether, isAbout } from '../lib/together';
@@ -72,10 +73,20 @@ export function useBreakGlass(options: {
     same: (a, b) =>
       JSON.stringify({ ...a, at: '' }) === JSON.stringify({ ...b, at: '' }),
   });
-  const { refresh } = asked;
+  const { data, refresh } = asked;
+  // Polling must not accept an edit for the user, so the first plan is pinned.
+  // After a conflict the user knows of the edit, and the latest one is sent.
+  const [firstPlan, setFirstPlan] = useState<string>();
+  const [hadConflict, setHadConflict] = useState(false);
+  const latestPlan =
+    data && memberDecisions(data).find(own => own.freight === freight)?.plan;
+  if (latestPlan && !firstPlan) {
+    setFirstPlan(latestPlan);
+  }
+  const plan = hadConflict ? latestPlan : firstPlan;
 
   const submit: BreakGlass['submit'] = async ({ gates, reason, expiresAt }) => {
-    const about = { stage, freight, with: others, reason };
+    const about = { stage, freight, with: others, reason, plan };
     setBusy(true);
     setError(undefined);
     setRefusal(undefined);
@@ -106,12 +117,14 @@ export function useBreakGlass(options: {
       } else {
         setError(toError(e));
       }
+      if (isConflict(e)) {
+        setHadConflict(true);
+      }
       setBusy(false);
       refresh();
     }
   };
 
-  const { data } = asked;
   return {
     decision: refusal && data ? withRefusal(data, refusal) : data,
     loadError: data ? undefined : asked.error,

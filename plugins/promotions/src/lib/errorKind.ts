@@ -40,6 +40,15 @@ export function errorMessage(error: unknown): string {
   return (isResponseError(error) && error.cause?.message) || error.message;
 }
 
+export function isConflict(error: unknown): boolean {
+  return (
+    isError(error) &&
+    (isResponseError(error)
+      ? error.statusCode === 409
+      : error.name === 'ConflictError')
+  );
+}
+
 function isResponseError(error: { name: string }): error is ResponseError {
   return error.name === 'ResponseError';
 }

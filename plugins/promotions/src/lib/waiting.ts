@@ -6,6 +6,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { missingApprovals } from './approvals';
 
+/** Ends the backend's message if approvals can no longer start a promotion. */
+const OBSOLETE = 'Abort it, and promote again.';
+
 /** What a promotion that is pending waits for. */
 export interface Waiting {
   /** Approvals that are still missing, over all gates. */
@@ -22,6 +25,9 @@ export function waitingOf(
   stage: Pick<BoardStage, 'suggestion'>,
   promotion: Promotion,
 ): Waiting | undefined {
+  if (promotion.message?.endsWith(OBSOLETE)) {
+    return undefined;
+  }
   const decision = stage.suggestion;
   return decision && promotion.freight.includes(decision.freight)
     ? fromDecision(decision)

@@ -17,11 +17,12 @@ import {
   StepApproval,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  approvalKey,
   currentPlan,
+  findApproval,
   setNameIn,
   tell,
   withApproval,
+  withEnvironment,
   withPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { notKnown, refusalOf, stepRefusalOf } from '../approvalRefusals';
@@ -42,6 +43,7 @@ import {
   freightNamed,
   otherMembers,
 } from '../lookUp';
+import { planChangedError } from '../reviewedPlans';
 
 /**
  * Approves, or rejects, what one approval gate, or a step under way, asks
@@ -108,21 +110,16 @@ export async function approve(
         request.plan !== undefined &&
         request.plan !== current.plan
       ) {
-        throw new ConflictError(
-          `The plan of ${freightVersion(freight)} for ${
-            stage.name
-          } has changed since you viewed it. Review it and approve again.`,
-        );
+        throw planChangedError(stage, freight);
       }
       const plan =
         decision === 'approve' && !asked
           ? currentPlan(snapshot, stage, freight)
           : undefined;
-      const said = snapshot.approvals.find(
-        known => approvalKey(known) === approvalKey(key),
-      );
+      const said = findApproval(snapshot, key);
       if (
-        said?.decision === decision &&
+        said?.stage === stage.name &&
+        said.decision === decision &&
         said.comment === comment &&
         said.plan === plan?.digest &&
         !hasApprovalExpired(gate, said, now) &&
@@ -140,7 +137,7 @@ export async function approve(
       };
       const after = withApproval(
         plan ? withPlan(snapshot, plan) : snapshot,
-        approval,
+        withEnvironment(snapshot, approval),
       );
       const result = decideAsked(after, stage, freight, now, asked);
       const what = `${freightVersion(freight)} for ${stage.name}`;

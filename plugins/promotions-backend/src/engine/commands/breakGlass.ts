@@ -1,6 +1,7 @@
 import { CreatePromotionRequest } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../callers';
 import { EngineSnapshot, PipelineAccess } from '../changePipeline';
+import { assertPlanUnchanged } from '../reviewedPlans';
 import { withGatesOverridden } from './overrideGates';
 
 /**
@@ -20,6 +21,7 @@ export function breakGlass(
 ): EngineSnapshot {
   const { request, actor, now, promotionId } = options;
   const { stage, freight, override: gates, reason = '' } = request;
+  assertPlanUnchanged(snapshot, request);
   if (!gates) {
     return snapshot;
   }

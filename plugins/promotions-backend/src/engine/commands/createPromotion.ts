@@ -35,6 +35,7 @@ import {
   namedIn,
 } from '../lookUp';
 import { withOutcomes } from '../outcomes';
+import { withPlanDigest } from '../reviewedPlans';
 import { breakGlass } from './breakGlass';
 import {
   assertNonePending,
@@ -98,7 +99,13 @@ export async function createPromotion(
       target,
     }));
     if (request.dryRun) {
-      return { result: { outcome: 'dryRun', decision, steps } };
+      return {
+        result: {
+          outcome: 'dryRun',
+          decision: withPlanDigest(snapshot, decision),
+          steps,
+        },
+      };
     }
     if (existing) {
       const isHelped = snapshot !== before && existing.phase === 'Pending';

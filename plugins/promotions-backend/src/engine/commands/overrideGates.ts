@@ -32,20 +32,14 @@ import {
   findStage,
   namedIn,
 } from '../lookUp';
-
-/** What nobody passes over; what does it instead. */
-const AVAILABILITY: Record<string, string> = {
-  origin: 'Nothing overrides it.',
-  rejected: 'Withdraw the rejection.',
-  upstream: 'Clear the version for the stage.',
-  soak: 'Clear the version for the stage.',
-};
+import { assertPlanUnchanged, AVAILABILITY } from '../reviewedPlans';
 
 /**
  * Passes over gates and freezes for freight, or a set, in one stage. Each override
  * is bound to the gate and the plan as they are now.
  *
  * @throws InputError for what there is not, for availability, and for a reason or an expiry that cannot be
+ * @throws ConflictError if the plan has changed since the caller reviewed it
  */
 export async function overrideGates(
   access: PipelineAccess,
@@ -56,13 +50,15 @@ export async function overrideGates(
   return changePipeline(
     access,
     pipelineId,
-    (snapshot, now) =>
-      withGatesOverridden(snapshot, {
+    (snapshot, now) => {
+      assertPlanUnchanged(snapshot, request);
+      return withGatesOverridden(snapshot, {
         request,
         actor,
         now,
         maxDurationMs: access.configured.overrides.maxDurationMs,
-      }),
+      });
+    },
     { freight: namedIn(request) },
   );
 }

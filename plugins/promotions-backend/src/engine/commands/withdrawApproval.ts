@@ -5,7 +5,7 @@ import {
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  approvalKey,
+  findApproval,
   tell,
   withoutApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -38,9 +38,7 @@ export async function withdrawApproval(
         gate: request.gate,
         by: actor.ref,
       };
-      const said = snapshot.approvals.find(
-        known => approvalKey(known) === approvalKey(key),
-      );
+      const said = findApproval(snapshot, key);
       if (!said) {
         throw new NotFoundError(
           `You have not approved or rejected ${freightVersion(
@@ -48,7 +46,7 @@ export async function withdrawApproval(
           )} at the gate ${request.gate} of ${stage.name}.`,
         );
       }
-      const after = withoutApproval(snapshot, key);
+      const after = withoutApproval(snapshot, said);
       const asked = findStepApproval(snapshot, key);
       const result = decideAsked(after, stage, freight, now, asked);
       return {

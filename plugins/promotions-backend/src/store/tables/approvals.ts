@@ -14,6 +14,7 @@ export const approvals = new Table<Omit<Approval, 'stale'>>({
     at: instant('decided_at'),
     comment: text('comment'),
     plan: text('plan'),
+    environment: text('environment'),
   },
   order: ['decided_at', 'freight_id', 'stage', 'gate', 'decided_by'],
 });

@@ -15,6 +15,7 @@ import {
   instant,
   name,
   prose,
+  reviewedPlan,
   why,
 } from './text';
 
@@ -30,12 +31,7 @@ export const approveFields = {
   ),
   decision: z.enum(['approve', 'reject']),
   comment: prose(apiLimits.reason).optional(),
-  plan: text
-    .max(apiLimits.reference)
-    .optional()
-    .describe(
-      'The `plan` of the decision that you reviewed. The approval is refused if the plan has changed since.',
-    ),
+  plan: reviewedPlan,
 };
 
 /** @public */
@@ -61,6 +57,7 @@ export const overrideRequestFields = {
   expiresAt: instant.describe(
     'At most as far ahead as the configuration allows.',
   ),
+  plan: reviewedPlan,
 };
 
 /** @public */

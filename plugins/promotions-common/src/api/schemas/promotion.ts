@@ -10,7 +10,15 @@ import {
 } from '../../model';
 import { Fields, flag, Schema, text } from '../../model/fields';
 import { pipelineNameSchema } from './pipeline';
-import { apiLimits, companions, freightRef, gateId, name, prose } from './text';
+import {
+  apiLimits,
+  companions,
+  freightRef,
+  gateId,
+  name,
+  prose,
+  reviewedPlan,
+} from './text';
 
 /** @public */
 export const createPromotionFields = {
@@ -49,6 +57,7 @@ export const createPromotionFields = {
     .describe(
       'Ids of gates and freezes to override for it, for the same reason, which is then required. Needs `promotions.gate.override` too. Where it is refused all the same, nothing is overridden.',
     ),
+  plan: reviewedPlan,
 };
 
 /** @public */

@@ -196,3 +196,11 @@ export const companions = z
   .describe(
     'Freight of other origins, at most one of each, that goes with it: all in one promotion, or none.',
   );
+
+export const reviewedPlan = z
+  .string()
+  .max(apiLimits.reference)
+  .optional()
+  .describe(
+    'The `plan` of the decision about `freight` that you reviewed. The request is refused if the plan has changed since.',
+  );

@@ -1,10 +1,11 @@
 import { approvalExpiry, isSelfApproval } from '../../decision/approvals';
+import { compareApprovals } from '../../decision/gateDecisions';
 import { Approvers, asKept, isApprover } from '../../decision/approvers';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../model';
 import { changesSince, isStale } from '../../releasePlan/binding';
 import { roughly } from '../../support/sentences';
-import { compareInstants, toInstant } from '../../time/instant';
+import { toInstant } from '../../time/instant';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 import { approvalMessage, personIn } from './message';
 
@@ -192,17 +193,12 @@ function progressOf(
   };
 }
 
-/** The oldest first. Of two of one instant the rejection counts. */
+/** The oldest first. */
 function latestOfEach({ index, stage, freight, id }: GateQuestion): Approval[] {
   const sorted = index
     .approvals(stage.name, freight.id)
     .filter(({ gate }) => gate === id)
-    .sort(
-      (a, b) =>
-        compareInstants(a.at, b.at) ||
-        Number(a.decision === 'reject') - Number(b.decision === 'reject') ||
-        (a.by < b.by ? -1 : 1),
-    );
+    .sort(compareApprovals);
   const latest = new Map(sorted.map(said => [asKept(said.by), said]));
   return sorted.filter(said => latest.get(asKept(said.by)) === said);
 }

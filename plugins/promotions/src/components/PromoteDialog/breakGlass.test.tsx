@@ -11,7 +11,7 @@ import {
   PromotionRefusedError,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { InputError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import { frozenRequirements, guardedBoard } from '../../__testUtils__/boards';
 import {
   makeApprovalRequirement,
@@ -144,6 +144,29 @@ describe('breaking glass', () => {
     expect(
       await screen.findByText('6.6.0 is being promoted to prod.'),
     ).toBeInTheDocument();
+  });
+
+  it('sends the plan that was shown, and the latest after a conflict', async () => {
+    const api = apiWith();
+    let plan = 'shown';
+    const decision = makeDecision('prod', 'calm-fox', frozenRequirements());
+    jest.spyOn(api, 'getDecisions').mockImplementation(async () => ({
+      at: decision.at,
+      items: [{ ...decision, plan }],
+    }));
+    const create = jest
+      .spyOn(api, 'createPromotion')
+      .mockRejectedValueOnce(new ConflictError('The plan has changed.'));
+    const dialog = await openDialog(api);
+    await giveReason(dialog);
+    plan = 'edited';
+    await pass(dialog);
+    await dialog.findByText(/The plan has changed/);
+    await pass(dialog);
+    expect(create.mock.calls.map(([, request]) => request.plan)).toEqual([
+      'shown',
+      'edited',
+    ]);
   });
 
   it('leaves to people what is not chosen, and lets it wait for them', async () => {
