@@ -71,6 +71,8 @@ describeSqlite('the page, the API, policies and agents', databases => {
         ...request,
         verdict: situation.verdict,
       });
+      // Only previews carry the digest that an approval refers to.
+      const recorded = { ...expected, plan: undefined };
       expect({
         asked: told(asked.items),
         dry: told(dry.body.decision),
@@ -84,9 +86,9 @@ describeSqlite('the page, the API, policies and agents', databases => {
         dry: expected,
         explained: [expected],
         agentDry: expected,
-        promoted: expected,
-        agent: expected,
-        kept: expected,
+        promoted: recorded,
+        agent: recorded,
+        kept: recorded,
       });
       expect({
         promoted: promoted.status,
@@ -116,7 +118,9 @@ describeSqlite('the page, the API, policies and agents', databases => {
       expect(autoPromotion.reason).toBe(
         promotes ? 'inFlight' : situation.skipped ?? 'none',
       );
-      expect(told(items[0]?.decision ?? decided)).toEqual(expected);
+      expect(told(items[0]?.decision ?? decided)).toEqual(
+        promotes ? recorded : expected,
+      );
     },
   );
 });
