@@ -34,6 +34,7 @@ const refusalOf = (call: Promise<unknown>) =>
   call.catch(error => `${error.statusCode} ${error.cause?.message}`);
 const verifying = (...tasks: object[]) => ({ verification: { tasks } });
 const WRITE = { id: 'write', uses: 'task:write' };
+const REGION = '${{ freight.metadata.region }}';
 const TARGETS = { targets: [{ name: 'eu' }] };
 /** Its value is `prod`, which the document alone does not show. */
 const HIDDEN_PROD = '${{ freight.version == "" ? "dev" : "prod" }}';
@@ -61,7 +62,7 @@ describe('the tasks after a promotion', () => {
     expect(await world.repo.file('prod/version')).toBe('0');
   });
 
-  it('write the values that were approved, and are read-only in a rerun with others', async () => {
+  it('write the values that were approved, and cannot be rerun with others', async () => {
     const body = '${{ freight.metadata.region }}';
     await declare({ ...TARGETS, promotionTasks: [announce({ body })] });
     const { freight } = await world.promote('prod');
@@ -70,9 +71,28 @@ describe('the tasks after a promotion', () => {
     });
 
     await world.reportDeployment('1.0.0');
-    const run = await world.rerun('promotionTasks');
-    expect(run.tasks[0].message).toMatch(/freight.metadata.region.* changed/);
+    expect(await refusalOf(world.rerun('promotionTasks'))).toMatch(
+      /409 The task announce writes to the environment/,
+    );
     expect(world.server.asked.map(one => one.body)).toEqual(['', 'eu']);
+  });
+
+  it('stay those of the first promotion if the version is promoted again during the deployment', async () => {
+    const declareAnnouncement = (prefix: string) =>
+      declare({
+        ...TARGETS,
+        promotionTasks: [announce({ body: `${prefix} ${REGION}` })],
+      });
+    await declareAnnouncement('old');
+    const [freight] = (await world.promote('prod')).freight;
+    await declareAnnouncement('new');
+    await world.client.updateFreight(world.id, freight, {
+      metadata: { region: 'us' },
+    });
+    expect((await world.promoteAgain('prod', freight)).phase).toBe('Succeeded');
+
+    await world.reportDeployment('1.0.0');
+    expect(world.server.asked.at(-1)?.body).toBe('old eu');
   });
 
   it('gain nothing if the stage joins production during the deployment', async () => {
@@ -206,6 +226,46 @@ describe('a rerun', () => {
     expect(world.requests().slice(2)).toEqual(['GET /prod/ready']);
   });
 
+  it('lets unchanged tasks read with an owned secret during a freeze, but not write anywhere', async () => {
+    const headers = { authorization: '${{ secrets.prod_token }}' };
+    await declare({
+      ...verifying(http('smoke', 'GET', '/prod/health', { headers })),
+      promotionTasks: [http('post', 'POST', '/elsewhere', { headers })],
+    });
+    await world.promote('prod', '2.0.0');
+    await world.finishedRun();
+    await world.freeze();
+    world.server.asked.length = 0;
+
+    const run = await world.rerun();
+    expect(run.verification).toBe('Succeeded');
+    expect(run.message).toMatch(/only send GET and HEAD/);
+    expect(world.requests()).toEqual(['GET /prod/health']);
+  });
+
+  it('lets a task write a value that it has stored before it waited', async () => {
+    const steps = [
+      { uses: 'set-metadata', with: { set: { region: 'us' } } },
+      { uses: 'wait', with: { duration: '1s' } },
+      announce({ body: REGION }),
+    ];
+    await world.edit(
+      [
+        {
+          name: 'prod',
+          environment: 'production',
+          promotion: { steps: [http('deploy', 'PUT', '/prod/deploy')] },
+          ...verifying({ uses: 'task:report' }),
+        },
+      ],
+      { tasks: { report: { steps } } },
+    );
+    await world.approve('prod', (await world.finishedRun()).freight);
+
+    expect((await world.rerun()).state).toBe('Succeeded');
+    expect(world.server.asked.at(-1)?.body).toBe('us');
+  });
+
   it('writes nothing to production once the stage has left it', async () => {
     await declare(
       {
@@ -245,6 +305,36 @@ it('lets the tasks of a reported deployment write from an authorizing rerun unti
   expect((await world.reportDeployment('4.0.0')).state).toBe('Failed');
   expect(bodies()).toEqual(['1.0.0', '2.0.0']);
 });
+
+it.each([
+  {
+    approval: true,
+    readOnly: expect.stringMatching(/labels or alias/),
+    writes: 1,
+  },
+  { approval: false, readOnly: undefined, writes: 2 },
+])(
+  'writes the alias of another reported version only if that is eligible (approval required: $approval)',
+  async ({ approval, readOnly, writes }) => {
+    world = await startGuardedPipeline({ approval });
+    await declare({
+      ...TARGETS,
+      promotion: undefined,
+      promotionTasks: [announce({ body: '${{ freight.alias }}' })],
+    });
+    await world.approve(
+      'prod',
+      (
+        await world.reportDeployment('1.0.0')
+      ).freight,
+    );
+    await world.rerun('promotionTasks');
+
+    const { tasks } = await world.reportDeployment('2.0.0');
+    expect(tasks[0].readOnly).toEqual(readOnly);
+    expect(world.requests()).toHaveLength(writes);
+  },
+);
 
 it('takes tasks from the current document in a stage without an environment', async () => {
   world = await startGuardedPipeline();

@@ -25,7 +25,7 @@ exports.up = async function up(knex) {
       .onDelete('CASCADE');
     key(table, 'stage').notNullable();
     key(table, 'origin').notNullable();
-    table.text('environment').comment('Null: any, for rows of the upgrade');
+    table.text('environment').comment('Null until bound at startup');
     key(table, 'authorized_freight_id');
     table.text('definition').notNullable().comment('JSON');
     table.text('inputs').comment('JSON: digests of the values that they read');

@@ -151,6 +151,12 @@ export async function startGuardedPipeline(options: Options = {}) {
     /** Creates a version, approves it if needed, and waits for its steps. */
     promote: async (stage: string, version = '1.0.0') =>
       finishedPromotion((await startPromotion(stage, version)).id),
+    async promoteAgain(stage: string, freight: string) {
+      await approve(stage, freight);
+      const request = { stage, freight };
+      const { promotion } = await client.createPromotion(id, request);
+      return finishedPromotion(promotion!.id);
+    },
     async rerun(phase: TaskPhase = 'verification') {
       await client.rerun((await latestRun()).id, { phase });
       return finishedRun();

@@ -78,6 +78,8 @@ export type ReachedBy = {
   pipeline: PipelineIdentity;
   /** Why it may only read the places of its environment. */
   readOnly?: string;
+  /** Names of the secrets that it may use although it is read-only. */
+  allowedSecrets?: readonly string[];
 } & (
   | { stages: readonly Stage[] }
   | { planned: Stage }
@@ -193,6 +195,7 @@ export function createOutbounds(options: {
                 environments: new Set(),
               }),
               of.readOnly,
+              of.allowedSecrets,
             ),
     };
   }

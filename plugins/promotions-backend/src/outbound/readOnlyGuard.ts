@@ -23,17 +23,23 @@ export type ReadOnlyGuard = ReturnType<typeof readOnlyGuard>;
  *
  * @param common - the grants that are not limited to environments
  * @param reason - why the task is read-only
+ * @param allowedSecrets - the secrets that the task may use nevertheless
  */
 export function readOnlyGuard(
   environments: Environments,
   common: Permissions,
   reason: string,
+  allowedSecrets: readonly string[] = [],
 ) {
   const reach = environments.reachOf(new Set(), () => reason);
   const reserved = (what: string, isReserved: unknown) =>
     isReserved
       ? `${what} is granted only to the environment. ${reason}`
       : undefined;
+
+  const ownedSecret = (name: string) =>
+    reach.secret(name) ??
+    reserved(`The secret ${name}`, common.secretRefusal(name));
 
   /** The API of a forge does not say which files a request changes. */
   const forge = (repository: string) => {
@@ -47,6 +53,11 @@ export function readOnlyGuard(
     request(url: URL, request: OutboundRequest) {
       if (!isWrite(request)) {
         return undefined;
+      }
+      // With an owned secret, a request to any address may change the environment.
+      const secret = allowedSecrets.find(ownedSecret);
+      if (secret !== undefined) {
+        return `A task that uses the secret ${secret} may only send GET and HEAD requests now. ${reason}`;
       }
       return request.forge
         ? forge(request.forge.repository)
@@ -69,10 +80,9 @@ export function readOnlyGuard(
     topic: (topic: string) =>
       reach.topic(topic) ??
       reserved(`The topic ${topic}`, common.topicRefusal(topic)),
-    /** A task could send a secret anywhere, so using one counts as a write. */
+    /** An edited task could send a secret anywhere, so using one counts as a write. */
     secret: (name: string) =>
-      reach.secret(name) ??
-      reserved(`The secret ${name}`, common.secretRefusal(name)),
+      allowedSecrets.includes(name) ? undefined : ownedSecret(name),
   };
 }
 

@@ -300,6 +300,15 @@ export class DatabaseStore implements Store {
     return this.database.single(tx => listFreightWithoutPlans(tx, now));
   }
 
+  listPipelinesWithUnboundTasks(): Promise<string[]> {
+    return this.database.single(tx =>
+      tx('task_authorizations')
+        .whereNull('environment')
+        .distinct()
+        .pluck('pipeline_id'),
+    );
+  }
+
   claimWork(work: WorkRef, worker: string, now: Date, leaseMs: number) {
     // Nobody else changes its steps from then on.
     return this.database.single(tx =>

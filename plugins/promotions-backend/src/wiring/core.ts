@@ -10,6 +10,7 @@ import {
   warnOfUnknownEnvironments,
 } from '../config';
 import { bindStoredApprovals } from '../engine/bindStoredApprovals';
+import { bindStoredTasks } from '../engine/bindStoredTasks';
 import { PipelineAccess } from '../engine/changePipeline';
 import { KnownEnvironments } from '../environments/KnownEnvironments';
 import { EngineEvents } from '../engine/EngineEvents';
@@ -117,6 +118,7 @@ export async function createCore(
     histories: pipelineId => histories.answersFor(pipelineId),
   };
   await bindStoredApprovals(access, logger);
+  await bindStoredTasks(access, logger);
   const engine = createEngine(access, events, {
     intake: config.events.intake,
     logger,

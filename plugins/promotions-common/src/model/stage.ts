@@ -200,8 +200,8 @@ export const stageTaskSchema: Schema<StageTask> = z.object(stageTaskFields);
 export interface TaskPlan {
   /** Its `promotion.steps` are those of the task, one for each record. */
   stage: Stage;
-  /** Digests of the values that it was authorized to read, by expression. */
-  inputs?: Record<string, string>;
+  /** Set if it is authorized, and read-only only while writes are suspended. */
+  keepsSecrets?: boolean;
   trace?: TraceContext;
 }
 
@@ -214,7 +214,7 @@ export interface TaskPlan {
 export interface TaskAuthorization {
   stage: string;
   origin: string;
-  /** Absent for tasks that are older than authorizations: any environment. */
+  /** Absent from the upgrade until the backend starts; authorizes nothing then. */
   environment?: string;
   /** The freight whose values `inputs` fixes. */
   freight?: string;

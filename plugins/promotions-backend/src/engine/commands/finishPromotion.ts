@@ -67,8 +67,10 @@ export async function finishPromotion(
     });
     const entered =
       phase === 'Succeeded' ? enter(after, promotion, at, healthChecks) : after;
-    const members = snapshot.freight.filter(one =>
-      promotion.freight.includes(one.id),
+    const members = snapshot.freight.filter(
+      one =>
+        promotion.freight.includes(one.id) &&
+        !isInFirstRound(snapshot, promotion.stage, one.id),
     );
     const next = stored
       ? authorizeTasks(entered, stored.plan.stage, members, facts)
@@ -78,6 +80,30 @@ export async function finishPromotion(
   await changePipeline(access, pipelineId, finish, {
     holder: { ref: { kind: 'promotion', id }, fence },
   });
+}
+
+/**
+ * Whether an earlier promotion of the current freight may still start tasks.
+ * They read that promotion's inputs, so they must keep its authorization.
+ */
+function isInFirstRound(
+  { current, runs }: EngineSnapshot,
+  stage: string,
+  freight: string,
+): boolean {
+  const promotionId = current.find(
+    entry => entry.stage === stage && entry.freight === freight,
+  )?.promotionId;
+  return (
+    promotionId !== undefined &&
+    runs.some(
+      run =>
+        run.promotionId === promotionId &&
+        run.freight === freight &&
+        run.round === 1 &&
+        run.state !== 'Succeeded',
+    )
+  );
 }
 
 /** What the stage runs already has not entered it again: its stay goes on. */

@@ -8,7 +8,6 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import { changedInputRefusal } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   HealthCheck,
@@ -122,11 +121,8 @@ export interface WorkPass extends Work {
 
 export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
   const facts = await host.facts();
-  const { task, plan } = work;
-  const readOnly = task && changedInputRefusal(plan, facts);
   return {
     ...work,
-    ...(task && readOnly && { task: { ...task, readOnly } }),
     steps: [...work.steps],
     host,
     facts,

@@ -17,7 +17,7 @@ import { Mask } from './Mask';
 import { WorkPass } from './pass';
 import { OutputSealer } from './OutputSealer';
 import { HIDDEN } from './SecretFlow';
-import { definitionOf } from './work';
+import { definitionOf, Work } from './work';
 
 /** The secrets that go into a step. */
 export interface StepSecrets {
@@ -100,7 +100,7 @@ export async function decideStartWithSecrets(
 
 /** The granted secrets among those that any step of the work names. */
 async function grantedSecrets(pass: WorkPass) {
-  const names = pass.steps.flatMap(step => namedBy(pass, step.index));
+  const names = secretNames(pass);
   const all =
     names.length > 0 ? await pass.host.secrets(pass.task?.readOnly) : undefined;
   const granted = new Map(
@@ -125,10 +125,15 @@ function textsIn(value: unknown): string[] {
   return typeof value === 'string' ? [value] : [];
 }
 
+/** Returns the names of the secrets that the steps of the work use. */
+export function secretNames(work: Work): string[] {
+  return work.steps.flatMap(step => namedBy(work, step.index));
+}
+
 /** A step that cannot be rendered is never given a secret. */
-function namedBy(pass: WorkPass, index: number): string[] {
+function namedBy(work: Work, index: number): string[] {
   try {
-    return [...stepSecrets(definitionOf(pass, index))];
+    return [...stepSecrets(definitionOf(work, index))];
   } catch (error) {
     if (error instanceof ExpressionError) {
       return [];

@@ -11,6 +11,7 @@ import { Store, WorkLease } from '../../store/Store';
 import { Engine } from '../createEngine';
 import { Registry } from '../registry';
 import { readFacts, withPinnedInputs } from './facts';
+import { secretNames } from './secrets';
 import { writeUntilStored } from './writeUntilStored';
 import { LeaseKeeper } from './LeaseKeeper';
 import { LogSink } from './LogSink';
@@ -69,6 +70,7 @@ export function workHost(
   // Grants apply to the entity as it is now, not as it was pinned.
   let current: PromotionFacts | undefined;
   let attemptedOwnedWrite = false;
+  const allowedSecrets = work.plan.keepsSecrets ? secretNames(work) : [];
   return {
     now,
     runner: uses => registry.steps.get(uses),
@@ -79,7 +81,7 @@ export function workHost(
     outbound: (facts, beforeEffect, readOnly) => {
       const { entity, pipeline } = current ?? facts;
       return surroundings.outboundFor(entity, {
-        for: { pipeline, planned: work.plan.stage, readOnly },
+        for: { pipeline, planned: work.plan.stage, readOnly, allowedSecrets },
         beforeEffect,
         onOwnedWrite: () => {
           attemptedOwnedWrite = work.ref.kind === 'promotion';
@@ -93,6 +95,7 @@ export function workHost(
         pipeline,
         planned: work.plan.stage,
         readOnly,
+        allowedSecrets,
       });
     },
     watches: (facts, checks) =>

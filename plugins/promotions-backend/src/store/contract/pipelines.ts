@@ -204,6 +204,8 @@ export interface PipelineStore {
   readWatched(id: string): Promise<WatchedSnapshot | undefined>;
   /** By pipeline id: freight whose approvals or overrides lack a plan. */
   listFreightWithoutPlans(now: Date): Promise<Map<string, string[]>>;
+  /** Ids of the pipelines whose task authorizations lack an environment. */
+  listPipelinesWithUnboundTasks(): Promise<string[]>;
   /**
    * Writes all changes if the pipeline still has the revision, and raises it;
    * else nothing. Answers of checks and overrides that have not counted for

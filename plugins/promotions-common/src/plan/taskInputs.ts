@@ -1,0 +1,44 @@
+import { fingerprint } from '../decision/fingerprint';
+import { pipelineContext } from '../expression';
+import { Stage } from '../model';
+import { inputPathsOf, valuesAt } from '../releasePlan/inputs';
+import { releasePlan } from '../releasePlan/releasePlan';
+import type { PromotionFacts } from '../steps/variables';
+
+const EDITABLE_FREIGHT_FIELDS = ['alias', 'labels', 'metadata'];
+
+/**
+ * Returns the digest of each value that the expressions of the stage read.
+ * Without freight, these are only the values of the entity and the pipeline.
+ *
+ * @internal
+ */
+export function inputDigests(
+  stage: Stage,
+  facts: PromotionFacts,
+): Record<string, string> {
+  const inputs =
+    facts.freight.length > 0
+      ? releasePlan(stage, facts).inputs.content.inputs
+      : valuesAt(inputPathsOf(stage), {
+          entity: facts.entity,
+          pipeline: pipelineContext(facts.pipeline),
+        });
+  return Object.fromEntries(
+    Object.entries(inputs as Record<string, unknown>).map(([path, value]) => [
+      path,
+      fingerprint(value ?? null),
+    ]),
+  );
+}
+
+/** Whether the stage reads a part of freight that users can edit. @internal */
+export function readsEditableFreight(stage: Stage): boolean {
+  return inputPathsOf(stage).some(([variable, ...members]) => {
+    const field = members.at(members[0] === 'origins' ? 2 : 0);
+    return (
+      variable === 'freight' &&
+      (field === undefined || EDITABLE_FREIGHT_FIELDS.includes(field))
+    );
+  });
+}
