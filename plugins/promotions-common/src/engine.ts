@@ -54,10 +54,11 @@ export { leadingRun } from './plan/runsTogether';
 export { hasStageMoved, waitingFor, waitsUntil } from './plan/starts';
 export {
   authorizeTasks,
-  changedInputRefusal,
+  bindTaskAuthorizations,
   type PlannedTask,
   planTasks,
 } from './plan/taskAuthorization';
+export { findApproval } from './decision/gateDecisions';
 export * from './releasePlan';
 export { artifactTerms } from './search/terms';
 export * from './search/VersionSearch';

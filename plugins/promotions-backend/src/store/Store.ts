@@ -44,6 +44,7 @@ import { listStageNames } from './stageNames';
 import { listHealthChecks } from './stays';
 import * as stepLogs from './stepLogs';
 import * as subscriptions from './subscriptions';
+import { listPipelinesWithUnboundTasks } from './taskAuthorizations';
 import * as tasks from './tasks';
 import { listTimeline } from './timeline';
 import { listConditionTransitions } from './transitions';
@@ -141,6 +142,7 @@ export class Store {
   wakePipelines = this.writeWithRetry(wakePipelines);
   readWatched = this.read(readWatched);
   listFreightWithoutPlans = this.single(listFreightWithoutPlans);
+  listPipelinesWithUnboundTasks = this.single(listPipelinesWithUnboundTasks);
 
   // Freight
   getFreight = this.read(freight.getFreight);

@@ -6,11 +6,7 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  changedInputRefusal,
-  endStep,
-  PromotionFacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { endStep, PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   HealthCheck,
@@ -124,11 +120,8 @@ export interface WorkPass extends Work {
 
 export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
   const facts = await host.facts();
-  const { task, plan } = work;
-  const readOnly = task && changedInputRefusal(plan, facts);
   return {
     ...work,
-    ...(task && readOnly && { task: { ...task, readOnly } }),
     steps: [...work.steps],
     host,
     facts,

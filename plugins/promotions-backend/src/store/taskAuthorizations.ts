@@ -1,0 +1,9 @@
+import { Knex } from 'knex';
+
+/** Ids of the pipelines whose task authorizations lack an environment. */
+export function listPipelinesWithUnboundTasks(tx: Knex): Promise<string[]> {
+  return tx('task_authorizations')
+    .whereNull('environment')
+    .distinct()
+    .pluck('pipeline_id');
+}
