@@ -2,8 +2,8 @@ export interface Config {
   promotions?: {
     oci?: {
       /**
-       * What registries authenticate their webhooks with; each has at least 16
-       * characters. Without any, webhooks are refused.
+       * Secrets that authenticate registry webhooks, each at least 16
+       * characters long. If there are none, all webhooks are rejected.
        *
        * @deepVisibility secret
        */

@@ -1,5 +1,6 @@
 /**
- * Jobs, workloads, Argo CD and Flux for Promotions for Backstage.
+ * Kubernetes Jobs, workloads, Argo CD and Flux support in Promotions for
+ * Backstage.
  *
  * @packageDocumentation
  */

@@ -14,7 +14,7 @@ import { Watches } from './watch/Watches';
 import { workloadSource } from './workloads/workloadSource';
 
 /**
- * Steps and conditions for the clusters of Backstage's Kubernetes plugin.
+ * Adds steps and conditions for the clusters of Backstage's Kubernetes plugin.
  *
  * @public
  */
@@ -46,7 +46,7 @@ export const promotionsModuleKubernetes = createBackendModule({
         if (settings.credentials.length > 0) {
           const stopped = new AbortController();
           lifecycle.addShutdownHook(() => stopped.abort());
-          // After all plugins have started, and without delaying the start.
+          // Run after all plugins have started, without delaying startup.
           rootLifecycle.addStartupHook(
             () => void clusters.checkCredentials(stopped.signal),
           );

@@ -2,7 +2,11 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
 
-/** @throws InputError that names what is wrong in a list of the configuration */
+/**
+ * Reads and validates a list in the configuration.
+ *
+ * @throws InputError that lists the invalid entries
+ */
 export function readList<T>(
   config: Config,
   key: string,
@@ -15,7 +19,7 @@ export function readList<T>(
     const problems = error.issues.map(
       ({ path, message }) => `${key}${z.core.toDotPath(path)}: ${message}`,
     );
-    throw new InputError(`The configuration is wrong: ${problems.join('; ')}`);
+    throw new InputError(`Invalid configuration: ${problems.join('; ')}`);
   }
   return data;
 }

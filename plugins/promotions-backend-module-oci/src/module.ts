@@ -11,7 +11,7 @@ import { readSecrets } from './webhooks/authentication';
 import { createWebhookRouter, WEBHOOK_PATH } from './webhooks/router';
 
 /**
- * Adds the freight sources `image` and `chart`, and the webhook of registries.
+ * Adds the freight sources `image` and `chart`, and the registry webhook.
  *
  * @public
  */

@@ -8,34 +8,34 @@ const MAX_BYTES = 4 * 1024 * 1024;
 const MAX_TEXT = 300;
 
 /**
- * One request to the API of a repository.
+ * A request to a repository's API.
  *
  * @public
  */
 export interface ForgeRequest {
   method?: 'GET' | 'PATCH' | 'POST' | 'PUT';
-  /** Below that of the repository, such as `/pulls/7`. */
+  /** Path relative to the repository, such as `/pulls/7`. */
   path: string;
   query?: Record<string, string>;
   body?: Record<string, unknown>;
 }
 
 /**
- * What sets the REST API of one kind of forge apart.
+ * The forge-specific behavior of a REST API.
  *
  * @public
  */
 export interface ForgeDialect {
-  /** For people, such as `GitHub`. */
+  /** Display name, such as `GitHub`. */
   name: string;
-  /** What an integration can have, such as `a token`. */
+  /** The supported credentials, for error messages, such as `a token`. */
   credentials: string;
   headers: Record<string, string>;
-  /** Whether the answer asks to come back later. */
+  /** Whether the response indicates a rate limit. */
   isBusy(response: OutboundResponse): boolean;
-  /** What the parsed body of a refusal says for people. */
+  /** Extracts the error message from a parsed response body. */
   textOf(body: unknown): string;
-  /** The error for an answer that is not the wanted one. */
+  /** Creates the error for an unexpected response. */
   refusalOf(
     response: OutboundResponse,
     repository: string,
@@ -44,8 +44,8 @@ export interface ForgeDialect {
 }
 
 /**
- * The REST API of one repository, for modules that add a forge. It sends the
- * token of the grant, keeps it out of messages, and heeds rate limits.
+ * REST API client for one repository, for modules that add a forge. Sends the
+ * grant's token, redacts it from messages, and handles rate limits.
  *
  * @public
  */
@@ -53,14 +53,17 @@ export class ForgeApi {
   readonly #base: string;
   readonly #token: string;
 
-  /** @throws TerminalError where it cannot be reached as it is configured */
+  /**
+   * @throws TerminalError if the API URL or the credentials are missing or
+   * unsafe
+   */
   constructor(
     private readonly call: ForgeCall,
     private readonly dialect: ForgeDialect,
     private readonly options: {
-      /** Of the integration. */
+      /** The integration's `apiBaseUrl`. */
       apiBaseUrl: string | undefined;
-      /** Of the repository below it, such as `/repos/acme/shop`. */
+      /** Path of the repository in the API, such as `/repos/acme/shop`. */
       path: string;
       now: () => Date;
     },
@@ -69,25 +72,28 @@ export class ForgeApi {
     const url = new URL(call.repository.url);
     if (!apiBaseUrl) {
       throw new TerminalError(
-        `The address of the API of ${url.host} is unknown. Ask an administrator to set \`apiBaseUrl\` of its integration.`,
+        `No API URL is configured for ${url.host}. Ask an administrator to set \`apiBaseUrl\` of its integration.`,
       );
     }
     if (url.protocol === 'https:' && !apiBaseUrl.startsWith('https:')) {
       throw new TerminalError(
-        `The API of ${url.host} is configured without encryption, so the credentials of the repository are not sent to it. Ask an administrator to set \`apiBaseUrl\` of its integration to an address that begins with https.`,
+        `The API URL of ${url.host} is not encrypted, so the repository's credentials are not sent to it. Ask an administrator to set \`apiBaseUrl\` of its integration to an https URL.`,
       );
     }
     const token = call.repository.credentials?.password;
     if (!token) {
       throw new TerminalError(
-        `There are no credentials for the API of ${url.href}. Ask an administrator to configure the integration of ${url.host} with ${dialect.credentials}, or to put a token into the grant.`,
+        `No credentials for the API of ${url.href}. Ask an administrator to configure the integration for ${url.host} with ${dialect.credentials}, or to add a token to the grant.`,
       );
     }
     this.#token = token;
     this.#base = `${apiBaseUrl.replace(/\/+$/, '')}${path}`;
   }
 
-  /** The answer, if its status is the one that is wanted. */
+  /**
+   * Sends a request and returns the validated body. Throws on an unexpected
+   * status.
+   */
   async ask<T>(
     request: ForgeRequest,
     wanted: { status: number; schema: z.ZodType<T> },
@@ -96,8 +102,8 @@ export class ForgeApi {
   }
 
   /**
-   * The same, where the credentials may not allow to read it: undefined then,
-   * and where it is not there.
+   * Like `ask`, but returns undefined if the resource is missing or the
+   * credentials cannot read it.
    */
   async askIfAllowed<T>(
     request: ForgeRequest,
@@ -113,7 +119,7 @@ export class ForgeApi {
     }
   }
 
-  /** The items of a list, from at most so many pages. */
+  /** Returns the items of a paginated list, up to the given number of pages. */
   async pages<T>(
     { path, query }: ForgeRequest,
     schema: z.ZodType<T[]>,
@@ -134,9 +140,9 @@ export class ForgeApi {
   }
 
   /**
-   * The answer whatever it is.
+   * Sends a request and returns the response, whatever its status.
    *
-   * @throws ForgeBusyError when it is asked to come back later
+   * @throws ForgeBusyError if the forge is rate limiting
    */
   async send(request: ForgeRequest): Promise<OutboundResponse> {
     const { method = 'GET', path, query, body } = request;
@@ -162,7 +168,10 @@ export class ForgeApi {
     return response;
   }
 
-  /** What an answer of `send` holds, if its status is the one that is wanted. */
+  /**
+   * Returns the validated body of a response from `send`. Throws on an
+   * unexpected status.
+   */
   read<T>(
     response: OutboundResponse,
     wanted: { status: number; schema: z.ZodType<T> },
@@ -175,10 +184,10 @@ export class ForgeApi {
     if (!parsed.success) {
       const why =
         body === undefined
-          ? 'it is not JSON. Ask an administrator whether `apiBaseUrl` of the integration is right, or a proxy answers in its place.'
+          ? "it is not JSON. Ask an administrator to check the integration's `apiBaseUrl` and any proxy."
           : z.prettifyError(parsed.error).slice(0, MAX_TEXT);
       throw new Error(
-        `${this.dialect.name} gave an answer about ${this.call.repository.url} that is not valid: ${why}`,
+        `${this.dialect.name} returned an invalid response for ${this.call.repository.url}: ${why}`,
       );
     }
     return parsed.data;
@@ -189,12 +198,12 @@ export class ForgeApi {
     return this.dialect.refusalOf(response, url, this.told(response));
   }
 
-  /** What the forge says for people in a refusal. */
+  /** Returns the sanitized error message of a response. */
   told(response: OutboundResponse): string {
     return this.shown(this.dialect.textOf(parse(response.body)));
   }
 
-  /** A text of the forge as one short line, without the token. */
+  /** Sanitizes text from the forge: one short line, with the token redacted. */
   shown(text: string): string {
     return text
       .replaceAll(this.#token, '***')

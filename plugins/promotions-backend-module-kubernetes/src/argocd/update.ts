@@ -18,7 +18,7 @@ export const sourceUpdate = z
       .int()
       .min(0)
       .optional()
-      .describe('Which of several sources, from 0.'),
+      .describe('Zero-based index of the source, if there are several.'),
     targetRevision: word
       .optional()
       .describe('New `targetRevision` of the source.'),
@@ -44,18 +44,18 @@ export const sourceUpdate = z
 export type SourceUpdate = z.output<typeof sourceUpdate>;
 
 /**
- * The sources with the updates, and all else that they had.
+ * Returns the spec's sources with the updates applied.
  *
- * @throws TerminalError
+ * @throws TerminalError if an update is not allowed or invalid
  */
 export function updatedSpec(
   { metadata, spec = {} }: Application,
   updates: SourceUpdate[],
 ): Application['spec'] {
-  // It deploys what nobody has reviewed in git, which is more than to sync.
+  // Changing sources bypasses review in git, so it needs a separate opt-in.
   if (metadata.annotations?.['promotions.update'] !== 'true') {
     throw new TerminalError(
-      `Application ${metadata.name} does not allow changes to its sources. If it should, annotate it with "promotions.update: 'true'".`,
+      `Application ${metadata.name} does not allow changes to its sources. To allow them, annotate it with "promotions.update: 'true'".`,
     );
   }
   if (spec.sourceHydrator) {
@@ -68,7 +68,7 @@ export function updatedSpec(
     const { index = sources.length === 1 ? 0 : -1 } = update;
     if (!sources[index]) {
       throw new TerminalError(
-        `Say which source of Application ${metadata.name} is meant, with an index below ${sources.length}.`,
+        `Select a source of Application ${metadata.name} with an index below ${sources.length}.`,
       );
     }
     sources[index] = updated(sources[index], update);
@@ -82,7 +82,7 @@ export function updatedSpec(
   return spec.sources?.length ? { sources } : { source: sources[0] };
 }
 
-/** Whether the updates would change nothing in these sources. */
+/** Whether the sources already contain the updates. */
 export function hasUpdates(sources: Source[], updates: SourceUpdate[]) {
   const next = [...sources];
   for (const { index = 0, ...update } of updates) {
@@ -106,7 +106,7 @@ function updated(
     };
   }
   if (parameters) {
-    // Helm would make a number of the tag 20260110.
+    // Otherwise Helm would parse a tag such as 20260110 as a number.
     const texts = Object.entries(parameters).map(([name, value]) => ({
       name,
       value,
@@ -132,7 +132,10 @@ function replaced<T>(
   ];
 }
 
-/** Of `name=other:tag`, `host:5000/name:tag` or `name@digest`. */
+/**
+ * Extracts the name from `name=other:tag`, `host:5000/name:tag` or
+ * `name@digest`.
+ */
 function imageName(image: string): string {
   return image.split(/[=@]/)[0].replace(/:[^:/]*$/, '');
 }

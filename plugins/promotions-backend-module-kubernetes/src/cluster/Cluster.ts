@@ -13,14 +13,17 @@ export const MOST_LOG_BYTES = 2 ** 20;
 
 export const PODS: Kind = { apiVersion: 'v1', plural: 'pods' };
 
-/** A namespace of a cluster, or all of it. What goes wrong is a `ClusterError`. */
+/**
+ * Kubernetes API client for one namespace or a whole cluster. Failures are
+ * thrown as `ClusterError`.
+ */
 export class Cluster {
   constructor(
     private readonly connection: Connection,
     private readonly namespace?: string,
   ) {}
 
-  /** Undefined where there is no such object. */
+  /** Returns undefined if the object does not exist. */
   async get<T = KubeObject>(kind: Kind, name: string): Promise<T | undefined> {
     return this.#json<T>(this.#at(kind, name)).catch(unless('NotFound'));
   }
@@ -48,7 +51,10 @@ export class Cluster {
     });
   }
 
-  /** @param patch - a list is a JSON patch, anything else a merge patch */
+  /**
+   * @param patch - an array is sent as a JSON patch, anything else as a merge
+   * patch
+   */
   async patch<T = KubeObject>(
     kind: Kind,
     name: string,
@@ -64,7 +70,9 @@ export class Cluster {
     });
   }
 
-  /** With what it owns: by default, a Job would leave its pods running. */
+  /**
+   * Also deletes dependents. By default, deleting a Job would orphan its pods.
+   */
   async delete(kind: Kind, name: string): Promise<void> {
     await this.#json({
       ...this.#at(kind, name),
@@ -84,16 +92,16 @@ export class Cluster {
     return this.#text({
       ...this.#at(PODS, pod, 'log'),
       query: { ...options, limitBytes: MOST_LOG_BYTES },
-      // A node that is away must not use up the time for deleting its pod.
+      // An unreachable node must not use up the time needed to delete its pod.
       timeoutMs: 10_000,
     });
   }
 
   /**
-   * The events of one connection, until the server ends it. The proxy does not
-   * tell when a cluster goes away, so connections are kept short.
+   * Yields watch events until the server closes the connection. Connections are
+   * short, because the proxy does not report a lost cluster.
    *
-   * @throws ClusterError, with the status 410 where one has to list again
+   * @throws ClusterError, with status 410 if the caller must list again
    */
   async *watch<T = KubeObject>(
     kind: Kind,
@@ -135,11 +143,11 @@ export class Cluster {
       name,
       subresource,
     ].filter(part => part !== undefined);
-    // Encoding is not enough: `..` would still lead out of the namespace.
+    // Encoding is not enough: `..` would still escape the namespace.
     const wrong = parts.find(part => !objectName.safeParse(part).success);
     if (wrong !== undefined) {
       throw new ClusterError(
-        `${JSON.stringify(wrong)} is not a name in Kubernetes.`,
+        `${JSON.stringify(wrong)} is not a valid Kubernetes name.`,
         { terminal: true },
       );
     }
@@ -158,7 +166,7 @@ export class Cluster {
     return this.#read(await this.#text(call), 'metadata');
   }
 
-  /** @param key - that Kubernetes never leaves out */
+  /** @param key - a field that every such Kubernetes response has */
   #read<T>(text: string, key: string): T {
     const value = jsonOrText(text);
     if (!(key in Object(value))) {

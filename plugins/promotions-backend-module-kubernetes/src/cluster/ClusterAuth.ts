@@ -95,7 +95,7 @@ export class ClusterAuth {
     const token = this.#sharedToken(cluster, found.authProvider);
     if (isWrite) {
       this.#warnOnce(
-        `Promotions changes the cluster ${cluster} with the shared account of the Kubernetes plugin. This is unsafe: every user of that plugin's proxy has the same rights, and can deploy past all gates. Add a token for the cluster to \`${CREDENTIALS_KEY}\`, then make the shared account read-only.`,
+        `Promotions is modifying cluster ${cluster} with the Kubernetes plugin's shared account. This is unsafe: every user of that plugin's proxy has the same permissions and can bypass all gates. Add a token for the cluster to \`${CREDENTIALS_KEY}\`, then make the shared account read-only.`,
       );
     }
     return token;
@@ -132,7 +132,7 @@ export class ClusterAuth {
     );
     if (!isTrusted && !SERVER_SIDE_PROVIDERS.includes(provider)) {
       throw new ClusterError(
-        `The cluster ${cluster} has the custom authProvider ${provider}. If that gives a client certificate or no token, the cluster would get the Backstage token of Promotions. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`, or to allow the provider in \`${CUSTOM_AUTH_KEY}\`.`,
+        `Cluster ${cluster} uses the custom authProvider ${provider}. If it supplies a client certificate or no token, the cluster would receive the Backstage token of Promotions. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`, or to allow the provider in \`${CUSTOM_AUTH_KEY}\`.`,
         { terminal: true },
       );
     }

@@ -8,7 +8,7 @@ import { Cluster } from './Cluster';
 import { AuthSettings, ClusterAuth } from './ClusterAuth';
 import { listClusters, ProxyServices } from './proxy';
 
-/** The clusters of Backstage's Kubernetes plugin. */
+/** Creates clients for the clusters of Backstage's Kubernetes plugin. */
 export class Clusters {
   private readonly services: ProxyServices & { clusterAuth: ClusterAuth };
 
@@ -22,7 +22,10 @@ export class Clusters {
     };
   }
 
-  /** Logs the credentials whose cluster the Kubernetes plugin does not have. */
+  /**
+   * Warns about credentials for clusters that the Kubernetes plugin does not
+   * list.
+   */
   async checkCredentials(signal: AbortSignal): Promise<void> {
     const connection = { ...this.services, cluster: '', signal };
     try {
@@ -32,7 +35,7 @@ export class Clusters {
     }
   }
 
-  /** @throws TerminalError unless the stage may reach the place */
+  /** @throws TerminalError if no grant covers the location */
   async reach(
     context: {
       outbound: Outbound;
@@ -44,7 +47,7 @@ export class Clusters {
     const { outbound, signal } = context;
     if (!outbound.cluster) {
       throw new TerminalError(
-        'This backend of Promotions cannot grant clusters. Ask an administrator to update it.',
+        'This version of the Promotions backend does not support cluster grants. Ask an administrator to update it.',
       );
     }
     const place = { cluster, namespace, name, selector };
@@ -59,7 +62,9 @@ export class Clusters {
     );
   }
 
-  /** Asks for no grant: only for places that administrators have configured. */
+  /**
+   * Skips the grant check. Only for locations configured by an administrator.
+   */
   configured(
     { cluster, namespace }: { cluster: string; namespace?: string },
     signal?: AbortSignal,

@@ -6,12 +6,14 @@ import { z } from 'zod';
 
 export const CREDENTIALS_KEY = 'promotions.kubernetes.credentials';
 
-/** What a cluster, or the way to it, has refused or failed to do. */
+/** A failed request to a cluster or to the proxy. */
 export class ClusterError extends Error {
   readonly name = 'ClusterError';
-  /** Of HTTP; absent where nothing was answered. */
+  /** HTTP status; absent if there was no response. */
   readonly status?: number;
-  /** As Kubernetes names it. `NotFound` is only said of objects. */
+  /**
+   * The Kubernetes status reason. `NotFound` is set only for a missing object.
+   */
   readonly reason?: string;
   readonly terminal: boolean;
 
@@ -26,7 +28,7 @@ export class ClusterError extends Error {
   }
 }
 
-/** For `catch`: what Kubernetes refuses for this reason is no error. */
+/** Returns a `catch` handler that ignores errors with this reason. */
 export function unless(reason: string) {
   return (error: unknown): undefined => {
     if (error instanceof ClusterError && error.reason === reason) {
@@ -62,18 +64,20 @@ export function credentialRequired(
   provider: ClientSideProvider,
 ): ClusterError {
   return new ClusterError(
-    `Promotions has no credential for the cluster ${cluster}, and its authProvider \`${provider}\` needs a signed-in user. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`. For read-only access, the authProvider \`${CLIENT_SIDE_PROVIDERS[provider]}\` also works.`,
+    `No credential for cluster ${cluster}, and its authProvider \`${provider}\` requires a signed-in user. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`. For read-only access, the authProvider \`${CLIENT_SIDE_PROVIDERS[provider]}\` also works.`,
     { terminal: true },
   );
 }
 
-/** Below 500, what may be different the next time. */
+/** Retryable status codes below 500. */
 const PASSING = new Set([408, 409, 410, 429]);
 
 /**
- * Tells who has refused, and whether it can help to try again.
+ * Converts an error response to a `ClusterError` that names its source and
+ * whether it is retryable.
  *
- * @param answer - `body` as JSON if it is that; `about`: the kind that was asked for
+ * @param response - `body` is parsed if it is JSON; `about` is the requested
+ * resource type
  */
 export function refusalOf(
   cluster: string,
@@ -95,21 +99,21 @@ export function refusalOf(
   // A gateway in front of the cluster may reject a token with a plain 403.
   if (ownCredential && (status === 401 || (status === 403 && !said))) {
     return new ClusterError(
-      `The cluster ${cluster} rejected the token of Promotions (HTTP ${status}). Ask an administrator to renew it in \`${CREDENTIALS_KEY}\`.`,
+      `Cluster ${cluster} rejected the token of Promotions (HTTP ${status}). Ask an administrator to renew it in \`${CREDENTIALS_KEY}\`.`,
       facts,
     );
   }
   if (status === 401) {
     return new ClusterError(
-      `The cluster ${cluster} does not accept the credentials of Backstage. Ask an administrator to renew them in the Kubernetes plugin.`,
+      `Cluster ${cluster} rejected Backstage's credentials. Ask an administrator to renew them in the Kubernetes plugin.`,
       facts,
     );
   }
   if (status === 404 && !said?.details?.name) {
     return new ClusterError(
       body === ''
-        ? `The cluster ${cluster} cannot be reached without Backstage's Kubernetes plugin. Ask an administrator to install and configure @backstage/plugin-kubernetes-backend.`
-        : `The cluster ${cluster} does not know ${about}. Install what brings them, or check the address of the cluster.`,
+        ? `Cluster ${cluster} cannot be reached without Backstage's Kubernetes plugin. Ask an administrator to install and configure @backstage/plugin-kubernetes-backend.`
+        : `Cluster ${cluster} does not serve ${about}. Install the controller that provides them, or check the cluster URL.`,
       facts,
     );
   }
@@ -118,12 +122,12 @@ export function refusalOf(
   }
   const fix = ownCredential
     ? `grant this to the account whose token is in \`${CREDENTIALS_KEY}\``
-    : `give Promotions its own account with this right, in \`${CREDENTIALS_KEY}\``;
+    : `give Promotions its own account with this permission, in \`${CREDENTIALS_KEY}\``;
   const advice = /cannot \w+ resource/.test(said.message)
     ? ` Ask an administrator to ${fix}.`
     : '';
   return new ClusterError(
-    `The cluster ${cluster} says: ${said.message.replace(/\.$/, '')}.${advice}`,
+    `Cluster ${cluster} reported: ${said.message.replace(/\.$/, '')}.${advice}`,
     {
       status,
       reason: said.reason,
@@ -145,21 +149,21 @@ function proxyRefusal(
   }
   return new ClusterError(
     facts.status === 404
-      ? `Backstage's Kubernetes plugin has no cluster ${cluster}. Correct the name, or ask an administrator to add it.`
-      : `Backstage's Kubernetes plugin cannot reach the cluster ${cluster}: ${message}.`,
+      ? `Cluster ${cluster} not found in Backstage's Kubernetes plugin. Correct the name, or ask an administrator to add it.`
+      : `Backstage's Kubernetes plugin cannot reach cluster ${cluster}: ${message}.`,
     facts,
   );
 }
 
-/** What was answered is left out: nobody knows what it holds. */
+/** Omits the response body, which could contain anything. */
 export function notKubernetes(cluster: string, status: number): ClusterError {
   return new ClusterError(
-    `The answer of the cluster ${cluster} (status ${status}) is not from Kubernetes. Check its address, and proxies on the way.`,
+    `The response from cluster ${cluster} (HTTP ${status}) is not from Kubernetes. Check the cluster URL and any proxies.`,
     { status },
   );
 }
 
-/** A cluster that is away makes a step wait, until its timeout. */
+/** Keeps a step running until its timeout while the cluster is unavailable. */
 export async function patiently<T>(
   context: Pick<StepContext<unknown>, 'lastOutput'>,
   work: () => Promise<StepResult<T>>,
@@ -170,7 +174,8 @@ export async function patiently<T>(
     if (!(error instanceof ClusterError)) {
       throw error;
     }
-    // Credentials that have worked may be in rotation, or the server is starting.
+    // Credentials that worked before may be rotating, or the server may be
+    // starting.
     const mayReturn =
       context.lastOutput && (error.status === 401 || error.status === 403);
     if (error.terminal && !mayReturn) {
@@ -178,7 +183,7 @@ export async function patiently<T>(
     }
     return {
       status: 'Running',
-      message: `${error.message} Trying again.`,
+      message: `${error.message} Retrying.`,
       output: context.lastOutput as T | undefined,
       retryAfterMs: error.status === 409 ? 1000 : 10_000,
     };

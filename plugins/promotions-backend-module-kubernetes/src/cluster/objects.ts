@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** A kind of object, as addresses name it. */
+/** A resource type, as it appears in API paths. */
 export interface Kind {
   apiVersion: string;
   plural: string;
@@ -38,24 +38,28 @@ export const objectName = z
   .string()
   .regex(
     /^[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?$/,
-    'must be a name in Kubernetes, of up to 253 lower-case letters, digits, dots and dashes',
+    'must be a Kubernetes name of up to 253 lowercase letters, digits, dots and dashes',
   );
 
-/** By these keys, and `name`, a stage is found to belong to an environment. */
+/**
+ * These keys, together with `name`, are used to match a stage to an
+ * environment.
+ */
 export const placeFields = {
-  // Headers lose spaces at their ends, which would lead to another cluster than was granted.
+  // Header values are trimmed, so surrounding spaces would select a cluster
+  // other than the granted one.
   cluster: z
     .string()
     .regex(
       /^[!-~](?:[ -~]{0,253}[!-~])?$/,
-      'must be the name of a cluster, in ASCII and without spaces around it',
+      'must be an ASCII cluster name without leading or trailing spaces',
     )
-    .describe("Name of a cluster of Backstage's Kubernetes plugin."),
+    .describe("Name of a cluster in Backstage's Kubernetes plugin."),
   namespace: z
     .string()
     .regex(
       /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/,
-      'must be a namespace, of up to 63 lower-case letters, digits and dashes',
+      'must be a namespace of up to 63 lowercase letters, digits and dashes',
     )
     .describe('Namespace in the cluster.'),
 };

@@ -8,7 +8,7 @@ export interface ProxyServices {
   discovery: DiscoveryService;
 }
 
-/** The way to one cluster, for one caller. */
+/** One caller's connection to one cluster. */
 export interface Connection extends ProxyServices {
   clusterAuth: ClusterAuth;
   cluster: string;
@@ -18,17 +18,20 @@ export interface Connection extends ProxyServices {
 
 export interface Call {
   path: string;
-  /** The kind, for messages. */
+  /** The resource type, for error messages. */
   about: string;
   query?: Record<string, string | number | boolean | undefined>;
   change?: { method: string; body: unknown; type?: string };
   timeoutMs?: number;
 }
 
-/** Of an answer, or of one event of a watch. */
+/** Maximum size of a response or of one watch event. */
 const MOST_MIB = 64;
 
-/** The answer of the cluster as it arrives, by the proxy of the Kubernetes plugin. */
+/**
+ * Sends a request through the Kubernetes plugin's proxy and streams the
+ * response.
+ */
 export async function* ask(
   connection: Connection,
   call: Call,
@@ -99,7 +102,7 @@ async function* askPlugin(
         }),
         authorization: `Bearer ${token}`,
         'backstage-kubernetes-cluster': cluster,
-        // Backstage would hold the events of a watch back to compress them.
+        // Compression would make Backstage buffer watch events.
         'accept-encoding': 'identity',
         ...(change && { 'content-type': change.type ?? 'application/json' }),
       },
@@ -126,10 +129,10 @@ async function* askPlugin(
     }
     throw new ClusterError(
       over.signal.aborted
-        ? `The cluster ${cluster} did not answer within ${
+        ? `Cluster ${cluster} did not respond within ${
             timeoutMs / 1000
           } seconds.`
-        : `The connection to the cluster ${cluster} through Backstage's Kubernetes plugin failed.`,
+        : `The connection to cluster ${cluster} through Backstage's Kubernetes plugin failed.`,
     );
   } finally {
     clearTimeout(timer);
@@ -156,7 +159,10 @@ export async function whole(
   return text;
 }
 
-/** A last line without its end was cut off, and is left out. */
+/**
+ * Splits a stream into lines. Drops an unterminated last line, which was
+ * truncated.
+ */
 export async function* lines(
   cluster: string,
   parts: AsyncIterable<string>,
@@ -173,7 +179,7 @@ export async function* lines(
 function limited(cluster: string, text: string): string {
   if (text.length > MOST_MIB * 2 ** 20) {
     throw new ClusterError(
-      `The cluster ${cluster} answers with more than ${MOST_MIB} MiB.`,
+      `The response from cluster ${cluster} exceeds ${MOST_MIB} MiB.`,
       { terminal: true },
     );
   }

@@ -7,7 +7,7 @@ import { assertConsent, notFound } from '../watch/objects';
 import { ReconcileContext } from './context';
 import { FLUX_KINDS, FluxObject, Reference } from './objects';
 
-/** An object that is to be reconciled. */
+/** One object in the chain to reconcile. */
 export interface Link {
   kind: keyof typeof FLUX_KINDS;
   called: string;
@@ -19,9 +19,9 @@ export interface Link {
 const MAX_LENGTH = 3;
 
 /**
- * The object of the step, after the sources that it is made from.
+ * Returns the step's object, preceded by its sources.
  *
- * @throws TerminalError where any of them cannot be reconciled
+ * @throws TerminalError if any of them cannot be reconciled
  */
 export async function chainOf(
   clusters: Clusters,
@@ -41,11 +41,11 @@ export async function chainOf(
       ? new TerminalError(
           `${(error as Error).message} It is the source of ${
             chain[0].called
-          }; with "source: false" it is left alone.`,
+          }; set "source: false" to skip it.`,
         )
       : error;
   }
-  // No controller looks after a HelmRepository of this type.
+  // Flux does not reconcile an OCI HelmRepository.
   return chain.filter(({ object }) => object.spec?.type !== 'oci');
 }
 
@@ -105,7 +105,9 @@ async function read(
 ): Promise<Link> {
   const called = `${kind} ${namespace}/${name}`;
   if (!isKnown(kind)) {
-    throw new TerminalError(`${called} cannot be reconciled on request.`);
+    throw new TerminalError(
+      `${called} does not support on-demand reconciliation.`,
+    );
   }
   const place = { cluster: context.config.cluster, namespace, name };
   const cluster = await clusters.reach(context, place);

@@ -29,7 +29,9 @@ const schema = z.strictObject({
       reportAs: z.string().optional(),
     })
     .optional()
-    .describe('Set by steps: it is Unknown while something else is deployed.'),
+    .describe(
+      'Set by steps: the condition is Unknown while another revision is deployed.',
+    ),
 });
 
 export type FluxConditionConfig = z.output<typeof schema>;
@@ -38,7 +40,7 @@ export function fluxCondition(watches: Watches) {
   return createConditionSource({
     uses: 'flux',
     description:
-      'Whether a Kustomization or HelmRelease of Flux is ready, and what it has deployed.',
+      'The readiness and deployed revision of a Flux Kustomization or HelmRelease.',
     schema,
     needs: place => needsObject(place),
     reportsDeployments: true,
@@ -67,7 +69,7 @@ export function fluxReport(
   const wanted = [config.revisionFrom].flat();
   const found = wanted.flatMap(from => revisions[from] ?? []);
   const missing = wanted.find(from => !revisions[from]);
-  // A failure lists only the revisions that do not run yet.
+  // A failure lists only the revisions that are not running yet.
   if (!missing || (phase === 'Failed' && found.length > 0)) {
     return { ...report, deployment: seenAt(config, phase, found) };
   }
@@ -88,8 +90,9 @@ export function fluxReport(
 }
 
 /**
- * The health check of a step. Its revision has arrived, so any later failure to
- * deploy is that of another revision and is not reported.
+ * Builds the report for a step's health check. The promoted revision was
+ * applied, so a later deployment failure belongs to another revision and is not
+ * reported.
  */
 export function promotedReport(
   { report, applied, isUntouched }: FluxState,
@@ -108,7 +111,7 @@ export function promotedReport(
       ? {
           status: 'True',
           reason: 'LaterRevisionFailed',
-          message: `${applied.revision} still runs. ${report.message}`,
+          message: `${applied.revision} is still running. ${report.message}`,
         }
       : report),
     deployment: seenAt(config, 'Succeeded', reportAs ? [reportAs] : running),

@@ -7,7 +7,7 @@ export const reconcileConfig = z.strictObject({
   source: z
     .boolean()
     .default(true)
-    .describe('Whether its source is fetched first.'),
+    .describe('Whether to fetch the source first.'),
   revision: z
     .union([z.string().min(1).max(255), z.literal(false)])
     .optional()

@@ -9,8 +9,9 @@ import { FluxObject } from './objects';
 import { fluxState } from './state';
 
 /**
- * The check that holds verification back until the applied revision is healthy.
- * Undefined for a HelmRelease that may still be the previous release.
+ * Builds the check that blocks verification until the applied revision is
+ * healthy. Returns undefined for a HelmRelease that may still be the previous
+ * release.
  *
  * @param found - where the step found the promoted commit: in the object's own
  * revision, or in the Kustomization that applies it

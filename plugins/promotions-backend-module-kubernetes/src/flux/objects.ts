@@ -40,7 +40,7 @@ export interface FluxCondition extends KubeCondition {
   observedGeneration?: number;
 }
 
-/** Any of the kinds, as far as it matters here. */
+/** The fields used here, across all Flux kinds. */
 export interface FluxObject extends KubeObject {
   spec?: {
     suspend?: boolean;
@@ -70,13 +70,13 @@ export interface FluxObject extends KubeObject {
   };
 }
 
-/** Undefined also where it is about an earlier `spec`. */
+/** Returns a condition only if it describes the current generation. */
 export function currentCondition(
   { metadata, status = {} }: FluxObject,
   type: string,
 ): FluxCondition | undefined {
   const found = status.conditions?.find(one => one.type === type);
-  // That of the status is written last, and may stay behind after a failure.
+  // `status.observedGeneration` is written last and may lag after a failure.
   const generation =
     type === 'Ready' && found?.status === 'True'
       ? status.observedGeneration

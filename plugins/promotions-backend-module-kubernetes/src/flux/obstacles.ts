@@ -4,7 +4,7 @@ import { currentCondition, DeployingKind } from './objects';
 import { PromotedCheck } from './promoted';
 import { currentReading, fluxState } from './state';
 
-/** Why a step cannot go on. Undefined if it can. */
+/** Why a step cannot proceed. Undefined if it can. */
 export type Obstacle =
   | { action: 'wait' | 'retry' | 'fail'; message: string; pollMs?: number }
   | undefined;
@@ -15,7 +15,10 @@ const HISTORY_POLL_MS = 10_000;
 /** Reasons that a Kustomization sets only after it has applied its objects. */
 const AFTER_APPLY = ['PruneFailed', 'HealthCheckFailed'];
 
-/** Of a source that has handled the step's request. Flux retries it until it stalls. */
+/**
+ * Checks a source that has handled the step's request. Flux retries it until it
+ * stalls.
+ */
 export async function sourceObstacle(
   { called, object }: Link,
   findMissing?: PromotedCheck,
@@ -88,7 +91,10 @@ export async function deploymentObstacle(
   return (!isFetched && (await behind(attempted))) || failure(called, message);
 }
 
-/** Of the Kustomization that has to apply the promoted commit to a HelmRelease. */
+/**
+ * Checks the Kustomization that must apply the promoted commit to a
+ * HelmRelease.
+ */
 export async function ownerObstacle(
   owner: Link,
   findMissing: PromotedCheck,

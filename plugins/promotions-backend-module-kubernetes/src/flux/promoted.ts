@@ -1,7 +1,10 @@
 import { expectPushed, findMissing } from '../gitops/promoted';
 import { ReconcileContext } from './context';
 
-/** Returns the promoted revision that none of the names of one artifact contains. */
+/**
+ * Takes the revision names of one artifact, and returns the promoted revision
+ * that none of them contains.
+ */
 export type PromotedCheck = (
   ...revisions: Array<string | undefined>
 ) => Promise<string | undefined>;
@@ -36,7 +39,10 @@ export function promotedCheck(
   };
 }
 
-/** For a source that cannot be read: the repository to whose branch of that name a step pushed. */
+/**
+ * Fallback for an unreadable source: the repository in which a step pushed to a
+ * branch of the same name.
+ */
 export function pushedRepository(
   { left = [] }: ReconcileContext,
   revision: string | undefined,

@@ -35,7 +35,8 @@ type Result = StepResult<Progress>;
 export function fluxReconcile(clusters: Clusters) {
   return createStepRunner({
     uses: 'flux-reconcile',
-    description: 'Has Flux reconcile a Kustomization or HelmRelease now.',
+    description:
+      'Triggers reconciliation of a Flux Kustomization or HelmRelease.',
     schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),

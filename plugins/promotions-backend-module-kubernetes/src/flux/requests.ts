@@ -25,7 +25,7 @@ export async function request(
     await annotate(link, context, requests);
     return { action: 'wait', message: '' };
   }
-  // Many share a source: a request that has replaced this one is as good.
+  // Sources are shared, so a newer request that replaced this one also counts.
   const handled = status?.lastHandledReconcileAt ?? '';
   return [tokenOf(context, requests), newest].includes(handled)
     ? undefined

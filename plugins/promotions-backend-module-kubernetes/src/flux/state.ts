@@ -21,7 +21,7 @@ export interface FluxState {
   isUntouched?: boolean;
 }
 
-/** Anything else says nothing about what runs. */
+/** Other outcomes say nothing about the running workload. */
 const HEALTH: Partial<Record<FluxMeaning, string>> = {
   succeeded: 'True',
   unhealthy: 'False',

@@ -21,7 +21,10 @@ const schema = z.strictObject({
   podAnnotations: names.default([]),
 });
 
-/** What of their namespaces Jobs may use: Kubernetes would let them use all. */
+/**
+ * The namespace resources that Jobs may use. Kubernetes itself would allow all
+ * of them.
+ */
 export type Allowances = z.output<typeof schema>[];
 
 export function readAllowances(config: Config): Allowances {
@@ -58,7 +61,7 @@ export function notAllowed(
       : [
           {
             path,
-            message: `Jobs in the namespace ${namespace} of the cluster ${cluster} may not use ${name}. Ask an administrator to add it to \`${key}\` in \`${KEY}\`.`,
+            message: `Jobs in namespace ${namespace} of cluster ${cluster} may not use ${name}. Ask an administrator to add it to \`${key}\` in \`${KEY}\`.`,
           },
         ];
   return [

@@ -10,7 +10,7 @@ const quantity = (example: string) =>
   text
     .refine(
       value => /^\d+(\.\d+)?(m|k|Ki|[MGT]i?)?$/.test(value),
-      `must be an amount such as \`${example}\``,
+      `must be a quantity such as \`${example}\``,
     )
     .optional();
 
@@ -77,8 +77,8 @@ const volume = z
     mountPath: z
       .string()
       .max(1000)
-      .regex(/^\/[^:]+$/, 'must be a folder such as `/data`')
-      .describe('Where the container finds it.'),
+      .regex(/^\/[^:]+$/, 'must be an absolute path such as `/data`')
+      .describe('Mount path in the container.'),
     configMap: objectName
       .optional()
       .describe('ConfigMap whose keys become files.'),
@@ -86,10 +86,10 @@ const volume = z
     emptyDir: z
       .strictObject({
         medium: z.literal('Memory').optional().describe('Default: the disk.'),
-        sizeLimit: quantity('1Gi').describe('How much it may hold.'),
+        sizeLimit: quantity('1Gi').describe('Maximum size.'),
       })
       .optional()
-      .describe('An empty folder to write to.'),
+      .describe('An empty, writable directory.'),
   })
   .refine(
     ({ configMap, secret, emptyDir }) =>
@@ -97,7 +97,10 @@ const volume = z
     'must have exactly one of `configMap`, `secret` and `emptyDir`',
   );
 
-/** No manifest: what cannot be written cannot reach the node or other workloads. */
+/**
+ * Deliberately not a full manifest, so that a Job cannot reach the node or
+ * other workloads.
+ */
 export const jobConfig = z.strictObject({
   ...placeFields,
   image: z.string().trim().min(1).max(1000).describe('Image of the container.'),
@@ -112,13 +115,15 @@ export const jobConfig = z.strictObject({
             code: 'custom',
             path: [name],
             message:
-              'Name variables with letters, digits and `_`. TRACEPARENT, TRACESTATE and PROMOTIONS_… are set by the step.',
+              'Variable names may contain only letters, digits and `_`. TRACEPARENT, TRACESTATE and PROMOTIONS_… are reserved.',
           });
         }
       }
     })
     .default({})
-    .describe('Environment variables. Only they may hold secrets.'),
+    .describe(
+      'Environment variables. The only field that may contain secrets.',
+    ),
   envFromSecrets: z
     .array(objectName)
     .max(20)
@@ -132,22 +137,22 @@ export const jobConfig = z.strictObject({
       [
         z
           .int()
-          .min(1, 'must not be root. Write another id, such as 1000')
+          .min(1, 'must not be root. Use another ID, such as 1000')
           .max(2 ** 31 - 1),
         z.literal('auto'),
       ],
-      'must be a user id such as 1000, or `auto`',
+      'must be a user ID such as 1000, or `auto`',
     )
     .default(65532)
     .describe(
-      'Id of the user that runs the container. With `auto`, the cluster or the image chooses a non-root user.',
+      'ID of the user that runs the container. With `auto`, the cluster or the image chooses a non-root user.',
     ),
   podLabels: podMetadata(labelValue).describe('Labels of the pod.'),
   podAnnotations: podMetadata(annotationValue).describe(
     'Annotations of the pod.',
   ),
-  cpu: quantity('500m').describe('Request and limit of CPU.'),
-  memory: quantity('256Mi').describe('Request and limit of memory.'),
+  cpu: quantity('500m').describe('CPU request and limit.'),
+  memory: quantity('256Mi').describe('Memory request and limit.'),
   nodeSelector: z
     .record(labelKey, labelValue)
     .default({})
@@ -162,12 +167,12 @@ export const jobConfig = z.strictObject({
     .max(20)
     .refine(
       all => new Set(all.map(({ mountPath }) => mountPath)).size === all.length,
-      'must each have a `mountPath` of their own',
+      'must each have a unique `mountPath`',
     )
     .default([])
-    .describe('ConfigMaps, Secrets and empty folders to mount.'),
+    .describe('ConfigMaps, Secrets and empty directories to mount.'),
   ttl: durationField(
-    'How long a finished Job stays; at least as long as the timeout of the step.',
+    "How long a finished Job is retained; never less than the step's timeout.",
     { shortest: 1000, longest: 30 * 86_400_000 },
   ).prefault('1h'),
 });

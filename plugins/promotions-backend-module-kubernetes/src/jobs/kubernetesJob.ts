@@ -35,7 +35,7 @@ export function kubernetesJob(
   return createStepRunner({
     uses: 'kubernetes-job',
     description:
-      'Runs a container as a Job in Kubernetes, and waits for its end.',
+      'Runs a container as a Kubernetes Job and waits for it to finish.',
     secretFields: ['env'],
     schema: { config: jobConfig, output: jobOutput },
     defaults: { timeout: TIMEOUT_MS },
@@ -52,7 +52,7 @@ export function kubernetesJob(
           throw new TerminalError(
             `${titleOf(
               context,
-            )} was deleted before its result was known. Run the tasks again, or promote again.`,
+            )} was deleted before it reported a result. Rerun the tasks, or promote again.`,
           );
         }
         return look(context, cluster, job);
@@ -60,7 +60,7 @@ export function kubernetesJob(
     async withdraw(context) {
       const cluster = await clusters.reach(context, context.config);
       const job = await cluster.get<Job>(JOBS, jobName(context));
-      // One that has ended stays for its time to live, for people to look at.
+      // A finished Job is retained until its TTL expires, for inspection.
       if (!job || endOf(job)) {
         return;
       }
@@ -79,7 +79,7 @@ export function kubernetesJob(
   });
 }
 
-/** Creates what an attempt before a crash has not created. */
+/** Creates the Job and its Secret, unless an earlier attempt already did. */
 async function start(
   context: Context,
   cluster: Cluster,
@@ -142,7 +142,7 @@ async function look(
   const age = context.now().getTime() - Date.parse(context.startedAt);
   return {
     status: 'Running',
-    message: `${title} has not ended. ${await describeProgress(
+    message: `${title} has not finished. ${await describeProgress(
       cluster,
       job,
       pods.at(-1),
@@ -157,5 +157,5 @@ function loggedBy({ lastOutput }: Context): JobOutput['logged'] {
 }
 
 function titleOf(context: Context): string {
-  return `The Job ${context.config.namespace}/${jobName(context)}`;
+  return `Job ${context.config.namespace}/${jobName(context)}`;
 }

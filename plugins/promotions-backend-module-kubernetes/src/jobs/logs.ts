@@ -3,17 +3,17 @@ import { Cluster, ClusterError, MOST_LOG_BYTES } from '../cluster';
 import { CONTAINER } from './manifests';
 import { because, evictionOf, Pod, stateOf } from './status';
 
-/** Of one pod at one look. */
+/** Maximum number of lines per pod and poll. */
 const MOST_LINES = 1000;
-/** In place of a time: there is no more to read. */
+/** Replaces the timestamp once a log has been read completely. */
 const ALL = 'all';
 
 /**
- * Writes what is new in the logs of pods into that of the step. A log that
- * cannot be read does not decide how the Job ends.
+ * Copies new pod log lines to the step log. An unreadable log does not affect
+ * the Job's result.
  *
- * @param before - by pod, the time of the last line that was copied
- * @returns the same, for the next look
+ * @param before - timestamp of the last copied line, by pod
+ * @returns the updated timestamps, for the next poll
  */
 export async function copyLogs(
   cluster: Cluster,
@@ -44,7 +44,7 @@ export async function copyLogs(
         throw error;
       }
       if (terminated || logged[name] === undefined) {
-        logger.warn(`The log of ${name} cannot be read. ${error.message}`);
+        logger.warn(`Cannot read the log of ${name}. ${error.message}`);
       }
       logged[name] ??= '';
     }
@@ -55,7 +55,7 @@ export async function copyLogs(
         logger.info(
           `Pod ${name} was evicted${because(
             eviction,
-          )}. Its replacement uses no retry.`,
+          )}. Its replacement does not count as a retry.`,
         );
       }
     }
@@ -76,26 +76,31 @@ async function copyLog(
     sinceTime: since || undefined,
   });
   const isCut = Buffer.byteLength(log) >= MOST_LOG_BYTES;
-  // The beginning of a secret in a line that is cut off would not be masked.
+  // Drop a truncated line, in which a partial secret would not be masked.
   const whole = log.split('\n').slice(0, isCut ? -1 : undefined);
-  // `sinceTime` goes by whole seconds, so some lines come again.
+  // `sinceTime` has a resolution of one second, so some lines are repeated.
   const lines = whole.flatMap(lineOf).filter(({ at }) => at > since);
   if (!since && lines.length > 0) {
     logger.info(`Log of ${pod}:`);
   }
   if (lines.length >= MOST_LINES) {
     logger.warn(
-      `Only the last ${MOST_LINES} new lines follow. The pod has all of them.`,
+      `Showing only the last ${MOST_LINES} new lines. See the pod for the full log.`,
     );
   }
   lines.forEach(({ text }) => logger.info(text));
   if (isCut) {
-    logger.warn('Only 1 MiB is copied at a time. The pod has all lines.');
+    logger.warn(
+      'Log truncated at 1 MiB per poll. See the pod for the full log.',
+    );
   }
   return lines.reduce((last, { at }) => (at > last ? at : last), since);
 }
 
-/** With its time in UTC and nanoseconds, so that times compare as text. */
+/**
+ * Parses a log line. Normalizes the timestamp to UTC nanoseconds, so that
+ * timestamps compare as strings.
+ */
 function lineOf(line: string): Array<{ at: string; text: string }> {
   const [, second, fraction = '', zone, text] =
     /^(\S{19})(?:\.(\d+))?(\S+) (.*)$/s.exec(line) ?? [];

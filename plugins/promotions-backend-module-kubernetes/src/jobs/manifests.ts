@@ -15,7 +15,7 @@ export const CONTAINER = 'task';
 export const DISRUPTION = { type: 'DisruptionTarget', status: 'True' };
 const labels = { 'app.kubernetes.io/managed-by': 'backstage-promotions' };
 
-/** The same for every attempt, so that the cluster refuses a second Job. */
+/** Stable across attempts, so that the cluster rejects a duplicate Job. */
 export function jobName({
   pipeline,
   task,
@@ -30,7 +30,7 @@ export function jobName({
   return [...(words ?? []), hash.slice(0, 16)].join('-');
 }
 
-/** Within the Pod Security Standard `restricted`. */
+/** Builds a Job that meets the `restricted` Pod Security Standard. */
 export function jobManifest(
   context: Context,
   { errorThreshold, timeout }: Required<StepLimits>,
@@ -57,15 +57,17 @@ export function jobManifest(
     },
     spec: {
       backoffLimit: errorThreshold - 1,
-      // An eviction uses no retry. The policy requires `restartPolicy: Never`
-      // and `podReplacementPolicy: Failed`.
+      // An eviction does not count as a retry. The policy requires
+      // `restartPolicy: Never` and `podReplacementPolicy: Failed`.
       podFailurePolicy: {
         rules: [{ action: 'Ignore', onPodConditions: [DISRUPTION] }],
       },
       podReplacementPolicy: 'Failed',
-      // In case nobody deletes it. A little later, so that its log can be read first.
+      // Fallback if the step never deletes the Job. The margin leaves time to
+      // read its log.
       activeDeadlineSeconds: Math.ceil(left / 1000) + 30,
-      // It outlives the step: a backend that was down finds it, and starts no other.
+      // Outlive the step, so that a backend that was down finds the Job instead
+      // of starting another.
       ttlSecondsAfterFinished: Math.ceil(Math.max(config.ttl, timeout) / 1000),
       template: {
         metadata: {
@@ -98,7 +100,10 @@ export function jobManifest(
   };
 }
 
-/** Far more people may read Jobs than Secrets. It is deleted with the Job. */
+/**
+ * Puts secret variables in a Secret, which fewer users can read than the Job.
+ * It is deleted with the Job.
+ */
 export function secretManifest(
   context: Context,
   { metadata: { name, uid } }: KubeObject,
@@ -143,7 +148,7 @@ function assertShowsNoSecret(context: Context) {
   for (const [key, texts] of Object.entries(shown)) {
     if (texts.some(text => holdsSecret(context, text))) {
       throw new TerminalError(
-        `Everybody who can read the Job would see a secret in \`${key}\`. Put it into \`env\`.`,
+        `A secret in \`${key}\` would be visible to anyone who can read the Job. Move it to \`env\`.`,
       );
     }
   }
@@ -217,7 +222,7 @@ function holdsSecret(context: Context, text: string): boolean {
   return context.withoutSecrets(text) !== text;
 }
 
-/** Kubernetes would replace `$(NAME)` by a variable, and `$$` by `$`. */
+/** Escapes `$`, because Kubernetes expands `$(NAME)` and `$$`. */
 function literal(text: string): string {
   return text.replaceAll('$', () => '$$');
 }

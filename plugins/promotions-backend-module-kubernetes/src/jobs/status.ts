@@ -30,7 +30,7 @@ export interface Pod extends KubeObject {
   };
 }
 
-/** The condition `Complete` or `Failed`, once there is one. */
+/** The `Complete` or `Failed` condition, once the Job has finished. */
 export function endOf(job: Job): KubeCondition | undefined {
   return job.status.conditions?.find(
     ({ type, status }) =>
@@ -38,7 +38,10 @@ export function endOf(job: Job): KubeCondition | undefined {
   );
 }
 
-/** In the order of the tries. Times have whole seconds, so what has failed comes first. */
+/**
+ * Lists a Job's pods in attempt order. Timestamps have a resolution of one
+ * second, so failed pods sort first.
+ */
 export async function podsOf(cluster: Cluster, job: Job): Promise<Pod[]> {
   const { items } = await cluster.list<Pod>(PODS, {
     labelSelector: `batch.kubernetes.io/controller-uid=${job.metadata.uid}`,
@@ -77,10 +80,10 @@ function violatesNonRoot({ reason, message = '' }: Cause = {}): boolean {
   );
 }
 
-/** What the pod does, or what keeps it from running, as a sentence. */
+/** Describes the state of a pod, or why it is not running, in one sentence. */
 export function describePod(pod: Pod): string {
   const { waiting, running, terminated } = stateOf(pod);
-  const its = `Its pod ${pod.metadata.name}`;
+  const its = `Pod ${pod.metadata.name}`;
   const unscheduled = pod.status.conditions?.find(
     ({ type, status }) => type === 'PodScheduled' && status === 'False',
   );
@@ -88,27 +91,32 @@ export function describePod(pod: Pod): string {
     return `${its} was stopped${because(pod.status)}.`;
   }
   if (terminated) {
-    return `${its} ended with the exit code ${terminated.exitCode}${because(
+    return `${its} exited with code ${terminated.exitCode}${because(
       terminated,
     )}.`;
   }
   if (unscheduled) {
-    return `${its} finds no node${because(unscheduled)}.`;
+    return `${its} cannot be scheduled${because(unscheduled)}.`;
   }
   if (violatesNonRoot(waiting)) {
     return `${its} cannot start${because(
       waiting,
-    )}. Set \`user\` to an id, or give the image a numeric \`USER\` other than 0.`;
+    )}. Set \`user\` to an ID, or give the image a numeric \`USER\` other than 0.`;
   }
   if (waiting?.reason?.includes('Image')) {
     return `${its} cannot pull the image${because(
       waiting,
-    )}. Check \`image\`, and the pull secrets of the service account.`;
+    )}. Check \`image\` and the service account's pull secrets.`;
   }
-  return running ? `${its} runs.` : `${its} waits to start${because(waiting)}.`;
+  return running
+    ? `${its} is running.`
+    : `${its} is waiting to start${because(waiting)}.`;
 }
 
-/** Only events tell of a pod that a quota or a policy has refused, or of a missing volume. */
+/**
+ * Also reads events, the only record of a missing volume or of a pod rejected
+ * by a quota or policy.
+ */
 export async function describeProgress(
   cluster: Cluster,
   job: Job,
@@ -120,9 +128,9 @@ export async function describeProgress(
     return describePod(pod);
   }
   const [state, reason] = pod
-    ? [`Its pod ${pod.metadata.name} waits to start`, 'FailedMount']
+    ? [`Pod ${pod.metadata.name} is waiting to start`, 'FailedMount']
     : [
-        isEvicted ? 'It waits for a replacement pod' : 'It has no pod yet',
+        isEvicted ? 'It is waiting for a replacement pod' : 'It has no pod yet',
         'FailedCreate',
       ];
   const { uid } = (pod ?? job).metadata;

@@ -5,18 +5,21 @@ import { isDeepStrictEqual } from 'node:util';
 import { Cluster, ClusterError, Kind, KubeObject } from '../cluster';
 import { matchesLabels } from './labelSelector';
 
-/** Then it is read again, in case that something between holds events back. */
+/**
+ * Cached objects are read again after this time, in case a proxy withholds
+ * events.
+ */
 const TRUSTED_MS = 5 * 60_000;
-/** A connection that has died silently is noticed when it does not end. */
+/** Short connections reveal one that has died silently. */
 const CONNECTION_SECONDS = 30;
 const FORGOTTEN_MS = 60 * 60_000;
 const SHORTEST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
 
 interface Entry<T> {
-  /** Without a state, there is no such object. */
+  /** The cached result. Without a `state`, the object does not exist. */
   known?: { state?: T; at: number };
-  /** Counts what makes an answer outdated that is under way. */
+  /** Incremented on each change, to detect that a pending read is stale. */
   changes: number;
   askedAt: number;
   conditions: Map<string, WatchedCondition>;
@@ -28,16 +31,16 @@ interface Selection extends Entry<string[]> {
   selector: string;
 }
 
-/** A kind, and the little that is kept of each of its objects. */
+/** A resource type and the projection that is cached for each object. */
 export interface WatchedKind<T> {
   kind: Kind;
   stateOf(object: KubeObject): T;
 }
 
 /**
- * One connection that keeps the objects of a kind up to date that somebody has
- * asked for. It is only a cache: without the connection each is read itself,
- * and so tells the truth, or why there is none.
+ * Keeps the requested objects of one resource type up to date over a single
+ * watch. It is only a cache: while disconnected, each object is read directly,
+ * so callers get the current state or the actual error.
  */
 export class ObjectWatch<T> {
   readonly #entries = new Map<string, Entry<T>>();
@@ -53,19 +56,22 @@ export class ObjectWatch<T> {
   constructor(
     private readonly options: WatchedKind<T> & {
       cluster: Pick<Cluster, 'list' | 'watch'>;
-      /** For the log. */
+      /** Description of the watched scope, for logging. */
       place: string;
       signal: AbortSignal;
       logger: LoggerService;
     },
   ) {}
 
-  /** Nobody has asked for long, so it holds neither objects nor a connection. */
+  /**
+   * Nothing was requested recently, so the watch has no objects and no
+   * connection.
+   */
   get isIdle(): boolean {
     return this.#state === 'idle';
   }
 
-  /** @param get - reads the object itself */
+  /** @param get - reads the object directly */
   read(
     object: { namespace: string; name: string },
     condition: WatchedCondition,
@@ -128,11 +134,11 @@ export class ObjectWatch<T> {
 
   async #follow() {
     const { cluster, kind } = this.options;
-    // No object has this name: all that is wanted is where to begin.
+    // Matches no object: only the resource version is needed.
     let { resourceVersion } = await cluster.list(kind, {
       fieldSelector: 'metadata.name=-',
     });
-    // A cluster may allow the list and refuse the watch, each time.
+    // A cluster may keep allowing the list while forbidding the watch.
     if (!this.isForbidden) {
       this.#become('live');
     }
@@ -161,9 +167,7 @@ export class ObjectWatch<T> {
     const { kind, place, logger, signal } = this.options;
     const status = error instanceof ClusterError ? error.status : undefined;
     if (this.#failures === 0 && status !== 410 && !signal.aborted) {
-      logger.warn(
-        `The ${kind.plural} of ${place} cannot be watched at present. ${error}`,
-      );
+      logger.warn(`Cannot watch ${kind.plural} in ${place}. ${error}`);
     }
     if (status === 403 && !this.isForbidden) {
       this.isForbidden = true;
@@ -172,7 +176,10 @@ export class ObjectWatch<T> {
     this.#become('connecting');
   }
 
-  /** Anything may have happened while nobody listened. */
+  /**
+   * Invalidates all entries, because events may have been missed while
+   * disconnected.
+   */
   #become(state: 'connecting' | 'live') {
     if (this.#state !== state) {
       this.#state = state;
@@ -220,7 +227,7 @@ export class ObjectWatch<T> {
         at: performance.now(),
       };
     } catch {
-      // Its own condition will say what is wrong with it.
+      // The condition's own read will report the error.
       entry.known = undefined;
     }
     if (
@@ -239,7 +246,10 @@ export class ObjectWatch<T> {
     }
   }
 
-  /** One after the other: each is a write, and there may be thousands. */
+  /**
+   * Notifies sequentially: each notification is a write, and there may be
+   * thousands.
+   */
   async #wakeAll() {
     this.#isWaking = true;
     for (const entry of this.#due) {
@@ -253,7 +263,7 @@ export class ObjectWatch<T> {
     this.#isWaking = false;
   }
 
-  /** Forgets what nobody asks for any more. */
+  /** Evicts unused entries and returns whether any remain. */
   #isNeeded(): boolean {
     for (const entries of [this.#entries, this.#selections]) {
       for (const [key, { askedAt }] of entries) {

@@ -4,7 +4,10 @@ import { Clusters, KubeObject } from '../cluster';
 import { ObjectPlace } from './objects';
 import { ObjectWatch, WatchedKind } from './ObjectWatch';
 
-/** Beyond these, objects are read at the interval of their conditions. */
+/**
+ * Maximum number of namespace watches. Further objects are polled at their
+ * condition's interval.
+ */
 const MOST_OF_NAMESPACES = 100;
 
 type Context<T> = Pick<
@@ -12,7 +15,10 @@ type Context<T> = Pick<
   'config' | 'outbound' | 'signal' | 'watch'
 >;
 
-/** One watch for each cluster and kind; where that is forbidden, for each namespace. */
+/**
+ * Maintains one watch per cluster and resource type, or per namespace if a
+ * cluster-wide watch is forbidden.
+ */
 export class Watches {
   readonly #ofClusters = new Map<string, ObjectWatch<unknown>>();
   readonly #ofNamespaces = new Map<string, ObjectWatch<unknown>>();
@@ -23,13 +29,13 @@ export class Watches {
     private readonly logger: LoggerService,
   ) {}
 
-  /** @returns undefined where there is no such object */
+  /** @returns undefined if the object does not exist */
   async read<T>(
     context: Context<ObjectPlace>,
     watched: WatchedKind<T>,
   ): Promise<T | undefined> {
     const { cluster, namespace, name } = context.config;
-    // Each time: all pipelines share the cache, but not their grants.
+    // Check on every read: pipelines share the cache, but not their grants.
     const granted = await this.clusters.reach(context, {
       cluster,
       namespace,
@@ -45,7 +51,10 @@ export class Watches {
       : get();
   }
 
-  /** The names of the objects with these labels. Each still needs its grant. */
+  /**
+   * Returns the names of the matching objects. Reading each still requires a
+   * grant.
+   */
   async select<T>(
     context: Context<Omit<ObjectPlace, 'name'> & { selector: string }>,
     watched: WatchedKind<T>,
@@ -88,7 +97,7 @@ export class Watches {
     const all = namespace ? this.#ofNamespaces : this.#ofClusters;
     const key = JSON.stringify([cluster, namespace, watched.kind]);
     if (!all.has(key)) {
-      // Namespaces of previews come and go, and must not use up the places.
+      // Preview namespaces are short-lived and must not exhaust the limit.
       all.forEach((watch, other) => watch.isIdle && all.delete(other));
     }
     if (!all.has(key) && (!namespace || all.size < MOST_OF_NAMESPACES)) {

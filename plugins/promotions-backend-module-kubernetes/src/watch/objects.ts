@@ -8,7 +8,7 @@ import {
 import { z } from 'zod';
 import { KubeObject, objectName, placeFields } from '../cluster';
 
-/** Where an object of Argo CD or Flux is. */
+/** The location of an Argo CD or Flux object. */
 export interface ObjectPlace {
   cluster: string;
   namespace: string;
@@ -25,13 +25,13 @@ export function needsObject({
   return { clusters: [{ cluster, namespace, name }] };
 }
 
-/** One, or one for each origin. */
+/** Schema of `revisionFrom`: one value, or one per freight origin. */
 export function revisionFromField(pattern: RegExp, message: string) {
   const one = z.string().max(300).regex(pattern, message);
   return z
     .union([one, z.array(one).max(10)])
     .default('revision')
-    .describe('What is reported as deployed.');
+    .describe('The revision to report as deployed.');
 }
 
 export function notFound(
@@ -41,7 +41,7 @@ export function notFound(
   return {
     status: 'False',
     reason: 'NotFound',
-    message: `There is no ${kind} ${namespace}/${name} in cluster ${cluster}.`,
+    message: `${kind} ${namespace}/${name} not found in cluster ${cluster}.`,
   };
 }
 
@@ -53,7 +53,10 @@ export function seenAt(
   return { place: `${cluster}/${namespace}/${name}`, phase, revisions };
 }
 
-/** Of a failure for which the controller does not tell what `revisionFrom` selects. */
+/**
+ * Builds a failed deployment for which the controller does not report the
+ * revision that `revisionFrom` selects.
+ */
 export function suspectedAt(
   place: ObjectPlace,
   suspects: string[],
@@ -61,7 +64,10 @@ export function suspectedAt(
   return { ...seenAt(place, 'Failed', []), suspects };
 }
 
-/** Controllers quote the addresses of repositories, with what credentials they hold. */
+/**
+ * Strips credentials from the URLs that controllers quote, and truncates the
+ * text.
+ */
 export function controllerText(text = ''): string {
   return text.replace(/:\/\/[^\s/]*@/g, '://').slice(0, 800);
 }
@@ -78,10 +84,10 @@ export function annotationOf(
 }
 
 /**
- * The objects of all teams often share a namespace, and so a grant. Each has to
- * name the stage that may change it, by the annotations that events use.
+ * Checks that an object's annotations name this stage. Teams often share a
+ * namespace, and therefore a grant. Events use the same annotations.
  *
- * @throws TerminalError
+ * @throws TerminalError if they do not
  */
 export function assertConsent(
   kind: string,
@@ -99,7 +105,7 @@ export function assertConsent(
   ].filter(Boolean);
   if (missing.length > 0) {
     throw new TerminalError(
-      `${kind} ${namespace}/${name} does not belong to this stage. If it should, annotate it with "${missing.join(
+      `${kind} ${namespace}/${name} does not belong to this stage. To assign it, annotate it with "${missing.join(
         '" and "',
       )}".`,
     );

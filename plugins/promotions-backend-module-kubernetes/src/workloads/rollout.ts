@@ -29,7 +29,7 @@ export interface Workload extends KubeObject {
 export interface Rollout {
   status: 'True' | 'False' | 'Unknown';
   reason: string;
-  /** Follows the name of the workload. */
+  /** Sentence fragment that follows the workload's name. */
   says: string;
 }
 
@@ -134,7 +134,7 @@ export function rolloutOf(
   if ((status.observedGeneration ?? 0) < (metadata.generation ?? 1)) {
     return unknown(
       'Progressing',
-      'is not ready: its controller has not seen the last change yet',
+      'is not ready: its controller has not observed the latest change',
     );
   }
   const progress = progressOf[kind](workload);
@@ -154,7 +154,7 @@ export function rolloutOf(
         ? 'False'
         : 'Unknown',
       reason: 'ProgressDeadlineExceeded',
-      says: 'did not finish its rollout within its deadline. Check its new pods',
+      says: 'exceeded its rollout deadline. Check its new pods',
     };
   }
   const unfinished = progress.outdated ?? shortage;

@@ -37,7 +37,7 @@ export function workloadSource(clusters: Clusters): ConditionSource {
         : { status: 'False', reason: 'NotFound', says: 'does not exist' };
       return {
         ...report,
-        message: `The ${kind} ${namespace}/${name} ${says}.`,
+        message: `${kind} ${namespace}/${name} ${says}.`,
       };
     },
   });

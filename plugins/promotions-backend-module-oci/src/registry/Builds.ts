@@ -5,7 +5,7 @@ import { readJson } from './answers';
 import { annotations, Provenance, provenanceOf } from './provenance';
 import { Session } from './Session';
 
-/** What a tag stands for. */
+/** The image or chart that a tag points at. */
 export interface Build extends Provenance {
   digest: string;
   kind: 'image' | 'chart' | 'other';
@@ -55,14 +55,17 @@ const configSchema = platformSchema.extend({
   config: z.object({ Labels: annotations }).nullish(),
 });
 
-/** The builds of one repository. Each is downloaded once, and its layers never. */
+/**
+ * Reads the builds of one repository. Caches their metadata and never downloads
+ * layers.
+ */
 export class Builds {
   constructor(
     private readonly session: Session,
     private readonly api: string,
   ) {}
 
-  /** By `HEAD`, which Docker Hub does not count as a pull. */
+  /** Uses `HEAD`, which Docker Hub does not count as a pull. */
   async digestOf(tag: string): Promise<string | undefined> {
     const url = `${this.api}/manifests/${tag}`;
     const head = await this.session.find(url, { method: 'HEAD', headers });
@@ -76,7 +79,7 @@ export class Builds {
     return whole && `sha256:${hash('sha256', whole.body)}`;
   }
 
-  /** @returns undefined where it, or a part of it, is not there */
+  /** @returns undefined if the build is missing or incomplete */
   async read(digest: string): Promise<Build | undefined> {
     const key = `${this.api}@${digest}`;
     const build =
@@ -102,7 +105,7 @@ export class Builds {
       return { digest, kind: 'other', platforms: [] };
     }
     const { mediaType } = manifest.config;
-    // Other artifacts, such as those of Flux, have annotations alone.
+    // Other artifacts, such as Flux's, have only annotations.
     const config = [CHART, ...IMAGES].includes(mediaType)
       ? await this.#config(manifest.config.digest)
       : configSchema.parse({});
@@ -134,7 +137,8 @@ export class Builds {
     );
     const manifest =
       response && readJson(response, manifestSchema, 'a manifest');
-    // The digest of schema 1 leaves out its signatures; it counts as `other`.
+    // A schema 1 digest excludes the signatures, so it cannot be verified. Such
+    // a manifest counts as `other`.
     if (response && (manifest?.config || manifest?.manifests)) {
       verify(response, digest);
     }
@@ -146,7 +150,7 @@ export class Builds {
     if (!response) {
       return undefined;
     }
-    const config = readJson(response, configSchema, 'the labels of a build');
+    const config = readJson(response, configSchema, 'an image configuration');
     verify(response, digest);
     return config;
   }
@@ -156,7 +160,7 @@ function verify({ body }: OutboundResponse, digest: string): void {
   const [algorithm, hex] = digest.split(':');
   if (hash(algorithm, body) !== hex) {
     throw new Error(
-      `What the registry sent does not have the digest ${digest}. Check its storage, and that no proxy changes answers.`,
+      `The registry response does not match digest ${digest}. Check the registry's storage, and that no proxy modifies responses.`,
     );
   }
 }

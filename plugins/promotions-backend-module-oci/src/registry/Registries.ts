@@ -3,13 +3,16 @@ import { LRUCache } from 'lru-cache';
 import { hash } from 'node:crypto';
 import { Session } from './Session';
 
-/** The `Authorization` that the backend itself has for a host, if any. */
+/** Returns the backend's own `Authorization` header for a host, if any. */
 export type Login = (
   host: string,
   signal: AbortSignal,
 ) => Promise<string | undefined>;
 
-/** Opens repositories, and remembers tokens, pauses and answers between looks. */
+/**
+ * Opens registry sessions, and caches tokens, rate limits and responses between
+ * polls.
+ */
 export class Registries {
   readonly #kept = new LRUCache<string, string>({
     maxSize: 32 * 1024 * 1024,
@@ -34,7 +37,8 @@ export class Registries {
     } else if (protocol === 'https:') {
       basic = await this.login(host, signal);
     }
-    // What was learned with some credentials is not for those who have others.
+    // Scope the cache to the credentials, so that callers cannot read each
+    // other's data.
     const account = hash('sha256', `${host} ${basic}`, 'base64');
     return new Session({
       ...{ repository, outbound, signal, basic },

@@ -12,7 +12,10 @@ import {
   tokenService,
 } from './answers';
 
-/** Of one host and one set of credentials. It may forget at any time. */
+/**
+ * A cache scoped to one host and one set of credentials. Entries may be evicted
+ * at any time.
+ */
 export interface Memory {
   get<T>(key: string): T | undefined;
   set(key: string, value: unknown): void;
@@ -30,10 +33,13 @@ const tokenAnswer = z.object({
 });
 
 const MAX_BYTES = 4 * 1024 * 1024;
-/** Harbor says 412 of a vulnerable image, which must not hide the one that mends it. */
+/**
+ * Harbor returns 412 for a vulnerable image, which must not hide the image that
+ * fixes it.
+ */
 const NOT_TO_BE_HAD = [404, 412];
 
-/** One look at one repository: signs in, and respects rate limits. */
+/** One poll of one repository. Handles authentication and rate limits. */
 export class Session {
   readonly memory: Memory;
   #signingIn?: Promise<string>;
@@ -50,13 +56,13 @@ export class Session {
     this.memory = options.memory;
   }
 
-  /** @returns undefined where it is not there, or is withheld */
+  /** @returns undefined if the resource is missing or blocked by a policy */
   async find(
     url: string,
     request: OutboundRequest = {},
   ): Promise<OutboundResponse | undefined> {
     const { basic, repository } = this.options;
-    // Azure has one scope for listing and another for pulling.
+    // Azure uses separate scopes for listing and pulling.
     const key = `token ${repository} ${url.includes('/tags/list?')}`;
     const pass = this.memory.get<Pass>(key);
     const token =
@@ -80,12 +86,18 @@ export class Session {
       : this.#accepted(response);
   }
 
-  /** For servers that hide what is private, and so never ask for credentials. */
+  /**
+   * For servers that hide private resources instead of sending an
+   * authentication challenge.
+   */
   sendCredentialsAtOnce(): void {
     this.memory.set(`basic ${this.options.repository}`, true);
   }
 
-  /** Reads an answer only if its ETag has changed. */
+  /**
+   * Fetches conditionally, and returns the cached value if the ETag is
+   * unchanged.
+   */
   async poll<T>(
     url: string,
     how: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'> & {
@@ -118,7 +130,7 @@ export class Session {
     const { protocol, pathname } = new URL(repository);
     if (protocol === 'https:' && service.protocol !== 'https:') {
       throw new Error(
-        'The registry names a token service without https, which gets no credentials. Ask its administrator to correct its external address.',
+        "The registry's token service does not use https, so credentials are not sent to it. Ask the registry's administrator to correct its external URL.",
       );
     }
     if (!service.searchParams.has('scope')) {
@@ -173,9 +185,9 @@ export class Session {
       const time = new Date(until).toISOString().slice(11, 19);
       const mend = this.options.basic
         ? ''
-        : ' With `credentials` in the grant, most registries allow more.';
+        : ' Most registries allow more requests if the grant has `credentials`.';
       throw new Error(
-        `The registry limits the rate of requests. It is asked again after ${time} UTC.${mend}`,
+        `Registry rate limit exceeded. Retrying after ${time} UTC.${mend}`,
       );
     }
   }

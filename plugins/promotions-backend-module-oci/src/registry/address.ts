@@ -1,10 +1,10 @@
-/** Where a repository of an OCI registry is. */
+/** The location of a repository in an OCI registry. */
 export interface Address {
-  /** As grants name it: `https://docker.io/library/nginx`. */
+  /** The URL that grants match: `https://docker.io/library/nginx`. */
   url: string;
-  /** Within the registry: `library/nginx`. */
+  /** The path in the registry: `library/nginx`. */
   path: string;
-  /** Below which its tags, manifests and blobs are. */
+  /** Base URL of the tag, manifest and blob endpoints. */
   api: string;
 }
 
@@ -12,7 +12,10 @@ const HOST = /^[a-z0-9][a-z0-9.-]*(:\d{1,5})?$/i;
 const PART = /^[a-z0-9]([a-z0-9._-]*[a-z0-9])?$/;
 const HUB = /^((index|registry-1)\.docker\.io|registry\.hub\.docker\.com)$/;
 
-/** Reads a name as `docker pull` does; undefined where it is none, or has a tag. */
+/**
+ * Parses a name as `docker pull` does. Returns undefined if it is invalid or
+ * has a tag.
+ */
 export function readAddress(repository: string): Address | undefined {
   const name = withoutScheme(repository);
   const parts = name.split('/');
@@ -42,11 +45,11 @@ export function withoutScheme(repository: string): string {
   return repository.replace(/^(oci|https?):\/\//, '');
 }
 
-/** Of a name that the schema has accepted. */
+/** Parses a name that the schema has already validated. */
 export function addressOf(repository: string): Address {
   const address = readAddress(repository);
   if (!address) {
-    throw new Error('The repository has no valid name.');
+    throw new Error('Invalid repository name.');
   }
   return address;
 }

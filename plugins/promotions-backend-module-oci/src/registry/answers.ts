@@ -1,7 +1,8 @@
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-// Messages never quote an answer: a proxy may repeat the credentials in it.
+// Swallows parse errors, which would quote the response: a proxy may echo
+// credentials in it.
 
 export function parseJson(text: string): unknown {
   try {
@@ -11,7 +12,7 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Whatever the content type says: ECR sends JSON as `text/plain`. */
+/** Ignores the content type, because ECR sends JSON as `text/plain`. */
 export function readJson<T>(
   response: OutboundResponse,
   schema: z.ZodType<T>,
@@ -25,31 +26,34 @@ export function readJson<T>(
 }
 
 export function notUnderstood({ body }: OutboundResponse, what: string): Error {
-  const found = /^\s*</.test(body) ? 'a web page' : 'something else';
+  const found = /^\s*</.test(body) ? 'a web page' : 'an unexpected response';
   return new Error(
-    `The registry was asked for ${what} and answered with ${found}. Check the address, and that no proxy or sign-in page is in between.`,
+    `Expected ${what} from the registry, but received ${found}. Check the URL, and that no proxy or sign-in page intercepts it.`,
   );
 }
 
-/** Says what a status means, and what to do. */
+/** Converts an HTTP error status to an actionable error. */
 export function refusal(status: number, hasCredentials: boolean): Error {
   if (status === 401 || status === 403) {
     return new Error(
       hasCredentials
-        ? `The registry refuses the credentials (${status}). Check the name of the repository, and ask an administrator whether the \`credentials\` of its grant are valid and may pull it.`
-        : `The registry wants credentials (${status}). Check the name of the repository, or ask an administrator to add \`credentials\` to its grant.`,
+        ? `The registry rejected the credentials (${status}). Check the repository name, and ask an administrator whether the grant's \`credentials\` are valid and have pull access.`
+        : `The registry requires credentials (${status}). Check the repository name, or ask an administrator to add \`credentials\` to its grant.`,
     );
   }
   return new Error(
     status === 404
-      ? 'The registry has no such repository (404). Check its name, or push the first version.'
-      : `The registry answered with status ${status}. It is asked again.`,
+      ? 'Repository not found in the registry (404). Check its name, or push the first version.'
+      : `The registry returned HTTP ${status}. The request will be retried.`,
   );
 }
 
 const MINUTE = 60_000;
 
-/** How long a registry wants to be left alone; at most an hour. */
+/**
+ * Returns the delay that a rate-limited registry requests, in milliseconds and
+ * capped at one hour.
+ */
 export function pauseOf({
   status,
   headers,
@@ -64,7 +68,7 @@ export function pauseOf({
   return Number.isNaN(ms) ? MINUTE : Math.min(Math.max(ms, 1000), 60 * MINUTE);
 }
 
-/** Where tokens are to be had, if one of the challenges says so. */
+/** Extracts the token service URL from a Bearer challenge, if there is one. */
 export function tokenService(header = ''): URL | undefined {
   const [, bearer = ''] = /(?:^|,)\s*Bearer\s(.*)/i.exec(header) ?? [];
   const parameter = (name: string) => {

@@ -16,8 +16,8 @@ const answer = z.object({
 });
 
 /**
- * Passwords of ECR last twelve hours, so that no grant can hold one. They are
- * fetched with the `aws` configuration of Backstage.
+ * Fetches ECR passwords with Backstage's `aws` configuration. They expire after
+ * twelve hours, so a grant cannot store one.
  */
 export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
   const known = new Map<string, { basic: string; until: number }>();
@@ -66,7 +66,7 @@ export function ecrLogin(config: Config, send: typeof fetch = fetch): Login {
       return basic;
     } catch (error) {
       throw new Error(
-        `AWS gave no password for the registry${status}. Ask an administrator to configure the account ${accountId} under \`aws\`, with the permission ecr:GetAuthorizationToken.`,
+        `Failed to get a registry password from AWS${status}. Ask an administrator to configure account ${accountId} under \`aws\`, with the permission ecr:GetAuthorizationToken.`,
         { cause: error },
       );
     }

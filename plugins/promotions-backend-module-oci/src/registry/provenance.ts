@@ -1,7 +1,7 @@
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 
-/** What a build says about itself. */
+/** Metadata from a build's labels and annotations. */
 export interface Provenance {
   version?: string;
   createdAt?: string;
@@ -12,8 +12,8 @@ export interface Provenance {
 export const annotations = z.record(z.string(), z.string().catch('')).catch({});
 
 /**
- * @param said - annotations and labels
- * @param created - when the builder says that it wrote the content
+ * @param metadata - annotations and labels
+ * @param created - the creation time that the builder recorded
  */
 export function provenanceOf(
   said: Record<string, string>,
@@ -26,7 +26,8 @@ export function provenanceOf(
   const version = value('version', 'version');
   return {
     version: /^[!-~]{1,128}$/.test(version) ? version : undefined,
-    // The later: a label may come from the base image, the content from a cache.
+    // Use the later time: a label may come from the base image, and the content
+    // from a cache.
     createdAt: [value('created', 'build-date'), created]
       .flatMap(instant)
       .sort()
@@ -36,7 +37,9 @@ export function provenanceOf(
   };
 }
 
-/** Reproducible builds say 0001, 1970 or 1980, which is no time. */
+/**
+ * Ignores the placeholder years of reproducible builds: 0001, 1970 and 1980.
+ */
 function instant(text = ''): string[] {
   const ms = /^2\d{3}-/.test(text) ? Date.parse(text) : NaN;
   return Number.isNaN(ms)
@@ -44,7 +47,9 @@ function instant(text = ''): string[] {
     : [new Date(Math.min(ms, Date.now())).toISOString()];
 }
 
-/** To clone from; without the token that CI leaves in its address. */
+/**
+ * Converts a source label to a clone URL, without any token that CI left in it.
+ */
 function repositoryOf(source: string): string | undefined {
   const text = source
     .replace(/^git\+/, '')

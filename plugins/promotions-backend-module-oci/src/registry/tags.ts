@@ -5,14 +5,14 @@ import { Session } from './Session';
 
 export const TAG = /^\w[\w.-]{0,127}$/;
 
-/** ECR refuses more. */
+/** The maximum that ECR accepts. */
 const PAGE = 1000;
 const MOST_PAGES = 1000;
 const MOST_TAGS = 100_000;
 
 const list = z.object({ tags: z.array(z.string()).nullable() });
 
-/** All tags of a repository, in no order. */
+/** Lists all tags of a repository, unordered. */
 export async function listTags(
   session: Session,
   api: string,
@@ -23,15 +23,16 @@ export async function listTags(
   while (query && !asked.has(query)) {
     if (asked.size === MOST_PAGES || all.size > MOST_TAGS) {
       throw new Error(
-        `The repository has more than ${MOST_TAGS} tags or ${MOST_PAGES} pages of them, which is the limit. Delete old tags, or follow one with \`select: digest\`.`,
+        `The repository exceeds the limit of ${MOST_TAGS} tags or ${MOST_PAGES} pages. Delete old tags, or follow a single tag with \`select: digest\`.`,
       );
     }
     asked.add(query);
     const page: Page = await session.poll(`${api}/tags/list${query}`, {
-      // Google sends all at once, with the details of every manifest.
+      // Google returns all tags at once, with the details of every manifest.
       maxBytes: 32 * 1024 * 1024,
       read: readPage,
-      // A last page that may be full keeps its ETag when another one follows.
+      // Do not cache a last page that may be full: its ETag does not change
+      // when another page is added.
       mayKeep: ({ tags, next }) => Boolean(next) || tags.length % 50 !== 0,
     });
     page.tags.forEach(tag => all.add(tag));
@@ -47,7 +48,7 @@ interface Page {
 
 function readPage(response: OutboundResponse): Page {
   const tags = readJson(response, list, 'tags').tags ?? [];
-  // The query alone: Artifactory and proxies get host and path wrong.
+  // Use only the query: Artifactory and proxies return a wrong host and path.
   const [, linked] =
     /<[^<>?]*(\?[^<>]*)>[^,<]*\brel="?next/i.exec(
       response.headers.link ?? '',

@@ -4,10 +4,14 @@ import { Session } from '../registry/Session';
 import { listTags } from '../registry/tags';
 import { Selection } from './config';
 
-/** Builds by tag, in a registry or in the index of a chart repository. */
+/**
+ * Looks up builds by tag, in a registry or in the index of a chart repository.
+ */
 export interface Shelf {
   tags(): Promise<string[]>;
-  /** @param known - is not downloaded again if the tag still stands for it */
+  /**
+   * @param previous - returned without a download if the tag still points at it
+   */
   build(tag: string, known?: Build): Promise<Build | undefined>;
 }
 
@@ -15,24 +19,24 @@ export interface Tagged extends Build {
   tag: string;
 }
 
-/** What is stored between two looks. */
+/** The state stored between polls. */
 export interface Progress {
-  /** The last that became freight. */
+  /** The last build that became freight. */
   newest?: Tagged;
   /** Short hashes of the tags that were read. */
   seen?: string;
-  /** Tags that may count later, and are read again; in the order of finding. */
+  /** Tags that may qualify later and are read again, in order of discovery. */
   unfinished?: string[];
-  /** The newest so far, while tags are still unread. */
+  /** The newest builds so far, while some tags are still unread. */
   waiting?: Tagged[];
 }
 
-/** What one way of selecting has found. */
+/** The result of a selection strategy. */
 export interface Selected extends Omit<Progress, 'newest'> {
   /** Oldest first. */
   builds: Tagged[];
   message?: string;
-  /** There were more than the limit. */
+  /** More builds were found than the limit allows. */
   isCut?: boolean;
 }
 
@@ -50,22 +54,24 @@ export function registryShelf(session: Session, { api }: Address): Shelf {
   };
 }
 
-/** Why what a tag stands for does not count, as a sentence. */
+/**
+ * Explains why a tag's build does not qualify. Returns undefined if it does.
+ */
 export function flawOf(
   tag: string,
   build: Build | undefined,
   { kind, platforms }: Selection,
 ): string | undefined {
   if (!build) {
-    return `The registry does not have the tag ${tag}, lacks a part of it, or withholds it by a policy.`;
+    return `Tag ${tag} is missing from the registry, incomplete, or blocked by a policy.`;
   }
   if (build.kind !== kind) {
-    return `The tag ${tag} is no ${kind}, or one in a format that is not read.`;
+    return `Tag ${tag} is not a supported ${kind}.`;
   }
   const missing = platforms.filter(
     wanted => !build.platforms.some(has => `${has}/`.startsWith(`${wanted}/`)),
   );
   return missing.length > 0
-    ? `The tag ${tag} has no image for ${missing.join(', ')}.`
+    ? `Tag ${tag} has no image for ${missing.join(', ')}.`
     : undefined;
 }

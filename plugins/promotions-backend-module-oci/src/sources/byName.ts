@@ -1,12 +1,16 @@
 import { Selection } from './config';
 import { flawOf, Progress, Selected, Shelf, Tagged } from './Shelf';
 
-/** Each is asked about at every look, since it may get its platforms later. */
+/**
+ * Skipped tags are checked on every poll, because they may gain their platforms
+ * later.
+ */
 const MOST_FLAWED = 50;
 
 /**
- * From the highest tag down to the one that was highest before. Lower ones are
- * left: built later, a fix for an old line would count as the newest freight.
+ * Selects from the highest tag down to the previous highest. Lower tags are
+ * ignored: a later fix for an old release line would otherwise become the
+ * newest freight.
  */
 export async function selectByName(
   shelf: Shelf,

@@ -5,14 +5,15 @@ import { flawOf, Progress, Selected, Shelf, Tagged } from './Shelf';
 const PER_LOOK = 200;
 const TOGETHER = 4;
 const MOST_UNFINISHED = 50;
-/** So long after it was built, an image may still get its other platforms. */
+/** How long after its build an image may still gain other platforms. */
 const UNFINISHED_MS = 6 * 60 * 60_000;
 
 const short = (tag: string) => hash('sha256', tag, 'base64').slice(0, 8);
 
 /**
- * By the time of the build, which only the image itself tells. Each tag is read
- * once, over several looks if need be; nothing is the newest until all are read.
+ * Selects by build time, which only the image metadata contains. Each tag is
+ * read once, over several polls if necessary. Nothing is selected until all
+ * tags are read.
  */
 export async function selectByTime(
   shelf: Shelf,
@@ -56,7 +57,7 @@ export async function selectByTime(
     );
     failure = results.find(result => result.status === 'rejected')?.reason;
   }
-  // Much that was read is worth keeping: a rate limit may end every look.
+  // Save partial progress, because a rate limit may interrupt every poll.
   if (failure && done < TOGETHER) {
     throw failure;
   }
@@ -65,7 +66,7 @@ export async function selectByTime(
       .map(short)
       .filter(one => known.has(one))
       .join(''),
-    // Old tags that never get ready make room for new ones.
+    // Drop the oldest unfinished tags to make room for new ones.
     unfinished: [...unfinished].slice(-MOST_UNFINISHED),
   };
   const newer = newerThan(newest, found);
@@ -75,16 +76,14 @@ export async function selectByTime(
       builds: [],
       ...progress,
       waiting: builds,
-      message: `To find the newest build, ${
+      message: `Searching for the newest build: ${
         unread.length - done
-      } more tags have to be read. ${
-        failure?.message ?? 'With `allow`, there are fewer.'
-      }`,
+      } tags left to read. ${failure?.message ?? 'Use `allow` to read fewer.'}`,
     };
   }
   if (!newest && builds.length === 0) {
     message ??=
-      'No image has the platforms and says when it was built. Set the label org.opencontainers.image.created, or select in another way.';
+      'No image has the required platforms and a build time. Set the label org.opencontainers.image.created, or change `select`.';
   }
   return {
     builds,
@@ -94,7 +93,10 @@ export async function selectByTime(
   };
 }
 
-/** Oldest first. Of the tags of one image the longest counts: `main` will move. */
+/**
+ * Oldest first. Of several tags for one image, prefers the longest, because a
+ * tag like `main` will move.
+ */
 function newerThan(newest: Tagged | undefined, found: Tagged[]): Tagged[] {
   const key = ({ createdAt, tag }: Tagged) =>
     `${createdAt} ${String(tag.length).padStart(3)} ${tag}`;

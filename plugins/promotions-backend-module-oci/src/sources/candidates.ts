@@ -5,10 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Selection } from './config';
 
-/** Signatures and attestations of an image, an alias, and the cache of builds. */
+/** Tags of signatures, attestations, the `latest` alias and build caches. */
 const NO_BUILD = /^(sha256-[0-9a-f]{64}(\..+)?|latest|(build)?cache)$/;
 
-/** The tags that count; the highest first, where they have an order. */
+/** Returns the eligible tags, highest first. */
 export function candidates(
   tags: string[],
   { select, allow, ignore, constraint = '*' }: Selection,
@@ -24,7 +24,8 @@ export function candidates(
   if (select !== 'semver') {
     return allowed.sort().reverse();
   }
-  // `1.4` moves on with each release, and `20260930` would be higher than all.
+  // Prefer full versions: `1.4` is a floating tag, and `20260930` would outrank
+  // every version.
   const form = allow.length > 0 ? /\d\.\d+\.\d/ : /^v?\d+\.\d+\.\d/;
   const whole = allowed.filter(tag => form.test(tag));
   return (whole.length > 0 || allow.length === 0 ? whole : allowed)
@@ -45,10 +46,10 @@ export function whyNoneCounts(
   if (tags.length === 0) {
     return 'The repository has no tags yet.';
   }
-  const seen = `No tag counts; the repository has ${
+  const seen = `No tag matches; the repository has ${
     tags.length
   }, such as ${tags.at(-1)}.`;
   return select === 'semver'
-    ? `${seen} A tag must be a version like 1.2.3 within \`${constraint}\`, and pass \`allow\` and \`ignore\`. Pre-releases count where the constraint names one, as in \`>=1.0.0-0\`.`
+    ? `${seen} A tag must be a version like 1.2.3 that satisfies \`${constraint}\`, \`allow\` and \`ignore\`. Pre-releases are included only if the constraint names one, as in \`>=1.0.0-0\`.`
     : `${seen} Check \`allow\` and \`ignore\`.`;
 }

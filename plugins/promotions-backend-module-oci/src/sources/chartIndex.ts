@@ -33,7 +33,7 @@ export async function indexShelf(
   const versions = new Map(charts).get(chart);
   if (!versions) {
     throw new Error(
-      `The repository has no chart ${chart}. Check its name, or publish the first version.`,
+      `Chart ${chart} not found in the repository. Check its name, or publish the first version.`,
     );
   }
   return {
@@ -45,7 +45,7 @@ export async function indexShelf(
 function readIndex(response: OutboundResponse): Array<[string, Tagged[]]> {
   const { data } = indexSchema.safeParse(parseYaml(response.body));
   if (!data) {
-    throw notUnderstood(response, 'an index of charts');
+    throw notUnderstood(response, 'a chart index');
   }
   return Object.entries(data.entries ?? {}).map(([name, entries]) => [
     name,
@@ -53,7 +53,7 @@ function readIndex(response: OutboundResponse): Array<[string, Tagged[]]> {
   ]);
 }
 
-/** As Helm does, it leaves out an entry that is not valid. */
+/** Skips an invalid entry, as Helm does. */
 function readEntry(entry: unknown): Tagged[] {
   const { data } = entrySchema.safeParse(entry);
   if (!data) {
@@ -74,7 +74,7 @@ function readEntry(entry: unknown): Tagged[] {
   ];
 }
 
-/** With js-yaml, which is several times as fast as yaml: indexes are large. */
+/** Uses js-yaml, which is several times faster than yaml on large indexes. */
 function parseYaml(text: string): unknown {
   try {
     const value = load(text, { schema: CORE_SCHEMA, json: true });
@@ -84,7 +84,9 @@ function parseYaml(text: string): unknown {
   }
 }
 
-/** Aliases can make billions of values of a short text. */
+/**
+ * Guards against YAML aliases that expand a short text to billions of values.
+ */
 function hasAtMost(value: unknown, most: number): boolean {
   let left = most;
   const fits = (one: unknown): boolean =>

@@ -48,7 +48,7 @@ function urlOf({ repository, chart }: { repository: string; chart?: string }) {
     : addressOf(repository).url;
 }
 
-/** A tag cannot have the `+` of a version, so Helm writes `_`. */
+/** Tags cannot contain the `+` of a version, so Helm replaces it with `_`. */
 function byVersion(shelf: Shelf): Shelf {
   return {
     tags: async () => (await shelf.tags()).map(tag => tag.replaceAll('_', '+')),

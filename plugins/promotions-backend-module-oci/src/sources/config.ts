@@ -9,7 +9,7 @@ const patterns = z
       .string()
       .regex(
         /^[\w.+*?-]{1,128}$/,
-        'Write a tag with the wildcards * and ?, such as main-*. Regular expressions are not understood.',
+        'Must be a tag pattern with the wildcards * and ?, such as main-*. Regular expressions are not supported.',
       ),
   )
   .max(20)
@@ -29,21 +29,21 @@ const shared = {
     .max(200)
     .refine(
       text => readVersionRange(text) !== null,
-      'Write a range of semantic versions, such as ^1.2.0.',
+      'Must be a semantic version range, such as ^1.2.0.',
     )
     .optional()
     .describe(
-      'Range of versions. Pre-releases are included only if it names one, such as >=1.0.0-0',
+      'Version range. Pre-releases are included only if it names one, such as >=1.0.0-0',
     ),
-  allow: patterns.describe('Only tags that match one of these patterns count'),
-  ignore: patterns.describe(
-    'Tags that match one of these patterns never count',
+  allow: patterns.describe(
+    'Include only tags that match one of these patterns',
   ),
+  ignore: patterns.describe('Exclude tags that match one of these patterns'),
   source: z
     .union([z.literal(false), z.string().max(512)])
     .optional()
     .describe(
-      'Git repository of the commits, in place of the one that builds name; false: leave commits out',
+      "Git repository of the commits, overriding the one in the build's metadata; false omits commits",
     ),
   limit: z
     .number()
@@ -51,7 +51,7 @@ const shared = {
     .min(1)
     .max(100)
     .default(20)
-    .describe('Maximum number of new versions at once, newest first'),
+    .describe('Maximum number of new versions per poll, newest first'),
 };
 
 export const imageConfig = z
@@ -61,16 +61,18 @@ export const imageConfig = z
       .max(512)
       .refine(
         readAddress,
-        'Write the name of an image in lower case, without tag, digest or credentials, such as ghcr.io/acme/shop.',
+        'Must be a lowercase image name without tag, digest or credentials, such as ghcr.io/acme/shop.',
       )
-      .describe('Name of the image; with http:// for a registry without TLS'),
+      .describe(
+        'Image name; prefix it with http:// for a registry without TLS',
+      ),
     select: z
       .enum(['semver', 'newest-build', 'digest', 'lexical'])
       .default('semver')
-      .describe('How the newest image is found'),
+      .describe('Strategy for selecting the newest image'),
     tag: z
       .string()
-      .regex(TAG, 'Write one tag, such as latest.')
+      .regex(TAG, 'Must be a single tag, such as latest.')
       .optional()
       .describe('The tag that `select: digest` follows'),
     platforms: z
@@ -79,26 +81,26 @@ export const imageConfig = z
           .string()
           .regex(
             /^[a-z0-9]+(\/[a-z0-9.]+){1,2}$/,
-            'Write a platform such as linux/amd64 or linux/arm/v7.',
+            'Must be a platform such as linux/amd64 or linux/arm/v7.',
           ),
       )
       .max(20)
       .default([])
-      .describe('An image counts once it has all of these'),
+      .describe('Platforms that an image must have'),
     ...shared,
   })
   .refine(({ select, tag }) => (select === 'digest') === (tag !== undefined), {
-    message: 'To follow one tag, write both `select: digest` and `tag`.',
+    message: '`select: digest` and `tag` must be set together.',
     path: ['tag'],
   })
   .refine(({ select, constraint }) => select === 'semver' || !constraint, {
-    message: 'Only `select: semver` has a constraint. Remove one of them.',
+    message: '`constraint` requires `select: semver`.',
     path: ['constraint'],
   })
   .refine(
     ({ tag, allow, ignore }) => !tag || allow.length + ignore.length === 0,
     {
-      message: 'One tag is followed. Remove `allow` and `ignore`.',
+      message: '`tag` cannot be combined with `allow` or `ignore`.',
       path: ['tag'],
     },
   );
@@ -109,7 +111,7 @@ export const chartConfig = z
       .string()
       .max(512)
       .describe(
-        'oci://host/path/chart, or the address of a classic chart repository',
+        'oci://host/path/chart, or the URL of a classic chart repository',
       ),
     chart: shared.name.describe(
       'Name of the chart in a classic chart repository',
@@ -123,12 +125,12 @@ export const chartConfig = z
         : /^(oci|http):\/\//.test(repository) && readAddress(repository),
     {
       message:
-        'Write oci://host/path/chart without `chart`, or the https:// address of a classic chart repository with `chart`.',
+        'Must be oci://host/path/chart without `chart`, or the https:// URL of a classic chart repository with `chart`.',
       path: ['repository'],
     },
   );
 
-/** Which builds of a repository count. */
+/** The criteria for selecting builds from a repository. */
 export type Selection = z.infer<typeof imageConfig> & {
   kind: 'image' | 'chart';
 };

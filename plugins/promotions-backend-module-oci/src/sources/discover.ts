@@ -8,7 +8,7 @@ import { Progress, Shelf, Tagged } from './Shelf';
 
 type Cursor = Progress & { watched: string };
 
-/** One look at a repository of images or charts. */
+/** Polls an image or chart repository once. */
 export async function discover(
   shelf: Shelf,
   selection: Selection,
@@ -64,15 +64,16 @@ export async function discover(
     notes: [
       ...(moved && !selection.tag ? [wasMoved(moved)] : []),
       ...(isCut
-        ? [
-            `At most ${selection.limit} new versions are taken at once; older ones were left out.`,
-          ]
+        ? [`Skipped older versions: the limit is ${selection.limit} per poll.`]
         : []),
     ],
   };
 }
 
-/** Freight is ordered by time: an old build with a higher tag is not to be older. */
+/**
+ * Clamps timestamps so that they never decrease. Freight is ordered by time,
+ * and a higher tag must not sort as older.
+ */
 function inOrder(builds: Tagged[], after: Tagged | undefined): Tagged[] {
   let notBefore = after?.createdAt ?? '';
   return builds.map(build => {
@@ -86,6 +87,6 @@ function inOrder(builds: Tagged[], after: Tagged | undefined): Tagged[] {
 
 function wasMoved({ kind, tag }: Tagged): string {
   return kind === 'chart'
-    ? `The chart ${tag} was overwritten. Whoever pulls it now gets other content than was verified. Publish changes under a new version.`
-    : `The tag ${tag} was moved to another image, which is a version of its own. The earlier version keeps its digest.`;
+    ? `Chart ${tag} was overwritten, so its content differs from what was verified. Publish changes under a new version.`
+    : `Tag ${tag} moved to another image, which counts as a new version. The earlier version keeps its digest.`;
 }

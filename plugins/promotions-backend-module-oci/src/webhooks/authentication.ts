@@ -8,13 +8,16 @@ export function readSecrets(config: Config): string[] {
   const secrets = config.getOptionalStringArray(KEY) ?? [];
   if (secrets.some(secret => secret.length < 16)) {
     throw new Error(
-      `Each of ${KEY} needs at least 16 characters. Make one with \`openssl rand -hex 32\`.`,
+      `Each entry of ${KEY} must have at least 16 characters. Generate one with \`openssl rand -hex 32\`.`,
     );
   }
   return secrets;
 }
 
-/** Whether the request has a secret, or is signed with one, as any registry does it. */
+/**
+ * Whether the request contains a secret or is signed with one, in any
+ * registry's format.
+ */
 export function isAuthentic(
   request: Request,
   body: Buffer,

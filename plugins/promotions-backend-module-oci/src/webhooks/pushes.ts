@@ -4,7 +4,10 @@ import { parseJson } from '../registry/answers';
 
 const text = z.string().min(1).max(1024);
 
-/** Pulls must not count, or each look would cause the next. Nor do layers. */
+/**
+ * Ignores layers and pulls. Counting pulls would make each poll trigger the
+ * next.
+ */
 const notification = z
   .object({
     action: z.enum(['push', 'chart_push']),
@@ -71,7 +74,9 @@ const formats: Record<string, z.ZodType<string[]>> = {
     .transform(({ repository }) => [repository]),
 };
 
-/** The names of what an event says was pushed; none for any other event. */
+/**
+ * Returns the repository names of a push event, or none for any other event.
+ */
 export function pushedIn(event: unknown): string[] {
   const names = Object.values(formats).flatMap(
     format => format.safeParse(event).data ?? [],
@@ -80,8 +85,8 @@ export function pushedIn(event: unknown): string[] {
 }
 
 /**
- * By the end of the name: mirrors and virtual repositories have other hosts and
- * prefixes than the event says, and a look too many does no harm.
+ * Matches by name suffix: mirrors and virtual repositories have other hosts and
+ * prefixes than the event, and an extra poll is harmless.
  */
 export function isAbout(
   pushed: string[],

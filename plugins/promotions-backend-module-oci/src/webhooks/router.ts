@@ -8,7 +8,9 @@ import { isAbout, pushedIn } from './pushes';
 
 export const WEBHOOK_PATH = '/registries/webhook';
 
-/** A webhook is only a reason to ask the registry: nothing of it is stored. */
+/**
+ * A webhook only triggers a poll of the registry. Its payload is not stored.
+ */
 export function createWebhookRouter(
   secrets: string[],
   promotions: Pick<PromotionsExtensionPoint, 'discoverNow'>,
@@ -38,7 +40,8 @@ export function createWebhookRouter(
           isAbout(pushed, subscription),
         );
       }
-      // Also for other events: a registry repeats what is refused, and holds back the rest.
+      // Acknowledge other events too: a registry retries a rejected event and
+      // delays the rest.
       response.json({ pushed });
     },
   );
