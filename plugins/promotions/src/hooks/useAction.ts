@@ -3,13 +3,16 @@ import { toError } from '@backstage/errors';
 
 export interface Action {
   busy: boolean;
-  /** Why the last attempt failed. */
+  /** Error of the last attempt. */
   error?: Error;
-  /** Whether it succeeded. While it is under way, nothing else is started. */
+  /**
+   * Resolves to whether the action succeeded. Ignores calls while one is in
+   * flight.
+   */
   run(action: () => Promise<unknown>): Promise<boolean>;
 }
 
-/** Something that a person does, which takes a moment and may be refused. */
+/** Tracks the busy and error state of an asynchronous user action. */
 export function useAction(): Action {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<Error>();

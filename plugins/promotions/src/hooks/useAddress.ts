@@ -1,13 +1,17 @@
 import { useCallback } from 'react';
 import { useSearchParams } from 'react-router-dom';
 
-/** Lists are written with commas. What is empty or false is taken out. */
+/**
+ * Arrays are joined with commas. Empty and false values remove the parameter.
+ */
 export type AddressChange = Record<
   string,
   string | string[] | boolean | undefined
 >;
 
-/** The query of the address, and a way to change some of its parameters. */
+/**
+ * Returns the URL's query parameters and a function that updates some of them.
+ */
 export function useAddress(): [
   URLSearchParams,
   (change: AddressChange) => void,

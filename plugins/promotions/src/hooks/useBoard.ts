@@ -13,7 +13,7 @@ import { useSignalledRefresh } from './useSignalledRefresh';
 
 const EVERY = 3000;
 const EVERY_WHILE_MOVING = 2000;
-/** Freight that comes with each answer; older freight is asked for once. */
+/** Amount of freight in each poll. Older freight is loaded only once. */
 const RECENT = 50;
 const OLDER = 100;
 
@@ -25,27 +25,27 @@ export interface LiveBoard {
   error?: Error;
   loading: boolean;
   refresh(): void;
-  /** There is older freight that has not been loaded. */
+  /** Whether there is older freight that is not loaded. */
   hasOlder: boolean;
   loadingOlder: boolean;
   loadOlder(): Promise<void>;
-  /** Loads what has the text in it, however old it is. */
+  /** Loads freight of any age that matches the text. */
   find(text: string): Promise<void>;
 }
 
 interface Older {
   pipelineId?: string;
   freight: FreightWithStatus[];
-  /** `undefined` until a page was loaded, `null` after the last one. */
+  /** `undefined` before the first page loads, `null` after the last. */
   cursor?: string | null;
 }
 
 const NOTHING: Older = { freight: [] };
 
-/** The board of one pipeline, live, with as much freight as was asked for. */
+/** Polls the board of a pipeline and loads older freight on demand. */
 export function useBoard(
   pipelineId: string | undefined,
-  /** Id of freight that is to be there too, however old it is. */
+  /** ID of freight to load regardless of its age. */
   wanted?: string,
 ): LiveBoard {
   const api = useApi(promotionsApiRef);
@@ -64,7 +64,7 @@ export function useBoard(
   const [loadingOlder, setLoadingOlder] = useState(false);
   const older = seen.pipelineId === pipelineId ? seen : NOTHING;
 
-  // What later answers leave out, because newer freight came, stays on the page.
+  // Keep freight that newer freight has pushed out of later responses.
   useEffect(() => {
     if (data) {
       setSeen(known => {
@@ -118,7 +118,7 @@ export function useBoard(
     if (isMissing && pipelineId) {
       api.getFreight?.(pipelineId, wanted).then(
         found => add(pipelineId, [found]),
-        // An address may name what was never there.
+        // The URL may contain an unknown freight ID.
         () => undefined,
       );
     }
@@ -159,12 +159,14 @@ export function useBoard(
   };
 }
 
-/** The newest freight, and whatever older freight the stages speak of. */
+/**
+ * Returns the newest freight and any older freight that the stages refer to.
+ */
 function freightOf(board: Board): FreightWithStatus[] {
   return [...board.freight, ...(board.namedFreight ?? [])];
 }
 
-/** Boards differ at least in the instant that they were made for. */
+/** Compares boards, ignoring their evaluation time. */
 function sameBoard(a: Board, b: Board): boolean {
   const withoutInstants = (board: Board) =>
     JSON.stringify(board, (key, value) =>

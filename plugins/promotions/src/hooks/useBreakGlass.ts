@@ -15,10 +15,10 @@ import { usePolling } from './usePolling';
 const EVERY = 3000;
 
 export interface BreakGlass {
-  /** How it is now; absent until it has been asked. */
+  /** The current decision. Undefined while loading. */
   decision?: Decision;
   loadError?: Error;
-  /** It would not go even so, and nothing is passed over. */
+  /** The promotion was refused despite the overrides, and none was recorded. */
   notEnough: boolean;
   error?: Error;
   busy: boolean;
@@ -28,24 +28,29 @@ export interface BreakGlass {
 export interface Overriding {
   gates: string[];
   reason: string;
-  /** Until then others may promote it; without it, it is promoted at once. */
+  /**
+   * If set, creates an override that others can use until then. Otherwise
+   * promotes immediately.
+   */
   expiresAt?: string;
 }
 
-/** Passes over gates; where the person may promote, it promotes with that. */
+/**
+ * Overrides gates and, if the user is permitted, promotes in the same request.
+ */
 export function useBreakGlass(options: {
   pipelineId: string;
   stage: string;
   freight: string;
-  /** Ids of what goes with it. */
+  /** IDs of the other freight in the set. */
   with?: string[];
   mayPromote: boolean;
-  /** What the board suggests for the stage. */
+  /** The board's suggestion for the stage. */
   suggestion?: Decision;
-  /** Ids of what the person has seen the stage run. */
+  /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   rollback: boolean | undefined;
-  /** Without a response where there was nothing to promote. */
+  /** `response` is undefined if nothing was promoted. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
@@ -63,7 +68,8 @@ export function useBreakGlass(options: {
       }
       const { suggestion } = options;
       const ids = [freight, ...(others ?? [])];
-      // Asked one by one, members are seen as a set only once they wait as one.
+      // Members queried individually are evaluated as a set only once they are
+      // queued as one.
       return suggestion?.with && isAbout(suggestion, ids)
         ? suggestion
         : askTogether(api, pipelineId, { stage, freight: ids });
@@ -87,8 +93,8 @@ export function useBreakGlass(options: {
         onDone(
           await api.createPromotion(
             pipelineId,
-            // It waits for what is left to people and time, as a check that
-            // was not asked before may need a moment.
+            // Queue the promotion for any remaining requirements, because a
+            // check that runs for the first time may take a moment.
             {
               ...about,
               seen,

@@ -6,13 +6,16 @@ import { promotionsFleetApiRef } from '../api';
 import { BulkTask, planOf } from '../lib/bulk';
 
 interface Plan {
-  /** Absent until all are decided. */
+  /** Undefined until all rows are evaluated. */
   rows?: BulkRow[];
   progress?: { done: number; total: number };
   error?: Error;
 }
 
-/** Asked once: rows must not change between reading them and the click. */
+/**
+ * Loads the plan once, so that rows cannot change between review and
+ * submission.
+ */
 export function useBulkPlan(first: BulkTask): Plan & { retry(): void } {
   const fleet = useApi(promotionsFleetApiRef);
   const [task, setTask] = useState(first);

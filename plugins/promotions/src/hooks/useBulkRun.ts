@@ -12,7 +12,7 @@ import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { useAction } from './useAction';
 import { useTexts } from './useTexts';
 
-/** Leaves the browser connections for the rest of the page. */
+/** Leaves browser connections free for the rest of the page. */
 const AT_ONCE = 4;
 
 export interface BulkResult {
@@ -21,7 +21,10 @@ export interface BulkResult {
   promotion?: Promotion;
 }
 
-/** Carries out rows. All attempts share a key, so that none is promoted twice. */
+/**
+ * Runs a bulk action. All attempts share an idempotency key, so no row is
+ * promoted twice.
+ */
 export function useBulkRun(action: BulkAction) {
   const api = useApi(promotionsApiRef);
   const alerts = useApi(alertApiRef);
@@ -44,8 +47,8 @@ export function useBulkRun(action: BulkAction) {
       warn(t('bulk.unsent', { action: t(`bulk.action.${action}`), count }));
     }
   };
-  // The router of an app cannot hold up the browser's Back button, so what it
-  // cuts short is said on the next page.
+  // The app's router cannot block the browser's Back button, so warn about
+  // unsent rows on the next page.
   useEffect(() => {
     isLeft.current = false;
     return () => {
@@ -53,7 +56,7 @@ export function useBulkRun(action: BulkAction) {
       onLeft.current();
     };
   }, []);
-  // Rows that are not sent yet would be lost with the page.
+  // Unsent rows would be lost when the page unloads.
   useBeforeUnload(event => busy && event.preventDefault());
 
   async function work(reason: string) {

@@ -6,11 +6,11 @@ import { Polled, usePolling } from './usePolling';
 const AGAIN = 3000;
 
 export interface Changes extends Polled<FreightChanges> {
-  /** The backend can tell them. */
+  /** Whether the API client supports `getChanges`. */
   known: boolean;
 }
 
-/** What comes to a stage with freight, commit by commit. */
+/** Loads the commits that promoting the freight would bring to a stage. */
 export function useChanges(
   pipelineId: string,
   about: { stage: string; freight: string },
@@ -22,7 +22,7 @@ export function useChanges(
     key: `${pipelineId} ${stage} ${freight}`,
     enabled: known,
     load: () => api.getChanges!(pipelineId, { stage, freight }),
-    // Reading a repository for the first time can take a minute.
+    // The first read of a repository can take a minute.
     interval: data => (data && !data.unfinished ? undefined : AGAIN),
   });
   return { ...changes, known };

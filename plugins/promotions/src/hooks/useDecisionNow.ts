@@ -11,7 +11,7 @@ import { useSignalledRefresh } from './useSignalledRefresh';
 
 const EVERY = 3000;
 
-/** How it stands now with a promotion that has not started. */
+/** Polls the current decision of a pending promotion. */
 export function useDecisionNow(
   promotion: PromotionDetails,
 ): Polled<{ decision: Decision | undefined }> {

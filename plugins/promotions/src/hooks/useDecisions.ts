@@ -12,17 +12,16 @@ import { usePolling } from './usePolling';
 const EVERY = 3000;
 
 export interface StageDecisions {
-  /** Stage to the decision about the chosen freight. */
+  /** Decisions for the selected freight, by stage name. */
   byStage: ReadonlyMap<string, Decision>;
   loading: boolean;
   error?: Error;
-  /** Asks again now. */
   refresh(): void;
 }
 
 /**
- * Where one freight may go now, or whether all of a waiting promotion may enter
- * its stage; asked again whenever the board changes.
+ * Polls the decisions of freight for all stages, or of a pending promotion for
+ * its stage. Also reloads when the board changes.
  */
 export function useDecisions(
   board: Board | undefined,

@@ -2,7 +2,10 @@ import { Deployment } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from './usePipelineHref';
 import { useRunHref } from './useRunHref';
 
-/** An archived promotion has no page: its version is shown in its pipeline. */
+/**
+ * Links to a deployment's promotion page, or to its pipeline if the promotion
+ * is archived.
+ */
 export function useDeploymentHref(): (
   deployment: Deployment,
 ) => string | undefined {

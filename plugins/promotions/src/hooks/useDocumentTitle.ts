@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 
-/** What the tab of the browser is called while the component is shown. */
+/** Sets the document title while the component is mounted. */
 export function useDocumentTitle(title: string): void {
   useEffect(() => {
     const before = document.title;

@@ -2,9 +2,9 @@ import { RefObject, useLayoutEffect, useState } from 'react';
 import { countBy } from '../lib/countBy';
 import { edgePath, GraphEdge, trunkPath } from '../lib/layers';
 
-/** Edges meet cards at the height of their names. */
+/** Edges attach to cards at the height of their title. */
 const HEIGHT_OF_NAME = 28;
-/** More curves than these at one card run into a blot. */
+/** More curves at one card become unreadable. */
 const MOST_CURVES = 4;
 
 export interface EdgePath extends GraphEdge {
@@ -12,13 +12,14 @@ export interface EdgePath extends GraphEdge {
 }
 
 /**
- * Curves between the cards of stages, following them when they move or grow.
- * Cards are found by their `data-stage` within the container.
+ * Computes the edge paths between stage cards and updates them on layout
+ * changes. Cards are found by their `data-stage` attribute within the
+ * container.
  */
 export function useEdgePaths(
   container: RefObject<HTMLElement>,
   edges: GraphEdge[],
-  /** By which the container is drawn larger or smaller than it is. */
+  /** Zoom factor of the container. */
   scale: number,
 ): EdgePath[] {
   const [paths, setPaths] = useState<EdgePath[]>([]);

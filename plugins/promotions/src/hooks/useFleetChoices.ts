@@ -3,10 +3,10 @@ import { FleetChoices } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
-/** The answer is about the whole fleet, and changes rarely. */
+/** The response covers the whole fleet and rarely changes. */
 const EVERY = 5 * 60_000;
 
-/** What the fleet can be filtered by. */
+/** Loads the options of the fleet filters. */
 export function useFleetChoices(): Polled<FleetChoices> {
   const api = useApi(promotionsFleetApiRef);
   return usePolling({

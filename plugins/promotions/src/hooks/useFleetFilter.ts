@@ -3,7 +3,7 @@ import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
 import { FILTER_KEYS, filterIn, queryOf } from '../lib/fleetFilter';
 import { useAddress } from './useAddress';
 
-/** The chosen part of the fleet, kept in the address so that it can be shared. */
+/** The fleet filter, stored in the URL so that it can be shared. */
 export function useFleetFilter(): [FleetFilter, (change: FleetFilter) => void] {
   const [params, change] = useAddress();
   const query = queryOf(params, FILTER_KEYS);

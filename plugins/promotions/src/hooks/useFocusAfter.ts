@@ -1,6 +1,8 @@
 import { useCallback, useEffect, useRef } from 'react';
 
-/** For a button that goes away once it is pressed: what has the focus then. */
+/**
+ * Sets the focus after the next render, for buttons that unmount when pressed.
+ */
 export function useFocusAfter(): (focus: () => void) => void {
   const next = useRef<() => void>();
   useEffect(() => {

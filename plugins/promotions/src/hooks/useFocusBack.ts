@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { focusStage } from '../lib/focusStage';
 
-/** Longer than panels and dialogs take to go and give the focus back. */
+/** Longer than panels and dialogs take to close and restore the focus. */
 export const GONE = 400;
 
-/** Once nothing is open any more, the focus is where the last was opened. */
+/** Returns the focus to a stage's card after its panel or dialog closes. */
 export function useFocusBack(stage: string | undefined): void {
   const last = useRef(stage);
   useEffect(() => {
@@ -14,7 +14,7 @@ export function useFocusBack(stage: string | undefined): void {
       return undefined;
     }
     const timer = setInterval(() => {
-      // On a busy machine, a panel that is leaving may still have the focus.
+      // On a slow machine, a closing panel may still have the focus.
       if (!document.querySelector('[role=dialog][aria-modal=true]')) {
         clearInterval(timer);
       }

@@ -1,13 +1,12 @@
 import { useEffect, useState } from 'react';
 import { LiveBoard } from './useBoard';
 
-/** Until a person has stopped typing. */
 const PAUSE = 250;
 
 /**
- * Has the backend look for a text among all freight, also what is not loaded.
+ * Searches all freight in the backend, including freight that is not loaded.
  *
- * @returns whether it is still looking
+ * @returns whether the search is in progress
  */
 export function useFreightSearch(
   find: LiveBoard['find'],
@@ -21,7 +20,7 @@ export function useFreightSearch(
     }
     let gone = false;
     const timer = setTimeout(() => {
-      // Without an answer, what is loaded is searched all the same.
+      // On failure, the loaded freight is still searched.
       find(text)
         .catch(() => undefined)
         .then(() => !gone && setAnswered(text));

@@ -3,29 +3,31 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { MANY, parallelStages, shownUpstreams } from '../lib/groups';
 import { GraphLayout, layoutStages } from '../lib/layers';
 
-/** With more than these, a person may want to see one environment alone. */
+/** With more stages than this, the environment filter is shown. */
 const SOME = 6;
 
 export interface GraphView {
   layout: GraphLayout;
-  /** Stages that one card stands for, by the name of the first. */
+  /** Stages collapsed into one card, keyed by the name of the first. */
   groups: ReadonlyMap<string, BoardStage[]>;
   environments: NonNullable<BoardStage['environment']>[];
   environment: string | undefined;
-  /** There are so many that cards tell the least that is needed. */
+  /** Whether there are so many cards that they use the compact layout. */
   isDense: boolean;
-  /** There is enough to choose from. */
+  /** Whether to show the environment filter. */
   isFilterable: boolean;
   setEnvironment(name: string | undefined): void;
-  /** The first stage that is shown in full and could be one card with others. */
+  /** The first stage of the first expanded group. */
   unfolded: string | undefined;
   expand(first: string): void;
   collapse(): void;
-  /** Gives the stage a card of its own, if it is folded or filtered out. */
+  /** Shows the card of a stage that is collapsed or filtered out. */
   reveal(stage: string): void;
 }
 
-/** What of the stages is drawn: of one environment, and which as one card. */
+/**
+ * Manages the environment filter and the collapsed groups of the stage graph.
+ */
 export function useGraphView(stages: BoardStage[]): GraphView {
   const [environment, setEnvironment] = useState<string>();
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
@@ -35,7 +37,7 @@ export function useGraphView(stages: BoardStage[]): GraphView {
         stages.flatMap(({ environment: of }) => (of ? [[of.name, of]] : [])),
       ).values(),
     ];
-    // It may be gone since it was chosen.
+    // The selected environment may have been removed.
     const chosen = environments.find(({ name }) => name === environment)?.name;
     const wanted = stages.filter(
       stage => !chosen || stage.environment?.name === chosen,

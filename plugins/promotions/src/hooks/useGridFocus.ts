@@ -26,12 +26,12 @@ const MOVES: Record<string, [down: number, right: number] | undefined> = {
 const within = (index: number, count: number) =>
   Math.max(0, Math.min(index, count - 1));
 
-/** One cell is the tab stop, and keys move it. It stays with its pipeline when rows move. */
+/** Roving tab stop for the grid. It stays with its pipeline when rows move. */
 export function useGridFocus(options: {
   grid: RefObject<HTMLElement>;
   rows: MatrixRow[];
   widthOf(row: MatrixRow): number;
-  /** Where a key's cell is scrolled to. */
+  /** Scroll alignment of a cell that is focused by keyboard. */
   block: ScrollLogicalPosition;
   onToggle(row: MatrixRow): void;
   onSweep(rows: MatrixRow[]): void;

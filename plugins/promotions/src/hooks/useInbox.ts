@@ -4,23 +4,23 @@ import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
 const EVERY = 10_000;
-/** The most that is asked for at once; more than that is `more`. */
+/** Maximum number of items per request. */
 const MOST = 100;
 
 export interface Inbox {
   items: InboxItem[];
-  /** There are more than these. */
+  /** Whether there are more items. */
   more: boolean;
 }
 
-/** The one decision that a message links to. */
+/** Identifies the decision that a notification links to. */
 export interface LinkedDecision {
   pipeline: string;
   stage: string;
   freight: string;
 }
 
-/** What the person may approve now. */
+/** Polls the approvals that are waiting for the signed-in user. */
 export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
@@ -45,7 +45,7 @@ export function useInbox(limit = MOST, only?: LinkedDecision): Polled<Inbox> {
   });
 }
 
-/** Decisions are taken anew for each answer, mostly with the same outcome. */
+/** Ignores the evaluation time, which changes with every response. */
 function withoutInstants({ items, more }: Inbox): string {
   return JSON.stringify([
     more,

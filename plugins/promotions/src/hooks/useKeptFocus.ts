@@ -3,14 +3,13 @@ import { isFocusLost } from '../lib/focusStage';
 import { GONE } from './useFocusBack';
 
 /**
- * For the root of a page: when what has the focus goes away, as a button that
- * has done its work, what was around it gets the focus. Never another button,
- * which a second Enter would press.
+ * Props for a page root. When the focused element unmounts, focuses its nearest
+ * remaining ancestor, never another button that a second Enter would press.
  */
 export function useKeptFocus(): DOMAttributes<HTMLElement> {
-  /** What has the focus, and all around it up to its page or dialog. */
+  /** The focused element and its ancestors up to the page or dialog. */
   const trail = useRef<HTMLElement[]>([]);
-  /** The last such trail that was not in a dialog. */
+  /** The last such path outside of a dialog. */
   const onPage = useRef<HTMLElement[]>([]);
 
   useEffect(() => {
@@ -24,12 +23,12 @@ export function useKeptFocus(): DOMAttributes<HTMLElement> {
       if (lost.some(element => element.isConnected)) {
         focusNearest(lost);
       } else {
-        // A whole dialog went; whatever opened it has the first say.
+        // A whole dialog closed. Let its opener restore the focus first.
         clearTimeout(timer);
         timer = setTimeout(() => focusNearest(onPage.current), 2 * GONE);
       }
     });
-    // Dialogs are not inside the page.
+    // Dialogs render outside of the page element.
     observer.observe(document.body, { childList: true, subtree: true });
     return () => {
       observer.disconnect();

@@ -1,6 +1,8 @@
 import { appLanguageApiRef, useApi } from '@backstage/frontend-plugin-api';
 
-/** The language of the page, so that times and texts are in the same one. */
+/**
+ * Returns the app's language, so that times and messages use the same locale.
+ */
 export function useLanguage(): string {
   return useApi(appLanguageApiRef).getLanguage().language;
 }

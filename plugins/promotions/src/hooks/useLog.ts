@@ -7,13 +7,10 @@ import { useEffect, useRef, useState } from 'react';
 
 const EVERY = 1500;
 const EVERY_AFTER_ERROR = 5000;
-/** More are not shown at once; the newest are. */
+/** Only the newest lines are retained. */
 const MOST = 2000;
 
-/**
- * What a step wrote, and writes: asks for what came since, until its work has
- * ended.
- */
+/** Polls the log of a step for new lines until the step ends. */
 export function useLog(
   load: (query: { step: number; cursor?: string }) => Promise<LogPage>,
   step: number,
@@ -38,7 +35,7 @@ export function useLog(
         cursor = page.cursor ?? cursor;
         lines = [...lines, ...page.items].slice(-MOST);
         if (page.items.length > 0) {
-          // There may be more of what is there already.
+          // More lines may already be available.
           pause = 0;
         } else if (page.ended) {
           pause = undefined;

@@ -19,8 +19,8 @@ import { useTexts } from './useTexts';
 const EVERY = 5000;
 
 /**
- * The rows as far as the person has scrolled. Those in sight are live. The rows
- * of the previous query stay until the new ones are there.
+ * Loads matrix rows as the user scrolls and polls the visible ones. Retains the
+ * rows of the previous query until the new ones load.
  */
 export function useMatrix(query: MatrixQuery) {
   const t = useTexts();
@@ -62,7 +62,7 @@ export function useMatrix(query: MatrixQuery) {
     ({ start, end }: RowRange) => {
       const range = {
         start: Math.floor(start / PAGE_ROWS) * PAGE_ROWS,
-        // Half a page ahead, so that scrolling does not wait.
+        // Prefetch half a page so that scrolling does not stall.
         end: Math.ceil(end / PAGE_ROWS + 0.5) * PAGE_ROWS,
       };
       const isNew =

@@ -4,10 +4,13 @@ import { Me } from '../lib/approvals';
 import { belongsTo } from '../lib/belongsTo';
 import { Polled, usePolling } from './usePolling';
 
-/** Groups change seldom, but a page may stay open for days. */
+/** Groups rarely change, but a page may stay open for days. */
 const EVERY = 5 * 60_000;
 
-/** Who is signed in, with their groups as gates see them. */
+/**
+ * Returns the signed-in user with their groups, resolved as approval gates
+ * resolve them.
+ */
 export function useMe(): Polled<Me> {
   const identity = useApi(identityApiRef);
   const catalog = useApi(catalogApiRef);

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { LiveBoard } from './useBoard';
 
-/** Further back than this, versions are told by their ids. */
+/** Freight older than this many pages is shown by its ID. */
 const MOST_PAGES = 5;
 
-/** Loads older freight for as long as something on the page names it. */
+/** Loads older freight until all of the given IDs are available. */
 export function useNamedFreight(live: LiveBoard, ids: string[]): void {
   const { hasOlder, loadingOlder, loadOlder, freightById } = live;
   const asked = useRef(0);

@@ -11,20 +11,20 @@ interface Loaded<T> {
 }
 
 export interface Pages<T> extends Polled<Loaded<T>> {
-  /** There is more to load. */
+  /** Set if there are more pages. */
   loadMore?(): void;
 }
 
 /**
- * A list of the API, live, with as many of its pages as were asked for. What is
- * there stays on the page while more is loaded.
+ * Polls a paginated list, loading more pages on demand. Loaded items stay
+ * visible meanwhile.
  */
 export function usePages<T>(
   load: (query: { limit: number; cursor?: string }) => Promise<Page<T>>,
   options: {
-    /** What is asked for, where a component asks for one list after another. */
+    /** Identifies the query. Changing it resets to the first page. */
     key?: string;
-    /** How many entries a page has. */
+    /** Page size. */
     size?: number;
   } = {},
 ): Pages<T> {

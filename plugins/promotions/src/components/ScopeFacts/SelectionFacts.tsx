@@ -6,7 +6,7 @@ import { Fold } from '../common';
 
 const NAMED = 5;
 
-/** What was chosen for a freeze. */
+/** Lists the entities, owners and environments selected for a freeze. */
 export function SelectionFacts(props: { selection: FreezeSelection }) {
   const t = useTexts();
   const short = useShortList(NAMED);

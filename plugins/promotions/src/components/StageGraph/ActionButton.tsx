@@ -3,12 +3,12 @@ import styles from './PromoteAction.module.css';
 
 export interface ActionButtonProps {
   kind: 'promote' | 'request' | 'rollback' | 'restore' | 'again';
-  /** What people call the freight. */
+  /** Display name of the freight. */
   freight: string;
   stage: string;
-  /** Something else is the better thing to do. */
+  /** Whether another action is preferred. */
   isSecond?: boolean;
-  /** Id of a text that says more. */
+  /** ID of the element that describes the action. */
   describedBy?: string;
   onPress(): void;
 }
@@ -21,7 +21,10 @@ const NAMES = {
   again: 'againIn',
 } as const;
 
-/** What a person may do with a version in a stage, in the words of its card. */
+/**
+ * Button on a stage card that promotes, requests, rolls back or restores a
+ * version.
+ */
 export function ActionButton(props: ActionButtonProps) {
   const t = useTexts();
   const { kind, freight, stage } = props;

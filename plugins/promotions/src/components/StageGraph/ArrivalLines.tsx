@@ -6,7 +6,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { interruptedPromotion, stillRunning } from '../../lib/arrival';
 import { StatusBadge, useVersionIn } from '../common';
 
-/** The state in which a version that failed to arrive has left the stage. */
+/** Shows the state of a stage after a failed promotion or deployment. */
 export function ArrivalLines(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

@@ -10,7 +10,9 @@ import { focusStage } from '../../lib/focusStage';
 
 const ALL = '*';
 
-/** What of the stages is shown, and how large, where there is a choice. */
+/**
+ * Filter, grouping and zoom controls of the graph, shown only where they apply.
+ */
 export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   const t = useTexts();
   const { view, zoom } = props;
@@ -20,7 +22,7 @@ export function GraphTools(props: { view: GraphView; zoom: Zoom }) {
   const fit = () => {
     zoom.fit();
     focusAfter(() =>
-      // All of it may fit now, so that there are no tools any more.
+      // The zoom buttons disappear if the whole graph now fits.
       zoomIn.current
         ? zoomIn.current.focus()
         : focusStage(view.layout.columns[0][0]),

@@ -13,11 +13,13 @@ import { verdictTone } from '../../lib/tones';
 import { EnvironmentMark, StatusBadge, useVersion } from '../common';
 import styles from './StageCard.module.css';
 
-/** Stages side by side as one card: how many run what, and how they are. */
+/**
+ * One card for a group of parallel stages, with counts by version and status.
+ */
 export function GroupCard(props: {
   stages: BoardStage[];
   freightById: ReadonlyMap<string, Freight>;
-  /** Id of the freight that the stages are to speak of. */
+  /** ID of the selected freight. */
   selected: string | undefined;
   decisions: StageDecisions;
   onExpand(): void;
@@ -95,7 +97,7 @@ export function GroupCard(props: {
   );
 }
 
-/** In how many of the stages the chosen freight can come, or cannot. */
+/** Counts the stages by their verdict for the selected freight. */
 function Verdicts(props: { stages: BoardStage[]; decisions: StageDecisions }) {
   const t = useTexts();
   const verdicts = props.stages.flatMap(stage => {

@@ -21,7 +21,10 @@ export interface PromoteActionProps {
   stage: BoardStage;
   decision: Decision | undefined;
   checking: boolean;
-  /** Somebody has chosen the freight; else it is what the board suggests. */
+  /**
+   * Whether the user selected the freight. Otherwise it is the board's
+   * suggestion.
+   */
   chosen: boolean;
   freightById: ReadonlyMap<string, FreightWithStatus>;
   onPromote(stage: BoardStage, freight: string, others?: string[]): void;
@@ -29,7 +32,10 @@ export interface PromoteActionProps {
   onWhy(): void;
 }
 
-/** The next good thing to do with a stage, or in a few words why there is none. */
+/**
+ * Shows the recommended action for a stage, or a short reason why there is
+ * none.
+ */
 export function PromoteAction(props: PromoteActionProps) {
   const { stage, decision, chosen, freightById } = props;
   const t = useTexts();
@@ -66,7 +72,7 @@ export function PromoteAction(props: PromoteActionProps) {
     return null;
   }
   const isSuspect = decision?.warnings !== undefined;
-  // A green verdict would contradict what the card says of this version.
+  // A green verdict would contradict the card's status for this version.
   const isTold =
     state.kind === 'current' ||
     state.kind === 'underWay' ||

@@ -13,13 +13,15 @@ export interface PromoteReasonProps {
   id: string;
   state: PromoteState;
   decision: Decision | undefined;
-  /** What people call the freight. */
+  /** Display name of the freight. */
   freight: string | undefined;
   stage: BoardStage;
   onWhy(): void;
 }
 
-/** In a few words why freight cannot come now, and where to read more. */
+/**
+ * Short reason why freight cannot be promoted now, with a link to the details.
+ */
 export function PromoteReason(props: PromoteReasonProps) {
   const t = useTexts();
   const runHref = useRunHref();
@@ -96,7 +98,7 @@ export function PromoteReason(props: PromoteReasonProps) {
   }
 }
 
-/** Who may promote where others may not. */
+/** Lists the environment owners, who are permitted to promote. */
 function Releasers({ stage }: { stage: BoardStage }) {
   const t = useTexts();
   const { environment } = stage;

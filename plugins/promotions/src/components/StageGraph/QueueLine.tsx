@@ -5,10 +5,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { waitingOf } from '../../lib/waiting';
 import { StatusBadge } from '../common';
 
-/** The next promotion that waits, and for what; how many more there are. */
+/** Shows the next queued promotion, what it waits for, and how many follow. */
 export function QueueLine(props: {
   stage: BoardStage;
-  /** What people call freight, by its id. */
+  /** Returns the display name for a freight ID. */
   nameOf(freight: string): string;
 }) {
   const t = useTexts();

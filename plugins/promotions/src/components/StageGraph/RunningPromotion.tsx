@@ -8,10 +8,10 @@ import { stepProgress } from '../../lib/stepProgress';
 import { Hint, Notice, StatusBadge } from '../common';
 import styles from './RunningPromotion.module.css';
 
-/** The promotion that runs in a stage, with the step that it is at. */
+/** Shows the running promotion of a stage and its current step. */
 export function RunningPromotion(props: {
   promotion: Promotion;
-  /** What people call freight, by its id. */
+  /** Returns the display name for a freight ID. */
   nameOf(freight: string): string;
 }) {
   const t = useTexts();

@@ -10,7 +10,7 @@ import { StageVersion } from './StageVersion';
 import graphStyles from './StageGraph.module.css';
 import styles from './StageCard.module.css';
 
-/** A stage at a glance: what it runs, whether that is good, what comes next. */
+/** Summary of a stage: current version, status and next action. */
 export function StageCard(props: StageCardProps) {
   const { stage, live, selected, decisions, onOpen } = props;
   const t = useTexts();

@@ -8,7 +8,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { freezeState } from '../../lib/freezeState';
 import styles from './StageCard.module.css';
 
-/** What else a person has to know before promoting; the panel says more. */
+/**
+ * Flags for freezes, holds, overrides and automatic promotion. The panel has
+ * the details.
+ */
 export function StageFlags(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;

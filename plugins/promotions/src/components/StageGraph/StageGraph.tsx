@@ -17,7 +17,7 @@ import { StageCard } from './StageCard';
 import { Troubles } from './Troubles';
 import styles from './StageGraph.module.css';
 
-/** The stages from left to right; one below the other where space is short. */
+/** Lays out the stages left to right, or vertically on narrow screens. */
 export function StageGraph(props: StageGraphProps) {
   const { board } = props;
   const t = useTexts();
@@ -43,7 +43,7 @@ export function StageGraph(props: StageGraphProps) {
     const from = (event.target as HTMLElement).closest<HTMLElement>(
       '[data-stage]',
     )?.dataset.stage;
-    // The styles decide where all columns stand one below the other.
+    // CSS determines when the columns are stacked vertically.
     const { flexDirection } = getComputedStyle(event.currentTarget);
     const perRow = zoom.perRow ?? (flexDirection === 'column' ? 1 : undefined);
     const to = from && stageBeside(layout.columns, from, event.key, perRow);
@@ -90,7 +90,7 @@ export function StageGraph(props: StageGraphProps) {
                 : undefined,
               transform: zoom.width ? `scale(${zoom.scale})` : undefined,
             }}
-            // The keys of the buttons in it.
+            // Handles key events that bubble up from the cards' buttons.
             onKeyDown={onKeyDown}
             role="presentation"
           >

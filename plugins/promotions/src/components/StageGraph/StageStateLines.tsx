@@ -13,7 +13,7 @@ import { RollbackBadge } from './RollbackBadge';
 import { RunningPromotion } from './RunningPromotion';
 import styles from './StageCard.module.css';
 
-/** The one state of the stage and its reason; then what waits to come. */
+/** Shows the status of a stage with its reason, followed by the queue. */
 export function StageStateLines(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

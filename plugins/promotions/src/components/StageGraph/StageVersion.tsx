@@ -7,7 +7,7 @@ import { failedToArrive } from '../../lib/arrival';
 import { FreightName, RelativeTime, Since, useVersionIn } from '../common';
 import styles from './StageCard.module.css';
 
-/** What the stage runs of each origin, and since when. */
+/** Shows the current freight of each origin and when it arrived. */
 export function StageVersion(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

@@ -10,7 +10,7 @@ import styles from './Troubles.module.css';
 
 const MOST = 3;
 
-/** The stages that need attention, for where their cards may be out of sight. */
+/** Links to the stages that need attention, whose cards may be off screen. */
 export function Troubles(props: {
   stages: BoardStage[];
   onGo(stage: string): void;

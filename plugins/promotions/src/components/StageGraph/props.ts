@@ -9,12 +9,12 @@ import { StageDecisions } from '../../hooks/useDecisions';
 export interface StageGraphProps {
   board: Board;
   live: LiveBoard;
-  /** Id of the freight that the stages are to speak of. */
+  /** ID of the selected freight. */
   selected?: string;
   decisions: StageDecisions;
   /** `others` defaults to the rest of the suggested set. */
   onPromote(stage: BoardStage, freight: string, others?: string[]): void;
-  /** Goes back at once. */
+  /** Rolls back immediately, without a dialog. */
   onRollback(stage: BoardStage, freight: string): void;
   onOpen(stage: string, view?: StageView): void;
 }

@@ -34,13 +34,13 @@ export interface ApprovalsTabProps {
   pipelineId: string;
   stage: BoardStage;
   members: Member[];
-  /** The backend has answered with a newer decision. */
+  /** Called with the updated decision that the backend returned. */
   onDecision(decision: Decision): void;
-  /** What is on the page may be out of date. */
+  /** Called when the page needs a refresh. */
   onChanged(): void;
 }
 
-/** Whom the gates of a stage ask, and what they have said about the freight. */
+/** Lists the approval gates of a stage with their approvers and decisions. */
 export function ApprovalsTab(props: ApprovalsTabProps) {
   const t = useTexts();
   const me = useMe();
@@ -161,7 +161,7 @@ function AskedGate(
       {actions?.why && <Hint>{t(`approvals.${actions.why}`)}</Hint>}
       {actions && (
         <ApprovalForm
-          // Another freight or stage is another form.
+          // Resets the form when the freight or stage changes.
           key={`${stage.name} ${decision.freight}`}
           names={{ freight: name, stage: stage.name, gate: gateName }}
           {...actions}
@@ -188,7 +188,7 @@ function AskedGate(
   );
 }
 
-/** Who owns the entity on whose page this is. */
+/** Returns the owners of the current entity. */
 function useOwners(): string[] {
   const { entity } = useEntity();
   return (entity.relations ?? [])

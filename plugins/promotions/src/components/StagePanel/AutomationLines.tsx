@@ -8,7 +8,10 @@ import { rollbackOutcomes } from '../../lib/rollback';
 import { Actor, RelativeTime } from '../common';
 import styles from './Now.module.css';
 
-/** Whether the stage promotes and goes back on its own, and why it does not. */
+/**
+ * Shows whether automatic promotion and rollback are enabled, and what holds
+ * them.
+ */
 export function AutomationLines(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
@@ -53,7 +56,7 @@ export function AutomationLines(props: { stage: BoardStage }) {
           <span>
             {t('graph.hold')} ({hold.origin}), {t('graph.holdBy')}{' '}
             <Actor actor={hold.by} />, <RelativeTime at={hold.at} />
-            {/* A policy that took it back has said why above. */}
+            {/* The reason for an automatic rollback is already shown above. */}
             {hold.reason &&
               !told.some(why => why?.includes(hold.reason ?? '')) && (
                 <span className={styles.block}>{hold.reason}</span>

@@ -10,10 +10,13 @@ import { otherFreightOf, stageConditionTone } from '../../lib/stageStatus';
 import { ToneIcon, useVersionIn } from '../common';
 import styles from './Now.module.css';
 
-/** Said by the lines of the run already. */
+/** Condition types that `RunLines` already shows. */
 const OF_THE_RUN = new Set(['Deployed', 'Verified', 'PromotionTasks']);
 
-/** Conditions of a stage; each says its reason on hover, focus and aloud. */
+/**
+ * Conditions of a stage. The reason is in each chip's tooltip and accessible
+ * name.
+ */
 export function ConditionChips(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;
@@ -66,7 +69,7 @@ export function ConditionChips(props: {
 
 function isNews(condition: Condition, stage: BoardStage): boolean {
   if (isRollback(condition)) {
-    // It has lines of its own.
+    // Shown by `RollbackLines`.
     return false;
   }
   if (condition.type === 'Drifted') {

@@ -15,10 +15,10 @@ import styles from './ConditionHistory.module.css';
 
 const EVERY = 10_000;
 const PAGE = 10;
-/** The most that the API gives in one answer. */
+/** Maximum page size of the API. */
 const MOST = 100;
 
-/** Every change of the status of a condition, the newest first. */
+/** Lists the status transitions of a condition, newest first. */
 export function ConditionHistory(props: {
   pipelineId: string;
   stage: BoardStage;
@@ -31,7 +31,7 @@ export function ConditionHistory(props: {
   const [limit, setLimit] = useState(PAGE);
   const { data, error, loading, refresh } = usePolling({
     key: `${type} ${target}`,
-    // A change that the board tells of is asked for at once.
+    // Reload immediately when the board reports a transition.
     revision: `${limit} ${condition.lastTransitionAt}`,
     load: () =>
       api.listConditionTransitions(pipelineId, stage.name, type, {

@@ -19,7 +19,9 @@ import {
 import { ConditionHistory } from './ConditionHistory';
 import styles from './StagePanel.module.css';
 
-/** All that is known about a stage now, by target, and who says so. */
+/**
+ * Lists the current conditions of a stage and their sources, grouped by target.
+ */
 export function ConditionsTab(props: {
   pipelineId: string;
   stage: BoardStage;
@@ -32,7 +34,7 @@ export function ConditionsTab(props: {
     return <Hint>{t('panel.noConditions')}</Hint>;
   }
   const targets = [...new Set(stage.conditions.map(({ target }) => target))];
-  // What is about the whole stage comes first.
+  // Stage-wide conditions come first.
   targets.sort((a, b) => (a ?? '').localeCompare(b ?? ''));
   return (
     <>
@@ -134,7 +136,7 @@ function ConditionRow(props: {
   );
 }
 
-/** Until when what was said last counts, unless it is said again. */
+/** Shows when a condition expires unless it is reported again. */
 function Expiry(props: { condition: Condition }) {
   const t = useTexts();
   const { expiresAt } = props.condition;

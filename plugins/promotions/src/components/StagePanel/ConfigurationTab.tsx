@@ -11,7 +11,7 @@ import { Actor, Actors, EnvironmentMark } from '../common';
 import { GateText, WindowList } from '../Gates';
 import styles from './StagePanel.module.css';
 
-/** What the document says about the stage, in words. */
+/** Describes the stage's configuration in the pipeline document. */
 export function ConfigurationTab(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
@@ -96,7 +96,7 @@ function Fact(props: { title: string; children: ReactNode }) {
   );
 }
 
-/** Where the stage belongs, why, and who releases there. */
+/** Shows the stage's environment, why it applies, and its owners. */
 function EnvironmentFact(props: { environment: StageEnvironment }) {
   const t = useTexts();
   const { environment } = props;

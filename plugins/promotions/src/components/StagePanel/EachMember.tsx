@@ -8,15 +8,18 @@ import { useTexts } from '../../hooks/useTexts';
 import { Hint } from '../common';
 import styles from './StagePanel.module.css';
 
-/** One of the versions that the panel is about. */
+/** One member of the freight set that the panel shows. */
 export interface Member {
   decision: Decision;
   freight: FreightWithStatus | undefined;
-  /** What to call the freight. */
+  /** Display name of the freight. */
   name: string;
 }
 
-/** The same for each member of a set, under its name. A single version needs none. */
+/**
+ * Renders the children for each member of a set, with a heading if there are
+ * several.
+ */
 export function EachMember(props: {
   members: Member[];
   children(member: Member): ReactNode;

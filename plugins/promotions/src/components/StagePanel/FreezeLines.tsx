@@ -6,7 +6,7 @@ import { freezeTone } from '../../lib/tones';
 import { Countdown, Remaining, StatusBadge } from '../common';
 import styles from './Now.module.css';
 
-/** What is frozen now or will be, and gates that somebody has passed over. */
+/** Lists active and upcoming freezes and the number of overrides. */
 export function FreezeLines(props: { stage: BoardStage }) {
   const t = useTexts();
   useTick(1000);

@@ -6,7 +6,7 @@ import { Section } from '../common';
 import { History } from '../History';
 import { StageRunSection } from '../StageRun';
 
-/** What follows from the latest release to the stage, and all releases to it. */
+/** Shows the latest stage run and the release history of a stage. */
 export function HistoryTab(props: {
   pipelineId: string;
   stage: BoardStage;

@@ -16,7 +16,7 @@ interface HoldListProps {
   onChanged(): void;
 }
 
-/** What keeps the policy from promoting here, and how to let it again. */
+/** Lists the holds on automatic promotion, each with a button to lift it. */
 export function HoldList(props: HoldListProps) {
   return (
     <>

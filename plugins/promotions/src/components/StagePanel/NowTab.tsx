@@ -12,7 +12,10 @@ import { RollbackLines } from './RollbackLines';
 import { RunLines } from './RunLines';
 import { TargetList } from './TargetList';
 
-/** All that goes on in a stage, of which its card tells the worst. */
+/**
+ * Shows the full current state of a stage. Its card shows only the most severe
+ * status.
+ */
 export function NowTab(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

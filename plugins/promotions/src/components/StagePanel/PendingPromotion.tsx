@@ -9,11 +9,11 @@ import { rolledBackBy } from '../../lib/rollback';
 import { waitingOf } from '../../lib/waiting';
 import { Actor, Hint, Sentence } from '../common';
 
-/** A promotion that waits, who wants it, and what it waits for. */
+/** Shows a pending promotion, its requester and what it waits for. */
 export function PendingPromotion(props: {
   stage: BoardStage;
   promotion: Promotion;
-  /** What people call freight, by its id. */
+  /** Returns the display name for a freight ID. */
   nameOf(freight: string): string;
 }) {
   const t = useTexts();

@@ -14,7 +14,7 @@ import { ArrivalLines } from '../StageGraph/ArrivalLines';
 import { RunningPromotion } from '../StageGraph/RunningPromotion';
 import styles from './PromotionLines.module.css';
 
-/** The promotion that runs, those that wait, and the last one if it failed. */
+/** Shows the running and queued promotions, and the last one if it failed. */
 export function PromotionLines(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

@@ -12,15 +12,15 @@ import { requirementName } from '../../lib/requirementName';
 import { ActionError } from '../common';
 import styles from './StagePanel.module.css';
 
-/** What the person may take back where a requirement tells of it. */
+/** Buttons to revoke the override or lift the rejection of a requirement. */
 export function RequirementActions(props: {
   pipelineId: string;
   stage: BoardStage;
   freight: FreightWithStatus | undefined;
-  /** What to call the freight. */
+  /** Display name of the freight. */
   name: string;
   requirement: Requirement;
-  /** The person may reject in the whole pipeline. */
+  /** Whether the user can reject freight pipeline-wide. */
   rejectAll: boolean;
   onChanged(): void;
 }) {
@@ -42,7 +42,8 @@ export function RequirementActions(props: {
   if (requirement.kind !== 'rejected' || !freight) {
     return null;
   }
-  // The rejection may be of another stage of the environment, or of a copy.
+  // The rejection may belong to another stage of the environment, or to a copy
+  // of the freight.
   const rejected: { stage?: string; freight?: string } =
     requirement.details ?? {};
   const lift = (of: string | undefined, id = freight.id) => (
@@ -75,7 +76,7 @@ export function RequirementActions(props: {
   );
 }
 
-/** One press, and it is as it was before. */
+/** Button that reverts an action without confirmation. */
 export function TakeBack(props: {
   label: string;
   name: string;

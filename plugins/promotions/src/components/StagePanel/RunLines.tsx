@@ -4,7 +4,7 @@ import { taskTone } from '../../lib/tones';
 import { Sentence, StatusBadge } from '../common';
 import styles from './Now.module.css';
 
-/** The phases that follow once freight is in a stage. */
+/** Shows the phases of the current stage run. */
 export function RunLines(props: { stage: BoardStage }) {
   const t = useTexts();
   const { run, controlFlow, tasks } = props.stage;
@@ -12,7 +12,7 @@ export function RunLines(props: { stage: BoardStage }) {
     return null;
   }
   const { deploy, verification, promotionTasks } = run;
-  // Where all is well the badge of the stage has said so.
+  // The stage's status badge already shows success.
   if (
     run.state === 'Succeeded' &&
     [deploy, verification, promotionTasks].every(it => it === 'Succeeded')

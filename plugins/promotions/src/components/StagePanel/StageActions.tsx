@@ -16,13 +16,13 @@ export interface StageActionsProps {
   stage: BoardStage;
   decision: Decision | undefined;
   members: Member[];
-  /** What to call all of them. */
+  /** Display name of the whole set. */
   name: string;
   onChanged(): void;
   onBreakGlass(): void;
 }
 
-/** What the person may do about a stage, and about freight in it. */
+/** Actions to hold a stage and to clear, reject or force freight. */
 export function StageActions(props: StageActionsProps) {
   const t = useTexts();
   const { stage, decision, members, name } = props;
@@ -83,7 +83,9 @@ interface Offers {
   clear: boolean;
   reject: boolean;
   breakGlass: boolean;
-  /** There are gates to pass over, but availability is not met. */
+  /**
+   * There are gates to override, but the availability requirements are not met.
+   */
   notYet: boolean;
 }
 
@@ -107,7 +109,7 @@ function FreightActions(props: StageActionsProps & Member) {
   const { clear, reject } = stage.permissions;
   const about = { stage: stage.name, freight: decision.freight };
   const names = { stage: stage.name, freight: name };
-  // Another freight or stage is another form.
+  // Resets the form when the freight or stage changes.
   const key = `${stage.name} ${decision.freight}`;
   return (
     <>

@@ -41,30 +41,32 @@ const VIEWS = [
   'configuration',
 ] as const;
 
-/** Links that people have shared may name what is part of another one now. */
+/**
+ * Maps removed views to their replacements, so that shared links keep working.
+ */
 const OLD_VIEWS: Partial<Record<string, (typeof VIEWS)[number]>> = {
   runs: 'history',
 };
 
-/** The parts of the panel. */
+/** The tabs of the panel. */
 export type StageView = (typeof VIEWS)[number];
 
 export interface StagePanelProps {
   board: Board;
   live: LiveBoard;
-  /** The panel is open while there is one. */
+  /** The panel is open while this is set. */
   stage: BoardStage | undefined;
   decision: Decision | undefined;
-  /** One of the views; the first if it is none of them. */
+  /** The selected tab. Falls back to the first if it is unknown. */
   view: string | undefined;
-  /** Something was done, so that the decision may be another one. */
+  /** Called after an action that may have changed the decision. */
   onChanged(): void;
   onBreakGlass(stage: string, freight: string): void;
   onView(view: StageView): void;
   onClose(): void;
 }
 
-/** Everything about one stage, beside the graph that it was opened from. */
+/** Side panel with the details of one stage. */
 export function StagePanel(props: StagePanelProps) {
   const { stage, onClose } = props;
   const id = useId();
@@ -111,7 +113,7 @@ function PanelBody(
           : version(freight, own.freight);
       return { decision: own, freight, name };
     })
-    // They keep their places while people decide.
+    // Keeps the order stable as decisions change.
     .sort((a, b) => a.name.localeCompare(b.name));
   const about = { pipelineId: board.pipeline.id, stage, members, onChanged };
   const { status, tone } = stageStatus(stage);
@@ -202,8 +204,7 @@ function PanelBody(
 }
 
 /**
- * What an action has answered counts until the page hears something newer
- * about the same question.
+ * Prefers the decision returned by an action until polling returns a newer one.
  */
 function newer(shown: Decision, answered: Decision | undefined): Decision {
   return answered && answered.stage === shown.stage && answered.at > shown.at

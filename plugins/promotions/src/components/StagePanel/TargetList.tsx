@@ -10,7 +10,7 @@ import styles from './Now.module.css';
 const MOST = 6;
 const SHORT = 12;
 
-/** The places that a stage deploys to, and what each reports. */
+/** Lists the deployment targets of a stage and their reported state. */
 export function TargetList(props: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, Freight>;

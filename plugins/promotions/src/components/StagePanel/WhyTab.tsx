@@ -31,20 +31,20 @@ import styles from './StagePanel.module.css';
 export interface WhyTabProps {
   pipelineId: string;
   stage: BoardStage;
-  /** All of the pipeline. */
+  /** All stages of the pipeline. */
   stages: BoardStage[];
   decision: Decision | undefined;
   members: Member[];
   freightById: ReadonlyMap<string, FreightWithStatus>;
-  /** What to call all of them. */
+  /** Display name of the whole set. */
   name: string;
-  /** The person may reject in the whole pipeline. */
+  /** Whether the user can reject freight pipeline-wide. */
   rejectAll: boolean;
   onChanged(): void;
   onBreakGlass(): void;
 }
 
-/** Whether freight may enter the stage: every requirement, met or not. */
+/** Explains the decision for the freight, with all its requirements. */
 export function WhyTab(props: WhyTabProps) {
   const t = useTexts();
   const { stage, decision, name } = props;
@@ -89,7 +89,10 @@ export function WhyTab(props: WhyTabProps) {
   );
 }
 
-/** Who has let the freight in past upstream and soak, and how to undo that. */
+/**
+ * Shows who cleared the freight of upstream and soak requirements, with an undo
+ * button.
+ */
 function ClearedBy(props: WhyTabProps & Member) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
@@ -126,7 +129,7 @@ function ClearedBy(props: WhyTabProps & Member) {
   );
 }
 
-/** What stands in the way comes first; what is met already is only counted. */
+/** Lists blocking requirements first and collapses the others. */
 function Requirements(props: WhyTabProps & Member) {
   const t = useTexts();
   const { decision } = props;
@@ -158,7 +161,9 @@ function Requirements(props: WhyTabProps & Member) {
   );
 }
 
-/** Its failures here, and in the stages that an open requirement names. */
+/**
+ * Shows the freight's failures in this stage and in the stages it waits for.
+ */
 function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
   const awaited = decision.requirements
     .filter(isOpen)
@@ -179,7 +184,7 @@ function Failures({ stage, stages, freight, decision }: WhyTabProps & Member) {
   );
 }
 
-/** That the freight has failed in a stage, and where to read more. */
+/** Shows a failure of the freight in a stage, with links to the details. */
 function Failure(props: {
   stage: BoardStage;
   freight: Member['freight'];

@@ -5,7 +5,7 @@ import { StatusBadge } from '../common';
 import { TaskList } from './TaskList';
 import styles from './StageRun.module.css';
 
-/** The phases in their order, each with its tasks. */
+/** Lists the phases of a run with their tasks. */
 export function PhaseList(props: { phases: RunPhase[] }) {
   const t = useTexts();
   return (

@@ -10,7 +10,7 @@ import { useTexts } from '../../hooks/useTexts';
 import { ActionError, ConfirmButton } from '../common';
 import styles from './StageRun.module.css';
 
-/** What a person may do with a run: have it verified again, or end it. */
+/** Buttons to rerun a phase of a stage run or to abort it. */
 export function RunActions(props: { run: StageRunDetails; onChanged(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);

@@ -9,12 +9,15 @@ import { RunActions } from './RunActions';
 import { TaskList } from './TaskList';
 import styles from './StageRun.module.css';
 
-/** What follows once freight is in a stage: its phases, and their tasks, live. */
+/** Live view of the phases and tasks of a stage run. */
 export function StageRunSection(props: {
   live: Polled<StageRunDetails>;
   title: string;
   level?: 'h2' | 'h3';
-  /** Why it failed, and what can be done, is told elsewhere on the page. */
+  /**
+   * Hides the failure message and actions, because the page shows them
+   * elsewhere.
+   */
   isTold?: boolean;
   onChanged?(): void;
 }) {

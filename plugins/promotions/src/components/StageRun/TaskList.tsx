@@ -11,7 +11,7 @@ import { Duration, Loading, Problem, Sentence, StatusBadge } from '../common';
 import { StepList } from '../Steps';
 import styles from './StageRun.module.css';
 
-/** Tasks that run in parallel, each with all that is known of it. */
+/** Lists parallel tasks with their details. */
 export function TaskList(props: { tasks: StageTask[] }) {
   return (
     <ul className={styles.tasks}>

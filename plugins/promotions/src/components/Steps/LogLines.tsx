@@ -5,10 +5,13 @@ import { useLanguage } from '../../hooks/useLanguage';
 import { useTexts } from '../../hooks/useTexts';
 import styles from './Steps.module.css';
 
-/** How near to its end a reader follows what comes; pixels. */
+/**
+ * Maximum distance from the bottom, in pixels, at which the log follows new
+ * lines.
+ */
 const NEAR = 24;
 
-/** Lines as they come. Who reads the last ones is kept there. */
+/** Live log that keeps scrolling while the user is at the bottom. */
 export function LogLines(props: { lines: LogLine[]; label: string }) {
   const { lines, label } = props;
   const t = useTexts();

@@ -13,14 +13,14 @@ import { StepDetails } from './StepDetails';
 import { LoadLog } from './StepLog';
 import styles from './Steps.module.css';
 
-/** What people look for among the steps. */
+/** Steps in these states start expanded. */
 const OPEN: StepState[] = ['Running', 'Failed', 'Errored', 'Aborted'];
 
-/** One step in one line; what it says, gave and wrote is folded once it is done. */
+/** A step summary with collapsible message, output and log. */
 export function Step(props: {
   step: StepRecord;
   loadLog: LoadLog;
-  /** Others on the page link to it. */
+  /** Whether to render an anchor that the page can link to. */
   anchored?: boolean;
 }) {
   const id = useId();
@@ -102,7 +102,7 @@ function StepLine(props: { step: StepRecord }) {
   );
 }
 
-/** A step that has ended without a time of its own does not go on counting. */
+/** Stops the timer of a finished step that has no end time. */
 function settledAt(step: StepRecord): string | undefined {
   return step.state === 'Running' ? undefined : step.startedAt;
 }

@@ -5,7 +5,7 @@ import { Countdown, Sentence } from '../common';
 import { LoadLog, StepLog } from './StepLog';
 import styles from './Steps.module.css';
 
-/** What a step says, what it gave and what it wrote. */
+/** Shows the message, output and log of a step. */
 export function StepDetails(props: { step: StepRecord; loadLog: LoadLog }) {
   const t = useTexts();
   const { step, loadLog } = props;

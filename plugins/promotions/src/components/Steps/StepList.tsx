@@ -6,11 +6,11 @@ import { Step } from './Step';
 import { LoadLog } from './StepLog';
 import styles from './Steps.module.css';
 
-/** The steps in their order, each with all that is known of it. */
+/** Lists steps in order, grouped by target. */
 export function StepList(props: {
   steps: StepRecord[];
   loadLog: LoadLog;
-  /** Others on the page link to the steps. */
+  /** Whether to render anchors that the page can link to. */
   anchored?: boolean;
 }) {
   const t = useTexts();

@@ -9,13 +9,13 @@ import { ActionError, Hint, Loading } from '../common';
 import { LogLines } from './LogLines';
 import styles from './Steps.module.css';
 
-/** Asks for what a step wrote, from a cursor on. */
+/** Loads the log of a step, starting at a cursor. */
 export type LoadLog = (query: {
   step: number;
   cursor?: string;
 }) => Promise<LogPage>;
 
-/** What a step wrote, live, unless somebody folds it. */
+/** Collapsible live log of a step. */
 export function StepLog(props: {
   step: StepRecord;
   name: string;

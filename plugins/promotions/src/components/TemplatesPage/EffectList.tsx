@@ -5,7 +5,9 @@ import { useTexts } from '../../hooks/useTexts';
 import { Hint, Sentence } from '../common';
 import styles from './TemplatesPage.module.css';
 
-/** Components and what happens to them; those that fare alike stand together. */
+/**
+ * Lists the effects of a rollout, grouping components with identical effects.
+ */
 export function EffectList(props: {
   effects: TemplateEffect[];
   total: number;

@@ -22,7 +22,9 @@ const OUTCOMES = [
   ['added', 'success'],
 ] as const;
 
-/** Rolls out what was previewed. Only the way back needs no preview. */
+/**
+ * Starts a rollout. Requires a preview, except to restore the previous rollout.
+ */
 export function RolloutDialog(props: {
   template: TemplateSummary;
   backTo?: TemplateRollout;

@@ -8,7 +8,7 @@ import {
 } from '../../lib/rolloutForm';
 import styles from './TemplatesPage.module.css';
 
-/** Who is to get which version. */
+/** Form fields that assign template versions to components. */
 export function RolloutFields(props: {
   versions: number[];
   form: RolloutForm;

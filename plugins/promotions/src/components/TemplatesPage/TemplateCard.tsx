@@ -14,7 +14,7 @@ import { VersionList } from './VersionList';
 import rules from '../common/rules.module.css';
 import styles from './TemplatesPage.module.css';
 
-/** One template: its versions, how far its roll-out is, and whom it breaks. */
+/** Shows the versions, rollout progress and broken components of a template. */
 export function TemplateCard(props: {
   template: TemplateSummary;
   onChanged(): void;

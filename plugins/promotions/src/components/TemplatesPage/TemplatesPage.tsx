@@ -10,7 +10,10 @@ import { TemplateCard } from './TemplateCard';
 
 const WHILE_ROLLING_OUT = 2_000;
 const AT_REST = 30_000;
-/** For each answer, the catalog is asked who may see each component. */
+/**
+ * Scales the interval, because each request checks catalog permissions for
+ * every component.
+ */
 const PER_COMPONENT = 1;
 
 function intervalOf(templates: TemplateSummary[]): number {
@@ -20,7 +23,7 @@ function intervalOf(templates: TemplateSummary[]): number {
   );
 }
 
-/** The pipeline templates, and who runs on which version. */
+/** Lists the pipeline templates and the usage of their versions. */
 export function TemplatesPage() {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);

@@ -3,7 +3,10 @@ import { useTexts } from '../../hooks/useTexts';
 import { Fold, Hint, StatusBadge } from '../common';
 import styles from './TemplatesPage.module.css';
 
-/** The newest first, each with its part of the fleet and its document. */
+/**
+ * Lists the versions, newest first, with their share of components and their
+ * document.
+ */
 export function VersionList({ template }: { template: TemplateSummary }) {
   const t = useTexts();
   const { version: usual, next } = template.rollout;

@@ -11,7 +11,9 @@ import { Empty, Hint, Loading, Problem, Section } from '../common';
 import { HitTable } from './HitTable';
 import styles from './VersionsPage.module.css';
 
-/** One search over all pipelines, kept in the address. */
+/**
+ * Searches the versions of all pipelines. The search term is stored in the URL.
+ */
 export function VersionsPage() {
   const t = useTexts();
   const [params, setParams] = useSearchParams();

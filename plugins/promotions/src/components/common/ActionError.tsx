@@ -1,7 +1,7 @@
 import { Alert } from '@backstage/ui';
 import { errorMessage } from '../../lib/errorKind';
 
-/** That what a person wanted was not done, and why. */
+/** Alert for a failed user action. */
 export function ActionError(props: {
   error: Error | undefined;
   title: string;

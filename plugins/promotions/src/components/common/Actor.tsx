@@ -10,13 +10,13 @@ import { permissionText } from '../../lib/permissionText';
 export interface ActorProps {
   actor: string;
   /**
-   * In a few words that ask nothing of the catalog: within a control, which
-   * cannot hold a link, and in long lists.
+   * Renders plain text without a catalog request, for long lists and for
+   * controls that cannot contain a link.
    */
   plain?: boolean;
 }
 
-/** Who did it. People and groups link to their pages. */
+/** Shows an actor. Users and groups link to their entity pages. */
 export function Actor(props: ActorProps) {
   const t = useTexts();
   const actor = parseActor(props.actor);

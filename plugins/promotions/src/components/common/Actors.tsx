@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import { Actor } from './Actor';
 
-/** Several, one after the other. */
+/** Comma-separated list of actors. */
 export function Actors(props: { actors: readonly string[] }) {
   return (
     <>

@@ -11,10 +11,10 @@ import { useAction } from '../../hooks/useAction';
 import { ActionError } from './ActionError';
 import { Dialog } from './Dialog';
 
-/** A button for what ends something: it asks once more before it does. */
+/** Button that asks for confirmation before a destructive action. */
 export function ConfirmButton(props: {
   label: string;
-  /** What it is called where the label alone does not say of what it is. */
+  /** Accessible name, if the label alone is ambiguous. */
   ariaLabel?: string;
   size?: 'small' | 'medium';
   title: string;
@@ -22,7 +22,7 @@ export function ConfirmButton(props: {
   keep: string;
   confirm: string;
   failed: string;
-  /** What it throws is shown in the dialog. */
+  /** Errors are shown in the dialog. */
   act(): Promise<unknown>;
   onDone(): void;
 }) {

@@ -6,14 +6,16 @@ import styles from './common.module.css';
 
 const DAY = 24 * 60 * 60_000;
 
-/** The time that is left until an instant, running down, exact on hover. */
+/** Live countdown to a time, with the exact time in a tooltip. */
 export function Countdown(props: {
   at: string;
-  /** The length alone, where the words before it ask for that. */
+  /** Shows only the duration, without a preposition. */
   bare?: boolean;
-  /** Around the length; `in` unless told. */
+  /**
+   * Translation key that wraps the duration. Defaults to `decisionTimes.in`.
+   */
   words?: 'decisionTimes.in' | 'times.forAnother';
-  /** Once nothing is left. */
+  /** Text to show once the time has passed. */
   over?: string;
 }) {
   const t = useTexts();
@@ -21,7 +23,7 @@ export function Countdown(props: {
   const left = Date.parse(props.at) - Date.now();
   const { bare, words = 'decisionTimes.in' } = props;
   const duration = durationText(Math.ceil(left / 1000) * 1000, language);
-  // Of what is days away nobody counts the seconds.
+  // Tick once a minute if more than a day remains.
   useTick(left > DAY ? 60_000 : 1000);
   return (
     <time

@@ -8,10 +8,10 @@ import { useAction } from '../../hooks/useAction';
 import { useTexts } from '../../hooks/useTexts';
 import { ActionError } from './ActionError';
 
-/** Without it, Excel does not read UTF-8. */
+/** Excel needs this to detect UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
-/** Saves rows as `<name>.csv`: all of them, or none. */
+/** Downloads rows as `<name>.csv`. Never saves a partial export. */
 export function CsvButton(props: {
   name: string;
   rows(): CsvRows | Promise<CsvRows>;

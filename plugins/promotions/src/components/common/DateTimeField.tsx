@@ -1,15 +1,15 @@
 import { useId } from 'react';
 import styles from './common.module.css';
 
-/** Date and time by the clock of the reader, as the browser asks for them. */
+/** Native date and time input in the user's time zone. */
 export function DateTimeField(props: {
   label: string;
   description?: string;
-  /** Without a time. */
+  /** Set to `date` to omit the time. */
   type?: 'date';
   value: string;
   onChange(value: string): void;
-  /** What is wrong with the value. */
+  /** Validation error to display. */
   problem?: string;
 }) {
   const id = useId();

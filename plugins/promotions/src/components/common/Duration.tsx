@@ -2,7 +2,7 @@ import { useLanguage } from '../../hooks/useLanguage';
 import { useTick } from '../../hooks/useTick';
 import { durationText } from '../../lib/time';
 
-/** From one instant to another, or until now. */
+/** Duration between two times. `to` defaults to now. */
 export function Duration(props: { from: string; to?: string }) {
   const language = useLanguage();
   useTick(props.to ? Number.MAX_SAFE_INTEGER : 1000);

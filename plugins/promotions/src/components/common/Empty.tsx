@@ -2,7 +2,7 @@ import { Card, CardBody, Text } from '@backstage/ui';
 import { Hint } from './Hint';
 import styles from './common.module.css';
 
-/** Says that there is nothing, and what to do about it. */
+/** Empty state with a hint. */
 export function Empty(props: {
   title: string;
   hint: string;

@@ -1,7 +1,7 @@
 import { StageEnvironment } from '@promotions/backstage-plugin-promotions-common';
 import styles from './common.module.css';
 
-/** The name of an environment, with the color that administrators gave it. */
+/** Shows an environment's name and color. */
 export function EnvironmentMark(props: {
   environment: Pick<StageEnvironment, 'name' | 'title' | 'color'>;
 }) {

@@ -2,7 +2,7 @@ import { useLanguage } from '../../hooks/useLanguage';
 import { exactTime, shortTime } from '../../lib/time';
 import styles from './common.module.css';
 
-/** An instant of the past as it was, which no distance from now tells. */
+/** Shows a time in absolute form. */
 export function ExactTime(props: { at: string }) {
   const language = useLanguage();
   return (

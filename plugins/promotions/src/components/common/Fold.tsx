@@ -1,12 +1,12 @@
 import { ReactNode, useState } from 'react';
 import styles from './Fold.module.css';
 
-/** Something second to the rest, which is there once it is opened. */
+/** Collapsible section that mounts its content when first expanded. */
 export function Fold(props: {
   title: ReactNode;
-  /** Beside the title. */
+  /** Shown next to the title. */
   note?: ReactNode;
-  /** Whether it is open until the person decides otherwise. */
+  /** Whether it starts expanded. */
   open?: boolean;
   onOpen?(): void;
   children: ReactNode;

@@ -8,7 +8,7 @@ import { freightSubject } from '../../lib/freightSubject';
 import { rolledBackBy } from '../../lib/rollback';
 import styles from './common.module.css';
 
-/** What people call freight, and what is new in it. */
+/** Shows the display name and subject of freight. */
 export function FreightName(props: { freight?: Freight; name: string }) {
   const subject = props.freight && freightSubject(props.freight);
   return (
@@ -20,8 +20,9 @@ export function FreightName(props: { freight?: Freight; name: string }) {
 }
 
 /**
- * What to call freight in a sentence; a short id where it is not known. What is
- * named `beside` it may have the same version, and is told from it then.
+ * Returns a function that gives the display name of freight, or a short ID if
+ * it is not loaded. The name is disambiguated from freight in `beside` that has
+ * the same version.
  */
 export function useVersion() {
   const t = useTexts();
@@ -35,7 +36,10 @@ export function useVersion() {
       : t('freight.unknown', { id: id.slice(0, 7) });
 }
 
-/** The same by id, beside all other freight that a stage speaks of. */
+/**
+ * Like `useVersion`, but by ID and disambiguated from all freight that the
+ * stage refers to.
+ */
 export function useVersionIn(
   stage: BoardStage,
   freightById: ReadonlyMap<string, Freight>,

@@ -2,7 +2,7 @@ import { Skeleton, VisuallyHidden } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
 import styles from './common.module.css';
 
-/** Grey shapes of about the size of what is to come. */
+/** Skeleton placeholders of the given heights. */
 export function Loading(props: { heights: number[] }) {
   const t = useTexts();
   return (

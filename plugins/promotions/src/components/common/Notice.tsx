@@ -1,7 +1,7 @@
 import { ReactNode } from 'react';
 import styles from './Notice.module.css';
 
-/** News about a stage that stand out from its other lines. */
+/** Highlighted message about a stage. */
 export function Notice(props: {
   tone: 'info' | 'warning' | 'danger';
   children: ReactNode;

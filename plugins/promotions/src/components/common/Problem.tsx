@@ -2,7 +2,7 @@ import { Alert, Button } from '@backstage/ui';
 import { useTexts } from '../../hooks/useTexts';
 import { errorKind, errorMessage } from '../../lib/errorKind';
 
-/** Why there is nothing to see, and what the person can do about it. */
+/** Alert for a failed load, with an optional retry button. */
 export function Problem(props: { error: Error; onRetry?: () => void }) {
   const t = useTexts();
   const kind = errorKind(props.error);

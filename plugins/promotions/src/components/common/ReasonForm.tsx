@@ -6,22 +6,22 @@ import { ActionError } from './ActionError';
 import styles from './common.module.css';
 
 export interface ReasonFormProps {
-  /** On the button that opens the form. */
+  /** Label of the button that opens the form. */
   label: string;
-  /** The name of that button, where the label alone does not say of what. */
+  /** Accessible name of that button. */
   name: string;
-  /** What it does. */
+  /** Explains the action. */
   help: string;
   confirm: string;
-  /** It cannot be done without saying why. */
+  /** Whether a reason is required. */
   required?: boolean;
   destructive?: boolean;
   onSubmit(reason: string | undefined): Promise<unknown>;
-  /** It was refused, so that what is on the page may be out of date. */
+  /** Called when the request fails, in which case the page may be stale. */
   onFailed?(): void;
 }
 
-/** A button that asks for a reason before it does something. */
+/** Button that prompts for a reason before running an action. */
 export function ReasonForm(props: ReasonFormProps) {
   const t = useTexts();
   const { busy, error, run } = useAction();
@@ -31,7 +31,7 @@ export function ReasonForm(props: ReasonFormProps) {
   const button = useRef<HTMLButtonElement>(null);
   const wasOpen = useRef(false);
 
-  // Each takes the place of the other, under the focus.
+  // The button and the form replace each other, so move the focus along.
   useEffect(() => {
     if (open) {
       field.current?.querySelector('input')?.focus();

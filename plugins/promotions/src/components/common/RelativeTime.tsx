@@ -5,10 +5,10 @@ import styles from './common.module.css';
 
 const MINUTE = 60_000;
 
-/** How long ago or how soon, with the instant itself on hover. */
+/** Relative time, with the exact time in a tooltip. */
 export function RelativeTime(props: {
   at: string;
-  /** There is little space. */
+  /** Uses the abbreviated format. */
   narrow?: boolean;
 }) {
   const language = useLanguage();

@@ -1,7 +1,7 @@
 import { useTexts } from '../../hooks/useTexts';
 import { Countdown } from './Countdown';
 
-/** For how much longer something is as it is, until when exactly on hover. */
+/** Remaining duration, with the exact end time in a tooltip. */
 export function Remaining(props: { at: string }) {
   const t = useTexts();
   return (

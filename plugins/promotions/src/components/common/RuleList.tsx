@@ -10,14 +10,14 @@ import { Problem } from './Problem';
 import { Section } from './Section';
 import styles from './rules.module.css';
 
-/** Rules of administrators, or why they cannot be shown. */
+/** List of administrator rules with loading, error and empty states. */
 export function RuleList<T extends { id: string }>(props: {
-  /** What the names of the texts begin with. */
+  /** Prefix of the translation keys. */
   texts: 'environments' | 'freezes' | 'policies' | 'templates';
   pages: Pages<T>;
-  /** Whether their order matters. */
+  /** Whether the order of the rules is significant. */
   isOrdered?: boolean;
-  /** For those who may add one. */
+  /** Adds a button that creates a rule. */
   create?: { label: string; onPress(): void };
   children(rule: T): ReactNode;
 }) {

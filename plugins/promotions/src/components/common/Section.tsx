@@ -2,12 +2,12 @@ import { ReactNode, useId } from 'react';
 import { Text } from '@backstage/ui';
 import styles from './common.module.css';
 
-/** A part of a page with a heading that names it. */
+/** Page section labelled by its heading. */
 export function Section(props: {
   title: string;
-  /** Beside the heading. */
+  /** Shown next to the heading. */
   note?: ReactNode;
-  /** At the other end of the heading's line. */
+  /** Shown at the end of the heading row. */
   actions?: ReactNode;
   children: ReactNode;
   level?: 'h2' | 'h3';

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import styles from './common.module.css';
 
-/** A message of the backend: what it puts between backticks is code. */
+/** Renders a backend message, with text in backticks as code. */
 export function Sentence(props: { text: string }) {
   return (
     <>

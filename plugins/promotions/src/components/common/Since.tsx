@@ -7,7 +7,7 @@ import styles from './common.module.css';
 const MINUTE = 60_000;
 const SECOND = 1000;
 
-/** For how long something has been as it is, since when exactly on hover. */
+/** Elapsed duration, with the exact start time in a tooltip. */
 export function Since(props: { at: string }) {
   const t = useTexts();
   const language = useLanguage();
@@ -20,7 +20,7 @@ export function Since(props: { at: string }) {
       title={exactTime(props.at, language)}
     >
       {t('times.for', {
-        // Clocks that differ a little do not show.
+        // Hides small clock skew.
         duration: durationText(Math.max(SECOND, age), language, 1),
       })}
     </time>

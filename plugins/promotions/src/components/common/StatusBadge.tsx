@@ -3,11 +3,11 @@ import { Tone } from '../../lib/tones';
 import { ToneIcon } from './ToneIcon';
 import styles from './common.module.css';
 
-/** A state in an icon, a word and a colour. */
+/** Shows a status with an icon, text and color. */
 export function StatusBadge(props: {
   tone: Tone;
   children: ReactNode;
-  /** Without the coloured ground, for lists where every row has one. */
+  /** Omits the background, for lists with a status in every row. */
   plain?: boolean;
 }) {
   return (

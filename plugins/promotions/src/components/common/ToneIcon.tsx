@@ -16,7 +16,7 @@ const ICONS: Record<Tone, typeof ScheduleIcon> = {
   neutral: RadioButtonUncheckedIcon,
 };
 
-/** The icon of a tone. Decoration: the text beside it says the same. */
+/** Decorative icon of a tone. The adjacent text carries the meaning. */
 export function ToneIcon(props: { tone: Tone }) {
   const Icon = ICONS[props.tone];
   return (
