@@ -58,7 +58,11 @@ function summary(facts: ArgoCdFacts, from?: string) {
   const state = argoCdState(facts);
   const { phase, revisions, suspects } =
     argoCdDeployment(state, from).deployment ?? {};
-  return [state.status, phase, suspects?.map(one => `${one}?`) ?? revisions]
+  return [
+    state.status,
+    phase,
+    suspects?.map(suspect => `${suspect}?`) ?? revisions,
+  ]
     .join(' ')
     .replace(/([ab])\1{39}/g, '$1')
     .trim();
@@ -94,7 +98,7 @@ it.each<[string, State, string]>([
   ],
   ['has lost all resources', { health: 'Missing', sync }, 'False Failed b'],
   [
-    'misses what a new commit adds',
+    'lacks the resources of a new commit',
     { health: 'Missing', sync, result: { revision: A } },
     'Unknown',
   ],
@@ -134,7 +138,7 @@ it.each<[string, State, string]>([
     { status: reverted, request: { dryRun: true } },
     'True Succeeded a',
   ],
-  ['was synced in part', { sync, request: { resources: [{}] } }, 'True'],
+  ['was partially synced', { sync, request: { resources: [{}] } }, 'True'],
   [
     'was rolled back in Argo CD',
     { sync, result: { revision: A } },
@@ -212,7 +216,7 @@ it.each<[string, State, string]>([
     'True Failed 2?,b?',
   ],
 ])(
-  'an Application that %s reads the same when watched and sent',
+  'an Application that %s has the same state from a watch and from a notification',
   (_, state, expected) => {
     const app = application(state);
     const sent = goTemplate(template, { app, context: {}, now: new Date() });

@@ -1,27 +1,19 @@
 import {
-  pipelineJsonSchema,
-  pipelineReadPermission,
-  promotionsPermissions,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   checkExpression,
-  Operation,
-  operations,
   stepConditionScopeIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { z } from 'zod';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { checkCommands, isCommands } from './lib/commands';
-import { Conversation, exchangesOf } from './lib/http';
+import { checkCommands, isPackageCommands } from './lib/commands';
+import { ExampleClient, exchangesOf } from './lib/http';
 import { brokenLinks } from './lib/links';
-import { Block, nameOf, readPage, readPages } from './lib/pages';
+import { Block, nameOf, readPages } from './lib/pages';
 import { documentedRegistry } from './lib/registry';
 import { createDocumentedApi } from './lib/server';
 import { isRequest, requestExamples, runExample } from './lib/shell';
 import { diagnose, writeFiles } from './lib/typescript';
 import { checkYaml, loadDocumentedConfigSchema, YamlChecks } from './lib/yaml';
 
-/** Every language that a block may have; each has its tests below. */
+/** Allowed languages of code blocks. Each is tested below. */
 const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 
 const pages = readPages();
@@ -32,7 +24,7 @@ const blocksIn = (language: string) =>
     .map((block): [string, Block] => [nameOf(block), block]);
 
 describe('the documentation', () => {
-  it('has no block that no test knows', () => {
+  it('has code blocks only in tested languages', () => {
     const unknown = blocks.filter(
       ({ language }) => !LANGUAGES.includes(language),
     );
@@ -42,13 +34,13 @@ describe('the documentation', () => {
   });
 
   it.each(pages.map(page => [page.name, page] as const))(
-    '%s has no link that leads nowhere',
+    '%s has no broken links',
     (_name, page) => {
       expect(brokenLinks(page)).toEqual([]);
     },
   );
 
-  describe('in YAML', () => {
+  describe('YAML blocks', () => {
     let checks: YamlChecks;
     beforeAll(async () => {
       checks = {
@@ -62,11 +54,11 @@ describe('the documentation', () => {
     });
   });
 
-  it.each(blocksIn('json'))('in JSON: %s', (_name, { text }) => {
+  it.each(blocksIn('json'))('JSON block %s', (_name, { text }) => {
     expect(() => JSON.parse(text)).not.toThrow();
   });
 
-  describe('in expressions', () => {
+  describe('CEL blocks', () => {
     it.each(blocksIn('cel'))('%s', (_name, { text }) => {
       for (const expression of text.split('\n').filter(Boolean)) {
         expect(() =>
@@ -76,89 +68,24 @@ describe('the documentation', () => {
     });
   });
 
-  describe('in TypeScript', () => {
+  describe('TypeScript blocks', () => {
     const code = [...blocksOf('ts'), ...blocksOf('tsx')];
     const files = writeFiles(code);
 
-    it('compiles', () => {
+    it('compile', () => {
       expect(diagnose(files)).toEqual([]);
     }, 240_000);
 
-    it('has a test that is run', () => {
+    it('include example tests', () => {
       expect(files.filter(isTest)).not.toEqual([]);
       expect(code).toHaveLength(files.length);
     });
 
-    // A file of tests registers them here when it is loaded.
+    // Loading an example test file registers its tests in this suite.
     files.filter(isTest).forEach(file => require(file));
   });
 
-  describe('in tables', () => {
-    it('names every call of the API, with its permission', () => {
-      const rows = tableAfter('docs/api.md', '## All calls');
-      const told = rows.map(([call, , permission]) => `${call} ${permission}`);
-
-      expect(told.sort()).toEqual(
-        Object.values<Operation>(operations)
-          .map(
-            operation =>
-              `${operation.method.toUpperCase()} ${operation.path} ${whoMay(
-                operation,
-              )}`,
-          )
-          .sort(),
-      );
-    });
-
-    it('names every permission', () => {
-      const told = tableAfter(
-        'docs/operations/permissions.md',
-        '## What people may do',
-      );
-
-      expect(told.map(([name]) => name).sort()).toEqual(
-        promotionsPermissions.map(({ name }) => name).sort(),
-      );
-    });
-
-    it('names every step, and all of its configuration', async () => {
-      const { steps } = await documentedRegistry();
-      for (const [uses, runner] of steps) {
-        const { properties = {} } = z.toJSONSchema(runner.schema.config, {
-          io: 'input',
-          unrepresentable: 'any',
-        });
-        const rows = tableAfter('docs/steps.md', `## ${uses}\n`);
-
-        expect([
-          uses,
-          rows.flatMap(([keys]) => keys.split(' or ')).sort(),
-        ]).toEqual([uses, Object.keys(properties).sort()]);
-      }
-    });
-
-    it('names every kind of gate, and all that can be said of it', () => {
-      const kinds = gateSchemas();
-      const told = tableAfter('docs/gates.md', '# Gates\n').map(
-        ([gate]) => gate,
-      );
-
-      expect(told.map(gate => /\[(\w+)\]/.exec(gate)?.[1])).toEqual([
-        ...kinds.keys(),
-      ]);
-      for (const [kind, { properties = {} }] of kinds) {
-        const keys = Object.keys(properties);
-        const rows = tableAfter('docs/gates.md', `\n## ${kind}\n`);
-
-        expect([kind, keys.length && rows.map(([key]) => key)]).toEqual([
-          kind,
-          keys.length && keys,
-        ]);
-      }
-    });
-  });
-
-  describeSqlite('talking to the API', databases => {
+  describeSqlite('API examples', databases => {
     const withHttp = pages
       .map(
         page =>
@@ -169,80 +96,46 @@ describe('the documentation', () => {
       )
       .filter(([, inPage]) => inPage.length > 0);
 
-    it.each(withHttp)('%s is answered as it says', async (name, inPage) => {
-      const conversation = new Conversation(
+    it.each(withHttp)('%s matches the real responses', async (name, inPage) => {
+      const client = new ExampleClient(
         await createDocumentedApi(await databases.create(), name),
       );
       for (const exchange of exchangesOf(inPage)) {
-        const { told, real } = await conversation.exchange(exchange);
-        expect(real).toMatchObject(told);
+        const { expected, actual } = await client.exchange(exchange);
+        expect(actual).toMatchObject(expected);
       }
     });
 
-    it.each(requestExamples())('works in a shell: %s', async (_name, block) => {
-      const stdout = await runExample(
-        block,
-        await databases.create(),
-        'stand-in',
-      );
+    it.each(requestExamples())(
+      'shell request succeeds: %s',
+      async (_name, block) => {
+        const stdout = await runExample(
+          block,
+          await databases.create(),
+          'stand-in',
+        );
 
-      expect(JSON.parse(stdout)).toEqual(expect.any(Object));
-    });
+        expect(JSON.parse(stdout)).toEqual(expect.any(Object));
+      },
+    );
   });
 
-  it('has no other commands than those of the installation, which has a test of its own', () => {
+  it('has other shell commands only on the page that the installation test runs', () => {
     const others = blocksIn('sh').filter(
-      ([, block]) => !isRequest(block) && !isCommands(block),
+      ([, block]) => !isRequest(block) && !isPackageCommands(block),
     );
     expect(new Set(others.map(([, { page }]) => page))).toEqual(
       new Set(['docs/operations/install.md']),
     );
   });
 
-  it.each(blocksIn('sh').filter(([, block]) => isCommands(block)))(
-    'starts commands that there are: %s',
+  it.each(blocksIn('sh').filter(([, block]) => isPackageCommands(block)))(
+    'uses only existing scripts and packages: %s',
     (_name, block) => {
       expect(() => checkCommands(block)).not.toThrow();
     },
   );
 });
-
-/** The schemas of all kinds of gates, as editors have them. */
-function gateSchemas(): Map<string, { properties?: object }> {
-  const definitions = pipelineJsonSchema().$defs as Record<string, any>;
-  const { name: _name, ...kinds } = definitions.gates.properties;
-  return new Map(Object.entries(kinds));
-}
-
-/** As the table of all calls has it. */
-function whoMay({ permission, access, tag }: Operation): string {
-  const reading = tag === 'service' ? 'a token' : pipelineReadPermission.name;
-  const others = {
-    credentials: reading,
-    signature: 'a signature',
-    public: 'none',
-  };
-  return permission?.name ?? others[access];
-}
-
-/**
- * The cells of the first table of a section, without its head; no rows where
- * the section has none.
- */
-function tableAfter(page: string, heading: string): string[][] {
-  const [, section] = readPage(page).text.split(heading);
-  const [table = ''] = /(?:^\|.*\n)+/m.exec(section.split(/\n## /)[0]) ?? [];
-  return table
-    .trimEnd()
-    .split('\n')
-    .slice(2)
-    .map(row =>
-      row
-        .split('|')
-        .slice(1, -1)
-        .map(cell => cell.replace(/`/g, '').trim()),
-    );
-}
 
 function blocksOf(language: string): Block[] {
   return blocksIn(language).map(([, block]) => block);

@@ -19,11 +19,9 @@ import {
   kubernetesTime,
   upgradedHelmRelease,
 } from './lib/flux';
-import { ClusterObject, isOfCluster, Notification } from './lib/kubernetes';
+import { ClusterObject, isClusterObject, Notification } from './lib/kubernetes';
 import { readPage } from './lib/pages';
 import { readConfigBlock } from './lib/yaml';
-
-/** The machine may have a lot to do. */
 
 const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
 const MINUTE = 60_000;
@@ -40,10 +38,10 @@ const values = readPage('docs/integrations/deployment-events.md')
   .map(({ text }) => ({ text, value: parse(text) }));
 
 const objects = values
-  .filter(({ value }) => isOfCluster(value))
+  .filter(({ value }) => isClusterObject(value))
   .map(({ value }) => value as ClusterObject);
 
-/** The senders as the page configures them, first without mappings and then with. */
+/** The senders that the page configures, first without mappings and then with. */
 const configured = values
   .filter(({ value }) => value.promotions?.senders)
   .map(({ text }) =>
@@ -52,20 +50,20 @@ const configured = values
     ),
   );
 
-const sendersCalled = (name: string) =>
+const sendersNamed = (name: string) =>
   configured.flatMap(senders => senders.get(name) ?? []);
 
-/** One stage as the page names it, which waits for what its target reports. */
+/** Creates a pipeline with one stage that waits for the events of one target. */
 function oneStage(name: string, target: string): Pipeline {
   const [first] = withSteps().stages;
   const targets = [{ name: target, labels: {} }];
   return { ...withSteps(), stages: [{ ...first, name, targets }] };
 }
 
-/** Whoever the page lets report, and freight that has been promoted. */
-describeSqlite('what the documentation sets up in clusters', databases => {
+describeSqlite('the documented cluster setup', databases => {
+  /** Starts an API with the sender, and promotes the artifact. */
   async function promoted(
-    sender: ReturnType<typeof sendersCalled>[number],
+    sender: ReturnType<typeof sendersNamed>[number],
     artifact: Artifact,
     [stage, target] = ['prod', 'eu'],
   ) {
@@ -83,12 +81,12 @@ describeSqlite('what the documentation sets up in clusters', databases => {
     await api.finish(api.id, stage);
     await api.settle();
     const post = async ({ headers, body }: Notification) => {
-      const answer = await request(api.app)
+      const response = await request(api.app)
         .post('/events/deployments')
         .set(headers)
         .send(body);
       await api.settle();
-      return answer.status;
+      return response.status;
     };
     const read = async () => (await api.store.readSnapshot(api.id))!;
     return {
@@ -107,23 +105,26 @@ describeSqlite('what the documentation sets up in clusters', databases => {
     };
   }
 
-  /** The secret that the page has in both places. */
-  const inFlux = (sender: ReturnType<typeof sendersCalled>[number]) => ({
+  /** Gives the sender the token of the documented Flux Secret. */
+  const withFluxSecret = (sender: ReturnType<typeof sendersNamed>[number]) => ({
     ...sender,
     secrets: [
       objects.find(({ stringData }) => stringData?.token)!.stringData!.token,
     ],
   });
 
-  it.each(sendersCalled('flux-eu').map((sender, n) => [n, sender] as const))(
-    'leads from a push to Verified with the HelmRelease of Flux (%i)',
+  it.each(sendersNamed('flux-eu').map((sender, n) => [n, sender] as const))(
+    'verifies pushed freight through a Flux HelmRelease (%i)',
     async (_, sender) => {
-      const { state, post, isVerified } = await promoted(inFlux(sender), {
-        kind: 'chart',
-        repository: 'oci://ghcr.io/stefanprodan/charts',
-        name: 'podinfo',
-        version: '6.7.0',
-      });
+      const { state, post, isVerified } = await promoted(
+        withFluxSecret(sender),
+        {
+          kind: 'chart',
+          repository: 'oci://ghcr.io/stefanprodan/charts',
+          name: 'podinfo',
+          version: '6.7.0',
+        },
+      );
       const release = { name: 'podinfo-prod', namespace: 'apps' };
       const event = upgradedHelmRelease(release, '6.7.0', state.now);
 
@@ -133,10 +134,10 @@ describeSqlite('what the documentation sets up in clusters', databases => {
     },
   );
 
-  it('leads from a push to Verified with the Kustomization of Flux', async () => {
-    const [sender] = sendersCalled('flux-eu');
+  it('verifies pushed freight through a Flux Kustomization', async () => {
+    const [sender] = sendersNamed('flux-eu');
     const { state, post, isVerified, target } = await promoted(
-      inFlux(sender),
+      withFluxSecret(sender),
       PUSHED,
       ['dev', 'dev'],
     );
@@ -162,7 +163,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
 
   describe('for Argo CD', () => {
     async function synced() {
-      const [sender] = sendersCalled('argocd-eu');
+      const [sender] = sendersNamed('argocd-eu');
       const api = await promoted(sender, PUSHED);
       const controller = new ArgoCdNotifications(objects, {
         'promotions-token': sender.secrets[0],
@@ -199,7 +200,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
       };
     }
 
-    it('leads from a push to Verified', async () => {
+    it('verifies pushed freight', async () => {
       const { process, running, done, pass, target, isVerified } =
         await synced();
       await process({ health: { status: 'Healthy' } });
@@ -222,7 +223,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
       });
     });
 
-    it('tells again what was not taken in, and nothing twice', async () => {
+    it('resends a rejected notification, but not an accepted one', async () => {
       const { process, running, done, pass, isVerified, reports } =
         await synced();
       await process(running);
@@ -238,7 +239,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
       expect(await reports()).toHaveLength(2);
     });
 
-    it('tells of a sync that follows another at once', async () => {
+    it('reports a sync that immediately follows another', async () => {
       const { process, done, pass, reports } = await synced();
       await process(done('Healthy'));
       expect(await reports()).toHaveLength(1);
@@ -252,7 +253,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
       expect(await reports()).toHaveLength(2);
     });
 
-    it('tells of health that was lost, and that came back', async () => {
+    it('reports the loss and recovery of health', async () => {
       const { process, done, pass, target } = await synced();
       for (const [health, phase] of [
         ['Healthy', 'Succeeded'],
@@ -267,7 +268,7 @@ describeSqlite('what the documentation sets up in clusters', databases => {
     });
   });
 
-  it('has Alerts for what it is about, and no others', () => {
+  it('forwards Flux events only for the documented objects', () => {
     const event = (name: string): FluxEvent =>
       upgradedHelmRelease({ name, namespace: 'apps' }, '1.0.0', new Date());
 

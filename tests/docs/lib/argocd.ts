@@ -1,12 +1,17 @@
 import { parse } from 'yaml';
 import { goExpression } from './goExpression';
 import { goTemplate } from './goTemplate';
-import { assertOurs, ClusterObject, find, Notification } from './kubernetes';
+import {
+  assertEventsUrl,
+  ClusterObject,
+  find,
+  Notification,
+} from './kubernetes';
 
 /**
- * The notifications controller of Argo CD with the ConfigMap and the
- * Application of the page. As that one does, it remembers what it has sent: what
- * has a `oncePer` is never sent again, and anything else once it was not taken in.
+ * Simulates the Argo CD notifications controller with the documented ConfigMap
+ * and Application. A notification with `oncePer` is never resent. Others are
+ * resent if the receiver rejected them.
  */
 export class ArgoCdNotifications {
   readonly #application: ClusterObject;
@@ -20,9 +25,9 @@ export class ArgoCdNotifications {
   }
 
   /**
-   * Looks at the Application, as at each of its changes and every minute.
+   * Evaluates the triggers, as Argo CD does on every change and every minute.
    *
-   * @param send - resolves to the status of the answer
+   * @param send - resolves to the status of the response
    */
   async process(
     status: Record<string, unknown>,
@@ -54,10 +59,10 @@ export class ArgoCdNotifications {
         : `${index}`;
       if (!this.#sent.has(key)) {
         this.#sent.add(key);
-        const answer = await send(
+        const statusCode = await send(
           this.#notification(service, names[0], app, now),
         );
-        if ((answer < 200 || answer > 299) && !oncePer) {
+        if ((statusCode < 200 || statusCode > 299) && !oncePer) {
           this.#sent.delete(key);
         }
       }
@@ -74,7 +79,7 @@ export class ArgoCdNotifications {
         return { trigger, service };
       }
     }
-    throw new Error('The Application subscribes to nothing.');
+    throw new Error('The Application has no subscription.');
   }
 
   #notification(
@@ -90,9 +95,9 @@ export class ArgoCdNotifications {
     );
     const service = parse(data[`service.webhook.${name}`]);
     const { method, body } = parse(data[`template.${template}`]).webhook[name];
-    assertOurs(service.url);
+    assertEventsUrl(service.url);
     if (method !== 'POST') {
-      throw new Error('The route takes POST alone.');
+      throw new Error('The route accepts only POST.');
     }
     return {
       headers: Object.fromEntries(

@@ -5,7 +5,7 @@ import { Block, ROOT } from './pages';
 const BUILT_IN = ['config', 'install'];
 
 /** Whether the block has only npm and Yarn commands. */
-export function isCommands({ text }: Block): boolean {
+export function isPackageCommands({ text }: Block): boolean {
   return commandsOf(text).every(line => /^(npm|yarn) /.test(line));
 }
 
@@ -55,7 +55,7 @@ function isInstalled(spec: string): boolean {
   return exists(`node_modules/${spec.replace(/(.)@.*$/, '$1')}/package.json`);
 }
 
-/** A path, or a stage or flag that the scripts know. */
+/** Whether the name is a path, or a stage or flag of the test scripts. */
 function isTestArgument(name: string): boolean {
   return (
     exists(name) ||

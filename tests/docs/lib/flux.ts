@@ -1,8 +1,13 @@
 import { createHmac } from 'node:crypto';
 import { parse } from 'yaml';
-import { assertOurs, ClusterObject, find, Notification } from './kubernetes';
+import {
+  assertEventsUrl,
+  ClusterObject,
+  find,
+  Notification,
+} from './kubernetes';
 
-/** An event as a controller of Flux hands it to the notification controller. */
+/** An event that a Flux controller sends to the notification controller. */
 export interface FluxEvent {
   involvedObject: {
     apiVersion: string;
@@ -21,14 +26,14 @@ export interface FluxEvent {
   reportingInstance?: string;
 }
 
-const OF_EVENTS = 'event.toolkit.fluxcd.io/';
+const EVENT_PREFIX = 'event.toolkit.fluxcd.io/';
 
-/** Instants of Kubernetes have no milliseconds. */
+/** Formats a Kubernetes timestamp, which has no milliseconds. */
 export function kubernetesTime(now: Date): string {
   return now.toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
-/** What the kustomize-controller tells of a revision that it applies, in this order. */
+/** Returns the events that kustomize-controller emits when it applies a revision. */
 export function appliedKustomization(
   { name, namespace }: { name: string; namespace: string },
   revision: string,
@@ -67,7 +72,7 @@ export function appliedKustomization(
   ];
 }
 
-/** What the helm-controller tells of an upgrade. */
+/** Returns the event that helm-controller emits after an upgrade. */
 export function upgradedHelmRelease(
   { name, namespace }: { name: string; namespace: string },
   chart: string,
@@ -98,8 +103,8 @@ export function upgradedHelmRelease(
 }
 
 /**
- * What the notification controller sends of an event, by the Alerts, the
- * Provider and the Secret of the page; nothing where no Alert is about it.
+ * Simulates the notification controller with the documented Alerts, Provider
+ * and Secret. Returns undefined if no Alert matches the event.
  */
 export function forwardedByFlux(
   objects: ClusterObject[],
@@ -121,20 +126,20 @@ export function forwardedByFlux(
   }
   const provider = find(objects, 'Provider', alert.spec.providerRef.name);
   const secret = find(objects, 'Secret', provider.spec.secretRef.name);
-  assertOurs(provider.spec.address);
+  assertEventsUrl(provider.spec.address);
   if (provider.spec.type !== 'generic-hmac') {
-    throw new Error('Only generic-hmac signs.');
+    throw new Error('The Provider must be generic-hmac, which signs requests.');
   }
   const [group] = apiVersion.split('/');
-  const told = Object.entries(event.metadata ?? {}).filter(
+  const entries = Object.entries(event.metadata ?? {}).filter(
     ([key]) => key !== `${group}/token`,
   );
   const metadata = Object.fromEntries([
-    ...withoutPrefix(told, OF_EVENTS),
+    ...withoutPrefix(entries, EVENT_PREFIX),
     ...Object.entries<string>(alert.spec.eventMetadata ?? {}),
-    ...withoutPrefix(told, `${group}/`),
+    ...withoutPrefix(entries, `${group}/`),
   ]);
-  const body = asGo({ ...event, metadata });
+  const body = goJson({ ...event, metadata });
   const signature = createHmac('sha256', secret.stringData!.token)
     .update(body)
     .digest('hex');
@@ -158,10 +163,10 @@ function withoutPrefix(
     .map(([key, value]) => [key.slice(prefix.length), value]);
 }
 
-/** Go writes these signs so in JSON. */
-function asGo(value: unknown): string {
+/** Serializes like Go, which escapes `<`, `>` and `&` in JSON. */
+function goJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[<>&]/g,
-    sign => `\\u00${sign.charCodeAt(0).toString(16)}`,
+    character => `\\u00${character.charCodeAt(0).toString(16)}`,
   );
 }

@@ -1,16 +1,16 @@
-class NoFieldsError extends Error {}
+class NilFieldError extends Error {}
 
 /**
- * Evaluates an expression of a trigger as far as the documentation writes such:
- * fields, `nil`, texts, `==`, `!=`, `in`, `and` and `or`. As in Argo CD, nothing has
- * no fields: such an expression is neither true nor false.
+ * Evaluates the subset of Argo CD trigger expressions that the documentation
+ * uses: fields, `nil`, strings, `==`, `!=`, `in`, `and` and `or`. As in Argo CD,
+ * an expression that reads a field of `nil` is neither true nor false.
  *
- * @throws Error for anything else
+ * @throws Error for unsupported syntax
  */
 export function goExpression(text: string, values: object): unknown {
   const alternatives = text.split(' or ');
   if (alternatives.length > 1) {
-    return alternatives.some(one => goExpression(one, values) === true);
+    return alternatives.some(part => goExpression(part, values) === true);
   }
   try {
     const parts = text.split(' and ');
@@ -18,7 +18,7 @@ export function goExpression(text: string, values: object): unknown {
       ? evaluate(text, values)
       : parts.every(part => evaluate(part, values) === true);
   } catch (error) {
-    if (error instanceof NoFieldsError) {
+    if (error instanceof NilFieldError) {
       return undefined;
     }
     throw error;
@@ -53,11 +53,11 @@ function operand(text: string, values: object): unknown {
     return quoted;
   }
   if (!/^\w+(\.\w+)*$/.test(text)) {
-    throw new Error(`Nobody knows what ${text} is in an expression.`);
+    throw new Error(`Unsupported operand: ${text}`);
   }
   return text.split('.').reduce<unknown>((found, key) => {
     if (found === undefined) {
-      throw new NoFieldsError();
+      throw new NilFieldError();
     }
     return (found as Record<string, unknown>)[key];
   }, values);

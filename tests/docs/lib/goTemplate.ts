@@ -1,4 +1,4 @@
-/** What a template may speak of. */
+/** Variables available to a template. */
 interface Values {
   app: unknown;
   context: unknown;
@@ -8,10 +8,10 @@ interface Values {
 }
 
 /**
- * Fills in a Go template as far as the documentation writes such: a few
- * functions of Sprig, one `range` with one `if` per line, fields, and the time.
+ * Renders the subset of Go templates that the documentation uses: a few Sprig
+ * functions, one `range` with one `if` per line, fields, and the time.
  *
- * @throws Error for anything else
+ * @throws Error for unsupported syntax
  */
 export function goTemplate(template: string, values: Values): string {
   const evaluate = (text: string) => call(tokensOf(text), values);
@@ -27,7 +27,7 @@ export function goTemplate(template: string, values: Values): string {
   return expanded.replace(/\{\{\s*(.+?)\s*\}\}/g, (_, pipeline: string) => {
     const [first, ...filters] = pipeline.split(' | ');
     if (filters.join() !== 'toJson') {
-      throw new Error(`Nobody knows how to write ${pipeline}`);
+      throw new Error(`Unsupported pipeline: ${pipeline}`);
     }
     return JSON.stringify(call(tokensOf(first), values));
   });
@@ -39,46 +39,46 @@ function tokensOf(text: string): string[] {
   return text === NOW ? ['now'] : text.match(/"[^"]*"|[()]|[^\s()]+/g) ?? [];
 }
 
-/** Takes the tokens up to the end, or to the bracket that ends the call. */
+/** Evaluates a call, consuming tokens up to its closing parenthesis or the end. */
 function call(tokens: string[], values: Values): unknown {
   if (tokens[0].startsWith('.')) {
     return argument(tokens, values);
   }
   const name = tokens.shift();
-  const given: unknown[] = [];
+  const args: unknown[] = [];
   while (tokens.length > 0 && tokens[0] !== ')') {
-    given.push(argument(tokens, values));
+    args.push(argument(tokens, values));
   }
   switch (name) {
     case 'now':
       return values.now.toISOString();
     case 'list':
-      return given;
+      return args;
     case 'dict':
       return {};
     case 'not':
-      return !given[0];
+      return !args[0];
     case 'or':
-      return given.find(Boolean);
+      return args.find(Boolean);
     case 'empty':
-      return Object.keys(given[0] ?? {}).length === 0;
+      return Object.keys(args[0] ?? {}).length === 0;
     case 'ternary':
-      return given[2] ? given[0] : given[1];
+      return args[2] ? args[0] : args[1];
     case 'pick':
       return Object.fromEntries(
-        Object.entries(given[0] ?? {}).filter(([key]) => given.includes(key)),
+        Object.entries(args[0] ?? {}).filter(([key]) => args.includes(key)),
       );
     case 'dig':
-      return dig(given);
+      return dig(args);
     case 'printf':
-      return given
+      return args
         .slice(1)
         .reduce<string>(
-          (told, value) => told.replace('%s', String(value)),
-          String(given[0]),
+          (text, value) => text.replace('%s', String(value)),
+          String(args[0]),
         );
     default:
-      throw new Error(`There is no function ${name}`);
+      throw new Error(`Unsupported function: ${name}`);
   }
 }
 
@@ -105,11 +105,11 @@ function argument(tokens: string[], values: Values): unknown {
   );
 }
 
-/** The keys, what stands in for a missing one, and where they are looked up. */
-function dig(given: unknown[]): unknown {
-  const [fallback, start] = given.slice(-2);
+/** Sprig's `dig`. The arguments are the keys, the fallback and the object. */
+function dig(args: unknown[]): unknown {
+  const [fallback, start] = args.slice(-2);
   let found = start;
-  for (const key of given.slice(0, -2).map(String)) {
+  for (const key of args.slice(0, -2).map(String)) {
     if (!Object.hasOwn(found as object, key)) {
       return fallback;
     }

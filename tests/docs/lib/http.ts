@@ -9,16 +9,16 @@ import { ADA } from '@promotions/testkit/api';
 import { Block } from './pages';
 import { DocumentedApi, SECRETS } from './server';
 
-/** A request of a page, and what the page says that it is answered. */
+/** A documented request, and its documented response. */
 export interface Exchange {
   request: Block;
   response?: Block;
 }
 
 /**
- * The blocks of HTTP of a page, in pairs.
+ * Pairs the HTTP blocks of a page.
  *
- * @throws Error for an answer without a request
+ * @throws Error for a response without a request
  */
 export function exchangesOf(blocks: Block[]): Exchange[] {
   const exchanges: Exchange[] = [];
@@ -29,7 +29,9 @@ export function exchangesOf(blocks: Block[]): Exchange[] {
     } else if (last && !last.response) {
       last.response = block;
     } else {
-      throw new Error(`${block.page}:${block.line} answers no request`);
+      throw new Error(
+        `${block.page}:${block.line} is a response without a request`,
+      );
     }
   }
   return exchanges;
@@ -41,114 +43,113 @@ interface Message {
   body: string;
 }
 
-/** In the address of a call; every page is about one pipeline. */
+/** Matches the pipeline ID in a request. Each page uses one pipeline. */
 const PIPELINE = /^\S+ \/api\/promotions\/pipelines\/(\w+)/;
 
 const ULID = /\b[0-7][0-9A-HJKMNP-TV-Z]{25}\b/;
 
-/**
- * Ids of pipelines and promotions as the page has them, and as the backend has
- * made them up. Everything else has to be the same.
- */
-class Names {
-  readonly #real = new Map<string, string>();
+/** Maps the example IDs of a page to the IDs that the backend generated. */
+class IdMap {
+  readonly #actualIds = new Map<string, string>();
 
   translate(text: string): string {
     return text.replace(
       new RegExp(ULID, 'g'),
-      name => this.#real.get(name) ?? name,
+      name => this.#actualIds.get(name) ?? name,
     );
   }
 
-  /** Learns from what a page tells and what it really is; translates the former. */
-  learn<T>(told: T, real: unknown): T {
-    this.#collect(told, real);
-    return JSON.parse(this.translate(JSON.stringify(told)));
+  /** Pairs the IDs in both values, and returns `expected` with the actual IDs. */
+  learn<T>(expected: T, actual: unknown): T {
+    this.#collect(expected, actual);
+    return JSON.parse(this.translate(JSON.stringify(expected)));
   }
 
-  #collect(told: unknown, real: unknown) {
-    if (typeof told === 'string' && typeof real === 'string') {
-      if (ULID.test(told) && ULID.test(real) && !this.#real.has(told)) {
-        this.#real.set(told, real);
+  #collect(expected: unknown, actual: unknown) {
+    if (typeof expected === 'string' && typeof actual === 'string') {
+      if (
+        ULID.test(expected) &&
+        ULID.test(actual) &&
+        !this.#actualIds.has(expected)
+      ) {
+        this.#actualIds.set(expected, actual);
       }
-    } else if (typeof told === 'object' && told !== null) {
-      for (const [key, value] of Object.entries(told)) {
-        this.#collect(value, (real as Record<string, unknown> | null)?.[key]);
+    } else if (typeof expected === 'object' && expected !== null) {
+      for (const [key, value] of Object.entries(expected)) {
+        this.#collect(value, (actual as Record<string, unknown> | null)?.[key]);
       }
     }
   }
 }
 
-/**
- * Sends the requests of a page in its order, and compares what is answered
- * with what the page says. What the backend makes up stands in the page as
- * something else; see {@link Names}.
- */
-export class Conversation {
-  readonly #names = new Names();
+/** Sends the documented requests of a page, substituting the generated IDs. */
+export class ExampleClient {
+  readonly #ids = new IdMap();
 
   constructor(private readonly api: DocumentedApi) {}
 
   /**
    * Sends one request.
    *
-   * @returns what the page tells of the answer, which may leave things out, and
-   * what it really is: status, body, and what is wrong with the body by the
-   * schema of the call
+   * @returns the documented response, which may omit fields, and the actual one,
+   * each with its status, body and schema violations
    */
-  async exchange({ request: asked, response }: Exchange) {
-    const [, id] = PIPELINE.exec(asked.text) ?? [];
-    this.#names.learn({ id }, { id: this.api.pipelineId });
-    const message = readMessage(this.#names.translate(asked.text));
-    const [method, address] = message.first;
-    const operation = operationOf(method, address);
+  async exchange({ request: block, response }: Exchange) {
+    const [, id] = PIPELINE.exec(block.text) ?? [];
+    this.#ids.learn({ id }, { id: this.api.pipelineId });
+    const message = readMessage(this.#ids.translate(block.text));
+    const [method, url] = message.first;
+    const operation = operationOf(method, url);
     const { status, body } = await this.#send(message, operation);
-    const real = {
+    const actual = {
       status,
       body,
       problems: problemsOf(operation, status, body),
     };
 
-    // Where the page is silent, the call succeeds.
+    // A request without a documented response must succeed.
     if (!response) {
       const isSuccess = Object.hasOwn(operation.success, status);
-      return { told: { status: isSuccess ? status : 200, problems: [] }, real };
+      return {
+        expected: { status: isSuccess ? status : 200, problems: [] },
+        actual,
+      };
     }
-    const expected = readMessage(response.text);
-    const told = {
-      status: Number(expected.first[1]),
-      body: JSON.parse(expected.body || '{}') as unknown,
+    const documented = readMessage(response.text);
+    const expected = {
+      status: Number(documented.first[1]),
+      body: JSON.parse(documented.body || '{}') as unknown,
       problems: [],
     };
-    return { told: this.#names.learn(told, real), real };
+    return { expected: this.#ids.learn(expected, actual), actual };
   }
 
   async #send({ first, headers, body }: Message, operation: Operation) {
     const call = request(this.api.app)[operation.method](first[1]);
-    const given = { ...headers };
+    const allHeaders = { ...headers };
     if (operation.access === 'signature') {
       const { at } = JSON.parse(body) as { at: string };
       this.api.setNow(new Date(at));
       const secret = SECRETS[headers['x-promotions-sender']];
-      given['x-signature'] = `sha256=${createHmac('sha256', secret)
+      allHeaders['x-signature'] = `sha256=${createHmac('sha256', secret)
         .update(body)
         .digest('hex')}`;
     } else if (operation.access === 'credentials') {
-      given.authorization = mockCredentials.user.header(userIn(headers));
+      allHeaders.authorization = mockCredentials.user.header(userIn(headers));
     }
-    return call.set(given).send(body || undefined);
+    return call.set(allHeaders).send(body || undefined);
   }
 }
 
-/** Who calls, by the name of their token, as in `Bearer $BEN`; else Ada. */
+/** Returns the user that a token such as `Bearer $BEN` names. Defaults to Ada. */
 function userIn({ authorization = '' }: Record<string, string>): string {
   const [, name] = /^Bearer \$([A-Z]+)$/.exec(authorization) ?? [];
   return name ? `user:default/${name.toLowerCase()}` : ADA;
 }
 
-/** @throws Error when there is no such call */
-function operationOf(method: string, address: string): Operation {
-  const path = new URL(address, 'http://localhost').pathname;
+/** @throws Error if no route matches */
+function operationOf(method: string, url: string): Operation {
+  const path = new URL(url, 'http://localhost').pathname;
   const found = Object.values<Operation>(operations).find(
     operation =>
       operation.method === method.toLowerCase() &&
@@ -157,7 +158,7 @@ function operationOf(method: string, address: string): Operation {
       ).test(path),
   );
   if (!found) {
-    throw new Error(`There is no call ${method} ${address}`);
+    throw new Error(`Unknown route: ${method} ${url}`);
   }
   return found;
 }

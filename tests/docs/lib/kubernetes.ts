@@ -1,6 +1,6 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** An object as the documentation shows it for a cluster. */
+/** A Kubernetes object in the documentation. */
 export interface ClusterObject {
   apiVersion: string;
   kind: string;
@@ -14,13 +14,13 @@ export interface ClusterObject {
   stringData?: Record<string, string>;
 }
 
-/** What a controller sends, and with which headers. */
+/** A webhook request of a controller. */
 export interface Notification {
   headers: Record<string, string>;
   body: string;
 }
 
-/** Kinds of what is set up in clusters, by their API groups. */
+/** The kinds that the documentation uses, by API version. */
 const GROUPS: Record<string, string[]> = {
   v1: ['Secret', 'ConfigMap'],
   'notification.toolkit.fluxcd.io/v1beta3': ['Provider', 'Alert'],
@@ -32,29 +32,29 @@ const GROUPS: Record<string, string[]> = {
   ],
 };
 
-export function isOfCluster(value: Record<string, any>): boolean {
+export function isClusterObject(value: Record<string, any>): boolean {
   return Object.hasOwn(GROUPS, value.apiVersion);
 }
 
-/** @throws Error when it is nothing that a cluster knows */
+/** @throws Error for an unknown kind, or an invalid name or namespace */
 export function checkClusterObject(value: Record<string, any>) {
   const { apiVersion, kind, metadata } = value as ClusterObject;
   if (!GROUPS[apiVersion].includes(kind)) {
-    throw new Error(`There is no ${kind} in ${apiVersion}`);
+    throw new Error(`Unknown kind ${kind} in ${apiVersion}`);
   }
   const names = [
     metadata?.name,
-    // Those of a cluster are in none.
+    // Cluster-scoped objects have no namespace.
     ...(kind.startsWith('Cluster') ? [] : [metadata?.namespace]),
   ];
   for (const name of names) {
     if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name ?? '')) {
-      throw new Error(`${kind} has no proper name and namespace`);
+      throw new Error(`${kind} has an invalid name or namespace`);
     }
   }
 }
 
-/** @throws Error where the page has none */
+/** @throws Error if the page has no such object */
 export function find(objects: ClusterObject[], kind: string, name?: string) {
   const found = objects.find(
     object =>
@@ -67,10 +67,10 @@ export function find(objects: ClusterObject[], kind: string, name?: string) {
   return found;
 }
 
-/** @throws Error where events are not received there */
-export function assertOurs(address: string) {
+/** @throws Error unless the URL is the route for deployment events */
+export function assertEventsUrl(url: string) {
   const path = `/api/promotions${operations.receiveDeploymentEvent.path}`;
-  if (new URL(address).pathname !== path) {
-    throw new Error(`${address} is not where events are received`);
+  if (new URL(url).pathname !== path) {
+    throw new Error(`${url} is not the route for deployment events`);
   }
 }

@@ -4,15 +4,15 @@ import { Page, ROOT } from './pages';
 
 const LINK = /!?\[(?:[^\]\\]|\\.)*\]\(([^)\s]+)\)/g;
 
-/** Links and images that lead nowhere; those to other places are not followed. */
+/** Returns the broken links and images of a page. External URLs are not checked. */
 export function brokenLinks({ name, text }: Page): string[] {
   const prose = text.replace(/^( *)```[\s\S]*?^\1```/gm, '');
   return Array.from(prose.matchAll(LINK), match => match[1]).filter(
-    target => !/^https?:/.test(target) && !leadsSomewhere(name, target),
+    target => !/^https?:/.test(target) && !targetExists(name, target),
   );
 }
 
-function leadsSomewhere(page: string, target: string): boolean {
+function targetExists(page: string, target: string): boolean {
   const [file, anchor] = target.split('#');
   const full = path.join(
     ROOT,
@@ -25,7 +25,7 @@ function leadsSomewhere(page: string, target: string): boolean {
   );
 }
 
-/** As GitHub makes them of headings. */
+/** Derives anchors from headings, as GitHub does. */
 function anchorsOf(text: string): string[] {
   return Array.from(text.matchAll(/^#+ (.*)$/gm), ([, heading]) =>
     heading

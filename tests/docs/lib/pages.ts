@@ -5,9 +5,9 @@ export const ROOT = path.resolve(__dirname, '../../..');
 
 /** A fenced block of a page. */
 export interface Block {
-  /** Of the page, from the root of the repository. */
+  /** Path of the page, relative to the repository root. */
   page: string;
-  /** Of the opening fence. */
+  /** Line of the opening fence. */
   line: number;
   language: string;
   text: string;
@@ -15,15 +15,15 @@ export interface Block {
 
 /** A page of the documentation. */
 export interface Page {
-  /** From the root of the repository. */
+  /** Path relative to the repository root. */
   name: string;
   text: string;
   blocks: Block[];
 }
 
 /**
- * All pages that people read: those of the root and of `docs`, and the README
- * of each folder and package.
+ * Reads the Markdown files of the root and of `docs`, and the README of each
+ * folder and package.
  */
 export function readPages(): Page[] {
   const names = [
@@ -87,7 +87,7 @@ export function blocksOf(page: string, text: string): Block[] {
   return blocks;
 }
 
-/** What a test about a block is called. */
+/** Returns the test title for a block. */
 export function nameOf({ page, line, text }: Block): string {
   return `${page}:${line} ${text.trim().split('\n')[0].slice(0, 60)}`;
 }

@@ -17,7 +17,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { registerModules } from '@promotions/testkit/backend';
 
-/** What the example of docs/integrations/kubernetes.md needs. */
+/** The backend modules of this repository, by module ID. */
+export const MODULES = {
+  git: gitModule,
+  github: githubModule,
+  gitlab: gitlabModule,
+  helm: helmModule,
+  kubernetes: kubernetesModule,
+  oci: ociModule,
+};
+
+/** Allowances for the Job example in docs/integrations/kubernetes.md. */
 const ALLOWED_JOBS = {
   cluster: 'staging-eu',
   namespaces: ['shop'],
@@ -27,19 +37,11 @@ const ALLOWED_JOBS = {
   podLabels: ['sidecar.istio.io/inject=false'],
 };
 
-/** All kinds of steps and sources that the documentation describes. */
+/** Creates a registry with the steps and sources of the backend and all modules. */
 export async function documentedRegistry(): Promise<Registry> {
-  const registry = await registerModules(
-    [
-      gitModule,
-      githubModule,
-      gitlabModule,
-      helmModule,
-      kubernetesModule,
-      ociModule,
-    ],
-    { promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } } },
-  );
+  const registry = await registerModules(Object.values(MODULES), {
+    promotions: { kubernetes: { jobs: [ALLOWED_JOBS] } },
+  });
   // Only their schemas are read, so they need no services.
   registry.addStepRunner(...builtInSteps, ...engineSteps({} as StepServices));
   registry.addConditionSource(

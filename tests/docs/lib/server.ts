@@ -10,12 +10,12 @@ import { readPage } from './pages';
 import { documentedRegistry } from './registry';
 import { pipelineOf } from './yaml';
 
-/** Secrets of the senders that the documentation speaks of. */
+/** Secrets of the senders in the documentation. */
 export const SECRETS: Record<string, string> = {
   'cluster-eu': 'a secret of the documentation',
 };
 
-/** The API as the documentation shows it, with one pipeline and no freight. */
+/** The API that the examples run against, with one pipeline and no freight. */
 export interface DocumentedApi {
   app: Express;
   pipelineId: string;
@@ -65,7 +65,7 @@ function group(name: string, members: string[]): Entity {
   };
 }
 
-/** Serves the API, and gives what a shell needs to talk to it. */
+/** Serves the API, and returns the URL and variables for shell examples. */
 export async function serve(api: DocumentedApi): Promise<{
   url: string;
   environment: Record<string, string>;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import ts from 'typescript';
 import { Block, ROOT } from './pages';
 
-/** Not kept by git. Packages are found from here as from any other folder. */
+/** Ignored by git, but inside the workspace so that packages resolve. */
 const FOLDER = path.join(ROOT, '.test-results/docs');
 
 /**
@@ -14,9 +14,8 @@ const UNUSED_DECLARATIONS =
   /node_modules\/@(octokit|kubernetes|azure|aws-sdk)\//;
 
 /**
- * Writes blocks of TypeScript as files. The first line of a block may be a
- * comment with the name of its file, by which the others of the page import
- * it.
+ * Writes TypeScript blocks to files. A block can start with a comment that has
+ * its file name, so that other blocks of the page can import it.
  *
  * @returns the files, in the order of the blocks
  */
@@ -32,7 +31,7 @@ export function writeFiles(blocks: Block[]): string[] {
   });
 }
 
-/** What the compiler says about the files, with the options of the workspace. */
+/** Returns the compiler errors of the files, using the workspace's options. */
 export function diagnose(files: string[]): string[] {
   const configFile = path.join(ROOT, 'tsconfig.json');
   const { options } = ts.parseJsonConfigFileContent(

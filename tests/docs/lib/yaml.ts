@@ -23,17 +23,17 @@ import {
   readTemplates,
   Registry,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { checkClusterObject, isOfCluster } from './kubernetes';
+import { checkClusterObject, isClusterObject } from './kubernetes';
 import { Block, ROOT } from './pages';
 
-/** What blocks of YAML are checked with. */
+/** The schemas that YAML blocks are validated against. */
 export interface YamlChecks {
   registry: Registry;
   configSchema: ConfigSchema;
 }
 
 /** Packages whose configuration the documentation describes. */
-const CONFIGURED = [
+const CONFIGURED_PACKAGES = [
   'packages/backend',
   'packages/demo-sign-in',
   'plugins/promotions-backend',
@@ -44,14 +44,14 @@ const CONFIGURED = [
   'plugins/search-backend-module-promotions',
 ];
 
-/** Of the kinds of entities that the documentation shows. */
+/** Validators for the entity kinds in the documentation. */
 const entityValidators: Record<string, KindValidator | undefined> = {
   Component: componentEntityV1alpha1Validator,
   Template: templateEntityV1beta3Validator,
 };
 
-/** What the schema wants of every Backstage. */
-const ANY_BACKSTAGE = {
+/** The keys that every Backstage configuration requires. */
+const BASE_CONFIG = {
   app: { baseUrl: 'https://backstage.example.com' },
   backend: {
     baseUrl: 'https://backstage.example.com',
@@ -66,17 +66,19 @@ let configSchema: Promise<ConfigSchema> | undefined;
 export function loadDocumentedConfigSchema(): Promise<ConfigSchema> {
   configSchema ??= loadConfigSchema({
     dependencies: [],
-    packagePaths: CONFIGURED.map(name => path.join(ROOT, name, 'package.json')),
+    packagePaths: CONFIGURED_PACKAGES.map(name =>
+      path.join(ROOT, name, 'package.json'),
+    ),
     noUndeclaredProperties: true,
   });
   return configSchema;
 }
 
 /**
- * Checks a block as what it is: a pipeline document or a part of one, an
- * entity, or configuration.
+ * Validates a block as a pipeline document or fragment, a template, a
+ * Kubernetes object, an entity or configuration.
  *
- * @throws Error that says what is wrong, also when it is none of them
+ * @throws Error if the block is invalid, or is none of these
  */
 export async function checkYaml(block: Block, checks: YamlChecks) {
   const value: unknown = parse(block.text);
@@ -87,12 +89,12 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     checkComment(block.text);
   } else if (isObject(value) && value.kind === 'PipelineTemplate') {
     checkTemplate(block.text, checks.registry);
-  } else if (isObject(value) && isOfCluster(value)) {
+  } else if (isObject(value) && isClusterObject(value)) {
     checkClusterObject(value);
   } else if (isObject(value) && 'apiVersion' in value) {
     const validator = entityValidators[String(value.kind)];
     if (!(await validator?.check(value as never))) {
-      throw new Error(`This is no entity: ${block.text}`);
+      throw new Error(`Invalid entity: ${block.text}`);
     }
   } else if (isObject(value)) {
     checkConfig(block.text, checks.configSchema);
@@ -101,11 +103,11 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
       checks.registry,
     );
   } else {
-    throw new Error('Nobody knows what kind of YAML this is.');
+    throw new Error('Unrecognized kind of YAML block.');
   }
 }
 
-/** It can be published, and works for a component that gives no parameters. */
+/** Checks that a template can be published and used without parameters. */
 function checkTemplate(text: string, registry: Registry) {
   const template = runToEnd(checkedTemplate(text, registry));
   const entity = { kind: 'Component', metadata: { name: 'cart' } };
@@ -117,7 +119,7 @@ function checkTemplate(text: string, registry: Registry) {
   }
 }
 
-/** The pipeline document that the text is, or that it is a part of. */
+/** Completes a fragment to a pipeline document. Returns undefined for other YAML. */
 export function asDocument(text: string): string | undefined {
   const value: unknown = parse(text);
   if (Array.isArray(value) && value.every(item => 'uses' in item)) {
@@ -130,7 +132,7 @@ export function asDocument(text: string): string | undefined {
     return withPromotion(text);
   }
   if ('origins' in value) {
-    return withStages(text);
+    return withOrigins(text);
   }
   return 'gates' in value ? withGates(text) : undefined;
 }
@@ -151,7 +153,7 @@ kind: Pipeline
 metadata: { name: part }
 spec:`;
 
-/** A pipeline with a stage that is promoted to in this way. */
+/** Wraps the `promotion` of a stage in a pipeline. */
 function withPromotion(promotion: string): string {
   return `${HEAD}
   stages:
@@ -160,14 +162,14 @@ function withPromotion(promotion: string): string {
 ${indent(promotion, 8)}`;
 }
 
-/** A pipeline with these origins. */
-function withStages(origins: string): string {
+/** Wraps `origins` in a pipeline. */
+function withOrigins(origins: string): string {
   return `${HEAD}
 ${indent(origins, 2)}
   stages: [{ name: dev }]`;
 }
 
-/** A pipeline with a stage after another one, which has these gates. */
+/** Wraps `gates` in a stage `prod` that follows a stage `staging`. */
 function withGates(gates: string): string {
   return `${HEAD}
   stages:
@@ -180,29 +182,29 @@ function indent(text: string, by: number): string {
   return text.trimEnd().replace(/^(?=.)/gm, ' '.repeat(by));
 }
 
-/** The line for editors, with the address of a schema that is served. */
+/** Checks that an editor's schema comment points to an existing route. */
 function checkComment(text: string) {
   const [, served] =
     /^# yaml-language-server: \$schema=https:\/\/[^/]+\/api\/promotions(\/\S+)\s*$/.exec(
       text,
     ) ?? [];
-  const known = Object.values<Operation>(operations).map(({ path: p }) => p);
-  if (!known.includes(served)) {
-    throw new Error('Nobody knows what this comment is for.');
+  const routes = Object.values<Operation>(operations).map(({ path: p }) => p);
+  if (!routes.includes(served)) {
+    throw new Error('The comment does not point to a served schema.');
   }
 }
 
-/** With a value for what is taken from the environment. */
+/** Parses configuration, with placeholders for environment variables. */
 export function readConfigBlock(text: string): JsonObject {
   return parse(text.replace(/\$\{(\w+)\}/g, 'the-value-of-$1'));
 }
 
-/** @throws Error that says what is wrong */
+/** @throws Error if the configuration is invalid */
 export function checkConfig(text: string, schema: ConfigSchema) {
   const data = readConfigBlock(text);
   schema.process([
-    { context: 'of any Backstage', data: ANY_BACKSTAGE },
-    { context: 'of the documentation', data },
+    { context: 'base', data: BASE_CONFIG },
+    { context: 'documentation', data },
   ]);
   readConfig(new ConfigReader(data));
 }

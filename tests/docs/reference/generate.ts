@@ -1,0 +1,30 @@
+/*
+ * yarn docs:reference: updates the generated regions of the pages in
+ * docs/reference, and creates missing pages.
+ */
+import { fn } from 'jest-mock';
+import fs from 'node:fs';
+import { referencePages } from '.';
+import { currentText, FOLDER, pathOf, updatedText } from './regions';
+
+// Backstage's mock services call jest.fn().
+Object.assign(globalThis, { jest: { fn } });
+
+async function generate() {
+  for (const page of await referencePages()) {
+    const current = currentText(page);
+    const updated = updatedText(page, current);
+    if (updated !== current) {
+      fs.writeFileSync(pathOf(page), updated);
+      process.stdout.write(`Updated ${FOLDER}/${page.file}\n`);
+    }
+  }
+}
+
+generate().then(
+  () => process.exit(),
+  (error: Error) => {
+    process.stderr.write(`${error.stack}\n`);
+    process.exit(1);
+  },
+);
