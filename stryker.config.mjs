@@ -1,6 +1,6 @@
 /*
- * Mutation testing of the rules, see scripts/mutation.mjs, which says in which
- * folder and what to mutate.
+ * Stryker configuration. scripts/mutation.mjs sets the directory and the files
+ * to mutate.
  */
 import { createRequire } from 'node:module';
 
@@ -13,7 +13,8 @@ export default {
   testRunner: 'pure',
   coverageAnalysis: 'perTest',
   concurrency: 1,
-  // What never ends is found by counting; a machine that is busy is not it.
+  // Generous, so that a busy machine causes no timeouts. Infinite loops are
+  // detected by hit counts.
   timeoutMS: 120_000,
   reporters: ['progress-append-only', 'clear-text', 'json', 'html'],
   clearTextReporter: {

@@ -1,12 +1,12 @@
-// yarn mutation: changes the rules of promotions-common in small ways, one at
-// a time, and sees whether a test notices.
+// Mutation testing for the rules in promotions-common.
 //
-//   yarn mutation                   all rules
-//   yarn mutation windows           those in src/windows
-//   yarn mutation gates/window/rule.ts
+// - `yarn mutation`: all rules
+// - `yarn mutation windows`: the rules in src/windows
+// - `yarn mutation gates/window/rule.ts`: one file
 //
-// Reports are in .test-results/mutation. A folder passes when at least nine of
-// ten changes are noticed; docs/contributing/decisions says of the others why nobody can.
+// Reports are written to .test-results/mutation. A directory passes if at least
+// 90% of its mutants are detected; docs/contributing/decisions explains the
+// survivors.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -26,42 +26,42 @@ const RULES = [
   'administration',
 ];
 /**
- * A rule is to be told by the tests beside it. These are what a pass over a
- * pipeline calls, and told by the stories of passes as well.
+ * A rule should be covered by the tests next to it. These directories are also
+ * covered by the tests of their callers.
  */
-const ELSEWHERE = {
+const EXTRA_TESTS = {
   decision: ['candidate'],
   gates: ['decision', 'document'],
   lifecycle: ['plan'],
   deployments: ['plan'],
 };
-const ENOUGH = 0.9;
+const MIN_SCORE = 0.9;
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const common = path.join(root, 'plugins/promotions-common');
 const results = path.join(root, '.test-results/mutation');
 
-const asked = process.argv.slice(2);
+const selected = process.argv.slice(2);
 let passed = 0;
 let failed = 0;
-for (const what of asked.length > 0 ? asked : RULES) {
-  const score = mutate(what);
-  const enough = score && score.noticed >= ENOUGH * score.all;
+for (const target of selected.length > 0 ? selected : RULES) {
+  const score = mutate(target);
+  const enough = score && score.detected >= MIN_SCORE * score.all;
   passed += enough ? 1 : 0;
   failed += enough ? 0 : 1;
   console.log(
     score
-      ? `${what}: ${score.noticed} of ${score.all} changes noticed (${percent(
-          score,
-        )})`
-      : `${what}: could not be tried`,
+      ? `${target}: ${score.detected} of ${
+          score.all
+        } mutants detected (${percent(score)})`
+      : `${target}: failed to run`,
   );
 }
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed > 0 ? 1 : 0);
 
-function mutate(what) {
-  const name = what.replace(/\.ts$/, '').replaceAll('/', '-');
+function mutate(target) {
+  const name = target.replace(/\.ts$/, '').replaceAll('/', '-');
   const report = path.join(results, name);
   mkdirSync(report, { recursive: true });
   const { status, signal } = spawnSync(
@@ -71,9 +71,9 @@ function mutate(what) {
       'run',
       path.join(root, 'stryker.config.mjs'),
       '--mutate',
-      patterns(what).join(','),
+      patterns(target).join(','),
       '--tempDirName',
-      // Of its own: whoever ends first removes it.
+      // One sandbox per process, because Stryker deletes it on exit.
       path.relative(common, path.join(report, `sandbox-${process.pid}`)),
     ],
     {
@@ -83,41 +83,41 @@ function mutate(what) {
         ...process.env,
         CI: 'true',
         MUTATION_REPORT: report,
-        MUTATION_TESTS: testsOf(what.split('/')[0]),
+        MUTATION_TESTS: testsOf(target.split('/')[0]),
       },
     },
   );
   if (status !== 0) {
-    console.log(`Stryker ended with ${signal ?? status}.`);
+    console.log(`Stryker exited with ${signal ?? status}.`);
     return undefined;
   }
   return scoreOf(path.join(report, 'mutation.json'));
 }
 
 function testsOf(folder) {
-  return [folder, ...(ELSEWHERE[folder] ?? [])].join(',');
+  return [folder, ...(EXTRA_TESTS[folder] ?? [])].join(',');
 }
 
-function patterns(what) {
-  return what.endsWith('.ts')
-    ? [`src/${what}`]
+function patterns(target) {
+  return target.endsWith('.ts')
+    ? [`src/${target}`]
     : [
-        `src/${what}/**/*.ts`,
-        `!src/${what}/**/*.test.ts`,
-        `!src/${what}/**/__testUtils__/**`,
+        `src/${target}/**/*.ts`,
+        `!src/${target}/**/*.test.ts`,
+        `!src/${target}/**/__testUtils__/**`,
       ];
 }
 
-/** What never runs, and what takes for ever, is noticed or not as well. */
+/** Timeouts count as detected, and uncovered mutants as undetected. */
 function scoreOf(file) {
   const { files } = JSON.parse(readFileSync(file, 'utf8'));
   const mutants = Object.values(files).flatMap(each => each.mutants);
   const count = (...states) =>
     mutants.filter(({ status }) => states.includes(status)).length;
-  const noticed = count('Killed', 'Timeout');
-  return { noticed, all: noticed + count('Survived', 'NoCoverage') };
+  const detected = count('Killed', 'Timeout');
+  return { detected, all: detected + count('Survived', 'NoCoverage') };
 }
 
-function percent({ noticed, all }) {
-  return `${((100 * noticed) / Math.max(1, all)).toFixed(1)} %`;
+function percent({ detected, all }) {
+  return `${((100 * detected) / Math.max(1, all)).toFixed(1)} %`;
 }

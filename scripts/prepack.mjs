@@ -1,16 +1,16 @@
-// What packs a package runs first, in its folder: also who installs it from a
-// git address, where nothing is built yet.
+// Runs in a package's directory before it is packed. This includes installation
+// from a git URL, where nothing has been built yet.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { root } from './lib/root.mjs';
 
 if (process.env.npm_config_user_agent?.startsWith('npm/')) {
   fail(
-    'npm leaves versions in the package that no registry knows. Pack all of them with: yarn release:pack',
+    'npm leaves workspace versions in the package, which cannot be installed. Use: yarn release:pack',
   );
 }
 if (!process.env.PROMOTIONS_BUILT) {
-  // Type declarations are made for the whole repository at once.
+  // Type declarations are generated for the whole repository at once.
   run(['build:types'], root);
   run(['backstage-cli', 'package', 'build']);
 }

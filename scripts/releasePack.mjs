@@ -1,7 +1,7 @@
-// yarn release:pack [--repository <address>] [folder]
+// yarn release:pack [--repository <url>] [directory]
 //
-// Builds the packages that others install, and packs each into a file of that
-// folder. What would not work elsewhere is an error.
+// Builds the published packages and packs each into a tarball in the directory.
+// Fails if a package would not work once installed.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,9 +1,9 @@
-// npm start: brings the demo up, and installs and builds what it needs.
+// npm start: installs, builds and starts the demo.
 //
-//   --fresh           forgets what the demo has stored
-//   PROMOTIONS_PORT   of the page and the API, 7007 unless set
-//   PROMOTIONS_HOST   the address to listen on, 127.0.0.1 unless set
-//   PROMOTIONS_DATA   the folder for what it stores, .demo unless set
+// - `--fresh`: deletes the demo's data first
+// - `PROMOTIONS_PORT`: port of the app and the API. Defaults to 7007.
+// - `PROMOTIONS_HOST`: listen address. Defaults to 127.0.0.1.
+// - `PROMOTIONS_DATA`: data directory. Defaults to .demo.
 import { rmSync } from 'node:fs';
 import { ensureAppBundle } from './lib/appBundle.mjs';
 import { ensureInstalled } from './lib/install.mjs';
@@ -22,7 +22,7 @@ ensureAppBundle();
 if (process.argv.includes('--fresh')) {
   if (dataDir !== fromRoot('.demo')) {
     console.error(
-      '--fresh does not go with PROMOTIONS_DATA: empty it yourself',
+      '--fresh cannot be used with PROMOTIONS_DATA. Empty that directory manually.',
     );
     process.exit(2);
   }

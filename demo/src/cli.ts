@@ -1,21 +1,15 @@
-/*
- * What one does to the demo by hand, besides its pages:
- *
- *   yarn demo release <component>
- *   yarn demo break-document <component>, mend-document <component>
- *   yarn demo break <component> <target>, mend <component> <target>
- */
+/* Command line for the running demo. See USAGE for the commands. */
 import { findComponent } from './components';
 import { changeDocument } from './releases/document';
 import { release } from './releases/release';
 import { addresses, readSettings } from './shared/settings';
 
-const USAGE = `Use one of:
+const USAGE = `Commands:
   release <component>            pushes a new version
-  break-document <component>     pushes mistakes into its pipeline document
-  mend-document <component>      takes them out again
-  break <component> <target>     lets the health check of a target fail
-  mend <component> <target>      lets it pass`;
+  break-document <component>     adds errors to its pipeline document
+  mend-document <component>      removes them
+  break <component> <target>     makes the health check of a target fail
+  mend <component> <target>      makes it pass`;
 
 type Command = (component: string, target?: string) => Promise<string>;
 
@@ -37,7 +31,7 @@ async function document(name: string, change: 'break' | 'mend') {
   const commit = await changeDocument(git, findComponent(name), change);
   return commit
     ? `Pushed ${commit.slice(0, 8)}, see ${git}/view/${name}.`
-    : `The document of ${name} is like that already.`;
+    : `The document of ${name} is already in that state.`;
 }
 
 const commands: Record<string, Command> = {

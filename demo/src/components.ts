@@ -2,20 +2,20 @@ import { dirname, join } from 'node:path';
 
 const PACKAGE = dirname(require.resolve('@promotions/demo/package.json'));
 
-/** One place of the simulated cluster that a component is deployed to. */
+/** A deployment target in the simulated cluster. */
 export interface DemoTarget {
   stage: string;
-  /** Also the folder of the deployment repository that describes it. */
+  /** Also the name of its directory in the deployment repository. */
   name: string;
-  /** The health check fails until somebody mends it. */
+  /** The health check fails until a user fixes it. */
   brokenAtFirst?: boolean;
 }
 
-/** A component of the demo; its files lie in a folder of its name. */
+/** A demo component. Its files are in `components/<name>`. */
 export interface DemoComponent {
   name: string;
   entityRef: string;
-  /** Empty where nothing is deployed. */
+  /** Empty if the component is not deployed. */
   targets: DemoTarget[];
   /** Releases are tagged as well. */
   tagged?: boolean;
@@ -36,7 +36,6 @@ const component = (
 
 const target = (stage: string, name = stage): DemoTarget => ({ stage, name });
 
-/** All components of the demo. */
 export const components: DemoComponent[] = [
   component('podinfo', [target('dev'), target('staging'), target('prod')]),
   component('checkout', [
@@ -61,25 +60,27 @@ export const components: DemoComponent[] = [
   component('newsletter', []),
 ];
 
-/** Those that have something to deploy. */
+/** The components that have deployment targets. */
 export const deployed = components.filter(({ targets }) => targets.length > 0);
 
-/** Folder of the files that the repositories of a component begin with. */
+/** Directory with the initial files of a component's repository. */
 export function filesOf(name: string, kind: 'source' | 'deploy'): string {
   return join(PACKAGE, 'components', name, kind);
 }
 
-/** Name of the repository that says what is deployed where. */
+/** Name of a component's deployment repository. */
 export function deployRepository({ name }: Pick<DemoComponent, 'name'>) {
   return `${name}-deploy`;
 }
 
-/** @throws Error that lists the components, when there is no such one. */
+/** @throws Error that lists the components if the name is unknown */
 export function findComponent(name: unknown): DemoComponent {
   const found = components.find(candidate => candidate.name === name);
   if (!found) {
     const names = components.map(candidate => candidate.name).join(', ');
-    throw new Error(`There is no component "${name}". There are: ${names}.`);
+    throw new Error(
+      `Unknown component "${name}". Available components: ${names}.`,
+    );
   }
   return found;
 }

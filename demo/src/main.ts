@@ -1,6 +1,6 @@
 /*
- * The demo beside Backstage: git server, registry, simulated cluster, and
- * releases. Ends on SIGTERM and SIGINT.
+ * Runs the demo services next to Backstage: git server, registry, simulated
+ * cluster and periodic releases. Stops on SIGTERM and SIGINT.
  */
 import { GitServer, Repositories } from '@promotions/testkit/git';
 import { SimulatedGithub } from '@promotions/testkit/github';
@@ -22,16 +22,18 @@ async function main(): Promise<void> {
   const { host, gitPort, clusterPort, dataDir, senderSecret } = settings;
   if (!senderSecret) {
     throw new Error(
-      'PROMOTIONS_DEMO_SENDER_SECRET is not set. Start the demo with `npm start`, or give this and the backend the same one.',
+      'PROMOTIONS_DEMO_SENDER_SECRET is not set. Start the demo with `npm start`, or set it to the same value for the demo and the backend.',
     );
   }
   const root = join(dataDir, 'git');
   const repositories = new Repositories(root);
   await seed(repositories, { git: gitPort, cluster: clusterPort });
 
-  // Nothing waits for it, and all other components work without it.
+  // Not awaited, because only one component needs the registry.
   const registry = startRegistry(join(dataDir, 'registry'));
-  registry.catch(error => say(`Receipts gets no versions: ${error.message}`));
+  registry.catch(error =>
+    say(`receipts will get no releases: ${error.message}`),
+  );
   const github = new SimulatedGithub({
     repositories,
     webUrl: git,
@@ -57,7 +59,7 @@ async function main(): Promise<void> {
         () => pushNewestImage(git, gitServer.repositories, name),
         () => {},
       )
-      .catch(error => say(`no new version: ${error.message}`));
+      .catch(error => say(`release failed: ${error.message}`));
   }
   const simulatedCluster = new SimulatedCluster({
     stateFile: join(dataDir, 'cluster.json'),
@@ -73,12 +75,12 @@ async function main(): Promise<void> {
     every: settings.releaseEvery,
     onRelease: ({ component, version }) =>
       say(`${component} ${version} was pushed`),
-    onError: error => say(`no new version: ${error.message}`),
+    onError: error => say(`release failed: ${error.message}`),
   });
   releases.start();
   if (settings.releaseEvery > 0) {
     releaseFleet(backend).catch(error =>
-      say(`no new version: ${error.message}`),
+      say(`release failed: ${error.message}`),
     );
   }
   say(`git repositories at ${git}, simulated cluster at ${cluster}`);
@@ -97,13 +99,13 @@ async function main(): Promise<void> {
   process.once('SIGINT', stop);
 }
 
-/** New versions can be asked for at the git server, too. */
+/** Handles release requests that are sent to the git server. */
 async function administer(
   action: string,
   { component }: Record<string, unknown>,
 ): Promise<string> {
   if (action !== 'release') {
-    throw new Error(`The git server cannot do "${action}".`);
+    throw new Error(`Unknown action "${action}".`);
   }
   const { git } = addresses(readSettings(process.env));
   const { version, commit } = await release(git, findComponent(component));

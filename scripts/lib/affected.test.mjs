@@ -9,7 +9,8 @@ import { affectedStages, changedFiles } from './affected.mjs';
 const repository = fs.mkdtempSync(join(tmpdir(), 'promotions-affected-'));
 after(() => fs.rmSync(repository, { recursive: true }));
 
-// Keeps the user's git configuration, and the variables of a git hook, out.
+// Isolate the tests from the user's git configuration and from git hook
+// variables.
 const { PATH } = process.env;
 Object.keys(process.env).forEach(name => delete process.env[name]);
 Object.assign(process.env, {

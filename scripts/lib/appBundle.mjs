@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { fromRoot } from './root.mjs';
 import { hashOf, isDone, markDone, markUndone } from './stamps.mjs';
 
-/** What goes into the bundle of the app in a folder of packages/. */
+/** The inputs of the bundle of an app in packages/. */
 const sourcesOf = app => [
   'app-config.yaml',
   'yarn.lock',
@@ -19,7 +19,7 @@ const sourcesOf = app => [
   ),
 ];
 
-/** Builds a frontend that the backend serves, unless that has been done. */
+/** Builds the frontend that the backend serves, unless it is up to date. */
 export function ensureAppBundle(app = 'app') {
   const stamp = `${app}-bundle`;
   const hash = hashOf(
@@ -48,7 +48,7 @@ export function ensureAppBundle(app = 'app') {
   );
   if (build.status !== 0) {
     console.error(build.stdout + build.stderr);
-    console.error(`The ${app} could not be built.`);
+    console.error(`Failed to build the ${app}.`);
     process.exit(1);
   }
   markDone(stamp, hash);

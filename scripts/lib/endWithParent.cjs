@@ -1,5 +1,5 @@
-// Loaded into the processes of the demo. Their standard input is a pipe from
-// the one that started them; when that is gone, even by SIGKILL, they end.
+// Preloaded into the demo's processes. Their stdin is a pipe from the parent,
+// so they exit when the parent dies, even by SIGKILL.
 const { isMainThread } = require('node:worker_threads');
 
 if (isMainThread) {

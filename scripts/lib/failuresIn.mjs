@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 
-/** How this project's runners, Jest and Node.js name a failed test. */
+/** How this project's runners, Jest and Node.js mark a failed test. */
 const FAILED = /^(✗|●(?! Console$)|✖|not ok) /;
 const PASSED = /^(✓|✔|PASS|ok) /;
 
@@ -9,8 +9,8 @@ const LINES_EACH = 6;
 const WIDTH = 200;
 
 /**
- * The first failures in the output of a stage, each with the beginning of its
- * cause; or the last lines, where no test is named.
+ * Extracts the first failures from a stage's output, each with the start of its
+ * error. Falls back to the last lines if no test is named.
  */
 export function failuresIn(output) {
   const lines = output

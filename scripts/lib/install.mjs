@@ -5,7 +5,7 @@ import { hashOf, isDone, markDone, markUndone } from './stamps.mjs';
 
 const STAMP = 'install';
 
-/** Installs the dependencies as locked, unless that has been done. */
+/** Installs the locked dependencies, unless they are up to date. */
 export async function ensureInstalled() {
   const hash = dependencyHash();
   if (existsSync(fromRoot('node_modules/.yarn-state.yml'))) {
@@ -21,13 +21,13 @@ export async function ensureInstalled() {
     print: console.log,
   });
   if (!installed) {
-    console.error('The dependencies could not be installed.');
+    console.error('Failed to install the dependencies.');
     process.exit(1);
   }
   markDone(STAMP, hash);
 }
 
-/** A hash of the files that decide what is installed. */
+/** Hash of the files that determine the installed dependencies. */
 export function dependencyHash() {
   const { workspaces } = JSON.parse(
     readFileSync(fromRoot('package.json'), 'utf8'),

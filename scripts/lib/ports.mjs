@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 
-/** Ends with a plain message when a port that is needed is in use. */
+/** Exits with a clear message if a required port is in use. */
 export async function ensurePortsAreFree(processes) {
   const ports = processes.flatMap(({ ports: own = [] }) => own);
   const taken = [];

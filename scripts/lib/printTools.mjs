@@ -1,4 +1,4 @@
-// Run by npx; says where it put what tools.mjs asked for.
+// Run by npx. Prints the location of the tools that tools.mjs requested.
 import { delimiter } from 'node:path';
 
 console.log(

@@ -19,13 +19,13 @@ const typescript = file => [
 ];
 
 /**
- * The processes of the demo, all started at once. Each has
- * - `name`: prefixed to its output
- * - `args`: of node
+ * The demo's processes, which start in parallel. Each has:
+ * - `name`: prefix for its output
+ * - `args`: arguments for node
  * - `cwd`
- * - `ports`: those it listens on, with the variable that changes each
- * - `env`: added to the environment of all
- * - `ready()`: resolves to true once it does its work; asked again until then
+ * - `ports`: the ports it listens on, with the variable that overrides each
+ * - `env`: added to the shared environment
+ * - `ready()`: readiness probe, polled until it resolves to true
  */
 export const processes = [
   {
@@ -35,7 +35,7 @@ export const processes = [
       { variable: 'PROMOTIONS_DEMO_GIT_PORT', host, port: gitPort },
       { variable: 'PROMOTIONS_DEMO_CLUSTER_PORT', host, port: clusterPort },
     ],
-    ready: async () => (await answers(gitUrl)) && answers(clusterUrl),
+    ready: async () => (await responds(gitUrl)) && responds(clusterUrl),
   },
   {
     name: 'backend',
@@ -47,15 +47,16 @@ export const processes = [
     ],
     ports: [{ variable: 'PROMOTIONS_PORT', host, port }],
     ready: async () =>
-      (await answers(url)) &&
-      // The last thing to work is signing in, as it needs the catalog.
-      answers(`${url}/api/auth/demo/refresh`, {
+      (await responds(url)) &&
+      // Sign-in is the last thing to become ready, because it needs the
+      // catalog.
+      responds(`${url}/api/auth/demo/refresh`, {
         headers: { 'X-Demo-User': 'user:default/guest' },
       }),
   },
 ];
 
-/** The environment of all processes. */
+/** The environment that all processes share. */
 export const environment = {
   NODE_ENV: 'development',
   NODE_COMPILE_CACHE: join(cacheDir, 'compiled'),
@@ -64,13 +65,13 @@ export const environment = {
   PROMOTIONS_PORT: String(port),
   PROMOTIONS_DEMO_GIT_PORT: String(gitPort),
   PROMOTIONS_DEMO_CLUSTER_PORT: String(clusterPort),
-  // Known to the processes of this run alone.
+  // Generated per run.
   PROMOTIONS_DEMO_SENDER_SECRET:
     process.env.PROMOTIONS_DEMO_SENDER_SECRET ??
     randomBytes(32).toString('hex'),
 };
 
-async function answers(address, init) {
+async function responds(address, init) {
   try {
     const response = await fetch(address, {
       ...init,

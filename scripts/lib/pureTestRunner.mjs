@@ -1,11 +1,10 @@
 /*
- * A test runner of Stryker for rules that know no clock, no I/O and no browser.
+ * A fast Stryker test runner for pure code: no clock, I/O or browser.
  *
- * Tests are written for Jest and run by its own jest-circus and expect; what is
- * left out is all that Jest prepares anew for each run, which takes seconds
- * where the tests of a rule take milliseconds. For each change the modules are
- * evaluated anew, so that nothing that one change left in a cache is seen by
- * the next, and changes in constants are tried as well.
+ * It runs Jest tests with jest-circus and expect, but skips Jest's per-run
+ * setup, which takes seconds where the tests take milliseconds. Modules are
+ * evaluated again for each mutant, so that cached state does not leak between
+ * mutants and mutated constants take effect.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -26,30 +25,30 @@ const { expect } = require('expect');
 const { ModuleMocker } = require('jest-mock');
 const swc = require('@swc/core');
 
-/** Milliseconds: a test that takes longer is not asked about each change. */
-const LONGEST = 150;
+/** Slower tests are not run against mutants. */
+const MAX_TEST_MS = 150;
 /**
- * Milliseconds of work: a test that has not ended by then never will. A machine
- * that is busy gives none of it, so that time on the clock does not count.
+ * CPU time after which a test counts as an infinite loop. Wall time would give
+ * false timeouts on a busy machine.
  */
-const ENDLESS = 2000;
-/** How often a property within a table is looked at, at most. */
-const EXAMPLES = 10;
+const CPU_LIMIT_MS = 2000;
+/** Maximum number of runs per fast-check property. */
+const MAX_PROPERTY_RUNS = 10;
 
-/** Where the changed copy is; known once the runner is in it. */
+/** Source directory in Stryker's sandbox. Set by `init`. */
 let sources;
 const state = (globalThis.__stryker__ ??= {});
 const mocker = new ModuleMocker(globalThis);
-/** Of each file of the sources: itself, once it is evaluated. */
+/** Evaluated modules by file. */
 const modules = new Map();
 const functions = new Map();
-const places = new Map();
+const resolvedPaths = new Map();
 
 class PureTestRunner {
-  /** Milliseconds of work, of each test. */
-  took = new Map();
-  /** Milliseconds on the clock after which a test is cut off. */
-  limit = 10 * ENDLESS;
+  /** CPU time per test in milliseconds. */
+  cpuTimes = new Map();
+  /** Wall-clock timeout per test in milliseconds. */
+  limit = 10 * CPU_LIMIT_MS;
 
   async init() {
     process.env.NODE_ENV = 'test';
@@ -80,12 +79,14 @@ class PureTestRunner {
   }
 
   async dryRun() {
-    this.begin({ bail: false });
+    this.reset({ bail: false });
     const all = await this.run(testFiles());
-    const tests = all.filter(({ id }) => !(this.took.get(id) > LONGEST));
-    this.known = new Set(tests.map(({ id }) => id));
-    for (const id of this.took.keys()) {
-      if (!this.known.has(id)) {
+    const tests = all.filter(
+      ({ id }) => !(this.cpuTimes.get(id) > MAX_TEST_MS),
+    );
+    this.fastTests = new Set(tests.map(({ id }) => id));
+    for (const id of this.cpuTimes.keys()) {
+      if (!this.fastTests.has(id)) {
         delete state.mutantCoverage?.perTest[id];
       }
     }
@@ -99,18 +100,21 @@ class PureTestRunner {
   }
 
   async mutantRun(options) {
-    for (this.limit = ENDLESS; ; this.limit *= 3) {
+    for (this.limit = CPU_LIMIT_MS; ; this.limit *= 3) {
       const before = process.cpuUsage();
       const result = await this.runMutant(options);
-      if (!this.endless || process.cpuUsage(before).user >= ENDLESS * 1000) {
+      if (
+        !this.timedOut ||
+        process.cpuUsage(before).user >= CPU_LIMIT_MS * 1000
+      ) {
         return result;
       }
     }
   }
 
   async runMutant({ activeMutant, testFilter, hitLimit, disableBail }) {
-    const wanted = testFilter ? new Set(testFilter) : this.known;
-    this.begin({ bail: true, wanted });
+    const selected = testFilter ? new Set(testFilter) : this.fastTests;
+    this.reset({ bail: true, selected });
     state.activeMutant = activeMutant.id;
     state.hitLimit = hitLimit;
     state.hitCount = hitLimit ? 0 : undefined;
@@ -120,9 +124,9 @@ class PureTestRunner {
     for (const file of files) {
       const tests = await this.run([file]);
       const stuck = determineHitLimitReached(state.hitCount, state.hitLimit);
-      if (stuck || this.endless) {
+      if (stuck || this.timedOut) {
         return (
-          stuck ?? { status: MutantRunStatus.Timeout, reason: 'Never ends' }
+          stuck ?? { status: MutantRunStatus.Timeout, reason: 'Infinite loop' }
         );
       }
       if (this.failed) {
@@ -142,11 +146,11 @@ class PureTestRunner {
     return toMutantRunResult({ status: DryRunStatus.Complete, tests: [] });
   }
 
-  begin({ bail, wanted }) {
+  reset({ bail, selected }) {
     this.bail = bail;
-    this.wanted = wanted;
+    this.selected = selected;
     this.failed = false;
-    this.endless = false;
+    this.timedOut = false;
     modules.clear();
     delete state.activeMutant;
     delete state.hitLimit;
@@ -167,7 +171,7 @@ class PureTestRunner {
         this.load(file);
       } catch (error) {
         this.failed = true;
-        this.endless = isEndless(error);
+        this.timedOut = isTimeout(error);
         return [broken(file, error)];
       }
       const { unhandledErrors } = await circus.run();
@@ -182,22 +186,22 @@ class PureTestRunner {
   handle({ name, test }) {
     if (name === 'test_start') {
       test.identity = [this.file, ...namesOf(test)].join(' > ');
-      const left = this.wanted && !this.wanted.has(test.identity);
-      if (left || (this.bail && this.failed)) {
+      const excluded = this.selected && !this.selected.has(test.identity);
+      if (excluded || (this.bail && this.failed)) {
         test.mode = 'skip';
       }
       state.currentTestId = test.identity;
       const { fn } = test;
       test.fn = () => interruptible(fn, this.limit);
-      test.began = process.cpuUsage();
+      test.cpuAtStart = process.cpuUsage();
     }
     if (name === 'test_done' && test.mode !== 'skip') {
       delete state.currentTestId;
-      const { user } = process.cpuUsage(test.began);
-      this.took.set(test.identity, user / 1000);
+      const { user } = process.cpuUsage(test.cpuAtStart);
+      this.cpuTimes.set(test.identity, user / 1000);
       const [error] = test.errors.flat().filter(Boolean);
       this.failed ||= error !== undefined;
-      this.endless ||= isEndless(error);
+      this.timedOut ||= isTimeout(error);
       this.tests.push({
         id: test.identity,
         name: test.identity,
@@ -217,13 +221,13 @@ export const strykerPlugins = [
 
 const call = new Script('__interruptible__()');
 
-/** Calls what may never end; what it does later is not looked at. */
+/** Calls `fn` with a timeout. Only its synchronous part can be interrupted. */
 function interruptible(fn, timeout) {
   globalThis.__interruptible__ = fn;
   return call.runInThisContext({ timeout });
 }
 
-function isEndless(error) {
+function isTimeout(error) {
   return error?.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
 }
 
@@ -246,8 +250,9 @@ function broken(file, error) {
 }
 
 /**
- * Of the folders that MUTATION_TESTS names, by their place in src. Properties
- * are left out, which take the longest: a table has to tell the rule.
+ * Test files in the directories listed in MUTATION_TESTS, relative to src.
+ * Excludes property tests: they are the slowest, and the table tests must
+ * specify each rule on their own.
  */
 function testFiles() {
   const folders = process.env.MUTATION_TESTS.split(',');
@@ -259,26 +264,29 @@ function testFiles() {
   );
 }
 
-/** What a file exports; only the evaluation is done anew for each change. */
+/**
+ * Returns a file's exports. Files are compiled once and evaluated once per
+ * mutant.
+ */
 function load(file) {
   if (!modules.has(file)) {
     const module = { exports: {} };
     modules.set(file, module);
-    functionOf(file)(module.exports, id => found(file, id), module);
+    compile(file)(module.exports, id => requireFrom(file, id), module);
   }
   return modules.get(file).exports;
 }
 
-function found(from, id) {
+function requireFrom(from, id) {
   const key = `${path.dirname(from)}:${id}`;
-  if (!places.has(key)) {
-    places.set(key, createRequire(from).resolve(id));
+  if (!resolvedPaths.has(key)) {
+    resolvedPaths.set(key, createRequire(from).resolve(id));
   }
-  const file = places.get(key);
+  const file = resolvedPaths.get(key);
   return file.endsWith('.ts') ? load(file) : require(file);
 }
 
-function functionOf(file) {
+function compile(file) {
   if (!functions.has(file)) {
     const { code } = swc.transformSync(readFileSync(file, 'utf8'), {
       filename: file,
@@ -300,17 +308,17 @@ function functionOf(file) {
   return functions.get(file);
 }
 
-/** Fewer examples than in `yarn test`, and each time the same. */
+/** Makes fast-check deterministic, with fewer runs than in `yarn test`. */
 function limitProperties() {
   const fastCheck = createRequire(path.join(sources, 'index.ts')).resolve(
     'fast-check',
   );
   const { default: fc } = require(fastCheck);
-  const assert = (property, { numRuns = EXAMPLES, ...options } = {}) =>
+  const assert = (property, { numRuns = MAX_PROPERTY_RUNS, ...options } = {}) =>
     fc.assert(property, {
       seed: 42,
       ...options,
-      numRuns: Math.min(numRuns, EXAMPLES),
+      numRuns: Math.min(numRuns, MAX_PROPERTY_RUNS),
       endOnFailure: true,
     });
   const limited = { ...fc, assert };

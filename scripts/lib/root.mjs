@@ -9,7 +9,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(
 
 export const fromRoot = (...path) => resolve(root, ...path);
 
-/** Where scripts remember what they did; goes away with node_modules. */
+/** Cache directory of the scripts. It is deleted with node_modules. */
 export const cacheDir = fromRoot('node_modules/.cache/promotions');
 
 export const dataDir = process.env.PROMOTIONS_DATA

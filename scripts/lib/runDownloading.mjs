@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 
-const NETWORK_TROUBLE = new RegExp(
+const NETWORK_ERROR = new RegExp(
   [
     'ERR_SOCKET_CLOSED_BEFORE_CONNECTION',
     'handler was attached after the promise settled\\.$',
@@ -16,21 +16,24 @@ const NETWORK_TROUBLE = new RegExp(
   'i',
 );
 
-/** When Yarn crashes, Node.js prints a line of its bundle, which buries the cause. */
-const LONGEST_LINE = 10_000;
+/**
+ * When Yarn crashes, Node.js prints a huge line of its bundle, which buries the
+ * cause.
+ */
+const MAX_LINE_LENGTH = 10_000;
 
 /**
- * Runs a command that downloads packages, and again if the network made it fail:
- * Yarn gives up when one of its thousands of connections is not established
- * (https://github.com/yarnpkg/berry/issues/7245). What it has fetched is kept.
+ * Runs a command that downloads packages, and retries on network errors: Yarn
+ * gives up when one of its thousands of connections fails
+ * (https://github.com/yarnpkg/berry/issues/7245). Packages that it already
+ * fetched stay cached.
  *
  * @param {string} command
  * @param {string[]} args
- * @param {import('node:child_process').SpawnOptions & {
- *   print: (line: string) => void,
- *   pauses?: number[],
- * }} options - `pauses` are the seconds between the attempts
- * @returns {Promise<boolean>} whether it succeeded
+ * @param {import('node:child_process').SpawnOptions & { print: (line: string)
+ * => void, pauses?: number[] }} options - `pauses` are the delays between
+ * attempts in seconds
+ * @returns {Promise<boolean>} whether the command succeeded
  */
 export async function runDownloading(
   command,
@@ -41,25 +44,25 @@ export async function runDownloading(
     ...options,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  let hadTrouble = false;
+  let hadNetworkError = false;
   const read = line => {
-    if (line.length <= LONGEST_LINE) {
-      hadTrouble ||= NETWORK_TROUBLE.test(stripVTControlCharacters(line));
+    if (line.length <= MAX_LINE_LENGTH) {
+      hadNetworkError ||= NETWORK_ERROR.test(stripVTControlCharacters(line));
       print(line);
     }
   };
   createInterface({ input: child.stdout }).on('line', read);
   createInterface({ input: child.stderr }).on('line', read);
   const [code] = await once(child, 'close');
-  if (code === 0 || !hadTrouble) {
+  if (code === 0 || !hadNetworkError) {
     return code === 0;
   }
   const [pause, ...later] = pauses;
   if (pause === undefined) {
-    print('The registry does not answer. Check your network and proxy.');
+    print('The registry is unreachable. Check your network and proxy.');
     return false;
   }
-  print(`The registry did not answer. Trying again in ${pause} s ...`);
+  print(`The registry did not respond. Retrying in ${pause} s ...`);
   await sleep(pause * 1000);
   return runDownloading(command, args, { ...options, print, pauses: later });
 }

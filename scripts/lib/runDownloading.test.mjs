@@ -18,8 +18,8 @@ const { packageManager } = JSON.parse(
 const MANIFEST = { name: 'small', version: '1.0.0' };
 
 /**
- * Yarn installs from a registry that is in one state for each attempt: `down`, or
- * the status that it answers.
+ * Runs Yarn against a registry with one state per attempt: `down`, or an HTTP
+ * status.
  */
 async function install(t, states) {
   const cwd = fs.mkdtempSync(join(tmpdir(), 'promotions-download-'));
@@ -45,7 +45,8 @@ async function install(t, states) {
   t.after(() => registry.close());
   await once(registry.listen(0, '127.0.0.1'), 'listening');
   const { port } = registry.address();
-  // The near end of a connection refuses others, and its port is given to nobody.
+  // The local port of an open connection refuses connections and cannot be
+  // reassigned.
   const held = connect({ port, host: '127.0.0.1', localAddress: '127.0.0.1' });
   t.after(() => held.destroy());
   await once(held, 'connect');
@@ -69,7 +70,7 @@ async function install(t, states) {
     pauses: states.slice(1).map(() => 0),
     print: line => {
       lines.push(line);
-      if (line.includes('Trying again')) {
+      if (line.includes('Retrying in')) {
         attempt += 1;
       }
     },
@@ -83,14 +84,14 @@ test('installs once the registry is back', async t => {
   assert.equal(attempts, 3);
 });
 
-test('says briefly that the registry stays away', async t => {
+test('reports briefly that the registry is unreachable', async t => {
   const { succeeded, output } = await install(t, ['down', 'down']);
   assert.equal(succeeded, false);
   assert.match(output, /Check your network and proxy\.$/);
   assert.ok(output.length < 20_000, `${output.length} characters`);
 });
 
-test('does not ask again for a package that does not exist', async t => {
+test('does not retry for a package that does not exist', async t => {
   const { succeeded, output } = await install(t, [404, 200]);
   assert.equal(succeeded, false);
   assert.match(output, /Package not found/);

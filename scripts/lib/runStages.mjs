@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { failuresIn } from './failuresIn.mjs';
 import { root } from './root.mjs';
 
-/** Runs all stages, also after a failure, and adds up their tests. */
+/** Runs all stages, even after a failure, and sums their test counts. */
 export async function runStages(stages, { concurrency = 1 } = {}) {
   const results = [];
   const waiting = [...stages];
@@ -20,7 +20,7 @@ export async function runStages(stages, { concurrency = 1 } = {}) {
   await Promise.all(Array.from({ length: concurrency }, work));
   console.log('');
   results.forEach(result => console.log(describe(result)));
-  // Long logs are read, and cut, from their end.
+  // Repeat the failures, because long logs are truncated from the start.
   for (const { name, lines } of results.filter(({ failed }) => failed > 0)) {
     console.log([`\nFailed in ${name}:`, ...failuresIn(lines)].join('\n'));
   }

@@ -6,7 +6,10 @@ const module = new URL('./runStages.mjs', import.meta.url);
 
 const NO_TESTS = '0 passed, 0 failed';
 
-/** How a run ends whose first stage prints this and fails. */
+/**
+ * Returns the failure summary of a run whose first stage prints these lines and
+ * fails.
+ */
 function endOfRun(...lines) {
   const printing = `console.log(${JSON.stringify(lines.join('\n'))})`;
   const stages = [
@@ -40,7 +43,7 @@ test('a run ends with the first failures and their causes', () => {
   ]);
 });
 
-test('a failure that Jest tells twice is told once, without colours', () => {
+test('deduplicates Jest failures and strips colors', () => {
   const failure = ['  \u001b[1m● tab › opens\u001b[22m', '', '    not visible'];
   assert.deepEqual(endOfRun('  ● Console', 'noise', ...failure, ...failure), [
     '● tab › opens',
@@ -48,7 +51,7 @@ test('a failure that Jest tells twice is told once, without colours', () => {
   ]);
 });
 
-test('of a stage that names no test, the last lines are told', () => {
+test('prints the last lines of a stage that names no test', () => {
   assert.deepEqual(endOfRun(...'12345678'), [...'345678']);
 });
 

@@ -62,7 +62,7 @@ test('CI fails when a suite fails without counting a failure', () => {
   assert.equal(runCi('test', 0).status, 1);
 });
 
-test('npm test asks for no program but git', () => {
+test('npm test requires no program but git', () => {
   const programs = stagesOf('test').flatMap(stage => stage.programs ?? []);
   assert.deepEqual([...new Set(programs)], ['git']);
 });

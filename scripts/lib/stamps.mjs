@@ -11,7 +11,10 @@ import {
 import { join, relative, resolve } from 'node:path';
 import { cacheDir, root } from './root.mjs';
 
-/** A hash over the names and contents of files and folders, where they exist. */
+/**
+ * Hashes the names and contents of files and directories. Missing paths are
+ * ignored.
+ */
 export function hashOf(paths, { ignore = () => false } = {}) {
   const hash = createHash('sha256').update(process.version);
   const add = path => {
@@ -32,7 +35,7 @@ export function hashOf(paths, { ignore = () => false } = {}) {
 
 const file = name => resolve(cacheDir, `${name}.stamp`);
 
-/** Whether the last time that `name` was done, it was for this hash. */
+/** Whether `name` last completed with this hash. */
 export function isDone(name, hash) {
   return existsSync(file(name)) && readFileSync(file(name), 'utf8') === hash;
 }

@@ -6,8 +6,7 @@ import { fromRoot } from './root.mjs';
 const GRACE_MS = 10_000;
 
 /**
- * Runs processes side by side. When one ends by itself all are stopped, as
- * they are on Ctrl-C.
+ * Runs processes in parallel. Stops all of them on Ctrl-C or when one exits.
  */
 export class Supervisor {
   #children = [];
@@ -29,12 +28,15 @@ export class Supervisor {
     this.#children = this.processes.map(spec => this.#spawn(spec));
   }
 
-  /** Resolves to the exit code once all have ended. */
+  /** Resolves to the exit code once all processes have exited. */
   ended() {
     return this.#ended;
   }
 
-  /** Resolves to true once all are ready, to false when it never comes to that. */
+  /**
+   * Resolves to true once all processes are ready, or to false if they are
+   * stopped first.
+   */
   async ready() {
     for (const { ready } of this.processes) {
       while (ready && !(await ready())) {
@@ -47,7 +49,7 @@ export class Supervisor {
     return !this.#stopping;
   }
 
-  /** A second call does not wait for anything to end in order. */
+  /** Stops gracefully. A second call kills the processes immediately. */
   async stop(code) {
     if (this.#stopping) {
       this.#signal('SIGKILL');
@@ -72,7 +74,7 @@ export class Supervisor {
       {
         cwd,
         env: { ...process.env, ...this.environment, ...env },
-        // The pipe to stdin is never written to; it breaks when this ends.
+        // Nothing is written to stdin; the pipe closes when this process exits.
         stdio: ['pipe', 'pipe', 'pipe'],
       },
     );
@@ -89,7 +91,10 @@ export class Supervisor {
       child.on('exit', (code, signal) => {
         resolve();
         if (!this.#stopping) {
-          this.#print(name, `ended unexpectedly (${signal ?? `code ${code}`})`);
+          this.#print(
+            name,
+            `exited unexpectedly (${signal ?? `code ${code}`})`,
+          );
           this.stop(1);
         }
       });

@@ -7,14 +7,14 @@ const NODE = '24.21.0';
 const YARN = '4.13.0';
 const SUPPORTED_NODE = /^v(22|24)\./;
 
-const remembered = join(cacheDir, `tools-${NODE}-${YARN}.json`);
+const toolsFile = join(cacheDir, `tools-${NODE}-${YARN}.json`);
 const windows = process.platform === 'win32';
 const marker = 'PROMOTIONS_TOOLS';
 
 /**
- * Returns when this process runs on a Node.js that Backstage supports and has
- * Yarn 4 on its path. Otherwise runs the same script again with pinned ones
- * from the npm registry, and never returns.
+ * Returns if this process runs on a supported Node.js with Yarn 4 on the PATH.
+ * Otherwise reruns the script with pinned versions from the npm registry, and
+ * never returns.
  */
 export async function withTools() {
   stopWithParent();
@@ -31,8 +31,7 @@ export async function withTools() {
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
-    // A terminal sends Ctrl-C to both; only what reached this process alone is
-    // passed on.
+    // A terminal sends Ctrl-C to both processes, so SIGINT is not forwarded.
     process.on(signal, () => signal !== 'SIGINT' && child.kill(signal));
   }
   process.exit(
@@ -47,14 +46,14 @@ export async function withTools() {
 }
 
 /**
- * Saves asking npx the next time. Not before the dependencies are there, as
- * installing them empties the folder.
+ * Caches the tools' location to skip npx next time. Call it after installing
+ * the dependencies, which empties the cache directory.
  */
 export function rememberTools() {
-  if (process.env[marker] && !existsSync(remembered)) {
+  if (process.env[marker] && !existsSync(toolsFile)) {
     const [bin] = process.env.PATH.split(delimiter);
     mkdirSync(cacheDir, { recursive: true });
-    writeFileSync(remembered, JSON.stringify({ node: process.execPath, bin }));
+    writeFileSync(toolsFile, JSON.stringify({ node: process.execPath, bin }));
   }
 }
 
@@ -66,13 +65,14 @@ function hasYarn() {
     cwd: root,
     encoding: 'utf8',
     shell: windows,
-    // Corepack asks before it downloads, and nobody would answer.
+    // Corepack would prompt before downloading, and there is no terminal to
+    // reply.
     env: { ...process.env, COREPACK_ENABLE_DOWNLOAD_PROMPT: '0' },
   });
   return yarn.status === 0 && yarn.stdout.trim().startsWith('4.');
 }
 
-/** The pinned Node.js, and a search path on which it and Yarn come first. */
+/** The pinned Node.js, and a PATH that starts with it and Yarn. */
 function pinnedTools() {
   const tools = readTools() ?? resolveTools();
   return {
@@ -83,7 +83,7 @@ function pinnedTools() {
 
 function readTools() {
   try {
-    const tools = JSON.parse(readFileSync(remembered, 'utf8'));
+    const tools = JSON.parse(readFileSync(toolsFile, 'utf8'));
     return existsSync(tools.node) && existsSync(tools.bin) ? tools : undefined;
   } catch {
     return undefined;
@@ -91,7 +91,7 @@ function readTools() {
 }
 
 function resolveTools() {
-  console.log(`Getting Node.js ${NODE} and Yarn ${YARN} ...`);
+  console.log(`Downloading Node.js ${NODE} and Yarn ${YARN} ...`);
   const npx = spawnSync(
     'npx',
     [
@@ -109,14 +109,14 @@ function resolveTools() {
   );
   if (npx.status !== 0) {
     console.error(
-      `This needs Node.js 22 or 24 and Yarn 4. They are not on the path, and npx could not get them.`,
+      'Node.js 22 or 24 and Yarn 4 are required. They are not on the PATH, and npx failed to download them.',
     );
     process.exit(1);
   }
   return JSON.parse(npx.stdout.trim().split('\n').pop());
 }
 
-/** Stops, as on Ctrl-C, once the process that started this one is gone. */
+/** Shuts down gracefully when the parent process exits. */
 function stopWithParent() {
   const stop = () =>
     process.emit('SIGTERM', 'SIGTERM') || process.exit(128 + 15);
@@ -124,7 +124,7 @@ function stopWithParent() {
     process.on('disconnect', stop);
     process.channel?.unref();
   } else if (process.env.npm_lifecycle_event) {
-    // npm ends on a signal without passing it on.
+    // npm exits on a signal without forwarding it.
     const parent = process.ppid;
     setInterval(() => process.ppid !== parent && stop(), 500).unref();
   }

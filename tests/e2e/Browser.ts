@@ -53,7 +53,7 @@ export async function waitUntilEnabled(
   }
 }
 
-/** What somebody does and sees. */
+/** A signed-in user's browser session. */
 export class Person {
   constructor(
     readonly page: Page,
@@ -75,7 +75,7 @@ export class Person {
     await dialog.waitFor({ state: 'detached' });
   }
 
-  /** Enters an address of the app. */
+  /** Navigates to a path of the app. */
   async open(address: string): Promise<void> {
     await this.input.expectPlace();
     await this.page.goto(`${this.demo.url}${address}`);
@@ -85,7 +85,7 @@ export class Person {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  /** Its tile in the list of versions. */
+  /** The version's tile in the list of versions. */
   version(name: string): Locator {
     return this.page.getByRole('option', { name });
   }
@@ -99,20 +99,20 @@ export class Person {
     return this.page.getByTestId(`stage-${name}`);
   }
 
-  /** The button that promotes to the stage, whatever the freight. */
+  /** The stage's promote button, for any freight. */
   promoteButton(stage: string): Locator {
     return this.stage(stage).getByRole('button', {
       name: new RegExp(`^Promote (.+ )?to ${stage}$`),
     });
   }
 
-  /** Opens the panel of the stage at one of its tabs. */
+  /** Opens the stage's panel on the given tab. */
   async openStage(name: string, tab: string): Promise<void> {
     await this.press(this.button(`Details of ${name}`));
     await this.press(this.page.getByRole('tab', { name: tab }));
   }
 
-  /** Presses the button, reads the dialog, and confirms. */
+  /** Presses the promote button and confirms the dialog. */
   async promote(stage: string, reason?: string): Promise<void> {
     await this.press(this.promoteButton(stage));
     const dialog = this.page.getByRole('dialog');
@@ -128,7 +128,8 @@ export class Person {
     await fs.mkdir(path.dirname(file), { recursive: true });
     const size = this.page.viewportSize()!;
     if (fullPage) {
-      // What is fixed to the window is then at its place.
+      // Resize the viewport instead of using fullPage, so that fixed elements
+      // are placed correctly.
       const height = await this.page.evaluate(
         () => document.documentElement.scrollHeight,
       );
@@ -143,14 +144,14 @@ export class Person {
   }
 }
 
-/** A real browser in which people use the demo. */
+/** A real Chromium that runs against the demo. */
 export class Browser {
   private constructor(
     private readonly browser: Chromium,
     private readonly demo: Demo,
   ) {}
 
-  /** Of the Chromium that is installed here. */
+  /** Launch options for the installed Chromium. */
   static async options(): Promise<LaunchOptions> {
     const { ensurePrograms, findProgram } = await importScript(
       'scripts/lib/programs.mjs',
@@ -163,7 +164,7 @@ export class Browser {
     return new Browser(await chromium.launch(await Browser.options()), demo);
   }
 
-  /** A person at their own browser, signed in. */
+  /** Opens a new browser context and signs the user in. */
   async person(
     user: UserName,
     options: {

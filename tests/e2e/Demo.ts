@@ -18,8 +18,8 @@ interface ProcessSpec {
 }
 
 /**
- * The demo as `npm start` runs it, on ports and in a folder of its own, with
- * each process in hand so that it can be killed.
+ * The demo as `npm start` runs it, with its own ports and data directory. Each
+ * process can be killed and restarted.
  */
 export class Demo {
   readonly #children = new Map<string, ChildProcess>();
@@ -77,7 +77,7 @@ export class Demo {
     this.#children.set(name, child);
   }
 
-  /** Kills the process on the spot, as a crash would. */
+  /** Kills the process. The default signal simulates a crash. */
   async kill(name: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#children.get(name);
     if (child && child.exitCode === null && child.signalCode === null) {
@@ -90,11 +90,11 @@ export class Demo {
   async ready(): Promise<void> {
     for (const { name, ready } of this.specs) {
       await until(
-        `the ${name} is ready`,
+        `the ${name} to be ready`,
         async () => {
           const child = this.#children.get(name);
           if (child?.exitCode !== null) {
-            throw new Error(`The ${name} ended with ${child?.exitCode}.`);
+            throw new Error(`The ${name} exited with code ${child?.exitCode}.`);
           }
           return !ready || (await ready());
         },
@@ -109,7 +109,7 @@ export class Demo {
     await this.ready();
   }
 
-  /** From now on, the backend serves the frontend of another package. */
+  /** Restarts the backend to serve the frontend of another package. */
   async serveApp(packageName: string): Promise<void> {
     this.environment.APP_CONFIG_app_packageName = packageName;
     await this.restart('backend', 'SIGTERM');
@@ -123,7 +123,7 @@ export class Demo {
     await fs.rm(this.dataDir, { recursive: true, force: true });
   }
 
-  /** Calls the API as one of the demo's users; answers of any status come back. */
+  /** Calls the API as a demo user. Does not throw on error statuses. */
   async api(
     user: string,
     route: string,
@@ -151,7 +151,7 @@ export class Demo {
     };
   }
 
-  /** The pipeline of a component, once it is there. */
+  /** Waits for the pipeline of a component. */
   async pipeline(
     component: string,
   ): Promise<{ id: string; [key: string]: any }> {
@@ -174,7 +174,7 @@ export class Demo {
     return board.stages.find((stage: any) => stage.name === name);
   }
 
-  /** What happened in a stage, newest first. */
+  /** The timeline of a stage, newest first. */
   async timeline(
     component: string,
     query: { stage: string; freight?: string },
@@ -201,7 +201,7 @@ export class Demo {
     });
   }
 
-  /** Whether deployments to a target succeed. */
+  /** Sets whether deployments to a target succeed. */
   async setDeployments(component: string, target: string, succeed: boolean) {
     await post(`${this.clusterUrl}/admin/deployments`, {
       component,
@@ -210,12 +210,12 @@ export class Demo {
     });
   }
 
-  /** Whether the change calendar allows changes. */
+  /** Sets whether the change calendar allows changes. */
   async setChanges(component: string, allowed: boolean) {
     await post(`${this.clusterUrl}/admin/changes`, { component, allowed });
   }
 
-  /** Whether smoke tests of a target pass. */
+  /** Sets whether the smoke tests of a target pass. */
   async setSmokeTests(component: string, target: string, passes: boolean) {
     await post(`${this.clusterUrl}/admin/smoke`, { component, target, passes });
   }
@@ -242,7 +242,7 @@ export class Demo {
   }
 }
 
-/** Asks again until the answer is truthy. */
+/** Polls until the result is truthy, and returns it. */
 export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined | null | false>,
@@ -262,7 +262,7 @@ export async function until<T>(
     }
     if (Date.now() > end) {
       throw new Error(
-        `Waited ${timeoutMs / 1000} s in vain for ${what}`,
+        `Timed out after ${timeoutMs / 1000} s waiting for ${what}`,
         last ? { cause: last } : undefined,
       );
     }
@@ -277,11 +277,11 @@ async function post(url: string, body: unknown): Promise<void> {
     body: JSON.stringify(body),
   });
   if (!response.ok) {
-    throw new Error(`${url} answered ${response.status}`);
+    throw new Error(`${url} responded with HTTP ${response.status}`);
   }
 }
 
-/** One of the modules below scripts/, which have no types. */
+/** Imports an untyped module from scripts/. */
 export async function importScript(file: string): Promise<any> {
   return import(path.join(root, file));
 }

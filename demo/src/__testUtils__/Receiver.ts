@@ -1,17 +1,17 @@
 import { listen, Listening, readBody } from '@promotions/testkit/http';
 import { createHmac } from 'node:crypto';
 
-/** An event as it arrived, and what it was signed with. */
+/** A received event and the result of its signature check. */
 export interface Received {
   body: Record<string, string>;
   signed: boolean;
   sender: unknown;
 }
 
-/** Takes deployment events as the backend does, and checks the signature. */
+/** Stands in for the backend's events endpoint, and verifies signatures. */
 export class Receiver {
   readonly received: Received[] = [];
-  /** How the next ones are answered; 202 when there is nothing more. */
+  /** Queued responses. Defaults to 202 when empty. */
   readonly answers: Array<{ status: number; retryAfter?: number }> = [];
   private listening?: Listening;
 
@@ -32,7 +32,7 @@ export class Receiver {
         const { status, retryAfter } = this.answers.shift() ?? { status: 202 };
         res
           .writeHead(status, retryAfter ? { 'Retry-After': retryAfter } : {})
-          .end('told');
+          .end('response body');
       },
       { port: 0, host: '127.0.0.1' },
     );
@@ -46,7 +46,7 @@ export class Receiver {
     return `http://localhost:${this.listening?.port}`;
   }
 
-  /** What was told of one place, in the order in which it came. */
+  /** The phases reported for one target, in order of arrival. */
   told(component: string, target: string): string[] {
     return this.received
       .filter(
@@ -58,7 +58,7 @@ export class Receiver {
   }
 }
 
-/** Looks again until it holds. */
+/** Retries until `check` passes. */
 export async function eventually(check: () => unknown): Promise<void> {
   const end = Date.now() + 20_000;
   for (;;) {

@@ -56,7 +56,7 @@ describe('a deployment event', () => {
 
   const ids = () => backend.received.map(({ body }) => body.id);
 
-  it('keeps its instant while that is fresh', async () => {
+  it('keeps its timestamp while it is recent', async () => {
     now = new Date('2026-01-02T03:08:00.000Z');
     add('one');
     sender.wake();
@@ -64,7 +64,7 @@ describe('a deployment event', () => {
     expect(backend.received[0].body.at).toBe(at);
   });
 
-  it('is signed anew, with the instant of now, when it is old news', async () => {
+  it('gets a new timestamp and signature when it is stale', async () => {
     now = new Date('2026-01-02T03:14:05.000Z');
     add('one');
     sender.wake();
@@ -75,7 +75,7 @@ describe('a deployment event', () => {
     });
   });
 
-  it('waits as long as the backend asks', async () => {
+  it('honors Retry-After', async () => {
     backend.answers.push({ status: 429, retryAfter: 1 });
     add('one');
     const before = Date.now();
@@ -84,7 +84,7 @@ describe('a deployment event', () => {
     expect(Date.now() - before).toBeGreaterThan(800);
   });
 
-  it('does not hold up those of other places', async () => {
+  it('does not block the events of other targets', async () => {
     backend.answers.push({ status: 429, retryAfter: 100 });
     add('one', 'dev');
     sender.wake();
@@ -95,7 +95,7 @@ describe('a deployment event', () => {
     await eventually(() => expect(ids()).toEqual(['one', 'three']));
   });
 
-  it('is forgotten some time after it was accepted', async () => {
+  it('is eventually pruned after it was accepted', async () => {
     for (let index = 0; index < 70; index++) {
       add(`event-${index}`, `target-${index}`);
     }

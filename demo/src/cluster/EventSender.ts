@@ -1,21 +1,21 @@
 import { createHmac } from 'node:crypto';
 import { ClusterEvent, ClusterState } from './state';
 
-/** Who the demo's events are from; administrators know it by this name. */
+/** Name of the demo's event sender in the backend's configuration. */
 export const SENDER = 'demo-cluster';
 
-/** Older news would be refused, as they could have been recorded. */
+/** The backend rejects older events as possible replays. */
 const MAX_AGE_MS = 4 * 60 * 1000;
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 15_000;
 const TIMEOUT_MS = 10_000;
 
-// What cannot become right by sending it again.
+// HTTP statuses that are not retried.
 const FINAL = [400, 403, 413, 422];
 
 /**
- * Sends deployment events to the backend, those of one place one after the
- * other, each until it is accepted. They are signed with a secret.
+ * Sends signed deployment events to the backend, in order per target, and
+ * retries each until it is accepted.
  */
 export class EventSender {
   private readonly busy = new Set<string>();
@@ -26,7 +26,7 @@ export class EventSender {
   constructor(
     private readonly options: {
       state: ClusterState;
-      /** Address that takes the events. */
+      /** URL of the events endpoint. */
       url: string;
       secret: string;
       now?: () => Date;
@@ -34,7 +34,7 @@ export class EventSender {
     },
   ) {}
 
-  /** Sends what waits, also from before a restart. */
+  /** Sends pending events, including those from before a restart. */
   wake(): void {
     for (const event of this.options.state.events) {
       if (event.state === 'waiting') {
@@ -43,7 +43,7 @@ export class EventSender {
     }
   }
 
-  /** What has not been accepted is sent by the next one. */
+  /** Pending events are sent after the next start. */
   async stop(): Promise<void> {
     this.stopping.abort();
     this.timers.forEach(timer => clearTimeout(timer));
@@ -76,7 +76,7 @@ export class EventSender {
     this.timers.add(timer);
   }
 
-  /** @returns milliseconds until the next one may be sent. */
+  /** @returns the delay in milliseconds before the next attempt */
   private async attempt(event: ClusterEvent): Promise<number> {
     event.attempts += 1;
     let retryAfter: number | undefined;

@@ -1,11 +1,11 @@
 import { DemoComponent, deployRepository } from '../components';
 
-/** The file that describes one place, as it is in the newest commit. */
+/** The values file of one target at the head commit. */
 export interface Described {
   target: string;
-  /** Undefined where there is no such file. */
+  /** Undefined if the file does not exist. */
   content?: string;
-  /** The newest commit. */
+  /** The head commit. */
   commit: string;
 }
 
@@ -17,7 +17,7 @@ export class GitPoller {
 
   constructor(private readonly gitUrl: string) {}
 
-  /** Empty while the branch is where it was. */
+  /** Returns an empty list if the branch has not moved. */
   async look(component: DemoComponent): Promise<Described[]> {
     const repository = deployRepository(component);
     const head = await this.headOf(repository);
@@ -54,7 +54,7 @@ export class GitPoller {
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
     if (!response.ok && response.status !== 404) {
-      throw new Error(`The git server answered with ${response.status}.`);
+      throw new Error(`The git server responded with HTTP ${response.status}.`);
     }
     return response;
   }

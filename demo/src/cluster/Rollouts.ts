@@ -13,25 +13,25 @@ const valuesSchema = z.object({
 const REVISION = /^[0-9a-f]{40}$/;
 
 /**
- * Pretends to deploy: what a file of the deployment repository asks for runs a
- * few seconds later.
+ * Simulates rollouts: the release in a values file is reported as running a few
+ * seconds later.
  */
 export class Rollouts {
   constructor(
     private readonly options: {
       state: ClusterState;
-      /** Address of the page that shows what runs. */
+      /** URL of the cluster's status page. */
       pageUrl: string;
       now: () => Date;
-      /** Milliseconds that the next one takes. */
+      /** Duration of the next rollout in milliseconds. */
       duration: () => number;
     },
   ) {}
 
   /**
-   * Begins to deploy what is described, if it is something else than before.
+   * Starts a rollout for each values file that changed.
    *
-   * @returns whether anything has changed
+   * @returns whether the state changed
    */
   describe(component: DemoComponent, described: Described[]): boolean {
     return component.targets
@@ -45,7 +45,7 @@ export class Rollouts {
   }
 
   /**
-   * Ends the rollouts whose time has come.
+   * Completes the rollouts that are due.
    *
    * @returns whether there were any
    */
@@ -87,7 +87,8 @@ export class Rollouts {
     const before = readValues(state.seen ?? '');
     state.seen = content;
     const wanted = readValues(content);
-    // Going back from a failed rollout is reported, though the old one still runs.
+    // Report a rollback after a failed rollout, even though the old version is
+    // still running.
     const isOther = before && before.revision !== wanted?.revision;
     if (!wanted || (!isOther && isThere(state, wanted))) {
       return true;
@@ -102,7 +103,7 @@ export class Rollouts {
       problem:
         wanted.problem ??
         (state.failing
-          ? 'The simulated cluster was asked to fail deployments here.'
+          ? 'Deployments to this target are set to fail in the simulated cluster.'
           : undefined),
       until: until.toISOString(),
     };
@@ -119,8 +120,8 @@ export class Rollouts {
   ): void {
     const { reported, version } = release;
     const what = {
-      Started: `The simulated cluster begins to deploy ${version} to ${target.name}.`,
-      Succeeded: `${version} runs in ${target.name} of the simulated cluster.`,
+      Started: `The simulated cluster is deploying ${version} to ${target.name}.`,
+      Succeeded: `${version} is running in ${target.name} of the simulated cluster.`,
       Failed: `The simulated cluster could not deploy ${version} to ${target.name}: ${problem}`,
     }[phase];
     this.options.state.addEvent({
@@ -148,7 +149,7 @@ interface Wanted {
   problem?: string;
 }
 
-/** Undefined where nothing is to be deployed. */
+/** Returns undefined if the file names no release to deploy. */
 function readValues(content: string): Wanted | undefined {
   let values: unknown;
   try {

@@ -66,7 +66,7 @@ describe('the simulated cluster', () => {
     return started;
   }
 
-  /** Writes into the deployment repository, as a promotion would. */
+  /** Commits to the deployment repository, as a promotion would. */
   async function promote(
     component: string,
     target: string,
@@ -125,7 +125,7 @@ describe('the simulated cluster', () => {
         entityRef: 'component:default/podinfo',
         stage: 'dev',
         target: 'dev',
-        // As Flux says it, of the deployment repository.
+        // The deployment repository's commit, in Flux's format.
         revision: expect.stringMatching(/^main@sha1:[0-9a-f]{40}$/),
         phase: expect.any(String),
         url: `${cluster.baseUrl}/#podinfo`,
@@ -152,7 +152,7 @@ describe('the simulated cluster', () => {
     });
   });
 
-  it('answers health checks by what runs', async () => {
+  it('reports the running version in health checks', async () => {
     expect(await health('podinfo', 'dev')).toMatchObject({
       status: 'failing',
       simulated: true,
@@ -170,7 +170,7 @@ describe('the simulated cluster', () => {
     expect(response.status).toBe(503);
   });
 
-  it('fails in staging-b of checkout until somebody mends it', async () => {
+  it('fails the health check of checkout in staging-b until it is fixed', async () => {
     await promote('checkout', 'staging-b', release);
     await eventually(() =>
       expect(backend.told('checkout', 'staging-b')).toEqual([
@@ -186,7 +186,7 @@ describe('the simulated cluster', () => {
     expect((await health('checkout', 'staging-b')).status).toBe('failing');
   });
 
-  it('keeps a calendar that stops the changes of a component, also over a restart', async () => {
+  it('persists the change calendar across a restart', async () => {
     const calendar = async () =>
       (await fetch(`${cluster.baseUrl}/changes/billing`)).json();
     expect(await calendar()).toEqual({
@@ -208,7 +208,7 @@ describe('the simulated cluster', () => {
     expect((await fetch(`${cluster.baseUrl}/changes/moon`)).status).toBe(400);
   });
 
-  it('runs a smoke test for a while, once for each that asks', async () => {
+  it('runs one smoke test per idempotency key', async () => {
     const ask = async (key: string) =>
       (
         await fetch(`${cluster.baseUrl}/smoke/search/dev`, {
@@ -230,14 +230,14 @@ describe('the simulated cluster', () => {
     );
     const place = { component: 'search', target: 'dev' };
     const { text } = await administer('smoke', { ...place, passes: false });
-    expect(text).toContain('fail from now on');
+    expect(text).toContain('Smoke tests of search in dev now fail');
     expect(await ask('two')).toMatchObject({ failed: false });
     await eventually(async () =>
       expect(await ask('two')).toMatchObject({ answered: 14, failed: true }),
     );
   });
 
-  it('has a chat that is told things once, and only while it is open', async () => {
+  it('deduplicates chat messages, and accepts them only while the chat is open', async () => {
     const tell = (key: string) =>
       fetch(`${cluster.baseUrl}/announcements/search`, {
         method: 'POST',
@@ -275,7 +275,7 @@ describe('the simulated cluster', () => {
     expect((await health('podinfo', 'staging')).status).toBe('failing');
   });
 
-  it('reports the way back from a deployment that failed', async () => {
+  it('reports the rollback of a failed deployment', async () => {
     const told = (count: number) =>
       eventually(() =>
         expect(backend.told('podinfo', 'dev')).toHaveLength(count),
@@ -297,7 +297,7 @@ describe('the simulated cluster', () => {
     ]);
   });
 
-  it('sends an event again until it is accepted, and the next one after it', async () => {
+  it('retries an event until it is accepted, before sending the next one', async () => {
     backend.answers.push({ status: 503 }, { status: 404 }, { status: 202 });
     await promote('podinfo', 'dev', release);
     await eventually(() =>
@@ -312,7 +312,7 @@ describe('the simulated cluster', () => {
     expect(new Set(ids.slice(0, 3)).size).toBe(1);
   });
 
-  it('does not send again what can never be accepted', async () => {
+  it('does not retry a permanent rejection', async () => {
     backend.answers.push({ status: 422 });
     await promote('podinfo', 'dev', release);
     await eventually(() =>
@@ -320,12 +320,12 @@ describe('the simulated cluster', () => {
     );
     await eventually(async () =>
       expect(await (await fetch(cluster.baseUrl)).text()).toContain(
-        'refused: 422 told',
+        'refused: 422 response body',
       ),
     );
   });
 
-  it('remembers across a restart what runs, and what it has to tell', async () => {
+  it('persists running versions and pending events across a restart', async () => {
     await backend.stop();
     await promote('podinfo', 'dev', release);
     await eventually(async () =>
@@ -340,7 +340,7 @@ describe('the simulated cluster', () => {
     expect((await health('podinfo', 'dev')).version).toBe('1.2.3');
   });
 
-  it('says on its page that it is simulated, and what runs where', async () => {
+  it('shows the running versions on a page that is marked as simulated', async () => {
     await promote('podinfo', 'dev', { ...release, version: "'<b>1</b>'" });
     await eventually(async () => {
       const page = await (await fetch(cluster.baseUrl)).text();
@@ -369,21 +369,25 @@ describe('the simulated cluster', () => {
   });
 
   it.each([
-    ['release', { component: 'nothing' }, 'There is no component "nothing"'],
-    ['release', {}, 'There is no component'],
+    ['release', { component: 'nothing' }, 'Unknown component "nothing"'],
+    ['release', {}, 'Unknown component'],
     [
       'health',
       { component: 'podinfo', target: 'moon' },
       'podinfo has no target "moon"',
     ],
-    ['explode', { component: 'podinfo', target: 'dev' }, 'cannot do "explode"'],
-  ])('cannot %s %j', async (action, fields, message) => {
+    [
+      'explode',
+      { component: 'podinfo', target: 'dev' },
+      'Unknown action "explode"',
+    ],
+  ])('rejects %s %j', async (action, fields, message) => {
     const { status, text } = await administer(action, fields);
     expect(status).toBe(400);
     expect(text).toContain(message);
   });
 
-  it('takes no orders from pages of other sites', async () => {
+  it('rejects cross-origin requests', async () => {
     const { status } = await administer(
       'health',
       { component: 'podinfo', target: 'dev', healthy: false },

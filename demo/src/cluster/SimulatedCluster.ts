@@ -16,28 +16,27 @@ import { Rollouts } from './Rollouts';
 import { SmokeTests } from './SmokeTests';
 import { ClusterState } from './state';
 
-/** How the simulated cluster is set up. */
 export interface SimulatedClusterOptions {
-  /** File that it remembers things in. */
+  /** File in which the state is persisted. */
   stateFile: string;
   gitUrl: string;
   backendUrl: string;
-  /** What its events are signed with. */
+  /** Signing secret for events. */
   secret: string;
-  /** 0, the default, takes any free one. */
+  /** Defaults to 0, which picks a free port. */
   port?: number;
   host?: string;
-  /** Milliseconds between two looks at the repositories. */
+  /** Poll interval for the repositories in milliseconds. */
   pollMs?: number;
-  /** Milliseconds that a deployment takes at least, and at most. */
+  /** Minimum and maximum duration of a deployment in milliseconds. */
   deployMs?: [number, number];
-  /** Milliseconds that a smoke test takes. */
+  /** Duration of a smoke test in milliseconds. */
   smokeMs?: number;
 }
 
 /**
- * Acts as a cluster would that deploys what lies in git. It says of itself,
- * wherever it is looked at, that it is simulated.
+ * Simulates a GitOps cluster. Its page and responses all state that it is
+ * simulated.
  */
 export class SimulatedCluster {
   private readonly state: ClusterState;
@@ -101,7 +100,7 @@ export class SimulatedCluster {
 
   private async poll(): Promise<void> {
     for (const component of deployed) {
-      // A repository that does not answer is looked at again the next time.
+      // An unreachable repository is retried on the next poll.
       const described = await this.poller.look(component).catch(() => []);
       const began = this.rollouts?.describe(component, described);
       const ended = this.rollouts?.proceed(component);
@@ -137,7 +136,7 @@ export class SimulatedCluster {
         component: findComponent(first).name,
       });
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {
-      sendText(res, 405, 'This can only be read.\n');
+      sendText(res, 405, 'Method not allowed.\n');
     } else if (path === '/') {
       const { gitUrl, backendUrl } = this.options;
       const { state, notice } = this;
@@ -151,7 +150,7 @@ export class SimulatedCluster {
       const stopped = this.state.isStopped(name);
       sendJson(res, 200, { component: name, stopped, simulated: true });
     } else {
-      sendText(res, 404, 'The simulated cluster has nothing here.\n');
+      sendText(res, 404, 'Not found in the simulated cluster.\n');
     }
   }
 
@@ -167,7 +166,7 @@ export class SimulatedCluster {
         status: 'failing',
         simulated: true,
         message: broken
-          ? 'The simulated cluster lets this health check fail. Mend it on its page.'
+          ? "This health check is set to fail. Change it on the simulated cluster's page."
           : 'The simulated cluster has not deployed anything here yet.',
       });
     } else {
@@ -185,7 +184,7 @@ export class SimulatedCluster {
     const target = findTarget(component, name);
     const { running, smokeFailing } = this.state.target(component, target);
     const progress = this.smokeTests.ask({
-      // Of one who asks without a key there is one test a version.
+      // Without an idempotency key, there is one test per revision.
       key: `${component}/${name}/${
         req.headers['idempotency-key'] ?? running?.revision
       }`,
@@ -194,7 +193,7 @@ export class SimulatedCluster {
     sendJson(res, 200, { ...progress, simulated: true });
   }
 
-  /** @returns what was done, in a sentence. */
+  /** @returns a message that describes the change */
   private async change(
     action: string,
     fields: Record<string, unknown>,
@@ -208,17 +207,17 @@ export class SimulatedCluster {
       const stopped = !isTrue(fields.allowed);
       this.state.setStopped(component.name, stopped);
       await this.state.save();
-      return `The simulated change calendar ${
+      return `The simulated change calendar now ${
         stopped ? 'stops' : 'allows'
-      } changes of ${component.name} from now on.`;
+      } changes of ${component.name}.`;
     }
     if (action === 'chat') {
       const open = isTrue(fields.open);
       this.state.setChatting(component.name, open);
       await this.state.save();
-      return `The simulated chat ${open ? 'answers' : 'does not answer'} ${
-        component.name
-      } from now on.`;
+      return `The simulated chat is now ${
+        open ? 'available' : 'unavailable'
+      } for ${component.name}.`;
     }
     const target = findTarget(component.name, fields.target);
     const state = this.state.target(component.name, target);
@@ -226,25 +225,25 @@ export class SimulatedCluster {
     if (action === 'health') {
       state.broken = !isTrue(fields.healthy);
       await this.state.save();
-      return `The health check of ${place} ${
+      return `The health check of ${place} now ${
         state.broken ? 'fails' : 'passes'
-      } from now on.`;
+      }.`;
     }
     if (action === 'smoke') {
       state.smokeFailing = !isTrue(fields.passes);
       await this.state.save();
-      return `Smoke tests of ${place} ${
+      return `Smoke tests of ${place} now ${
         state.smokeFailing ? 'fail' : 'pass'
-      } from now on.`;
+      }.`;
     }
     if (action === 'deployments') {
       state.failing = !isTrue(fields.succeed);
       await this.state.save();
-      return `Deployments of ${place} ${
+      return `Deployments of ${place} now ${
         state.failing ? 'fail' : 'succeed'
-      } from now on.`;
+      }.`;
     }
-    throw new Error(`The simulated cluster cannot do "${action}".`);
+    throw new Error(`Unknown action "${action}".`);
   }
 }
 
@@ -253,7 +252,9 @@ function findTarget(component: unknown, name: unknown): DemoTarget {
   const target = targets.find(candidate => candidate.name === name);
   if (!target) {
     const names = targets.map(candidate => candidate.name).join(', ');
-    throw new Error(`${component} has no target "${name}". It has: ${names}.`);
+    throw new Error(
+      `${component} has no target "${name}". Available targets: ${names}.`,
+    );
   }
   return target;
 }

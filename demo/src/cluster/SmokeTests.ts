@@ -1,4 +1,4 @@
-/** How far a smoke test has come. */
+/** Progress of a smoke test. */
 export interface SmokeTest {
   requests: number;
   answered: number;
@@ -9,7 +9,7 @@ export interface SmokeTest {
 const REQUESTS = 20;
 const KEPT = 200;
 
-/** Pretends to run smoke tests, each of which takes a while. */
+/** Simulates long-running smoke tests. */
 export class SmokeTests {
   private readonly began = new Map<string, number>();
 
@@ -18,11 +18,11 @@ export class SmokeTests {
     private readonly now: () => number = Date.now,
   ) {}
 
-  /** Begins the test of that key, or tells how far it has come. */
+  /** Starts the test with this key if needed, and returns its progress. */
   ask({ key, fails }: { key: string; fails: boolean }): SmokeTest {
     const began = this.began.get(key) ?? this.begin(key);
     const share = Math.min(1, (this.now() - began) / this.takesMs);
-    // One that fails gives up on the way.
+    // A failing test stops part of the way through.
     const answered = Math.floor(REQUESTS * Math.min(share, fails ? 0.7 : 1));
     const over = share === 1;
     return {

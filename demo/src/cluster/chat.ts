@@ -3,7 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { ClusterState } from './state';
 
-/** Takes in what is to be said in the simulated chat, if it answers. */
+/**
+ * Receives a message for the simulated chat, or responds with 503 while the
+ * chat is unavailable.
+ */
 export async function takeAnnouncement(
   req: IncomingMessage,
   res: ServerResponse,
@@ -14,7 +17,7 @@ export async function takeAnnouncement(
     sendJson(res, 503, {
       simulated: true,
       message:
-        'The simulated chat does not answer. Open it on the page of the simulated cluster.',
+        "The simulated chat is unavailable. Open it on the simulated cluster's page.",
     });
     return;
   }

@@ -10,16 +10,17 @@ import { ClusterEvent, ClusterState, Running, TargetState } from './state';
 
 const SHOWN_EVENTS = 25;
 
-/** What the page of the simulated cluster tells. */
 export interface PageContent {
   state: ClusterState;
   gitUrl: string;
   backendUrl: string;
-  /** What the last button did. */
+  /** Result of the last action. */
   notice?: string;
 }
 
-/** Shows what runs where, with the buttons that break and mend it. */
+/**
+ * Renders the status of each target, with buttons to inject and clear failures.
+ */
 export function sendClusterPage(
   res: ServerResponse,
   { state, gitUrl, backendUrl, notice }: PageContent,
@@ -210,7 +211,7 @@ function eventRow({ component, body, state, answer }: ClusterEvent): Html {
   </tr>`;
 }
 
-/** With the commit, where that does not say the same. */
+/** Appends the commit unless it equals the version. */
 function versionOf({ version, revision }: Running): Html {
   const commit = revision.slice(0, 8);
   return version === commit
@@ -218,7 +219,7 @@ function versionOf({ version, revision }: Running): Html {
     : html`${version} <code class="quiet">${commit}</code>`;
 }
 
-/** @param of - completes the label for who does not see the table */
+/** @param subject - completes the accessible name for screen readers */
 function button(
   action: string,
   fields: Record<string, string>,

@@ -10,7 +10,7 @@ const runningSchema = z.object({
   since: z.string(),
 });
 
-/** What runs in a place, or is on its way there. */
+/** The release that runs in a target. */
 export type Running = z.infer<typeof runningSchema>;
 
 const targetSchema = z.object({
@@ -19,25 +19,27 @@ const targetSchema = z.object({
     .object({
       revision: z.string(),
       version: z.string(),
-      /** What is reported: a commit of the deployment repository, as Flux says it. */
+      /**
+       * The revision to report: a commit of the deployment repository, in
+       * Flux's format.
+       */
       reported: z.string().default(''),
-      /** ISO 8601: when it will be over. */
+      /** Completion time, ISO 8601. */
       until: z.string(),
-      /** Why it will fail, if it will. */
+      /** Set if the rollout is going to fail. */
       problem: z.string().optional(),
     })
     .optional(),
-  /** Revision and content that a rollout was last begun or refused for. */
+  /** Content of the values file that was processed last. */
   seen: z.string().optional(),
-  /** Somebody has broken its health check. */
+  /** The health check is set to fail. */
   broken: z.boolean().default(false),
-  /** Somebody has asked for the next deployments to fail. */
+  /** Deployments are set to fail. */
   failing: z.boolean().default(false),
-  /** Somebody has asked for its smoke tests to fail. */
+  /** Smoke tests are set to fail. */
   smokeFailing: z.boolean().default(false),
 });
 
-/** All that is known of one place. */
 export type TargetState = z.infer<typeof targetSchema>;
 
 const eventSchema = z.object({
@@ -54,30 +56,30 @@ const eventSchema = z.object({
     message: z.string(),
   }),
   attempts: z.number(),
-  /** How the last attempt was answered. */
+  /** Response to the last attempt. */
   answer: z.string().optional(),
   state: z.enum(['waiting', 'sent', 'refused']),
 });
 
-/** A deployment event, and what became of it. */
+/** A deployment event and its delivery state. */
 export type ClusterEvent = z.infer<typeof eventSchema>;
 
 const announcementSchema = z.object({
-  /** Who sends it again sends the same. */
+  /** Idempotency key. */
   key: z.string(),
   component: z.string(),
   text: z.string(),
   at: z.string(),
 });
 
-/** Something that was said in the simulated chat. */
+/** A message in the simulated chat. */
 export type Announcement = z.infer<typeof announcementSchema>;
 
 const stateSchema = z.object({
   targets: z.record(z.string(), targetSchema),
-  /** Components whose changes the calendar has stopped. */
+  /** Components that the change calendar blocks. */
   stopped: z.array(z.string()).default([]),
-  /** Components for which the chat answers. */
+  /** Components for which the chat is available. */
   chatting: z.array(z.string()).default([]),
   /** Oldest first. */
   announcements: z.array(announcementSchema).default([]),
@@ -88,7 +90,7 @@ const stateSchema = z.object({
 const KEPT_EVENTS = 60;
 const KEPT_ANNOUNCEMENTS = 20;
 
-/** What the simulated cluster remembers, in a file. */
+/** State of the simulated cluster, persisted in a file. */
 export class ClusterState {
   private readonly state: z.infer<typeof stateSchema>;
   private saving: Promise<void> = Promise.resolve();
@@ -97,7 +99,7 @@ export class ClusterState {
     this.state = read(file);
   }
 
-  /** A place, as it is or as it begins. */
+  /** Returns the state of a target, creating it on first use. */
   target(
     component: string,
     target: { name: string; brokenAtFirst?: boolean },
@@ -131,7 +133,7 @@ export class ClusterState {
     return this.state.announcements;
   }
 
-  /** What was said already is not said again. */
+  /** Ignores duplicates. */
   announce(announcement: Announcement): void {
     const { announcements } = this.state;
     if (!announcements.some(({ key }) => key === announcement.key)) {
@@ -153,7 +155,7 @@ export class ClusterState {
     }
   }
 
-  /** Writes it down, one after the other. */
+  /** Writes the state file. Writes are serialized. */
   save(): Promise<void> {
     this.saving = this.saving.then(() => writeJson(this.file, this.state));
     return this.saving;
@@ -164,7 +166,7 @@ function read(file: string): z.infer<typeof stateSchema> {
   try {
     return stateSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch {
-    // The first time, or a file of something older.
+    // The file is missing or has an older format.
     return stateSchema.parse({ targets: {}, events: [] });
   }
 }

@@ -1,7 +1,7 @@
 import { deployed } from '../components';
 import { Release, release } from './release';
 
-/** Pushes a new version now and then, of one component after the other. */
+/** Periodically pushes a new version, cycling through the components. */
 export class Releases {
   private timer?: NodeJS.Timeout;
   private turn = 0;
@@ -9,7 +9,7 @@ export class Releases {
   constructor(
     private readonly options: {
       gitUrl: string;
-      /** Milliseconds; 0: never. */
+      /** Interval in milliseconds; 0 disables releases. */
       every: number;
       onRelease: (released: Release) => void;
       onError: (error: Error) => void;

@@ -6,18 +6,16 @@ import { commitAndPush } from '../shared/commit';
 
 const author = { name: 'Ben Builder', email: 'ben@example.com' };
 
-// Two mistakes of people: a key that does not exist, and a stage that nobody
-// has heard of.
+// Two typical errors: an unknown key and an unknown stage.
 const MISTAKES = `    - name: canary
       colour: blue
       freight: [{ origin: app, sources: { stages: [nowhere] } }]
 `;
 
 /**
- * Pushes a mistake into the pipeline document of a component, or takes it out
- * again. Doing it twice changes nothing.
+ * Adds errors to a component's pipeline document, or removes them. Idempotent.
  *
- * @returns the hash of the commit, or undefined when it was so already
+ * @returns the commit hash, or undefined if nothing changed
  */
 export async function changeDocument(
   gitUrl: string,

@@ -9,8 +9,8 @@ const PATIENCE_MS = 300_000;
 const BY_HAND = ['staging', 'prod'];
 
 /**
- * Gives each component of the template two versions, as its CI and a release
- * manager would. One that has a version is left alone.
+ * Creates and promotes two versions of each templated component, as its CI and
+ * a release manager would. Skips components that already have freight.
  */
 export async function releaseFleet(backendUrl: string): Promise<void> {
   const token = await eventually('The backend', () => signIn(backendUrl));
@@ -64,7 +64,7 @@ async function signIn(backendUrl: string): Promise<string> {
   return (await response.json()).backstageIdentity.token;
 }
 
-/** Calls fail for as long as the backend is starting. */
+/** Retries, because calls fail while the backend is starting. */
 async function eventually<T>(what: string, ask: () => Promise<T>): Promise<T> {
   const end = Date.now() + PATIENCE_MS;
   while (Date.now() < end) {
@@ -74,5 +74,5 @@ async function eventually<T>(what: string, ask: () => Promise<T>): Promise<T> {
     }
     await sleep(1000);
   }
-  throw new Error(`${what} was not there in time.`);
+  throw new Error(`${what} was not ready in time.`);
 }

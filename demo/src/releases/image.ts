@@ -1,7 +1,10 @@
 import { git, Repositories } from '@promotions/testkit/git';
 import { ImageRepository } from '@promotions/testkit/registry';
 
-/** Builds and pushes the image of a commit, as CI would, unless it is there. */
+/**
+ * Builds and pushes the image of a commit, as CI would, unless it already
+ * exists.
+ */
 export async function pushImage(
   gitUrl: string,
   {
@@ -22,7 +25,7 @@ export async function pushImage(
   }
 }
 
-/** The same for what is on the main branch. */
+/** Pushes the image for the head of the main branch. */
 export async function pushNewestImage(
   gitUrl: string,
   repositories: Repositories,

@@ -4,7 +4,6 @@ import { DemoComponent } from '../components';
 import { Author, commitAndPush } from '../shared/commit';
 import { pushImage } from './image';
 
-/** A version that has been pushed. */
 export interface Release {
   component: string;
   version: string;
@@ -33,7 +32,7 @@ const CHANGES = [
  * Pushes the next version of a component to its source repository, as a
  * developer would.
  *
- * @param gitUrl - of the git server
+ * @param gitUrl - base URL of the git server
  */
 export async function release(
   gitUrl: string,
@@ -69,7 +68,7 @@ export async function release(
   return released;
 }
 
-/** Every fifth has something new, the others mend. */
+/** Every fifth release is a minor one; the others are patches. */
 function nextVersion(version: string): string {
   const [major, minor, patch] = version.split('.').map(Number);
   return patch >= 4

@@ -34,7 +34,7 @@ function check(text: string) {
   });
 }
 
-describe('the repositories of the demo', () => {
+describe('the demo repositories', () => {
   let dir: string;
   let root: string;
   let server: GitServer;
@@ -64,7 +64,7 @@ describe('the repositories of the demo', () => {
     raw(name, name === 'search' ? 'deploy/promotions.yaml' : 'promotions.yaml');
 
   it.each(deployed)(
-    'hold a good document of $name',
+    'contain a valid document for $name',
     async ({ name, targets }) => {
       const text = await documentOf(name);
       const parsed = check(text);
@@ -94,13 +94,13 @@ describe('the repositories of the demo', () => {
     },
   );
 
-  it('hold one document with mistakes, to see them', async () => {
+  it('contain one intentionally invalid document', async () => {
     const parsed = check(await documentOf('newsletter'));
     expect(parsed.errors).toHaveLength(4);
   });
 
   it.each(components)(
-    'hold the catalog entity of $name',
+    'contain the catalog entity of $name',
     async ({ name, entityRef }) => {
       const entity = parse(await raw(name, 'catalog-info.yaml'));
       expect(
@@ -112,7 +112,7 @@ describe('the repositories of the demo', () => {
     },
   );
 
-  it('get a mistake into a document, and out of it again', async () => {
+  it('allow a document to be broken and fixed', async () => {
     const podinfo = components[0];
     const good = await documentOf('podinfo');
     await changeDocument(server.baseUrl, podinfo, 'break');
@@ -128,7 +128,7 @@ describe('the repositories of the demo', () => {
     expect(await documentOf('podinfo')).toBe(good);
   });
 
-  it('get new versions, also when several come at once', async () => {
+  it('accept concurrent releases', async () => {
     const ledger = components.find(({ name }) => name === 'ledger')!;
     // All choose the same author and change, so their commits may be the same.
     const random = jest.spyOn(Math, 'random').mockReturnValue(0);
@@ -143,7 +143,7 @@ describe('the repositories of the demo', () => {
     expect(await raw('ledger', 'src/version.txt')).toBe('1.0.3\n');
   });
 
-  it('stay as they are at the next start, and follow the demo to other ports', async () => {
+  it('survive a restart, and are updated when the ports change', async () => {
     const before = await server.repositories.resolve('ledger', 'main');
     await seed(new Repositories(root), { git: 1111, cluster: 2222 });
     expect(await server.repositories.resolve('ledger', 'main')).toBe(before);

@@ -4,10 +4,10 @@ import { join, relative } from 'node:path';
 import { components, deployRepository, filesOf } from '../components';
 import { commitAndPush } from '../shared/commit';
 
-/** Who set the demo up. */
 const author = { name: 'Pia Platform', email: 'pia@example.com' };
 
-// As the files say it; where something else is true they are changed.
+// The ports used in the seed files. They are replaced if the demo runs on other
+// ports.
 const PORTS = { git: 7008, cluster: 7009 };
 const PORTS_FILE = 'ports.json';
 const TEXT_FILE = /\.(yaml|md|txt)$/;
@@ -15,9 +15,9 @@ const TEXT_FILE = /\.(yaml|md|txt)$/;
 type Ports = typeof PORTS;
 
 /**
- * Makes the repositories of all components, unless they are there. What people
- * and promotions have pushed stays; only the addresses of the demo itself are
- * changed, by a commit, when it has moved to other ports.
+ * Creates the repositories of all components unless they exist. Existing
+ * commits are kept; if the demo's ports have changed, a new commit updates its
+ * URLs.
  *
  * @param repositories - must not be served yet
  */

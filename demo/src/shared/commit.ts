@@ -3,17 +3,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Who makes a commit of the demo. */
 export interface Author {
   name: string;
   email: string;
 }
 
 /**
- * Clones a repository, lets `change` work on the files, commits and pushes, as
- * a developer would. When somebody else pushes first it does all of it again.
+ * Clones a repository, applies `change`, commits and pushes. Starts over if
+ * another push wins the race.
  *
- * @returns the hash of the commit; undefined when nothing has changed
+ * @returns the commit hash, or undefined if nothing changed
  */
 export async function commitAndPush(
   url: string,
@@ -41,11 +40,10 @@ export async function commitAndPush(
           cwd: directory,
         },
       );
-      // The same change by the same author in the same second is the same commit.
+      // The same change by the same author within one second produces the same
+      // hash.
       if (said.includes('[up to date]')) {
-        throw new Error(
-          'The push is rejected: somebody else made this commit.',
-        );
+        throw new Error('The push is rejected: this commit already exists.');
       }
       return commit;
     } finally {
@@ -54,7 +52,10 @@ export async function commitAndPush(
   });
 }
 
-/** Commits all files of a folder; gives the hash, if there was a change. */
+/**
+ * Commits all files in a directory. Returns the hash, or undefined if nothing
+ * changed.
+ */
 async function commitAll(
   directory: string,
   author: Author,

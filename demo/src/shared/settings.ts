@@ -1,24 +1,23 @@
 import { parseDuration } from '@promotions/backstage-plugin-promotions-common';
 import { resolve } from 'node:path';
 
-/** Where everything of the demo is, and how often something happens. */
 export interface DemoSettings {
   host: string;
   gitPort: number;
   clusterPort: number;
   backendPort: number;
-  /** Folder for repositories and the state of the simulated cluster. */
+  /** Directory for the repositories and the state of the simulated cluster. */
   dataDir: string;
-  /** Milliseconds between two versions that appear by themselves; 0: never. */
+  /** Interval between automatic releases in milliseconds; 0 disables them. */
   releaseEvery: number;
-  /** What deployment events are signed with. */
+  /** Signing secret for deployment events. */
   senderSecret?: string;
 }
 
 /**
  * Reads the settings from the environment.
  *
- * @throws Error that names the variable that is wrong
+ * @throws Error that names the invalid variable
  */
 export function readSettings(env: NodeJS.ProcessEnv): DemoSettings {
   return {
@@ -32,7 +31,7 @@ export function readSettings(env: NodeJS.ProcessEnv): DemoSettings {
   };
 }
 
-/** Where people and programs on this machine reach the parts of the demo. */
+/** Local base URLs of the demo services. */
 export function addresses(settings: DemoSettings) {
   return {
     git: `http://localhost:${settings.gitPort}`,
@@ -61,6 +60,8 @@ function interval(
   try {
     return parseDuration(value);
   } catch {
-    throw new Error(`${name} must be "off" or such as "5m", not "${value}".`);
+    throw new Error(
+      `${name} must be "off" or a duration such as "5m", not "${value}".`,
+    );
   }
 }

@@ -2,24 +2,34 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOCAL_LINK } from './readme.mjs';
 
-const NEEDED = ['name', 'version', 'description', 'license', 'repository'];
-const GROUPS = ['dependencies', 'peerDependencies', 'optionalDependencies'];
+const REQUIRED_FIELDS = [
+  'name',
+  'version',
+  'description',
+  'license',
+  'repository',
+];
+const DEPENDENCY_FIELDS = [
+  'dependencies',
+  'peerDependencies',
+  'optionalDependencies',
+];
 
 /**
- * What of an unpacked package would not work where it is installed.
+ * Checks an unpacked package for problems that would break it once installed.
  *
- * @param {string} content - its folder
- * @returns {string[]} sentences
+ * @param {string} content - the package's directory
+ * @returns {string[]} error messages
  */
 export function problemsOf(content) {
   const read = file => readFileSync(join(content, file), 'utf8');
   const manifest = JSON.parse(read('package.json'));
   const missing = file => !existsSync(join(content, file));
-  const versions = GROUPS.flatMap(group =>
+  const versions = DEPENDENCY_FIELDS.flatMap(group =>
     Object.entries(manifest[group] ?? {}),
   );
   return [
-    ...NEEDED.filter(key => !manifest[key]).map(
+    ...REQUIRED_FIELDS.filter(key => !manifest[key]).map(
       key => `package.json has no "${key}".`,
     ),
     ...(manifest.exports?.['./internal']
@@ -33,21 +43,21 @@ export function problemsOf(content) {
       .map(file => `${file} is missing.`),
     ...versions
       .filter(([, range]) => !/^[\d^~<>=*]/.test(range))
-      .map(([name, range]) => `No registry knows ${name} ${range}.`),
+      .map(([name, range]) => `${name} ${range} is not a registry version.`),
     ...(missing('README.md')
       ? []
       : [...read('README.md').matchAll(LOCAL_LINK)].map(
-          ([, , target]) => `The link ${target} of README.md leads nowhere.`,
+          ([, , target]) => `README.md has a broken link: ${target}`,
         )),
   ];
 }
 
-/** Files that package.json names. */
+/** The files that package.json refers to. */
 function entryPoints({ main, types, exports = {}, configSchema, files = [] }) {
   const named = value =>
     typeof value === 'string' ? [value] : Object.values(value).flatMap(named);
   return [main, types, configSchema, ...named(exports), ...files].filter(
-    // Sources are for who works on them, and of no use elsewhere.
+    // Source entry points are only used inside this repository.
     file => typeof file === 'string' && !file.startsWith('@'),
   );
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fromRoot } from '../root.mjs';
 
-/** Those that others install, each with its folder. */
+/** The manifests of the published packages, each with its directory. */
 export function publishedPackages() {
   return readdirSync(fromRoot('plugins'))
     .map(entry => `plugins/${entry}`)

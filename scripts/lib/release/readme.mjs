@@ -2,23 +2,23 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fromRoot } from '../root.mjs';
 
-/** Of a README to another file of the repository: what is before its target, that, and what comes after. */
+/** Matches a relative Markdown link. Groups: prefix, target, suffix. */
 export const LOCAL_LINK = /(\]\()(?![a-z][a-z+.-]*:|#)([^)\s]+)(\))/gi;
 
 /**
- * Says in the package where its source is, and turns links of its README that
- * lead to other files of the repository into addresses.
+ * Adds repository metadata to a package and turns its README's relative links
+ * into URLs.
  */
 export function withAddresses(content, { folder, repository }) {
   const manifest = join(content, 'package.json');
-  const described = JSON.parse(readFileSync(manifest, 'utf8'));
-  described.repository = {
+  const metadata = JSON.parse(readFileSync(manifest, 'utf8'));
+  metadata.repository = {
     type: 'git',
     url: `${repository}.git`,
     directory: folder,
   };
-  described.homepage = `${repository}#readme`;
-  writeFileSync(manifest, `${JSON.stringify(described, null, 2)}\n`);
+  metadata.homepage = `${repository}#readme`;
+  writeFileSync(manifest, `${JSON.stringify(metadata, null, 2)}\n`);
 
   const readme = join(content, 'README.md');
   const text = readFileSync(readme, 'utf8');
@@ -27,7 +27,7 @@ export function withAddresses(content, { folder, repository }) {
     text.replace(LOCAL_LINK, (link, before, target, after) => {
       const [path, anchor] = target.split('#');
       const file = posix.normalize(posix.join(folder, path));
-      // What leads nowhere stays, and is found by the check.
+      // Keep broken links, so that the check reports them.
       return existsSync(fromRoot(file))
         ? `${before}${repository}/blob/HEAD/${file}${
             anchor ? `#${anchor}` : ''

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { fromRoot, root } from '../root.mjs';
 
 /**
- * Where the source of the packages can be read: as given, as the root
- * package.json says, or where this clone came from.
+ * The repository's web URL, from the argument, the root package.json or the
+ * origin remote.
  */
 export function repositoryOf(given) {
   const { repository } = JSON.parse(
@@ -14,9 +14,9 @@ export function repositoryOf(given) {
   const url = address && browsable(address);
   if (!url) {
     console.error(
-      `The packages name the repository that they come from, and ${
-        address ? `'${address}' cannot be opened in a browser` : 'none is known'
-      }. Give its address: yarn release:pack --repository https://…`,
+      `The packages need a repository URL, but ${
+        address ? `'${address}' is not a web URL` : 'none is configured'
+      }. Pass one: yarn release:pack --repository https://…`,
     );
     process.exit(1);
   }
@@ -31,7 +31,7 @@ function origin() {
   return stdout?.trim() || undefined;
 }
 
-/** As browsers open it, without who may push there. */
+/** Converts a git remote to a web URL without credentials. */
 function browsable(address) {
   const scp = /^[\w.-]+@([^:/]+):(.+)$/.exec(address);
   const text = scp ? `https://${scp[1]}/${scp[2]}` : address;

@@ -13,7 +13,6 @@ import {
   EventLimits,
   EventReceiver,
   IntakeLimits,
-  KnownEnvironments,
   toStoredEntity,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
@@ -47,7 +46,9 @@ export async function createTestApi(
   testDatabase: TestDatabase,
   options: {
     entities?: Entity[];
-    /** Defaults to {@link withSteps}. With null, no pipeline is stored. */
+    /**
+     * Defaults to {@link threeStagePipeline}. With null, no pipeline is stored.
+     */
     pipeline?: Pipeline | null;
     senders?: SenderOptions;
     eventLimits?: Partial<EventLimits>;
@@ -63,15 +64,11 @@ export async function createTestApi(
   const auth = mockServices.auth({ pluginId: 'promotions' });
   const catalog = catalogServiceMock({ entities });
   const logger = mockServices.logger.mock();
-  const environments = new KnownEnvironments(
-    () => state.configured.environments,
-    0,
-  );
   const testEngine = await createTestEngine(testDatabase, {
     pipeline,
     document: pipeline ? { entity: toStoredEntity(entities[0]) } : undefined,
     now,
-    environments,
+    environments: () => state.configured.environments,
     intake: options.intake,
     access: {
       configured: state.configured,
@@ -87,6 +84,7 @@ export async function createTestApi(
     },
   });
   const { id, store, engine, access, registry, knex } = testEngine;
+  const environments = access.environments!;
 
   const authorizer = await createTestAuthorizer(state, {
     store,

@@ -22,7 +22,7 @@ export const quickRootLogger = createServiceFactory({
       format: WinstonLogger.colorFormat(),
       transports: [new transports.Console()],
     });
-    // A line for every request would drown all others.
+    // A log line per request would drown out everything else.
     logger.setLevelOverrides([
       { matchers: { type: 'incomingRequest' }, level: 'warn' },
     ]);

@@ -11,7 +11,10 @@ import {
   PipelineDocumentUpdate,
   WakeRef,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Environment,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
 import { TestDatabase, TestDatabases } from '../databases';
 import { goodDocument } from '../fixtures/records';
 import { engineActions } from './actions';
@@ -37,7 +40,8 @@ export interface TestEngineOptions extends RulesOptions {
   now?: () => Date;
   /** Starts a step worker. The test must call `stop`. */
   worker?: TestWorkerOptions;
-  environments?: KnownEnvironments;
+  /** The environments of the configuration. */
+  environments?: () => readonly Environment[];
   access?: Partial<PipelineAccess>;
   hooks?: Partial<EngineHooks>;
   intake?: Partial<IntakeLimits>;
@@ -59,7 +63,6 @@ export async function createTestEngine(
   options: TestEngineOptions = {},
 ) {
   const testDatabase = 'create' in source ? await source.create() : source;
-  const { environments } = options;
   const clock = { now: new Date(options.startTime ?? START_TIME) };
   const now =
     options.now ?? (() => (options.worker ? new Date() : new Date(clock.now)));
@@ -69,7 +72,14 @@ export async function createTestEngine(
 
   const workers: TestWorker[] = [];
   const enqueued: WakeRef[] = [];
-  const store = await Store.create({
+  const environments =
+    options.environments &&
+    new KnownEnvironments(
+      options.environments,
+      () => store.listEnvironments(),
+      0,
+    );
+  const store: Store = await Store.create({
     database: testDatabase.database,
     environments: environments?.current,
     enqueue: async (tx, work) => {
@@ -81,7 +91,6 @@ export async function createTestEngine(
       );
     },
   });
-  environments?.connect(() => store.listEnvironments());
   const id = options.pipelineId ?? (await savePipeline(store, options, now()));
 
   const registry = createRegistry();

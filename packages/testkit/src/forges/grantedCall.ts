@@ -3,7 +3,10 @@ import {
   OutboundRequest,
 } from '@promotions/backstage-plugin-promotions-node';
 
-/** The way to a simulated forge, as it is where everything is granted. */
+/**
+ * A `ForgeCall` to a simulated forge that bypasses grants and records its
+ * requests.
+ */
 export function grantedCall(
   url: string,
   token: string | null,

@@ -5,19 +5,19 @@ import {
   PullRequestProvider,
 } from '@promotions/backstage-plugin-promotions-node';
 
-/** What a simulated forge answers. */
+/** A response of a simulated forge. */
 export interface Answer {
   status: number;
   body?: unknown;
   headers?: Record<string, string>;
 }
 
-/** A simulated forge with one repository, as the contract drives it. */
+/** A simulated forge with one repository, as the contract tests use it. */
 export interface SimulatedForge {
   commit(files: Record<string, string>): Promise<string>;
   head(branch: string): Promise<string | undefined>;
   file(path: string): Promise<string>;
-  /** As a person does. */
+  /** Closes the pull request, as a user would. */
   close(number: number): Promise<unknown>;
   merge(number: number): Promise<unknown>;
   intercept(
@@ -27,8 +27,9 @@ export interface SimulatedForge {
 }
 
 /**
- * What the steps rely on, whatever the forge. Before each test, `a.txt` has to
- * be `a: 1` on `main` and `a: 2` on `change/one`, without any request.
+ * Contract tests for the behavior that the steps require of every forge. Before
+ * each test, `a.txt` must be `a: 1` on `main` and `a: 2` on `change/one`, and
+ * no pull request may exist.
  */
 export function pullRequestContract(
   current: () => {
@@ -38,7 +39,7 @@ export function pullRequestContract(
     commentsOf(number: number): unknown[];
   },
 ): void {
-  describe('the contract of pull requests', () => {
+  describe('the pull request contract', () => {
     const branches = { sourceBranch: 'change/one', targetBranch: 'main' };
     let forge: SimulatedForge;
     let provider: Required<PullRequestProvider>;
@@ -68,7 +69,7 @@ export function pullRequestContract(
       await open();
     });
 
-    it('finds them by their branches in any state, newest first', async () => {
+    it('finds pull requests by branch in any state, newest first', async () => {
       const first = await get();
       expect(first).toEqual({
         id: expect.any(String),
@@ -94,19 +95,19 @@ export function pullRequestContract(
       }
     });
 
-    it('lets the step look again if another was quicker to open one', async () => {
+    it('throws a retryable error if the pull request already exists', async () => {
       const error = await open().catch(thrown => thrown);
       expect(error.message).toContain('already exists');
       expect(isTerminal(error)).toBe(false);
     });
 
-    it('changes title and description', async () => {
+    it('updates the title and description', async () => {
       const texts = { number: 1, title: 'Three', body: 'Ü <!-- mark -->' };
       await provider.edit(call, texts);
       expect(await get()).toMatchObject(texts);
     });
 
-    it('merges once and tells the commit, also if the answer was lost', async () => {
+    it('merges once and returns the commit, even if the response was lost', async () => {
       loseAnswerTo('PUT');
       await expect(merge()).rejects.toThrow();
       const merged = { state: 'merged', mergeCommit: await forge.head('main') };
@@ -115,7 +116,7 @@ export function pullRequestContract(
       expect(await forge.file('a.txt')).toBe('a: 2');
     });
 
-    it('gives up on a conflict', async () => {
+    it('reports a conflict as impossible to merge', async () => {
       await forge.commit({ 'a.txt': 'a: 3\n' });
       expect(await merge()).toEqual({
         state: 'impossible',
@@ -125,19 +126,19 @@ export function pullRequestContract(
       });
     });
 
-    it('gives up on one that was closed', async () => {
+    it('reports a closed pull request as impossible to merge', async () => {
       await forge.close(1);
       expect(await merge()).toMatchObject({ state: 'impossible' });
     });
 
-    it('merges no other commit than it was asked to', async () => {
+    it('merges only the expected head commit', async () => {
       expect(await merge({ head: 'a'.repeat(40) })).toMatchObject({
         state: 'waiting',
       });
       expect(await forge.file('a.txt')).toBe('a: 1');
     });
 
-    it('says once why it closes, however often it is done', async () => {
+    it('comments only once when closing is retried', async () => {
       loseAnswerTo('POST');
       await expect(close()).rejects.toThrow();
       expect(await close()).toMatchObject({ number: 1, state: 'closed' });
@@ -145,15 +146,15 @@ export function pullRequestContract(
       expect(current().commentsOf(1)).toEqual(['Old.']);
     });
 
-    it('does not close what was merged', async () => {
+    it('does not close a merged pull request', async () => {
       await forge.merge(1);
       expect(await close()).toMatchObject({ state: 'merged' });
       expect(current().commentsOf(1)).toEqual([]);
     });
 
-    it('tells refusals from outages, and shows no part of the token', async () => {
+    it('distinguishes client errors from outages, and redacts the token', async () => {
       const token = call.repository.credentials!.password;
-      // The second one is where the text is cut off.
+      // The second token spans the point where the text is truncated.
       const body = { message: token.padEnd(290) + token };
       for (const [status, message] of [
         [401, 'does not accept the credentials'],
@@ -171,7 +172,7 @@ export function pullRequestContract(
       }
     });
 
-    it('comes back when it is asked to, within a second and an hour', async () => {
+    it('honors Retry-After, clamped between a second and an hour', async () => {
       for (const [after, retryAfterMs] of [
         ['7', 7_000],
         ['0', 1_000],
@@ -184,7 +185,7 @@ export function pullRequestContract(
       }
     });
 
-    it('asks nothing without credentials', async () => {
+    it('sends no request without credentials', async () => {
       call = { ...call, repository: { url: call.repository.url } };
       await expect(get()).rejects.toThrow('There are no credentials');
     });

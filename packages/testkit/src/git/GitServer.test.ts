@@ -41,7 +41,7 @@ describe('the git server', () => {
   const get = (path: string, headers = {}) =>
     fetch(`${server.baseUrl}${path}`, { headers });
 
-  it('takes a push and gives it to the next clone', async () => {
+  it('serves a pushed commit to the next clone', async () => {
     await push(await clone('one'), 'values.yaml', 'a: 1\n');
     const other = await clone('two');
     await expect(readFile(join(other, 'values.yaml'), 'utf8')).resolves.toBe(
@@ -49,14 +49,14 @@ describe('the git server', () => {
     );
   });
 
-  it('serves files in any encoding as they are', async () => {
+  it('serves files unchanged in any encoding', async () => {
     const content = Buffer.from('title: Café', 'latin1');
     await push(await clone('one'), 'old.yaml', content);
     const answer = await get('/raw/app/main/old.yaml');
     expect(Buffer.from(await answer.arrayBuffer())).toEqual(content);
   });
 
-  it('logs each push that had an effect, and none that had not', async () => {
+  it('logs only the pushes that changed a ref', async () => {
     const work = await clone('one');
     const first = await push(work, 'values.yaml', 'a: 1\n');
     const second = await push(work, 'values.yaml', 'a: 2\n');
@@ -76,7 +76,7 @@ describe('the git server', () => {
     ]);
   });
 
-  it('refuses a push onto a branch that has moved', async () => {
+  it('rejects a non-fast-forward push', async () => {
     const one = await clone('one');
     await push(one, 'values.yaml', 'a: 1\n');
     const two = await clone('two');
@@ -85,7 +85,7 @@ describe('the git server', () => {
     await expect(server.pushes.read('app')).resolves.toHaveLength(2);
   });
 
-  it('serves single files, and says when they have not changed', async () => {
+  it('serves raw files with ETags', async () => {
     const work = await clone('one');
     const first = await push(work, 'values.yaml', 'a: 1\n');
     const fresh = await get('/raw/app/main/values.yaml');
@@ -122,7 +122,7 @@ describe('the git server', () => {
     '/git/nothing.git/info/refs?service=git-upload-pack',
     '/%ff',
     '/raw/app/main/%00',
-  ])('has nothing at %s', async path => {
+  ])('returns 404 for %s', async path => {
     await commitIn(server.repositories.directory('app'), {
       branch: 'main',
       files: { 'values.yaml': 'a: 1\n' },
@@ -131,7 +131,7 @@ describe('the git server', () => {
     expect((await get(path)).status).toBe(404);
   });
 
-  it('shows a person the commits, their changes, and the files', async () => {
+  it('renders commits, diffs and files', async () => {
     const work = await clone('one');
     const hash = await push(work, 'values.yaml', 'a: "<b>"\n');
     expect(await (await get('/')).text()).toContain('href="/view/app"');
@@ -144,13 +144,13 @@ describe('the git server', () => {
     );
   });
 
-  it('says which port is taken', async () => {
+  it('names the port when it is in use', async () => {
     const port = Number(new URL(server.baseUrl).port);
     const second = new GitServer({ root: join(dir, 'second'), port });
     await expect(second.start()).rejects.toThrow(String(port));
   });
 
-  it('asks for credentials when it has been given some', async () => {
+  it('requires credentials when they are configured', async () => {
     const closed = new GitServer({
       root: join(dir, 'repositories'),
       credentials: { username: 'bot', password: 'secret' },

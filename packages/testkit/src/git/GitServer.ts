@@ -9,34 +9,35 @@ import { viewCommit, viewIndex, viewRepository } from './view';
 
 const BRANCH_REF = 'refs/heads/';
 
-/** How a git server is set up. */
 export interface GitServerOptions {
-  /** Folder of the bare repositories and of the log; made when missing. */
+  /**
+   * Directory of the bare repositories and the push log. Created if missing.
+   */
   root: string;
-  /** 0, the default, takes any free one. */
+  /** Defaults to 0, which picks a free port. */
   port?: number;
   host?: string;
-  /** Asked for by everything below `/git`, when given. */
+  /** If set, required for all requests under `/git`. */
   credentials?: { username: string; password: string };
   /**
-   * Awaited before git is given a push, and after it has carried one out but
-   * before the client is told. What it throws breaks the connection.
+   * Awaited before git receives a push, and after the push but before the
+   * response. If it throws, the connection is closed.
    */
   onPush?: (moment: 'before' | 'after', repo: string) => Promise<void>;
-  /** File of the log of pushes; `pushes.jsonl` in the root by default. */
+  /** Path of the push log. Defaults to `pushes.jsonl` in the root. */
   pushLog?: string;
-  /** What POST /admin/<action> does. */
+  /** Handles POST /admin/<action>. */
   administer?: Administer;
-  /** Answers below `/v2`, as a forge that has a registry does. */
+  /** Handles requests under `/v2`, like a forge with a container registry. */
   registry?: (req: IncomingMessage, res: ServerResponse) => Promise<void>;
-  /** Is asked first, and says whether it has answered. */
+  /** Called first for each request. Returns whether it handled the request. */
   forge?: (req: IncomingMessage, res: ServerResponse) => Promise<boolean>;
 }
 
 /**
  * Serves bare repositories over HTTP: `/git/<repo>.git` for git,
- * `/raw/<repo>/<branch>/<path>` for single files with ETags, and
- * `/view/<repo>` for people.
+ * `/raw/<repo>/<branch>/<path>` for single files with ETags, and `/view/<repo>`
+ * for browsers.
  */
 export class GitServer {
   readonly repositories: Repositories;
@@ -68,7 +69,7 @@ export class GitServer {
     await this.backend.stop();
   }
 
-  /** Where it answers, without a slash at the end. */
+  /** Base URL without a trailing slash. */
   get baseUrl(): string {
     if (!this.listening) {
       throw new Error('The git server has not been started.');
@@ -76,7 +77,6 @@ export class GitServer {
     return `http://localhost:${this.listening.port}`;
   }
 
-  /** What one clones. */
   cloneUrl(repo: string): string {
     return `${this.baseUrl}/git/${repo}.git`;
   }
@@ -97,7 +97,7 @@ export class GitServer {
     } else if (req.method === 'POST' && kind === 'admin') {
       await this.answerAdmin(req, res, segments[0]);
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {
-      sendText(res, 405, 'This can only be read.\n');
+      sendText(res, 405, 'Method not allowed.\n');
     } else if (kind === '') {
       await viewIndex(res, this.repositories);
     } else if (kind === 'raw' || kind === 'view') {
@@ -128,7 +128,7 @@ export class GitServer {
     query: string,
   ): Promise<void> {
     if (!this.isAllowed(req)) {
-      sendText(res, 401, 'Credentials are needed.\n', {
+      sendText(res, 401, 'Authentication required.\n', {
         'WWW-Authenticate': 'Basic realm="git"',
       });
       return;
@@ -227,14 +227,14 @@ export class GitServer {
 }
 
 function notFound(res: ServerResponse): void {
-  sendText(res, 404, 'There is nothing here.\n');
+  sendText(res, 404, 'Not found.\n');
 }
 
 function decodeSegment(segment: string): string {
   try {
     return decodeURIComponent(segment);
   } catch {
-    // No name is ever as it came, so that nothing is found by it.
+    // A malformed segment matches no name, which results in a 404.
     return segment;
   }
 }

@@ -8,7 +8,9 @@ import { GitServer, GitServerOptions } from './GitServer';
 
 const run = promisify(execFile);
 
-/** The environment of a developer's git, without the settings of this machine. */
+/**
+ * A developer's git environment, isolated from this machine's configuration.
+ */
 export const developerEnvironment = {
   ...isolatedEnvironment(),
   NODE_ENV: process.env.NODE_ENV,
@@ -18,9 +20,9 @@ export const developerEnvironment = {
   GIT_COMMITTER_EMAIL: 'dev@example.com',
 };
 
-/** A real repository behind a real server, and a person who works on it. */
+/** A real repository on a real git server, with a developer's clone of it. */
 export class Remote {
-  /** When the person commits, by the clock of their machine; now if left out. */
+  /** Committer date of the developer's commits. Defaults to now. */
   committedAt?: string;
 
   private constructor(
@@ -53,7 +55,10 @@ export class Remote {
     return this.server.cloneUrl(this.repo);
   }
 
-  /** Clone of the person, whose pushes go straight into the folder. */
+  /**
+   * Directory of the developer's clone, which pushes directly to the bare
+   * repository.
+   */
   get person(): string {
     return join(this.dir, 'person');
   }
@@ -73,7 +78,7 @@ export class Remote {
     return stdout.trim();
   }
 
-  /** Commits as the person, and gives the hash. */
+  /** Commits and pushes as the developer, and returns the hash. */
   async commit(
     message: string,
     files: Record<string, string>,
@@ -105,7 +110,7 @@ export class Remote {
     return this.git('rev-parse', 'HEAD');
   }
 
-  /** What git says about the repository that is served. */
+  /** Runs git in the served bare repository. */
   served(...args: string[]): Promise<string> {
     return this.git(
       `--git-dir=${this.server.repositories.directory(this.repo)}`,
@@ -113,12 +118,12 @@ export class Remote {
     );
   }
 
-  /** Subjects of a branch, newest first. */
+  /** Commit subjects of a branch, newest first. */
   async subjects(branch = 'main'): Promise<string[]> {
     return (await this.served('log', '--format=%s', branch)).split('\n');
   }
 
-  /** A file as it is on a branch. */
+  /** Reads a file from a branch. */
   file(path: string, branch = 'main'): Promise<string> {
     return this.served('show', `${branch}:${path}`);
   }

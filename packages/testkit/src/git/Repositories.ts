@@ -21,20 +21,19 @@ const REPOSITORY_CONFIG = `[http]
 [uploadpack]
 	allowFilter = true
 	allowAnySHA1InWant = true
-# References stay files of their own, which are read here.
+# Keep refs loose, because the server reads them directly.
 [gc]
 	auto = 0
 [receive]
 	autogc = false
 `;
 
-/** A file as it is in one commit. */
+/** The content of a file at one commit. */
 export interface StoredFile {
   content: Buffer;
   etag: string;
 }
 
-/** One commit, for people. */
 export interface CommitSummary {
   hash: string;
   subject: string;
@@ -43,7 +42,7 @@ export interface CommitSummary {
   date: string;
 }
 
-/** The bare repositories in one folder. */
+/** The bare repositories in one directory. */
 export class Repositories {
   private readonly files = new Map<string, StoredFile | undefined>();
 
@@ -63,21 +62,21 @@ export class Repositories {
     return NAME.test(name) && existsSync(this.directory(name));
   }
 
-  /** Where the repository lies; the name is one that `list` could give. */
+  /** Path of the repository. The caller must have validated the name. */
   directory(name: string): string {
     return join(this.root, `${name}.git`);
   }
 
   /**
-   * Makes a bare repository that accepts pushes, unless there is one. `fill`
-   * is given the new one before anybody can see it.
+   * Creates a bare repository that accepts pushes, unless it exists. `fill`
+   * populates it before it becomes visible.
    */
   async create(
     name: string,
     fill: (directory: string) => Promise<void> = async () => {},
   ): Promise<boolean> {
     if (!NAME.test(name)) {
-      throw new Error(`"${name}" cannot be the name of a repository.`);
+      throw new Error(`"${name}" is not a valid repository name.`);
     }
     if (this.has(name)) {
       return false;
@@ -104,7 +103,7 @@ export class Repositories {
     return true;
   }
 
-  /** Hash that a branch, or a hash itself, stands for. */
+  /** Resolves a branch name or a hash to a commit hash. */
   async resolve(name: string, branch: string): Promise<string | undefined> {
     if (HASH.test(branch)) {
       return branch;
@@ -117,7 +116,7 @@ export class Repositories {
     return HASH.test(hash) ? hash : undefined;
   }
 
-  /** A file as of a commit, remembered because it can never change. */
+  /** Reads a file at a commit. Cached, because commits are immutable. */
   async file(
     name: string,
     commit: string,
@@ -177,7 +176,7 @@ export class Repositories {
       });
   }
 
-  /** Message and changes of one commit, as git prints them. */
+  /** The message and diff of a commit, as `git show` prints them. */
   async show(name: string, commit: string): Promise<string | undefined> {
     return this.git(name, [
       'show',

@@ -40,7 +40,7 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
   return Buffer.concat(out);
 }
 
-/** The environment that makes git behave alike on every machine. */
+/** An environment that makes git behave the same on every machine. */
 export function isolatedEnvironment(): Record<string, string> {
   const { PATH = '', SystemRoot, TEMP, TMP, TMPDIR } = process.env;
   const kept = Object.entries({ SystemRoot, TEMP, TMP, TMPDIR }).filter(

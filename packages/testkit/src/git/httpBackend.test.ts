@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { git } from './git';
 import { HttpBackend } from './httpBackend';
 
-describe('git behind the server', () => {
+describe('the git HTTP backend', () => {
   let root: string;
   let backend: HttpBackend;
   let server: Server;
@@ -37,7 +37,7 @@ describe('git behind the server', () => {
     await rm(root, { recursive: true, force: true });
   });
 
-  /** Promises more of a body than it sends. */
+  /** Sends a request with less body than its Content-Length. */
   async function beginRequest(service: string): Promise<Socket> {
     const { port } = server.address() as AddressInfo;
     const client = connect(port, '127.0.0.1').on('error', () => {});
@@ -56,7 +56,7 @@ describe('git behind the server', () => {
   }
 
   it.each(['git-receive-pack', 'git-upload-pack'])(
-    'ends when the client goes away in the middle of a request to %s',
+    'exits when the client disconnects during a request to %s',
     async service => {
       const client = await beginRequest(service);
       client.destroy();
@@ -64,7 +64,7 @@ describe('git behind the server', () => {
     },
   );
 
-  it('ends with the server, though the client is still sending', async () => {
+  it('stops with the server while a client is still sending', async () => {
     const client = await beginRequest('git-receive-pack');
     await backend.stop();
     await expect(served).resolves.toBeUndefined();

@@ -5,7 +5,7 @@ import { isolatedEnvironment } from './git';
 
 /** One request to a repository over git's smart HTTP protocol. */
 export interface HttpBackendCall {
-  /** Folder of the bare repositories. */
+  /** Directory of the bare repositories. */
   root: string;
   /** Path below the root, such as `/podinfo.git/info/refs`. */
   path: string;
@@ -13,14 +13,14 @@ export interface HttpBackendCall {
   query: string;
   user?: string;
   env: Record<string, string>;
-  /** Awaited when git has done its work, before any of it is answered. */
+  /** Awaited after git has finished, before the response is sent. */
   beforeAnswer?: () => Promise<void>;
 }
 
-// What has no more to read ends soon; a push that is complete may take this.
+// Time for a fully received push to finish on shutdown.
 const GRACE_MS = 2_000;
 
-/** Answers requests by git's own `http-backend`, as a web server would. */
+/** Serves requests by running `git http-backend` as a CGI program. */
 export class HttpBackend {
   readonly #running = new Set<ChildProcess>();
 
@@ -38,9 +38,9 @@ export class HttpBackend {
     });
     this.#running.add(child);
     try {
-      // A git that has read enough ends the pipe.
+      // git may close the pipe before it has read all input.
       child.stdin.on('error', () => {});
-      // That the client went away is told by the close that follows.
+      // A client disconnect is handled by the close event that follows.
       req.on('error', () => {});
       req.once('close', () => {
         if (!req.readableEnded) {
@@ -58,7 +58,7 @@ export class HttpBackend {
     }
   }
 
-  /** Ends what is running, and waits until it has ended. */
+  /** Stops the running git processes and waits for them to exit. */
   async stop(): Promise<void> {
     await Promise.all([...this.#running].map(end));
   }
@@ -68,7 +68,7 @@ async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) {
     return;
   }
-  // It passes the signal on to what it has started.
+  // git forwards the signal to its child processes.
   const late = setTimeout(() => child.kill('SIGTERM'), GRACE_MS);
   try {
     child.stdin?.destroy();
@@ -92,9 +92,9 @@ function cgi(
     CONTENT_TYPE: header('content-type'),
     REMOTE_ADDR: req.socket.remoteAddress ?? '',
     GIT_PROTOCOL: header('git-protocol'),
-    // Without CONTENT_LENGTH: git would read on and on for what is missing
-    // when the client, or this process, is gone before all of it was sent.
-    // The end of the pipe tells where the body ends.
+    // CONTENT_LENGTH is omitted: if the client or this process died
+    // mid-request, git would wait forever for the rest. EOF marks the end of
+    // the body.
     ...(req.headers['content-encoding'] && {
       HTTP_CONTENT_ENCODING: header('content-encoding'),
     }),

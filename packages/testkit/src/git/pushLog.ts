@@ -1,20 +1,19 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** One reference that a push has moved. */
+/** One ref update of a push. */
 export interface PushRecord {
   /** ISO 8601, to the second. */
   time: string;
   repo: string;
   ref: string;
-  /** Hash before; all zeros when the reference is new. */
+  /** Previous hash; all zeros if the ref was created. */
   old: string;
-  /** Hash after; all zeros when the reference was removed. */
+  /** New hash; all zeros if the ref was deleted. */
   new: string;
 }
 
-// Run by git itself after it has moved references, so that the log holds what
-// has happened and nothing that was only tried.
+// A post-receive hook, so that only successful updates are logged.
 const HOOK = `#!/bin/sh
 while read -r old new ref; do
   ref=$(printf '%s' "$ref" | sed 's/"/\\\\"/g')
@@ -24,7 +23,7 @@ while read -r old new ref; do
 done
 `;
 
-/** The log of all pushes that had an effect, one JSON object a line. */
+/** A JSON Lines log of all pushes that changed a ref. */
 export class PushLog {
   private readonly hooks: string;
 
@@ -32,7 +31,7 @@ export class PushLog {
     this.hooks = join(root, '.hooks');
   }
 
-  /** Writes the hook that git runs. */
+  /** Installs the hook. */
   async prepare(): Promise<void> {
     await mkdir(this.hooks, { recursive: true });
     const hook = join(this.hooks, 'post-receive');
@@ -40,7 +39,7 @@ export class PushLog {
     await chmod(hook, 0o755);
   }
 
-  /** What git needs to be told for pushes to this repository to be logged. */
+  /** Environment that makes git log the pushes to this repository. */
   environment(repo: string): Record<string, string> {
     return {
       PROMOTIONS_PUSH_LOG: this.file,

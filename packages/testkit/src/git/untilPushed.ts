@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const ATTEMPTS = 10;
 
-/** Does all of the work again when somebody else has pushed first. */
+/** Retries the work when its push loses a race with another push. */
 export async function untilPushed<T>(work: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {

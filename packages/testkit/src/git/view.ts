@@ -2,7 +2,7 @@ import { ServerResponse } from 'node:http';
 import { html, Html, sendPage, sendText } from '../http';
 import { Repositories } from './Repositories';
 
-/** Shows all repositories. */
+/** Renders the list of repositories. */
 export async function viewIndex(
   res: ServerResponse,
   repositories: Repositories,
@@ -29,7 +29,7 @@ export async function viewIndex(
   });
 }
 
-/** Shows the newest commits and the files of a branch. */
+/** Renders the latest commits and the files of a branch. */
 export async function viewRepository(
   res: ServerResponse,
   repositories: Repositories,
@@ -90,7 +90,7 @@ export async function viewRepository(
   });
 }
 
-/** Shows one commit with its changes. */
+/** Renders a commit with its diff. */
 export async function viewCommit(
   res: ServerResponse,
   repositories: Repositories,

@@ -53,7 +53,7 @@ describe('a pull request of the simulated GitHub', () => {
     await rm(root, { recursive: true, force: true });
   });
 
-  it('survives a restart, and is merged once by two presses', async () => {
+  it('survives a restart, and is merged once by two concurrent requests', async () => {
     await server.stop();
     await start();
     expect(await ask(PAGE)).toContain('#1: &lt;b&gt;');
@@ -67,7 +67,7 @@ describe('a pull request of the simulated GitHub', () => {
     });
   });
 
-  it('is merged although somebody pushes to its base meanwhile', async () => {
+  it('is merged despite a concurrent push to its base', async () => {
     await commitIn(bare, {
       base: 'main',
       branch: 'staging',
@@ -114,12 +114,12 @@ describe('a pull request of the simulated GitHub', () => {
     expect(await ask(PAGE)).toContain('Merged as');
   });
 
-  it('has its commit where GitHub has it', async () => {
+  it("links to its commit at GitHub's URL", async () => {
     const hash = await git(bare, 'rev-parse', 'change');
     expect(await ask(`/git/deploy/commit/${hash}`)).toContain('<ins>+new');
   });
 
-  it('says when it is missing or its file is damaged', async () => {
+  it('reports a missing pull request or a corrupt file', async () => {
     expect(await ask(`${PAGE}0`)).toContain('no pull request #10');
     await writeFile(join(bare, 'pulls.json'), '[');
     expect(await ask(`${API}/1`)).toContain('pulls.json cannot be read');

@@ -120,7 +120,7 @@ export class SimulatedGithub {
     const { token } = this.options;
     const { authorization = '' } = req.headers;
     if (isForeign(req)) {
-      return refuse(403, 'Pages of other sites cannot do this.');
+      return refuse(403, 'Cross-origin requests are not allowed.');
     }
     if (token && /^(?:Bearer|token) (.*)/.exec(authorization)?.[1] !== token) {
       return refuse(401, 'Bad credentials');

@@ -1,16 +1,19 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { isForeign, isForm, readFields, sendJson, sendText } from './http';
 
-/** Does what a button or a program asks for; says in a sentence what it did. */
+/**
+ * Performs an admin action, and returns a message that describes the result.
+ */
 export type Administer = (
   action: string,
   fields: Record<string, unknown>,
 ) => Promise<string>;
 
 /**
- * Answers a POST: a program is told what was done, a page is shown again.
+ * Handles an admin POST. Redirects a form submission, and returns JSON to other
+ * clients.
  *
- * @param pageOf - where the browser goes
+ * @param pageOf - returns the redirect target
  */
 export async function answerAdmin(
   req: IncomingMessage,
@@ -25,7 +28,7 @@ export async function answerAdmin(
   },
 ): Promise<void> {
   if (isForeign(req)) {
-    sendText(res, 403, 'Pages of other sites cannot do this.\n');
+    sendText(res, 403, 'Cross-origin requests are not allowed.\n');
     return;
   }
   const form = isForm(req);

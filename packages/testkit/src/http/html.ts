@@ -1,11 +1,11 @@
 import { ServerResponse } from 'node:http';
 
-/** Text that has been made safe to put into a page. */
+/** HTML that is already escaped. */
 export class Html {
   constructor(readonly text: string) {}
 }
 
-/** A template whose values are escaped, unless they are `Html` themselves. */
+/** Template tag that escapes all values except `Html` instances. */
 export function html(
   parts: TemplateStringsArray,
   ...values: Array<string | number | Html | Html[]>
@@ -48,7 +48,6 @@ form { display: inline } button { font: 14px/1.5 system-ui, sans-serif; padding:
 ins { color: var(--good); text-decoration: none } del { color: var(--bad); text-decoration: none }
 `);
 
-/** Answers with a page. */
 export function sendPage(
   res: ServerResponse,
   page: { title: string; body: Html; refreshSeconds?: number },

@@ -7,17 +7,17 @@ import {
 } from 'node:http';
 import { AddressInfo } from 'node:net';
 
-/** Listening at one port. */
+/** A running server. */
 export interface Listening {
   port: number;
   close(): Promise<void>;
 }
 
 /**
- * Listens at the port, or at any free one for 0. For the loopback host it does
- * so at its addresses of both kinds, so that `localhost` works either way.
+ * Listens on the port, or on a free port for 0. On loopback, it listens on both
+ * IPv4 and IPv6, so that `localhost` works either way.
  *
- * @throws Error that names the port, when it is taken.
+ * @throws Error that names the port if it is in use
  */
 export async function listen(
   handler: RequestListener,
@@ -69,7 +69,7 @@ function isWithoutIpv6(error: unknown): boolean {
   return code === 'EADDRNOTAVAIL' || code === 'EAFNOSUPPORT';
 }
 
-/** Reads a body, and refuses what is larger than 64 KiB. */
+/** Reads a request body. Throws if it exceeds 64 KiB. */
 export async function readBody(req: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
@@ -83,7 +83,7 @@ export async function readBody(req: IncomingMessage): Promise<string> {
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** The fields of a body that is JSON or a form. */
+/** Parses a JSON or form body. */
 export async function readFields(
   req: IncomingMessage,
 ): Promise<Record<string, unknown>> {
@@ -97,20 +97,18 @@ export async function readFields(
     : {};
 }
 
-/** Whether a page sent the request, and wants to be shown a page again. */
+/** Whether the request is an HTML form submission. */
 export function isForm(req: IncomingMessage): boolean {
   return (req.headers['content-type'] ?? '').startsWith(
     'application/x-www-form-urlencoded',
   );
 }
 
-/** Whether the request was made by a page of another site. */
 export function isForeign(req: IncomingMessage): boolean {
   const { origin, host } = req.headers;
   return origin !== undefined && origin !== `http://${host}`;
 }
 
-/** Answers with JSON. */
 export function sendJson(
   res: ServerResponse,
   status: number,
@@ -120,7 +118,6 @@ export function sendJson(
   res.end(`${JSON.stringify(value)}\n`);
 }
 
-/** Answers with plain text. */
 export function sendText(
   res: ServerResponse,
   status: number,

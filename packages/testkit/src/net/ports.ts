@@ -3,13 +3,13 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 
 /**
- * Below the ports that systems give to outgoing connections: one of those may
- * be taken before whoever asked for it listens.
+ * Below the ephemeral port range, where an outgoing connection could take a
+ * port before the caller listens on it.
  */
 const FIRST = 20_000;
 const LAST = 32_000;
 
-/** Ports that are free now, all different. */
+/** Returns distinct ports that are currently free. */
 export async function freePorts(count: number): Promise<number[]> {
   const free = new Set<number>();
   while (free.size < count) {

@@ -1,7 +1,6 @@
 import { createServer, IncomingMessage, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
 
-/** A recorded request. */
 export interface Asked {
   method: string;
   path: string;
@@ -9,7 +8,6 @@ export interface Asked {
   body: string;
 }
 
-/** The response to send. */
 export interface Answer {
   status?: number;
   headers?: Record<string, string>;
@@ -43,7 +41,7 @@ export class TestServer {
       };
       all.push(asked);
       const given = await answer(asked, all.length);
-      // No answer: the caller waits until it gives up.
+      // Without a response, the request hangs until the client times out.
       if (given) {
         response
           .writeHead(given.status ?? 200, given.headers ?? {})

@@ -11,7 +11,7 @@ interface Descriptor {
 /** A tar archive without files. */
 const LAYER = '\0'.repeat(1024);
 
-/** Pushes as a builder does. The images are valid, and have no files. */
+/** Pushes valid, empty images to a registry, like an image builder. */
 export class ImageRepository {
   /** @param api - such as `http://localhost:5000/v2/shop` */
   constructor(readonly api: string) {}
@@ -23,7 +23,7 @@ export class ImageRepository {
     ).ok;
   }
 
-  /** @param tag - left out for a part of an index */
+  /** @param tag - undefined for an image that is only part of an index */
   async image(
     tag: string | undefined,
     image: {
@@ -58,7 +58,7 @@ export class ImageRepository {
     };
   }
 
-  /** An index, if it has `manifests`. */
+  /** Pushes a manifest, or an index if `content` has `manifests`. */
   async manifest(
     tag: string | undefined,
     content: object,
@@ -109,7 +109,7 @@ async function send(
   const text = await response.text();
   if (!response.ok) {
     throw new Error(
-      `The image was not pushed (${response.status}): ${text.trim()}`,
+      `Image push failed (HTTP ${response.status}): ${text.trim()}`,
     );
   }
   return response;

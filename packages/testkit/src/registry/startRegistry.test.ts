@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startRegistry } from './startRegistry';
 
-it('says in one line what to install where there is no registry', async () => {
+it('explains how to install a missing docker-registry', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'registry-'));
   const env = jest.replaceProperty(process, 'env', {
     ...process.env,

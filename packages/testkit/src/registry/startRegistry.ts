@@ -9,7 +9,9 @@ export interface RunningRegistry {
   stop(): Promise<void>;
 }
 
-/** It ends when its input does, and so also if this process is killed. */
+/**
+ * The registry exits when stdin closes, so it does not outlive this process.
+ */
 const SCRIPT = `command -v docker-registry >/dev/null || exit 127
 exec 3<&0
 (read _ <&3; kill $$) >/dev/null 2>&1 &
@@ -19,10 +21,10 @@ const MISSING =
   'docker-registry is not on the PATH. Install it, on Debian or Ubuntu with `apt install docker-registry`.';
 
 /**
- * Starts the real `docker-registry` on a free port of this machine.
+ * Starts the real `docker-registry` on a free local port.
  *
- * @param more - keys of its configuration
- * @throws Error of one line
+ * @param overrides - top-level keys of its configuration
+ * @throws Error with a one-line message
  */
 export async function startRegistry(
   folder: string,
@@ -68,7 +70,7 @@ export async function startRegistry(
     child.once('error', () => reject(new Error(MISSING)));
     child.once('close', code =>
       reject(
-        new Error(code === 127 ? MISSING : `docker-registry ended: ${last}`),
+        new Error(code === 127 ? MISSING : `docker-registry exited: ${last}`),
       ),
     );
   });
