@@ -6,12 +6,12 @@ export interface Config {
       /** Pipelines, stages and versions of Promotions. */
       promotions?: {
         /**
-         * When everything is read again. Default: every 10 minutes, for 15
-         * minutes at the most.
+         * Indexing schedule. Default: every 10 minutes, with a timeout of 15
+         * minutes.
          */
         schedule?: SchedulerServiceTaskScheduleDefinitionConfig;
         /**
-         * Path of the tab Promotions of an entity. Default:
+         * Path of an entity's Promotions tab. Default:
          * `/catalog/:namespace/:kind/:name/promotions`.
          */
         locationTemplate?: string;

@@ -5,9 +5,10 @@ import {
 import { z } from 'zod';
 
 /**
- * A duration as people write it, in milliseconds.
+ * Schema for a duration such as `1h30m`, parsed to milliseconds.
  *
- * @param limits - milliseconds, both included
+ * @param limits - inclusive bounds in milliseconds
+ *
  * @public
  */
 export function durationField(
@@ -27,10 +28,10 @@ export function durationField(
           code: 'custom',
           message:
             longest === Infinity
-              ? `${text} is too short. Write at least ${formatDuration(
+              ? `${text} is too short. The minimum is ${formatDuration(
                   shortest,
                 )}.`
-              : `${text} is too short or too long. Write one from ${formatDuration(
+              : `${text} is out of range. Use a duration from ${formatDuration(
                   shortest,
                 )} to ${formatDuration(longest)}.`,
         });

@@ -1,5 +1,5 @@
 /**
- * Thrown by a runner when trying again cannot help.
+ * An error that a retry cannot fix.
  *
  * @public
  */

@@ -5,8 +5,8 @@ import { ConditionSource, FreightSource } from './sources';
 import { StepRunner } from './steps';
 
 /**
- * Where modules add what pipelines can use. Two with one name are an error at
- * start.
+ * Extension point for modules to register steps, sources and forges. Duplicate
+ * names fail at startup.
  *
  * @public
  */
@@ -15,8 +15,8 @@ export interface PromotionsExtensionPoint {
   addConditionSource(...sources: ConditionSource[]): void;
   addFreightSource(...sources: FreightSource[]): void;
   /**
-   * Looks for freight at once in the pipelines that have such a subscription, as
-   * after a webhook. It does not wait for what is found.
+   * Triggers discovery in the pipelines with a matching subscription, for
+   * example after a webhook. Does not wait for the results.
    */
   discoverNow?(
     matches: (subscription: { uses: string; config: unknown }) => boolean,

@@ -2,10 +2,13 @@ import { ForgeBusyError } from './pullRequests';
 
 const SHORTEST_MS = 1_000;
 const LONGEST_MS = 60 * 60 * 1000;
-/** Where the forge does not say how long. */
+/** Used if the forge does not specify a delay. */
 const USUAL_MS = 60_000;
 
-/** When to come back, where a forge accepts no more requests for a while. */
+/**
+ * Creates the error for a rate-limited request, with the delay from the
+ * response headers.
+ */
 export function forgeBusy(
   forge: string,
   headers: Record<string, string>,
@@ -17,9 +20,9 @@ export function forgeBusy(
     Math.max(SHORTEST_MS, wait ?? USUAL_MS),
   );
   return new ForgeBusyError(
-    `${forge} accepts no more requests for ${Math.ceil(
+    `${forge} rate limit exceeded. Retrying in ${Math.ceil(
       milliseconds / 1000,
-    )} s. The request is repeated then.`,
+    )} s.`,
     milliseconds,
   );
 }

@@ -1,23 +1,28 @@
 import { ForgeCall } from './pullRequests';
 
 /**
- * What a check, a job or a pipeline says of a commit.
+ * The result of a check, job or pipeline for a commit.
  *
  * @public
  */
 export interface CommitStatus {
   name: string;
-  /** `skipped`: it has not passed, and the forge does not hold that against the commit. */
+  /**
+   * `skipped`: it did not pass, but the forge does not count it as a failure.
+   */
   state: 'pending' | 'passed' | 'failed' | 'skipped';
-  /** Of its page for people. */
+  /** URL of its web page. */
   url?: string;
 }
 
 /** @public */
 export interface CommitStatuses {
-  /** Of what ran more than once, the latest. */
+  /** Only the latest run of each check. */
   statuses: CommitStatus[];
-  /** Why there may be more, as a sentence: the credentials cannot read all. */
+  /**
+   * A sentence that explains why the list may be incomplete, such as missing
+   * permissions.
+   */
   incomplete?: string;
 }
 
@@ -35,47 +40,50 @@ export type ForgeDeploymentState =
   | 'inactive';
 
 /**
- * A promotion, as the repository of the promoted commit shows it.
+ * A promotion, as reported to the repository of the promoted commit.
  *
  * @public
  */
 export interface ForgeDeployment {
-  /** The same at every attempt, and that of no other deployment. */
+  /** Unique per deployment and stable across attempts. */
   key: string;
   environment: string;
   production: boolean;
   commit: string;
-  /** Where the commit was found, if that is known. */
+  /** The branch on which the commit was discovered, if known. */
   branch?: string;
   tag?: string;
   state: ForgeDeploymentState;
   /** One line of at most 140 characters. */
   description: string;
-  /** Of the page of the promotion. */
+  /** URL of the promotion's page. */
   url: string;
-  /** When the promotion started: the forge has heard of it no earlier. */
+  /** When the promotion started. The forge's deployment cannot be older. */
   startedAt: string;
 }
 
 /**
- * The deployments of a forge. The backend decides what is told and when,
- * remembers the ids, and repeats what fails.
+ * The deployments API of a forge. The backend decides what to report and when,
+ * stores the IDs, and retries failures.
  *
  * @public
  */
 export interface ForgeDeployments {
   /**
-   * Ids of those that an attempt whose answer was lost may have created, newest
-   * first. A forge that cannot store the key gives those of the environment and
-   * commit since `startedAt` that are still as `create` left them; the backend
-   * leaves out the ids that it knows.
+   * Returns the IDs of deployments that an attempt with a lost response may
+   * have created, newest first. A forge that cannot store the key returns those
+   * for the environment and commit that were created since `startedAt` and
+   * never updated. The backend filters out known IDs.
    */
   find(call: ForgeCall, deployment: ForgeDeployment): Promise<string[]>;
-  /** Creates it, and its environment if that is missing. `update` follows. */
+  /**
+   * Creates the deployment, and its environment if necessary. Followed by
+   * `update`.
+   */
   create(call: ForgeCall, deployment: ForgeDeployment): Promise<string>;
   /**
-   * Brings it into the state. Changes nothing if it is there already, if the
-   * forge has no such state, or if somebody has deleted the deployment.
+   * Sets the state. Does nothing if it is already set, the forge has no such
+   * state, or the deployment was deleted.
    */
   update(
     call: ForgeCall,
@@ -85,12 +93,12 @@ export interface ForgeDeployments {
 }
 
 /**
- * What a webhook is about. It is only a reason to ask the forge.
+ * The subject of a webhook event. It only triggers a poll of the forge.
  *
  * @public
  */
 export type ForgeNews = {
-  /** Its `https` address. */
+  /** The repository's `https` URL. */
   repository: string;
 } & (
   | { kind: 'push' }
@@ -99,23 +107,23 @@ export type ForgeNews = {
 );
 
 /**
- * What a kind of forge offers besides pull requests. It throws as a
- * {@link PullRequestProvider} does.
+ * The features of a forge other than pull requests. Errors are handled as for
+ * {@link PullRequestProvider}.
  *
  * @public
  */
 export interface ForgeProvider {
   /** Such as `github`. */
   name: string;
-  /** Whether it speaks for the repository; asked without the network. */
+  /** Whether this provider handles the repository. Must not use the network. */
   handles(repositoryUrl: string): boolean;
   /** For the condition source `commit-status`. `ref` is a commit, branch or tag. */
   statuses?(call: ForgeCall, ref: string): Promise<CommitStatuses>;
   deployments?: ForgeDeployments;
   webhooks?: {
-    /** Of Backstage's events service. */
+    /** Topics of Backstage's events service. */
     topics: string[];
-    /** Nothing for an event that is of no interest, or not understood. */
+    /** Returns undefined for an irrelevant or unrecognized event. */
     read(event: {
       topic: string;
       eventPayload: unknown;

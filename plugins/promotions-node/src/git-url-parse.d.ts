@@ -1,12 +1,12 @@
-/** The package brings no types; this is what is used of it. */
+/** The package has no types. This declares the parts in use. */
 declare module 'git-url-parse' {
   export default function parseGitUrl(url: string): {
     name: string;
-    /** Branch, tag or commit; empty where the address names none. */
+    /** Branch, tag or commit; empty if the URL has none. */
     ref: string;
-    /** Of the file, from the root of the repository. */
+    /** File path from the repository root. */
     filepath: string;
-    /** The address to clone it from. */
+    /** Returns the clone URL. */
     toString(protocol: 'https'): string;
   };
 }

@@ -1,83 +1,94 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Outbound } from './outbound';
 
-/** What is asked about a repository. @public */
+/**
+ * A query of a repository's history.
+ *
+ * @public
+ */
 export interface HistoryQuery {
-  /** As a step has named it, without credentials. */
+  /** Repository URL as given by a step, without credentials. */
   repository: string;
-  /** Whole hash. */
+  /** Full commit hash. */
   commit: string;
-  /** Whole hashes. */
+  /** Full hashes of the commits to search for. */
   among: string[];
   outbound: Outbound;
   signal: AbortSignal;
   logger: LoggerService;
 }
 
-/** Which commits are compared. @public */
+/**
+ * The commits to compare.
+ *
+ * @public
+ */
 export interface ComparisonQuery
   extends Omit<HistoryQuery, 'commit' | 'among'> {
-  /** Whole hash. */
+  /** Full commit hash. */
   from: string;
-  /** Whole hash. */
+  /** Full commit hash. */
   to: string;
-  /** How many commits are wanted at the most. */
+  /** Maximum number of commits to return. */
   limit: number;
 }
 
 /** @public */
 export interface ComparedCommit {
-  /** Whole hash. */
+  /** Full commit hash. */
   commit: string;
-  /** Hashes, that of the branch which it was merged into first. */
+  /** Parent hashes, first parent first. */
   parents: string[];
   subject: string;
   /** Subject and body, in full. */
   message: string;
   author: string;
-  /** ISO 8601: when it was committed. */
+  /** Commit time in ISO 8601. */
   at: string;
 }
 
-/** What lies between two commits. @public */
+/**
+ * The difference between two commits.
+ *
+ * @public
+ */
 export interface CommitComparison {
-  /** `back`: all of `to` is in `from`. */
+  /** `back`: `to` is an ancestor of `from`. */
   direction: 'forward' | 'back' | 'diverged';
   /**
-   * What only `to` has, or, where it goes back, only `from`; the newest, and none
-   * before those that follow it.
+   * The commits only in `to`, or only in `from` if the direction is `back`. In
+   * topological order, newest first.
    */
   commits: ComparedCommit[];
-  /** How many more there are. */
+  /** Number of commits omitted because of the limit. */
   more: number;
-  /** How many only `from` has, where they diverged. */
+  /** Number of commits only in `from`, if the histories diverged. */
   lost: number;
 }
 
 /**
- * Knows the history of repositories. Who deploys a repository reports its newest
- * commit, which may be that of somebody else on top of what was promoted.
+ * Queries the history of repositories. A controller reports the newest commit
+ * that it deployed, which may be another commit on top of the promoted one.
  *
  * @public
  */
 export interface CommitHistory {
   /**
-   * Those of the commits that the history of the commit holds, itself included.
+   * Returns the commits of `among` that are `commit` or its ancestors.
    *
-   * @throws any error: it is asked again, unless terminal
+   * @throws any error; retried unless terminal
    */
   held(query: HistoryQuery): Promise<string[]>;
   /**
-   * What lies between two commits; undefined where the repository does not have
-   * both.
+   * Compares two commits. Returns undefined if either does not exist.
    *
-   * @throws any error; the message of a terminal one is for people
+   * @throws any error; the message of a terminal error is shown to users
    */
   compare?(query: ComparisonQuery): Promise<CommitComparison | undefined>;
   /**
-   * One commit; undefined where the repository does not have it.
+   * Returns a commit's metadata, or undefined if it does not exist.
    *
-   * @throws any error; the message of a terminal one is for people
+   * @throws any error; the message of a terminal error is shown to users
    */
   describe?(
     query: Omit<HistoryQuery, 'among'>,

@@ -1,5 +1,5 @@
 /**
- * What a module of Promotions for Backstage builds on.
+ * Node.js library for modules of Promotions for Backstage.
  *
  * @packageDocumentation
  */

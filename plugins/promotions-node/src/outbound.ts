@@ -1,37 +1,34 @@
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * What a pipeline may reach. The grants of an administrator, matched against
- * the pipeline's entity, stand behind it; see `promotions.grants` in the
- * configuration.
+ * Outbound access of a pipeline, enforced by the grants that match its entity.
+ * See `promotions.grants` in the configuration.
  *
  * @public
  */
 export interface Outbound {
   /**
-   * The repository as it may be reached, with credentials where the grant has
-   * some.
+   * Checks access to a repository and returns it with the grant's credentials,
+   * if any.
    *
-   * @throws TerminalError naming the grant that is missing, or the address
-   * that is never allowed.
+   * @throws TerminalError if no grant covers it or its address is blocked.
    */
   repository(url: string): Promise<GrantedRepository>;
   /**
-   * `fetch` that reaches granted hosts only, never follows a redirect to
-   * another host, never link-local or loopback addresses unless the grant
-   * lists them, and stops at limits of size and time.
+   * A `fetch` restricted to granted hosts, with size and time limits. It never
+   * follows a redirect to another host, and rejects link-local and loopback
+   * addresses unless the grant lists them.
    *
-   * @throws TerminalError naming the grant that is missing, or the address
-   * that is never allowed.
+   * @throws TerminalError if no grant covers the URL or its address is blocked.
    */
   fetch(url: string, options: OutboundRequest): Promise<OutboundResponse>;
   /**
-   * To be awaited before anything is read or changed in a Kubernetes cluster.
-   * Where it is absent, no cluster is granted. Call it again with `write` before
-   * each change: some tasks may only read.
+   * Checks access to a Kubernetes cluster. Await it before any request, and
+   * again with `write` before each change, because some tasks are read-only. If
+   * the method is absent, no cluster is granted.
    *
-   * @throws TerminalError naming the grant that is missing, or the environment
-   * that owns the place.
+   * @throws TerminalError if no grant covers the location, or another
+   * environment owns it.
    */
   cluster?(place: ClusterPlace, options?: { write?: boolean }): Promise<void>;
 }
@@ -41,15 +38,15 @@ export interface GrantedRepository {
   url: string;
   credentials?: { username: string; password: string };
   /**
-   * What the name of its host stood for when it was checked; connect to one of
-   * these only, so that no other answer can come in between.
+   * The IP addresses that the host resolved to when it was checked. Connect
+   * only to these, to prevent DNS rebinding.
    */
   addresses?: string[];
   /**
-   * Why files must not be changed on a branch, or by a tag: they belong to an
-   * environment that the stage does not belong to. Undefined where they may. To
-   * be asked before each push and each merge; without `paths`, whatever they
-   * change.
+   * Returns the reason why a branch or tag must not change these files: they
+   * belong to an environment that the stage is not part of. Returns undefined
+   * if the change is allowed. Call it before each push and merge. Without
+   * `paths`, it checks for any file.
    */
   refusal?(change: {
     branch: string;
@@ -63,23 +60,23 @@ export interface OutboundRequest {
   headers?: Record<string, string>;
   body?: string;
   signal?: AbortSignal;
-  /** Milliseconds; default 10,000. */
+  /** Defaults to 10,000. */
   timeoutMs?: number;
-  /** Bytes of the answer that are read at the most; default 1 MiB. */
+  /** Maximum response size. Defaults to 1 MiB. */
   maxBytes?: number;
   /**
-   * A repository to whose forge the request goes. Its grant counts in place of
-   * one for the host, as long as the address lies below that of the API in the
-   * integration that administrators have configured for the repository.
+   * Marks a request to the API of this repository's forge. The repository's
+   * grant applies instead of a host grant, provided that the URL is under the
+   * API URL of the repository's integration.
    */
   forge?: { repository: string };
   /**
-   * A repository of images or charts that is read, with `GET` or `HEAD`. Its
-   * grant counts in place of one for the host: for its own server and, by https,
-   * for the domain above it and those below it, where token services are.
-   * Redirects to other hosts, where the content is stored, are followed without
-   * credentials: to public addresses, and to granted hosts. The path is not
-   * checked: never take it from a document as it is.
+   * Marks a `GET` or `HEAD` request for an image or chart repository. Its grant
+   * applies instead of a host grant: to the registry and, over https, to its
+   * parent domain and subdomains, which host token services. Redirects to
+   * storage hosts are followed without credentials if they are public or
+   * granted. The path is not checked, so never pass it unvalidated from a
+   * document.
    */
   registry?: { repository: string };
 }
@@ -87,24 +84,24 @@ export interface OutboundRequest {
 /** @public */
 export interface OutboundResponse {
   status: number;
-  /** Lower-case names. */
+  /** Header names are lowercase. */
   headers: Record<string, string>;
   body: string;
 }
 
 /**
- * What a step, probe or subscription will ask for, so that a document can be
- * refused before anything runs. Values that hold an expression are checked
- * when they are known.
+ * The resources that a step, probe or subscription will access, so that a
+ * document can be rejected before it runs. Values with expressions are checked
+ * once they are evaluated.
  *
  * @public
  */
 export interface OutboundNeeds {
   repositories?: string[];
-  /** Addresses (`https://host:port/path`) that are fetched. */
+  /** URLs to fetch (`https://host:port/path`). */
   urls?: string[];
-  /** Topics of the events service that are published to. */
+  /** Events service topics to publish to. */
   topics?: string[];
-  /** What is read or changed in Kubernetes clusters. */
+  /** Kubernetes resources to read or change. */
   clusters?: ClusterPlace[];
 }

@@ -11,22 +11,21 @@ import parseGitUrl from 'git-url-parse';
  * @public
  */
 export interface EntityFile {
-  /** As the catalog reads it. */
+  /** The URL from which the catalog reads the file. */
   url: string;
-  /** To clone it from. */
+  /** The clone URL. */
   repository: URL;
   branch: string;
-  /** From the root of the repository. */
+  /** Path from the repository root. */
   path: string;
 }
 
 /**
- * The file that declares an entity, if it lies in a repository.
+ * Returns the file that declares an entity, if it is in a repository.
  *
- * It is taken from the annotation that the catalog itself writes: the one of
- * the source location may say anything that the author of the entity likes.
- * Only hosts of an integration are understood; where their repositories lie is
- * known.
+ * Uses the location annotation that the catalog sets, because the entity's
+ * author controls the source location annotation. Only hosts with an
+ * integration are supported, since their URL layout is known.
  *
  * @public
  */
@@ -61,7 +60,7 @@ export function entityFile(
 }
 
 /**
- * The repository that declares an entity, which its pipelines may reach
+ * Returns the repository that declares an entity. Its pipelines can access it
  * without a grant.
  *
  * @public

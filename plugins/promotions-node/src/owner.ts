@@ -2,25 +2,24 @@ import { TerminalError } from './errors';
 import { StepContext } from './steps';
 
 /**
- * What a step belongs to: the promotion, or the task of verification or of the
- * promotion phase, that it is a step of.
+ * The promotion or task that a step belongs to.
  *
  * @public
  */
 export interface StepOwner {
   kind: 'promotion' | 'task';
   id: string;
-  /** The promotion, also that of which a task is; absent where there was none. */
+  /** ID of the promotion, or of the task's promotion if it has one. */
   promotionId?: string;
-  /** Ids: what is promoted, or what the task is about. */
+  /** IDs of the promoted freight, or of the task's freight. */
   freight: string[];
   /** ISO 8601; the same for every attempt. */
   createdAt: string;
 }
 
 /**
- * What a step belongs to, for runners that work in promotions and in tasks
- * alike.
+ * Returns the owner of a step, for runners that support both promotions and
+ * tasks.
  *
  * @public
  */

@@ -3,40 +3,40 @@ import { existsSync } from 'node:fs';
 import { TerminalError } from './errors';
 
 /**
- * One run of a program of the machine.
+ * Options for running an external program.
  *
  * @public
  */
 export interface ProgramCall {
-  /** A name that is on the path of `env`, or an absolute path. */
+  /** A name on the PATH of `env`, or an absolute path. */
   command: string;
   args: string[];
   cwd: string;
-  /** All of it: nothing of the backend's own environment is handed on. */
+  /** The complete environment. Nothing is inherited from the backend. */
   env: Record<string, string>;
-  /** What it reads. */
+  /** Standard input. */
   input?: string;
   signal?: AbortSignal;
-  /** Bytes that it may write to stdout, and to stderr, each. */
+  /** Maximum number of bytes on each of stdout and stderr. */
   maxOutput: number;
-  /** What is said where it is not there, and where it writes more. */
+  /** Error messages for a missing program and for exceeding `maxOutput`. */
   messages: { missing: string; tooMuch: string };
 }
 
 /** @public */
 export interface ProgramResult {
-  /** 128 where a signal has ended it. */
+  /** The exit code; 128 if the process was killed by a signal. */
   code: number;
   stdout: string;
   stderr: string;
 }
 
 /**
- * Runs a program, without a shell, and gives what it said.
+ * Runs a program without a shell and returns its output.
  *
- * @throws TerminalError when it is not there or says too much, and the reason
- * of the signal when that aborts; it is killed then, with all that it has
- * started.
+ * @throws TerminalError if the program is missing or exceeds the output limit,
+ * or the signal's reason on abort, which kills the process and its children.
+ *
  * @public
  */
 export async function runProgram(call: ProgramCall): Promise<ProgramResult> {
@@ -45,7 +45,7 @@ export async function runProgram(call: ProgramCall): Promise<ProgramResult> {
     cwd: call.cwd,
     env: call.env,
     stdio: ['pipe', 'pipe', 'pipe'],
-    // In a group of its own, so that its helpers can be killed with it.
+    // Use a separate process group, so that child processes can be killed too.
     detached: process.platform !== 'win32',
   });
   const stop = () => kill(child);
@@ -65,7 +65,7 @@ async function finish(
 ): Promise<ProgramResult> {
   const stdout = collect(child, 'stdout', call);
   const stderr = collect(child, 'stderr', call);
-  // What it does not read is no failure of its own.
+  // The program may exit without reading its input.
   child.stdin?.on('error', () => {});
   child.stdin?.end(call.input ?? '');
   const code = await new Promise<number>((resolve, reject) => {
@@ -109,7 +109,7 @@ function kill(child: ChildProcess): void {
       process.kill(-child.pid, 'SIGKILL');
     }
   } catch {
-    // It has ended by itself in the meantime.
+    // The process has already exited.
   }
 }
 

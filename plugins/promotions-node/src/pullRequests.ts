@@ -2,26 +2,25 @@ import { createExtensionPoint } from '@backstage/backend-plugin-api';
 import { GrantedRepository, Outbound } from './outbound';
 
 /**
- * A request to bring one branch of a repository into another one: a pull
- * request, a merge request.
+ * A pull request or merge request.
  *
  * @public
  */
 export interface PullRequest {
-  /** By which the forge knows it among all requests of all repositories. */
+  /** The forge's global ID. */
   id: string;
-  /** By which people know it within its repository. */
+  /** The number within its repository. */
   number: number;
-  /** Of the page for people. */
+  /** URL of its web page. */
   url: string;
   state: 'open' | 'merged' | 'closed';
   title: string;
   body: string;
   sourceBranch: string;
   targetBranch: string;
-  /** Hash of the newest commit that it brings. */
+  /** Hash of its head commit. */
   head: string;
-  /** Once merged: the commit that the target branch got by it. */
+  /** The resulting commit on the target branch, once merged. */
   mergeCommit?: string;
 }
 
@@ -40,20 +39,20 @@ export type MergeMethod = 'merge' | 'squash' | 'rebase';
 export interface MergeRequest {
   number: number;
   method: MergeMethod;
-  /** It is merged only as long as this is its newest commit. */
+  /** Merge only if this is still the head commit. */
   head: string;
 }
 
 /** @public */
 export interface CloseRequest {
   number: number;
-  /** Markdown: why, for the people who look after it. */
+  /** Markdown comment that explains why it is closed. */
   comment: string;
 }
 
 /**
- * What became of asking for a merge. `waiting`: what is missing may come by
- * itself or by people; `impossible`: asking again cannot help.
+ * The outcome of a merge attempt. `waiting`: it may become mergeable later;
+ * `impossible`: a retry cannot succeed.
  *
  * @public
  */
@@ -63,42 +62,43 @@ export type MergeAnswer =
   | {
       state: 'waiting';
       message: string;
-      /** Milliseconds after which it is worth asking again, where that is known. */
+      /** Suggested delay before the next attempt, if known. */
       retryAfterMs?: number;
-      /** It comes by itself, as checks do that are running: nobody has to act. */
+      /** No user action is required, for example while checks are running. */
       unattended?: boolean;
     };
 
 /**
- * The way of one step to the forge of one repository.
+ * The context of a step's calls to the forge of one repository.
  *
  * @public
  */
 export interface ForgeCall {
-  /** As its grant opens it, with credentials where there are any. */
+  /** The granted repository, with its credentials if any. */
   repository: GrantedRepository;
-  /** Ask for the API with `forge` set, so that the repository's grant counts. */
+  /** Set `forge` on API requests, so that the repository's grant applies. */
   outbound: Pick<Outbound, 'fetch'>;
   signal: AbortSignal;
 }
 
 /**
- * Opens, finds and merges requests in the repositories of one kind of forge.
- * The steps `git-open-pr`, `git-wait-for-pr` and `git-merge-pr` are built on
- * it.
+ * Opens, finds and merges pull requests on one kind of forge. Used by the steps
+ * `git-open-pr`, `git-wait-for-pr` and `git-merge-pr`.
  *
- * What it throws counts as an error of the step: a `TerminalError` where trying
- * again cannot help, a {@link ForgeBusyError} where the forge asks to come
- * back later. Credentials are in nothing that it throws or returns.
+ * Thrown errors become step errors. Throw a `TerminalError` if a retry cannot
+ * help, or a {@link ForgeBusyError} if the forge is rate limiting. Errors and
+ * results must not contain credentials.
  *
  * @public
  */
 export interface PullRequestProvider {
   /** Such as `github`. */
   name: string;
-  /** Whether it speaks for the repository; asked without the network. */
+  /** Whether this provider handles the repository. Must not use the network. */
   handles(repositoryUrl: string): boolean;
-  /** Those of the two branches in any state, newest first. */
+  /**
+   * Returns the pull requests between two branches in any state, newest first.
+   */
   find(
     call: ForgeCall,
     branches: Pick<NewPullRequest, 'sourceBranch' | 'targetBranch'>,
@@ -107,19 +107,19 @@ export interface PullRequestProvider {
   get(call: ForgeCall, number: number): Promise<PullRequest>;
   merge(call: ForgeCall, request: MergeRequest): Promise<MergeAnswer>;
   /**
-   * Closes an open one without merging it, and says why; done again it changes
-   * nothing. Gives what has become of it, which may be that it was merged.
-   * Without it, requests that nobody is to merge any more stay open.
+   * Closes an open pull request with a comment. Must be idempotent. Returns its
+   * current state, which may be `merged`. If not implemented, obsolete pull
+   * requests stay open.
    */
   close?(call: ForgeCall, request: CloseRequest): Promise<PullRequest>;
   /**
-   * The open ones into a branch, newest first; the newest 500 are enough.
-   * Without it, the requests of earlier promotions stay open.
+   * Returns the open pull requests into a branch, newest first; the newest 500
+   * suffice. If not implemented, those of earlier promotions stay open.
    */
   findOpen?(call: ForgeCall, targetBranch: string): Promise<PullRequest[]>;
   /**
-   * Changes title and body. Without it, a request whose branch was used for
-   * another version keeps those of the version before.
+   * Updates the title and body. If not implemented, a pull request whose branch
+   * is reused for another version keeps its old text.
    */
   edit?(
     call: ForgeCall,
@@ -128,12 +128,12 @@ export interface PullRequestProvider {
 }
 
 /**
- * The forge takes no more requests for a while.
+ * Thrown when the forge is rate limiting requests.
  *
  * @public
  */
 export class ForgeBusyError extends Error {
-  /** @param retryAfterMs - when to come back */
+  /** @param retryAfterMs - delay before the next attempt */
   constructor(message: string, readonly retryAfterMs: number) {
     super(message);
     this.name = 'ForgeBusyError';
@@ -141,8 +141,8 @@ export class ForgeBusyError extends Error {
 }
 
 /**
- * Where modules add forges. The git module offers it. Two with one name are an
- * error at start.
+ * Extension point for pull request providers, registered by the git module.
+ * Duplicate names fail at startup.
  *
  * @public
  */

@@ -3,11 +3,12 @@ import { durationToMilliseconds } from '@backstage/types';
 import { parseDuration } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Reads a duration of the configuration as Backstage does, `90d`, `P90D` or
- * `{ minutes: 5 }`, or as pipeline documents have it, `1h30m`.
+ * Reads a configured duration in Backstage's formats (`90d`, `P90D`,
+ * `{ minutes: 5 }`) or in that of pipeline documents (`1h30m`).
  *
  * @returns milliseconds
- * @throws Error where it is none
+ * @throws Error if the value is not a duration
+ *
  * @public
  */
 export function readDuration(config: Config, key: string): number {

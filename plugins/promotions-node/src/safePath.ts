@@ -3,34 +3,34 @@ import { isAbsolute, join, sep } from 'node:path';
 import { TerminalError } from './errors';
 
 /**
- * The absolute path of a file or folder that a step may read or write: below
- * the working directory, reached through no symbolic link, and not within
- * git's own folder. It need not be there yet.
+ * Resolves a path that a step may read or write: inside the working directory,
+ * outside `.git`, and without symbolic links. It does not have to exist.
  *
- * @param workDir - absolute; see `StepContext`
- * @param path - relative to it, as in a document; `.` is the directory itself
- * @throws TerminalError that says what is wrong with the path
+ * @param workDir - absolute path; see `StepContext`
+ * @param path - relative to `workDir`; `.` is the directory itself
+ * @throws TerminalError if the path is not allowed
+ *
  * @public
  */
 export async function safePath(workDir: string, path: string): Promise<string> {
   if (path === '' || path.includes('\0')) {
-    throw new TerminalError('The path is empty, or not a path.');
+    throw new TerminalError('The path is empty or invalid.');
   }
   if (isAbsolute(path)) {
     throw new TerminalError(
-      `'${path}' is an absolute path. Paths start in the working directory of the promotion.`,
+      `'${path}' is an absolute path. Use a path relative to the working directory.`,
     );
   }
   const names = path.split(/[/\\]/).filter(name => name !== '' && name !== '.');
   if (names.includes('..')) {
     throw new TerminalError(
-      `'${path}' contains '..'. Paths stay in the working directory of the promotion.`,
+      `'${path}' contains '..'. Paths must stay inside the working directory.`,
     );
   }
-  // Windows and macOS do not tell cases apart.
+  // File systems on Windows and macOS are case-insensitive.
   if (names.some(name => name.toLowerCase() === '.git')) {
     throw new TerminalError(
-      `'${path}' lies in the folder where git keeps its own files. Steps do not touch these.`,
+      `'${path}' is inside a .git directory, which steps cannot access.`,
     );
   }
   let current = workDir;
@@ -40,7 +40,7 @@ export async function safePath(workDir: string, path: string): Promise<string> {
       throw new TerminalError(
         `'${current.slice(
           workDir.length + sep.length,
-        )}' is a symbolic link, and these are not followed.`,
+        )}' is a symbolic link, which is not followed.`,
       );
     }
   }

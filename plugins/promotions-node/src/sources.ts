@@ -20,9 +20,9 @@ export interface SourceContext<TConfig> {
   /** The target, if the condition names one. */
   target?: Target;
   /**
-   * The versions that the stage should run: one per origin, the last to enter
-   * first, and none while the stage is empty. In a `check` gate, the candidate.
-   * Absent for subscriptions.
+   * The versions that the stage should run: one per origin, most recent first,
+   * and none while the stage is empty. In a `check` gate, the candidate. Absent
+   * for subscriptions.
    */
   freight?: Freight[];
   /** In a `check` gate: the freight that is to enter the stage. */
@@ -30,36 +30,47 @@ export interface SourceContext<TConfig> {
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;
-  /** Of a condition of a stage; absent for checks and subscriptions. */
+  /** Set for stage conditions; absent for checks and subscriptions. */
   watch?: WatchedCondition;
 }
 
-/** For condition sources that learn of changes by themselves. @public */
+/**
+ * A handle for condition sources that watch for changes.
+ *
+ * @public
+ */
 export interface WatchedCondition {
-  /** The same each time that this condition is asked for. */
+  /** Stable across probes of this condition. */
   key: string;
-  /** Has it asked for again at once. May be kept for later; never rejects. */
+  /**
+   * Requests an immediate probe. May be stored and called later; never rejects.
+   */
   changed(): Promise<void>;
-  /** The answer must not come from a cache: a deployment is to be confirmed. */
+  /** Bypass any cache, because the result confirms a deployment. */
   fresh?: boolean;
 }
 
-/** What runs on a target now. It becomes a deployment event if it is new. @public */
+/**
+ * A deployment observed on a target. It becomes a deployment event if it is
+ * new.
+ *
+ * @public
+ */
 export interface SeenDeployment {
-  /** Where it was seen. The sender of the event is `<uses>:<place>`. */
+  /** Where it was observed. The sender of the event is `<uses>:<place>`. */
   place: string;
-  /** Several where each names freight of another origin. */
+  /** One revision per freight origin. */
   revisions: string[];
   phase: 'Started' | 'Succeeded' | 'Failed';
   /**
-   * Instead of `revisions`, where it is unclear which has failed: the first
-   * that names the freight which the stage waits for is reported.
+   * Used instead of `revisions` if it is unclear which one failed. The first
+   * that matches the freight which the stage is waiting for is reported.
    */
   suspects?: string[];
   /**
    * All sources of an application. Those that the stage's promotions write to
    * are reported instead of `revisions`, and the others are not drift. If
-   * `revisions` is empty, only a revision that a promotion left is reported.
+   * `revisions` is empty, only a revision that a promotion wrote is reported.
    */
   sources?: DeployedSource[];
 }
@@ -77,33 +88,36 @@ export interface ConditionReport {
   message?: string;
   url?: string;
   /**
-   * What has come to be outside, as a step would tell it: the commit by which a
-   * request was merged that nobody waited for.
+   * Revisions written to external systems, as in a step result. For example,
+   * the merge commit of a pull request that no step waited for.
    */
   left?: OutsideRevision[];
   /**
-   * What was answered, as JSON: `response` in the expression of a `check`
-   * gate. Not kept for conditions.
+   * The JSON response, available as `response` in the expression of a `check`
+   * gate. Not stored for conditions.
    */
   response?: unknown;
   /**
-   * With the status `Unknown`: a result is on its way, so a `check` gate
-   * without `expect` is `Waiting` and not `Unmet`. Not kept for conditions.
+   * With the status `Unknown`: a result is pending, so a `check` gate without
+   * `expect` is `Waiting` instead of `Unmet`. Not stored for conditions.
    */
   pending?: boolean;
-  /** Counts if the source `reportsDeployments`. */
+  /** Used only if the source sets `reportsDeployments`. */
   deployment?: SeenDeployment;
   /**
    * The status is about these revisions, which may not be the promoted ones. It
    * becomes `Unknown` unless they match a version that the stage should run.
    */
   about?: DeployedSource[];
-  /** It is being found out: the last result for the same version stands until it expires. */
+  /**
+   * The status is still being determined. The last result for the same version
+   * applies until it expires.
+   */
   provisional?: boolean;
 }
 
 /**
- * Answers what a condition of a stage is now.
+ * Probes the current status of a stage condition.
  *
  * @public
  */
@@ -114,7 +128,10 @@ export interface ConditionSource<TConfig = unknown> {
   /** The keys of the configuration that accept secrets. Defaults to all. */
   secretFields?: string[];
   needs?(config: TConfig): OutboundNeeds;
-  /** Of the conditions of a target, the first with such a source reports for it. */
+  /**
+   * Whether it reports deployments. For each target, the first condition with
+   * such a source is used.
+   */
   reportsDeployments?: boolean;
   /** @throws any error: the condition becomes `Unknown` with its message. */
   probe(context: SourceContext<TConfig>): Promise<ConditionReport>;
@@ -129,31 +146,37 @@ export function createConditionSource<TConfig>(
 
 /** @public */
 export type DiscoveredArtifact = Artifact & {
-  /** A git repository and a whole hash. The freight gets this commit as well. */
+  /**
+   * The git repository and full commit hash of the build. The commit is added
+   * to the freight.
+   */
   builtFrom?: { repository: string; commit: string };
 };
 
 /** @public */
 export interface Discovery {
   /**
-   * Oldest first, and the newest that there is last; what has been returned
-   * before may come again. Each that is new becomes freight. Of what is there
-   * at the first look only the last one does.
+   * Oldest first, ending with the newest overall. May repeat earlier results.
+   * Each new artifact becomes freight; on the first poll, only the last one
+   * does.
    */
   artifacts: DiscoveredArtifact[];
-  /** Handed to the next call; must be JSON. */
+  /** Passed to the next call. Must be JSON-serializable. */
   cursor?: unknown;
   /**
-   * Why nothing counts of what is there, in full sentences. The page shows it
-   * until a later look has nothing to say.
+   * Explains in full sentences why no artifact qualifies. Shown until a later
+   * poll returns no message.
    */
   message?: string;
-  /** Sentences for the timeline, such as how much was left out, and why. */
+  /**
+   * Sentences for the timeline, such as how many artifacts were skipped and
+   * why.
+   */
   notes?: string[];
 }
 
 /**
- * Finds artifacts in one place that an origin subscribes to.
+ * Discovers the artifacts of one kind of subscription.
  *
  * @public
  */
@@ -163,7 +186,10 @@ export interface FreightSource<TConfig = unknown> {
   description: string;
   schema: z.ZodType<TConfig>;
   needs?(config: TConfig): OutboundNeeds;
-  /** @throws any error: told on the board, tried again at the next interval. */
+  /**
+   * @throws any error; it is shown on the board, and discovery is retried at
+   * the next interval.
+   */
   discover(
     context: SourceContext<TConfig> & { cursor?: unknown },
   ): Promise<Discovery>;

@@ -18,84 +18,95 @@ import { Outbound, OutboundNeeds } from './outbound';
 export type { OutsideRevision };
 
 /**
- * Everything that a runner is told. All values are copies: changing them
- * changes nothing outside.
+ * The context passed to a step runner. All values are copies, so mutating them
+ * has no effect.
  *
  * @public
  */
 export interface StepContext<TConfig> {
-  /** Templated, and checked against the runner's schema. */
+  /** The configuration, rendered and validated against the runner's schema. */
   config: TConfig;
-  /** Outputs of the earlier steps by their ids. */
+  /** Outputs of earlier steps, by step ID. */
   state: Record<string, Record<string, unknown>>;
-  /** What earlier steps left outside for this target or for all, oldest first. */
+  /**
+   * Revisions that earlier steps wrote for this target or for all targets,
+   * oldest first.
+   */
   left?: OutsideRevision[];
   /** Returns the commits of `among` that `commit` contains and does not revert. */
   commitsIn?(
     query: Pick<HistoryQuery, 'repository' | 'commit' | 'among'>,
   ): Promise<string[]>;
-  /** Id of this step within its promotion. */
+  /** ID of this step within its promotion. */
   alias: string;
   pipeline: { id: string; name: string; entityRef: string };
   entity: Record<string, unknown>;
   stage: Stage;
   /**
-   * What it is a step of; of a task the promotion that brought the freight,
-   * absent where the freight came by a deployment event.
+   * The promotion that the step belongs to. For a task, the promotion that
+   * delivered the freight; absent if the freight arrived through a deployment
+   * event.
    */
   promotion?: Promotion;
-  /** The task of verification or of the promotion phase that it is a step of. */
+  /**
+   * The task that the step belongs to, in verification or in the promotion
+   * phase.
+   */
   task?: StageTask;
-  /** The target that it is run for, where steps run once for each. */
+  /** The current target, if steps run once per target. */
   target?: Target;
-  /** The trace that its work belongs to, to be handed on to what it calls. */
+  /** The trace context to propagate to outbound calls. */
   trace?: TraceContext;
   freightRequests: FreightRequest[];
-  /** What is promoted, then what the stage keeps of other origins. */
+  /**
+   * The promoted freight, followed by the stage's current freight of other
+   * origins.
+   */
   freight: Freight[];
-  /** Private to the promotion or task, and to its target; may be gone after a restart. */
+  /**
+   * Private to the promotion or task and its target. May be lost on a restart.
+   */
   workDir: string;
   uiBaseUrl: string;
   logger: LoggerService;
   /** Aborted when the promotion is aborted or its worker must stop. */
   signal: AbortSignal;
-  /** The same for every attempt at this step of this promotion or task. */
+  /** Stable across attempts of this step in this promotion or task. */
   idempotencyKey: string;
-  /** 1 for the first. */
+  /** The attempt number, starting at 1. */
   attempt: number;
-  /** ISO 8601: the first start of this step, whatever happened since. */
+  /** When this step first started, in ISO 8601. Unaffected by retries. */
   startedAt: string;
   /**
-   * What this step has put out last, unless it has failed since: while it is
-   * running, or, where it is replayed, when it succeeded.
+   * The step's last output, unless it has failed since: from its previous poll
+   * or, in a replay, from its success.
    */
   lastOutput?: Record<string, unknown>;
-  /** The clock by which steps start, wait and time out. */
+  /** The clock used for step starts, delays and timeouts. */
   now(): Date;
   /**
-   * A copy without the secrets that the configuration may hold. What a result
-   * tells is rid of them anyway; what is kept or told otherwise has to be.
+   * Returns a copy with the configuration's secrets masked. Step results are
+   * masked automatically; use this for anything else that is stored or sent.
    */
   withoutSecrets<T>(value: T): T;
   /**
-   * The step has succeeded before and only has to rebuild the working
-   * directory; what it returns is not recorded again.
+   * The step has already succeeded and only rebuilds the working directory. Its
+   * result is not recorded again.
    */
   replay: boolean;
   /**
-   * To be awaited right before each outside effect: resolves while this worker
-   * is sure to hold the work, and throws otherwise, so that a worker that was
-   * overtaken does nothing any more. `outbound.fetch` asks it for all methods
-   * that change something.
+   * Await this immediately before each external side effect. It throws if the
+   * worker may have lost its lease, so that a stale worker changes nothing.
+   * `outbound.fetch` calls it for all mutating methods.
    */
   beforeEffect(): Promise<void>;
   outbound: Outbound;
 }
 
 /**
- * A condition of the stage that a step reports, such as `PullRequestOpen`. It
- * is told with the result, also with one that is `Running`, and stays until it
- * is reported again.
+ * A stage condition that a step reports, such as `PullRequestOpen`. It can
+ * accompany any result, including `Running`, and remains until it is reported
+ * again.
  *
  * @public
  */
@@ -105,14 +116,14 @@ export interface StepCondition {
   reason?: string;
   message?: string;
   url?: string;
-  /** The one target that it is about; the whole stage if left out. */
+  /** The target that it applies to. Defaults to the whole stage. */
   target?: string;
 }
 
 /**
- * What a step asks to be watched from its success on, for as long as its
- * freight is in the stage: a condition of the stage like those that the
- * document declares, and with their defaults.
+ * A condition that is probed after the step succeeds, for as long as its
+ * freight is in the stage. It behaves like a condition declared in the document
+ * and has the same defaults.
  *
  * @public
  */
@@ -135,14 +146,14 @@ export interface HealthCheck {
    */
   blocking?: boolean;
   /**
-   * The status with which it is over, such as `False` of a request that is open
-   * until it is merged or closed. Until then it is watched also when other
-   * freight has come to the stage.
+   * The status that ends the check, such as `False` for a pull request that is
+   * no longer open. Until then it is probed even after other freight enters the
+   * stage.
    */
   until?: string;
   /**
-   * Address of the one thing that it is about. It is over, too, once the
-   * condition tells of another one.
+   * URL of the check's subject. The check also ends when the condition reports
+   * a different URL.
    */
   about?: string;
 }
@@ -156,9 +167,9 @@ export type StepResult<TOutput = Record<string, unknown>> =
       conditions?: StepCondition[];
       /** Revisions that the step has written, even if it failed afterwards. */
       left?: OutsideRevision[];
-      /** Counts with `Succeeded`. */
+      /** Used only with `Succeeded`. */
       healthChecks?: HealthCheck[];
-      /** Trying again cannot help. */
+      /** Whether a retry cannot help. */
       terminal?: boolean;
     }
   | {
@@ -168,35 +179,39 @@ export type StepResult<TOutput = Record<string, unknown>> =
       conditions?: StepCondition[];
       /** Revisions that the step has written so far. */
       left?: OutsideRevision[];
-      /** Milliseconds after which it wants to be asked again. */
+      /** Delay before the step is polled again. */
       retryAfterMs: number;
       /**
-       * Idempotency key of an earlier step that found something which is no
-       * longer so. Before this one is asked again, that step is done anew, and
-       * so are those between that build the working directory or are `pure`.
-       * Later steps read what they put out then.
+       * Idempotency key of an earlier step whose result is stale. Before this
+       * step is polled again, that step is rerun, along with the steps in
+       * between that build the working directory or are `pure`. Later steps see
+       * their new outputs.
        */
       redoFrom?: string;
     };
 
 /**
- * Why steps take back what they have left open.
+ * The reason why a step's pending effects are withdrawn.
  *
  * @public
  */
 export interface Withdrawal {
-  /** A sentence for those who look after what is left. */
+  /** A sentence for users, such as the reviewers of a pull request. */
   message: string;
-  /** The page that says more. */
+  /** URL of a page with details. */
   url?: string;
 }
 
-/** How steps have changed a file. @public */
+/**
+ * A file changed by steps.
+ *
+ * @public
+ */
 export interface ChangedFile {
-  /** The repository that it belongs to, without credentials. */
+  /** Repository URL, without credentials. */
   repository: string;
   path: string;
-  /** In the unified format of git. */
+  /** The diff in git's unified format. */
   diff: string;
 }
 
@@ -209,7 +224,7 @@ export interface StepRunner<
   TConfig = unknown,
   TOutput extends Record<string, unknown> = Record<string, unknown>,
 > {
-  /** The kind's name, as in `uses: git-push`. */
+  /** The step's name, as in `uses: git-push`. */
   uses: string;
   description: string;
   schema: { config: z.ZodType<TConfig>; output?: z.ZodType<TOutput> };
@@ -218,31 +233,34 @@ export interface StepRunner<
     timeout?: number;
     errorThreshold?: number;
   };
-  /** It builds the working directory, and is replayed when that is gone. */
+  /**
+   * Whether the step builds the working directory. If so, it is replayed when
+   * the directory is lost.
+   */
   buildsWorkDir?: boolean;
   /**
-   * It changes nothing: what it puts out follows from its configuration and the
-   * working directory alone, and is asked for anew when these have changed.
+   * Whether the step has no side effects and its output depends only on its
+   * configuration and the working directory. It is rerun when these change.
    */
   pure?: boolean;
   /**
-   * It changes what later steps are told of freight or pipeline, which is read
-   * again once it has succeeded.
+   * Whether the step changes freight or pipeline data. If so, the context is
+   * reloaded after it succeeds.
    */
   changesFacts?: boolean;
   /**
-   * It may run in a preview, since it changes nothing but its working directory.
-   * What it does there is thrown away.
+   * Whether the step can run in a preview, because it changes only the working
+   * directory. Those changes are discarded.
    */
   preview?: boolean;
   /**
-   * How the files that it has put into the working directory differ by now.
-   * Asked at the end of a preview.
+   * Returns the changes to the files that the step put in the working
+   * directory. Called at the end of a preview.
    */
   changedFiles?(context: StepContext<TConfig>): Promise<ChangedFile[]>;
   /**
-   * The keys of the configuration that accept secrets. Defaults to all. Leave
-   * out those that the step publishes, stores or evaluates.
+   * The keys of the configuration that accept secrets. Defaults to all. Omit
+   * those that the step publishes, stores or evaluates.
    */
   secretFields?: string[];
   /**
@@ -251,32 +269,34 @@ export interface StepRunner<
    */
   forgeTextFields?: Record<string, 'markdown' | 'plain'>;
   /**
-   * The files and folders whose content the step may reveal (`reads`), and those
-   * that it fills from its configuration or from the former (`writes`). Used to
-   * track secrets. Defaults to the whole working directory, if the step uses it.
+   * The files and directories whose content the step may reveal (`reads`), and
+   * those that it fills from its configuration or from the former (`writes`).
+   * Used to track secrets. Defaults to the whole working directory, if the step
+   * uses it.
    *
    * A step that declares this must not quote content in the message of a
    * success, nor, if it writes, in its output. No step may put content into
    * conditions, revisions or health checks.
    */
   files?(config: TConfig): { reads?: string[]; writes?: string[] };
-  /** What it will reach with this configuration. */
+  /** The external resources that the step accesses with this configuration. */
   needs?(config: TConfig): OutboundNeeds;
-  /** What of the configuration cannot come true where the step stands. */
+  /**
+   * Validates the configuration against the step's position in the pipeline.
+   */
   problems?(config: TConfig, place: StepPlace): StepProblem[];
   /**
    * @throws any error: counts towards the error threshold, unless terminal.
    */
   run(context: StepContext<TConfig>): Promise<StepResult<TOutput>>;
   /**
-   * Takes back what the step has left open outside, such as a request that
-   * people could still merge. Asked when the promotion or task ends without
-   * success, for each step that was started, however that ended; perhaps more
-   * than once. What was carried out stays. Also called after a success, when
-   * another version supersedes it while the step's health check has not reached
-   * its `until`.
+   * Withdraws the step's pending external effects, such as a pull request that
+   * could still be merged. Completed effects are not undone. Called for every
+   * started step when the promotion or task ends unsuccessfully, possibly more
+   * than once. Also called after a success, if another version supersedes it
+   * before the step's health check reaches its `until`.
    *
-   * @returns conditions of the stage that are different by that
+   * @returns the stage conditions that changed as a result
    */
   withdraw?(
     context: StepContext<TConfig>,
@@ -285,7 +305,7 @@ export interface StepRunner<
 }
 
 /**
- * Lets the compiler infer a runner's types from its schema.
+ * Creates a step runner, inferring its types from the schema.
  *
  * @public
  */

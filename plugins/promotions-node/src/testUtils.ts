@@ -1,5 +1,5 @@
 /**
- * What tests of a module of Promotions for Backstage build on.
+ * Test utilities for modules of Promotions for Backstage.
  *
  * @packageDocumentation
  */
@@ -84,8 +84,7 @@ const mockTask: StageTask = {
 };
 
 /**
- * What a mock context is made of: every part of a `StepContext`, of which only
- * the configuration is required.
+ * Overrides for a mock `StepContext`. Only `config` is required.
  *
  * @public
  */
@@ -106,21 +105,21 @@ export type MockStepContext<TConfig> = StepContext<TConfig> & {
 };
 
 /**
- * What the mock context of a step of a task is made of.
+ * Overrides for the mock context of a task's step.
  *
  * @public
  */
 export interface MockTaskContextOptions<TConfig>
   extends Omit<MockStepContextOptions<TConfig>, 'promotion'> {
   task?: Partial<StageTask>;
-  /** The promotion that brought the freight; left out, there was none. */
+  /** The promotion that delivered the freight. Defaults to none. */
   promotion?: Partial<Promotion>;
 }
 
 /**
- * A context to test a step runner with. The configuration is handed on as it
- * is: parse it with the runner's schema where that matters. Nothing is granted
- * unless `outbound` says so; see `createMockOutbound`.
+ * Creates a context for testing a step runner. The configuration is not
+ * validated: parse it with the runner's schema if needed. Nothing is granted
+ * by default; see `createMockOutbound`.
  *
  * @example
  * ```ts
@@ -171,8 +170,8 @@ export function createMockStepContext<TConfig>(
 }
 
 /**
- * A context to test how a step runner does as a step of a task of verification
- * or of the promotion phase.
+ * Creates a context for testing a step runner in a verification or
+ * promotion-phase task.
  *
  * @public
  */
@@ -194,11 +193,11 @@ export function createMockTaskContext<TConfig>(
 }
 
 /**
- * A context for `discover` or `probe` of the source. Nothing is granted unless
- * `outbound` says so; see `createMockOutbound`. The stage defaults to an empty
- * `dev`.
+ * Creates a context for testing `discover` or `probe`. Nothing is granted by
+ * default; see `createMockOutbound`. The stage defaults to an empty `dev`.
  *
- * @throws when the schema of the source refuses the configuration
+ * @throws if the configuration does not match the source's schema
+ *
  * @public
  */
 export function createMockSourceContext<TConfig>(
@@ -225,19 +224,19 @@ export function createMockSourceContext<TConfig>(
 }
 
 /**
- * What a pipeline may reach in a test: the repositories and addresses that are
- * listed, and nothing else.
+ * Creates an `Outbound` that grants only the listed repositories, URLs and
+ * namespaces.
  *
  * @public
  */
 export function createMockOutbound(
   granted: {
-    /** Address to credentials, or to nothing. */
+    /** Credentials, or undefined, by repository URL. */
     repositories?: Record<
       string,
       { username: string; password: string } | undefined
     >;
-    /** Address to the answer. */
+    /** Responses by URL. */
     responses?: Record<string, Partial<OutboundResponse>>;
     /** Namespaces of Kubernetes clusters. */
     clusters?: Array<{ cluster: string; namespace: string }>;

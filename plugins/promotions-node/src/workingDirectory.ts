@@ -4,8 +4,9 @@ import os from 'node:os';
 import path from 'node:path';
 
 /**
- * The folder in which promotions, and modules, work on files:
- * `promotions.workingDirectory`, or one below the system's temporary folder.
+ * Returns the root directory for the files of promotions and modules:
+ * `promotions.workingDirectory`, or a subdirectory of the system's temporary
+ * directory.
  *
  * @public
  */
@@ -19,10 +20,11 @@ export function workingDirectory(
 }
 
 /**
- * Makes the folder, for this user alone. What somebody else has put there
- * under that name is not used: temporary folders are open to everybody.
+ * Creates a directory that only the current user can access. Verifies an
+ * existing one, because temporary directories are world-writable.
  *
- * @throws Error when it is a link, no folder, or belongs to another user
+ * @throws Error if it is a symlink, not a directory, or owned by another user
+ *
  * @public
  */
 export async function ensurePrivateDirectory(directory: string): Promise<void> {
@@ -31,7 +33,7 @@ export async function ensurePrivateDirectory(directory: string): Promise<void> {
   const user = process.getuid?.();
   if (!found.isDirectory() || (user !== undefined && found.uid !== user)) {
     throw new Error(
-      `${directory} is a link, or belongs to somebody else, so promotions cannot work in it. Remove it, or choose another folder with promotions.workingDirectory.`,
+      `${directory} is a symlink or is owned by another user. Remove it, or set promotions.workingDirectory to another directory.`,
     );
   }
 }

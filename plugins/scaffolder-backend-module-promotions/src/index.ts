@@ -1,5 +1,5 @@
 /**
- * Actions of Backstage's software templates for Promotions.
+ * Scaffolder actions for Promotions for Backstage.
  *
  * @packageDocumentation
  */

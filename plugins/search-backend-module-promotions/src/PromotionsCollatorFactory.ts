@@ -12,8 +12,8 @@ import { PipelineDocuments, PromotionsDocument } from './documents';
 import { documentReadPermission } from './visibility';
 
 /**
- * Reads all pipelines, one after the other. Of what has been read, no more is
- * kept than a page of pipelines and the board of one.
+ * Indexes all pipelines sequentially, holding only one page of pipelines and
+ * one board in memory.
  */
 export class PromotionsCollatorFactory implements DocumentCollatorFactory {
   readonly type = 'promotions';
@@ -69,7 +69,7 @@ export class PromotionsCollatorFactory implements DocumentCollatorFactory {
     } while (freightCursor);
   }
 
-  /** @returns nothing if the pipeline has been removed meanwhile */
+  /** @returns undefined if the pipeline was deleted in the meantime */
   async #board(
     id: string,
     freightCursor: string | undefined,

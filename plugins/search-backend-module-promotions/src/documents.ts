@@ -12,18 +12,18 @@ import {
 import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentResourceRef } from './visibility';
 
-/** What the search has of Promotions. */
+/** A search document for a pipeline, stage or version. */
 export interface PromotionsDocument extends IndexableDocument {
   kind: 'pipeline' | 'stage' | 'version';
   entityRef: string;
 }
 
-/** Makes the documents of one pipeline. */
+/** Builds the search documents of one pipeline. */
 export class PipelineDocuments {
   readonly #entity: string;
   readonly #tab: string;
 
-  /** @param locationTemplate - path of the tab of an entity */
+  /** @param locationTemplate - path of an entity's Promotions tab */
   constructor(
     private readonly pipeline: PipelineSummary,
     locationTemplate: string,
@@ -37,7 +37,10 @@ export class PipelineDocuments {
     );
   }
 
-  /** Nothing of its stages, which not everybody may see who sees it. */
+  /**
+   * Omits the stages, because a user who can read the pipeline may not be
+   * allowed to read them.
+   */
   ofPipeline(): PromotionsDocument {
     const { name, title = name, description = '' } = this.pipeline;
     const whole = `Promotions of ${this.#entity}`;
@@ -47,7 +50,7 @@ export class PipelineDocuments {
     });
   }
 
-  /** @param freight - what the pipeline has, by id */
+  /** @param freight - the pipeline's freight, by ID */
   ofStage(
     stage: BoardStage,
     freight: ReadonlyMap<string, Freight>,
@@ -96,7 +99,7 @@ export class PipelineDocuments {
   }
 }
 
-/** All by which people may look for it. */
+/** The searchable text of an artifact. */
 function textOf(artifact: Artifact): string {
   const { kind, name } = artifact;
   return [

@@ -9,7 +9,7 @@ import { readOptions } from './options';
 import { decideAboutDocuments } from './visibility';
 
 /**
- * Lets the search find pipelines, stages and versions.
+ * Adds pipelines, stages and versions to the search index.
  *
  * @public
  */

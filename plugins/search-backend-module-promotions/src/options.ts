@@ -6,7 +6,7 @@ import { Config } from '@backstage/config';
 
 const KEY = 'search.collators.promotions';
 
-/** Like those of the catalog. */
+/** Same as the catalog collator's. */
 const DEFAULT_SCHEDULE: SchedulerServiceTaskScheduleDefinition = {
   frequency: { minutes: 10 },
   timeout: { minutes: 15 },
@@ -17,11 +17,11 @@ const DEFAULT_LOCATION = '/catalog/:namespace/:kind/:name/promotions';
 
 export interface SearchOptions {
   schedule: SchedulerServiceTaskScheduleDefinition;
-  /** Path of the tab of an entity. */
+  /** Path of an entity's Promotions tab. */
   locationTemplate: string;
 }
 
-/** @throws Error that names the key that is wrong */
+/** @throws Error if the configuration is invalid */
 export function readOptions(root: Config): SearchOptions {
   const config = root.getOptionalConfig(KEY);
   const schedule = config?.getOptionalConfig('schedule');

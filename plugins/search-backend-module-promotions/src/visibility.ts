@@ -16,9 +16,9 @@ import {
 const RESOURCE_TYPE = 'promotions-search-document';
 
 /**
- * See a document of the search. It stands for all permissions that the API asks
- * for the same, because the search asks one of each document. No policy is
- * asked about it.
+ * Permission to read a search document. Search checks only one permission per
+ * document, so this one expands to all those that the API checks. It is never
+ * sent to the policy.
  */
 export const documentReadPermission = createPermission({
   name: 'promotions.search.document.read',
@@ -26,7 +26,7 @@ export const documentReadPermission = createPermission({
   resourceType: RESOURCE_TYPE,
 });
 
-/** What a document is about, for {@link documentReadPermission}. */
+/** Returns a document's resource ref for {@link documentReadPermission}. */
 export function documentResourceRef(
   entityRef: string,
   pipelineId: string,
@@ -36,9 +36,9 @@ export function documentResourceRef(
 }
 
 /**
- * Makes the permissions service of the search decide about the documents. The
- * plugin and its modules share one service, and that of other plugins is left
- * alone.
+ * Patches the search plugin's permissions service to expand the document
+ * permission. A plugin shares one service with its modules, so other plugins
+ * are unaffected.
  */
 export function decideAboutDocuments(permissions: PermissionsService): void {
   const authorize = permissions.authorize.bind(permissions);
@@ -67,7 +67,10 @@ export function decideAboutDocuments(permissions: PermissionsService): void {
     });
 }
 
-/** As the API: the entity, the pipeline, and the stage if it is about one. */
+/**
+ * The same checks as in the API: the entity, the pipeline, and the stage if
+ * there is one.
+ */
 function neededFor(resourceRef: string) {
   const [entityRef, pipelineId, stage] = resourceRef.split(' ');
   return [
@@ -84,7 +87,9 @@ function neededFor(resourceRef: string) {
   ];
 }
 
-/** Whether all are seen, none, or each has to be asked about. */
+/**
+ * Decides whether all documents are visible, none are, or each must be checked.
+ */
 function ofAnyDocument(decisions: PolicyDecision[]): PolicyDecision {
   const [entity, pipeline] = decisions;
   if (decisions.every(isAllowed)) {
@@ -107,7 +112,10 @@ function isAllowed({ result }: { result: AuthorizeResult }): boolean {
   return result === AuthorizeResult.ALLOW;
 }
 
-/** Asks about everything at once; what is about no document as it came. */
+/**
+ * Authorizes all requests in one batch. Requests for other permissions pass
+ * through unchanged.
+ */
 async function decideTogether<R extends { permission: Permission }, D>(
   requests: R[],
   how: {

@@ -46,7 +46,8 @@ export function argoCdDeployment(
       from,
       found,
       isClear: found.length === 1 && !(image && mayBeOld),
-      // Old pods run beside those that fail. A sync can fail before any is new.
+      // Old pods run alongside the failing ones, and a sync can fail before any
+      // pod is replaced.
       suspects: image
         ? [...synced, ...(running.length > 1 ? running : [])]
         : [],
@@ -73,8 +74,8 @@ const OF_SOURCE = /^revisions\.(\d{1,2})$/;
 const OF_IMAGE = /^image:(.+)$/;
 
 /**
- * What `revisionFrom` selects. Argo CD lists the images of all pods, also of
- * those that are about to end, so that an image may have two for a while.
+ * Returns the revisions that `revisionFrom` selects. Argo CD also lists the
+ * images of terminating pods, so an image may briefly have two versions.
  *
  * @public
  */
@@ -99,7 +100,7 @@ export function argoCdRevisions(
   return { found: revision ? [revision] : [] };
 }
 
-/** `registry:5000/name:tag@digest`, where tag and digest may be missing. */
+/** Parses `registry:5000/name:tag@digest`. Tag and digest are optional. */
 function parseImage(image: string): { repository: string; version?: string } {
   const [reference, digest] = image.split('@');
   const [, repository, tag] = /^(.*?)(?::([^:/]+))?$/.exec(reference) ?? [];

@@ -7,7 +7,10 @@ import { z } from 'zod';
  * @public
  */
 export interface ArgoCdFacts {
-  /** Of the last operation, as are the fields up to `results`. */
+  /**
+   * Phase of the last operation. The fields up to `results` describe the same
+   * operation.
+   */
   phase?: string | null;
   message?: string | null;
   finishedAt?: string | null;
@@ -31,9 +34,9 @@ export interface ArgoCdFacts {
   reconciledAt?: string | null;
   health?: string | null;
   healthSince?: string | null;
-  /** Of all pods, including finished and terminating ones. */
+  /** Images of all pods, including finished and terminating ones. */
   images?: string[] | null;
-  /** One for each source. */
+  /** The repository URL of each source. */
   repositories?: string[] | null;
   conditions?: Array<{ type: string; message?: string | null }> | null;
   /** `status.sourceHydrator`, if the Application uses the hydrator. */

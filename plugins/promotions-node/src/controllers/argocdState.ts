@@ -3,8 +3,8 @@ import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 
 /**
- * The health of what an Application runs and, separately, how its last
- * deployment went.
+ * The health of an Application's workloads and, separately, the outcome of its
+ * last deployment.
  *
  * @public
  */
@@ -19,7 +19,7 @@ export interface ArgoCdState {
     phase: SeenDeployment['phase'];
     /** With the hydrator, the dry commit. */
     sources: DeployedSource[];
-    /** The sources hold a hydrated commit whose dry commit is unknown. */
+    /** The sources contain a hydrated commit whose dry commit is unknown. */
     isUnmapped?: boolean;
     /** The operation has not succeeded, so `images` may be the previous ones. */
     isIncomplete?: boolean;
@@ -183,7 +183,7 @@ function phaseOf({ status, reason }: Health) {
     : 'Started';
 }
 
-/** Why the newest revision did not arrive. */
+/** Explains why the newest revision was not deployed. */
 function failureOf(facts: ArgoCdFacts, operation?: string) {
   const { currentOperation: hydration, lastSuccessfulOperation: hydrated } =
     facts.hydrator ?? {};
@@ -242,7 +242,7 @@ function deploymentOf(
     isUnmapped: Boolean(drySHA) && !dry.includes(sources[0]?.revision),
     isIncomplete,
     images: facts.images ?? [],
-    // Somebody may have changed the live image since.
+    // The live image may have been changed since the sync.
     syncedImages: [...new Set(syncedImages)].filter(
       image =>
         isIncomplete ||

@@ -35,13 +35,18 @@ type Release = z.output<typeof release>;
 
 /** The interpreted status of a Kustomization or HelmRelease. @public */
 export interface FluxReading {
-  /** Never `remediated`: that is the failure which Helm has reacted to. */
+  /**
+   * Never `remediated`: the failure that Helm remediated is reported instead.
+   */
   meaning: FluxMeaning;
   reason: string;
   message: string;
   deployment?: {
     phase: SeenDeployment['phase'];
-    /** By their keys in event metadata. A failure omits those that already run. */
+    /**
+     * Keyed as in event metadata. A failure omits revisions that are already
+     * running.
+     */
     revisions: Record<string, string>;
   };
 }
@@ -67,13 +72,20 @@ export function readFluxStatus(
   );
 }
 
-/** What Flux has done, or is doing, with a revision. @public */
+/**
+ * The outcome of Flux's attempt to deploy a revision.
+ *
+ * @public
+ */
 export interface FluxOutcome {
   failed: boolean;
-  /** Of the condition that explains the outcome, as is the message. */
+  /**
+   * Reason of the condition that explains the outcome. `message` comes from the
+   * same condition.
+   */
   reason: string;
   message: string;
-  /** By their keys in event metadata. */
+  /** Keyed as in event metadata. */
   revisions: Record<string, string>;
 }
 
@@ -160,7 +172,8 @@ function readKustomization(cause: FluxReading, status: Status): FluxReading {
       return { ...cause, deployment: { phase: 'Started', revisions } };
     case 'failed':
     case 'unhealthy':
-      // A new revision that never became healthy says nothing against the one before.
+      // A new revision that never became healthy is no evidence against the
+      // previous one.
       return {
         ...cause,
         meaning: 'failed',

@@ -3,14 +3,14 @@ import { TerminalError } from '../errors';
 import { isMissing } from './missing';
 
 /**
- * What there may be at a path. Links are `other`.
+ * The type of a file system entry. Symbolic links are `other`.
  *
  * @public
  */
 export type FileKind = 'file' | 'folder' | 'other' | 'nothing';
 
 /**
- * What there is at an absolute path.
+ * Returns the type of the entry at an absolute path.
  *
  * @public
  */
@@ -30,11 +30,12 @@ export async function kindOf(file: string): Promise<FileKind> {
 }
 
 /**
- * Makes a folder and those around it.
+ * Creates a directory and its parents.
  *
- * @param folder - absolute
- * @param path - what is to be put there, as in a document
- * @throws TerminalError where a file is in the way
+ * @param folder - absolute path
+ * @param path - the configured path, for error messages
+ * @throws TerminalError if a parent is a file
+ *
  * @public
  */
 export async function makeFolder(folder: string, path: string): Promise<void> {
@@ -44,7 +45,7 @@ export async function makeFolder(folder: string, path: string): Promise<void> {
     const { code } = error as NodeJS.ErrnoException;
     throw code === 'ENOTDIR' || code === 'EEXIST'
       ? new TerminalError(
-          `'${path}' lies below a file, which cannot hold anything. Correct the path.`,
+          `A parent of '${path}' is a file, not a directory. Correct the path.`,
           { cause: error },
         )
       : error;

@@ -1,4 +1,4 @@
-/** Nothing is there, or what should be a folder is none. */
+/** Whether the path does not exist, or a parent is not a directory. */
 export function isMissing(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === 'ENOENT' || code === 'ENOTDIR';

@@ -7,19 +7,19 @@ import { kindOf, makeFolder } from './folders';
 import { isMissing } from './missing';
 
 /**
- * Bytes of a file that is read as a whole, at the most.
+ * Maximum size in bytes of a file that is read into memory.
  *
  * @public
  */
 export const MAX_FILE = 1024 * 1024;
 
 /**
- * A file that holds text.
+ * A text file and its content.
  *
  * @public
  */
 export interface TextFile {
-  /** Absolute. */
+  /** Absolute path. */
   file: string;
   text: string;
 }
@@ -35,11 +35,12 @@ export const changeOutput = z.object({
 });
 
 /**
- * Reads a file below the working directory.
+ * Reads a text file in the working directory.
  *
  * @param workDir - see `StepContext`
- * @param path - as in a document
- * @throws TerminalError that says what is wrong with the path or the file
+ * @param path - relative to the working directory
+ * @throws TerminalError if the path or the file is invalid
+ *
  * @public
  */
 export async function readTextFile(
@@ -54,14 +55,14 @@ async function readBytes(file: string, path: string): Promise<Buffer> {
   try {
     const status = await stat(file);
     if (status.isDirectory()) {
-      throw new TerminalError(`'${path}' is a folder, not a file.`);
+      throw new TerminalError(`'${path}' is a directory, not a file.`);
     }
     if (!status.isFile()) {
       throw new TerminalError(`'${path}' is not a file.`);
     }
     if (status.size > MAX_FILE) {
       throw new TerminalError(
-        `${path} has ${status.size} bytes; files of up to ${MAX_FILE} are read.`,
+        `${path} has ${status.size} bytes, which exceeds the limit of ${MAX_FILE}.`,
       );
     }
     return await readFile(file);
@@ -76,31 +77,33 @@ function decoded(bytes: Buffer, path: string): string {
       bytes,
     );
   } catch {
-    throw new TerminalError(`${path} is not text in UTF-8.`);
+    throw new TerminalError(`${path} is not valid UTF-8 text.`);
   }
 }
 
 /**
- * What is said of a file that is not there.
+ * Creates the error for a missing file.
  *
- * @param path - as in a document
+ * @param path - relative to the working directory
+ *
  * @public
  */
 export function noSuchFile(path: string): TerminalError {
   return new TerminalError(
-    `There is no file '${path}' in the working directory. Correct the path, or add the step that brings the file.`,
+    `File '${path}' not found in the working directory. Correct the path, or add a step that creates the file.`,
   );
 }
 
 /**
- * Gives a file below the working directory a text, in place of what it had, and
- * makes the folders around it. It has the old text or the new one at any time.
+ * Atomically writes a text file in the working directory, creating parent
+ * directories.
  *
  * @param workDir - see `StepContext`
- * @param path - as in a document
- * @returns `same`: it had the text already; `new`: there was none; `other`: it
- * had another one
- * @throws TerminalError that says what is wrong with the path
+ * @param path - relative to the working directory
+ * @returns `same` if the content is unchanged, `new` if the file was created,
+ * `other` if it was replaced
+ * @throws TerminalError if the path is invalid
+ *
  * @public
  */
 export async function writeTextFile(
@@ -129,8 +132,8 @@ async function compare(
   if (kind !== 'file') {
     throw new TerminalError(
       `'${path}' is ${
-        kind === 'folder' ? 'a folder' : 'something else'
-      }, not a file.`,
+        kind === 'folder' ? 'a directory, not a file' : 'not a file'
+      }.`,
     );
   }
   const bytes = Buffer.from(text);
@@ -141,14 +144,14 @@ async function compare(
 }
 
 async function replace(file: string, text: string): Promise<void> {
-  // Always the same name, so that what a crash has left is taken up again.
+  // A fixed name, so that a retry cleans up after a crash.
   const draft = join(dirname(file), `.${basename(file)}.promotions`);
   const mode = await stat(file).then(
     status => status.mode % 0o1000,
     () => undefined,
   );
   try {
-    // What lies there may be a link.
+    // An existing entry may be a symlink.
     await rm(draft, { force: true, recursive: true });
     await writeFile(draft, text, { flag: 'wx', mode });
     await rename(draft, file);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { TerminalError } from '../errors';
 
 /**
- * How much a folder may hold that is copied at once.
+ * Size limits for copying a directory.
  *
  * @public
  */
@@ -13,7 +13,7 @@ export interface FolderLimits {
 }
 
 /**
- * What `filesIn` takes where nothing else is said.
+ * The default limits of `filesIn`.
  *
  * @public
  */
@@ -23,13 +23,15 @@ export const FOLDER_LIMITS: FolderLimits = {
 };
 
 /**
- * All files in a folder, in the order of their names, without what git keeps
- * for itself.
+ * Lists the files in a directory recursively, sorted by name and excluding
+ * `.git`.
  *
- * @param folder - absolute
- * @param name - of the folder, as in a document
- * @returns their paths from the folder, with `/`
- * @throws TerminalError for symbolic links and the like, and for too much
+ * @param folder - absolute path
+ * @param name - the configured path of the directory, for error messages
+ * @returns relative paths, separated by `/`
+ * @throws TerminalError for symbolic links and special files, or if a limit is
+ * exceeded
+ *
  * @public
  */
 export async function filesIn(
@@ -53,15 +55,15 @@ export async function filesIn(
       if (!entry.isFile()) {
         throw new TerminalError(
           entry.isSymbolicLink()
-            ? `'${name}/${path}' is a symbolic link, which is not followed. Put what it points to in its place.`
-            : `'${name}/${path}' is neither a file nor a folder. Remove it.`,
+            ? `'${name}/${path}' is a symbolic link, which is not followed. Replace it with its target.`
+            : `'${name}/${path}' is neither a file nor a directory. Remove it.`,
         );
       }
       size += (await lstat(join(folder, path))).size;
       found.push(path);
       if (found.length > limits.files || size > limits.bytes) {
         throw new TerminalError(
-          `'${name}' has more than ${limits.files} files, or more than ${limits.bytes} bytes, which is the most that is copied. Name a smaller folder.`,
+          `'${name}' exceeds the limit of ${limits.files} files or ${limits.bytes} bytes. Use a smaller directory.`,
         );
       }
     }

@@ -19,19 +19,19 @@ import { pipelineDocument } from '../pipeline/document';
 import { deploymentFiles, DEPLOYMENTS } from '../pipeline/request';
 import { annotate } from '../yaml/annotate';
 
-/** Writes what a pull request is to change, and nothing else. */
+/** Writes only the files that the pull request should change. */
 export function createAddPipelineAction(options: {
   discovery: DiscoveryService;
   integrations: ScmIntegrationRegistry;
   reader: UrlReaderService;
-  /** Repositories are read with credentials of the person only. */
+  /** Whether repositories may be read only with the user's credentials. */
   requireToken: boolean;
 }) {
   const { discovery, integrations, reader, requireToken } = options;
   return createTemplateAction({
     id: 'promotions:add-pipeline',
     description:
-      'Writes a pipeline document for a component, and the file that declares the component with the annotation, into the workspace. Their paths are those of the repository, so that a pull request can be opened next.',
+      "Writes a pipeline document and the component's annotated catalog file to the workspace. The files keep their repository paths, so that the next step can open a pull request.",
     supportsDryRun: true,
     schema: {
       input: {
@@ -45,32 +45,30 @@ export function createAddPipelineAction(options: {
                 approval: z
                   .boolean()
                   .optional()
-                  .describe('Whether somebody has to approve first'),
+                  .describe('Whether the stage requires approval'),
               }),
             )
             .min(1)
             .max(MAX_STAGES)
-            .describe('In the order in which versions pass them'),
+            .describe('The stages, in promotion order'),
         deployment: z =>
           z
             .enum(DEPLOYMENTS)
             .describe(
-              'commit and pull-request write the version into a file; reported: another tool deploys, and reports it',
+              'commit and pull-request write the version to a file; with reported, another tool deploys and reports it',
             ),
         description: z => z.string().optional(),
         approvers: z =>
           z
             .array(z.string())
             .optional()
-            .describe(
-              'Users and groups. Default: everybody with the permission',
-            ),
+            .describe('Users and groups. Default: anyone with the permission'),
         file: z =>
           z
             .string()
             .optional()
             .describe(
-              'YAML file with the version, from the root of the repository. {stage} stands for the name of the stage. Default: deploy/{stage}/values.yaml',
+              'YAML file with the version, relative to the repository root. {stage} is replaced by the stage name. Default: deploy/{stage}/values.yaml',
             ),
         key: z =>
           z
@@ -82,30 +80,37 @@ export function createAddPipelineAction(options: {
             .string()
             .optional()
             .describe(
-              'Address of the repository with these files. Default: that of the component',
+              "URL of the repository with these files. Default: the component's repository",
             ),
         branch: z =>
-          z.string().optional().describe('Of that repository. Default: main'),
+          z
+            .string()
+            .optional()
+            .describe('Branch of that repository. Default: main'),
         token: z =>
-          z.string().optional().describe('To read the repository with'),
+          z.string().optional().describe('Token for reading the repository'),
       },
       output: {
         pipeline: z => z.string().describe('Name of the pipeline'),
         repoUrl: z =>
-          z.string().describe('For the action that opens the pull request'),
-        branch: z => z.string().describe('That the pull request goes to'),
-        files: z => z.array(z.string()).describe('What has been written'),
+          z
+            .string()
+            .describe(
+              'Repository URL for the action that opens the pull request',
+            ),
+        branch: z => z.string().describe('Target branch of the pull request'),
+        files: z => z.array(z.string()).describe('Paths of the written files'),
       },
     },
     async handler(ctx) {
       const { token, repository: elsewhere, branch, ...request } = ctx.input;
       if (requireToken && !token) {
         throw new InputError(
-          'This Backstage reads repositories with credentials of the person. Give their token.',
+          "This Backstage instance requires user credentials to read repositories. Provide the user's token.",
         );
       }
       const entity = request.entity as Entity;
-      /** @throws NotAllowedError if it lies elsewhere */
+      /** @throws NotAllowedError if the path is outside the workspace */
       const inWorkspace = (path: string) =>
         resolveSafeChildPath(ctx.workspacePath, path);
       const repository = new ComponentRepository(entity, {
@@ -116,7 +121,7 @@ export function createAddPipelineAction(options: {
       const { path: declaration, repository: own } = repository.file;
       const declared = await repository.read(declaration);
       if (declared === undefined) {
-        throw new NotFoundError(`There is no file ${repository.file.url}.`);
+        throw new NotFoundError(`File ${repository.file.url} not found.`);
       }
 
       const pipeline = pipelineName(entity);
@@ -142,7 +147,7 @@ export function createAddPipelineAction(options: {
           }),
         ],
       ]);
-      // A promotion sets the version in a file that exists.
+      // Create missing files, so that promotions can set the version in them.
       const values = deploymentFiles(request);
       for (const path of elsewhere ? [] : values) {
         inWorkspace(path);
@@ -165,7 +170,7 @@ export function createAddPipelineAction(options: {
   });
 }
 
-/** Names of entities may have characters that those of pipelines may not. */
+/** Entity names allow characters that pipeline names do not. */
 function pipelineName({ metadata }: Entity): string {
   return metadata.name
     .toLocaleLowerCase('en-US')
@@ -173,7 +178,10 @@ function pipelineName({ metadata }: Entity): string {
     .replace(/^-|-$/g, '');
 }
 
-/** Another component may have its pipeline in the same folder. */
+/**
+ * Finds an unused file name: another component's pipeline may be in the same
+ * directory.
+ */
 async function freeName(
   repository: ComponentRepository,
   pipeline: string,
@@ -187,6 +195,6 @@ async function freeName(
     }
   }
   throw new ConflictError(
-    `There is a pipeline document for ${pipeline} already, beside the file that declares the component.`,
+    `A pipeline document for ${pipeline} already exists next to the component's catalog file.`,
   );
 }

@@ -8,10 +8,12 @@ import {
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const DEFAULT_TIMEOUT = '30m';
-/** After an answer that did not come. */
+/** Delay before retrying a failed request. */
 const AGAIN_MS = 1_000;
 
-/** Waits as the person who runs the template. */
+/**
+ * Waits for a promotion with the credentials of the user who runs the template.
+ */
 export function createWaitAction(options: {
   auth: Pick<AuthService, 'getPluginRequestToken'>;
   discovery: DiscoveryService;
@@ -20,17 +22,17 @@ export function createWaitAction(options: {
   return createTemplateAction({
     id: 'promotions:wait',
     description:
-      'Waits until a promotion has ended, and shows what its steps say. Fails if the promotion has not succeeded.',
+      'Waits for a promotion to finish and streams its log. Fails if the promotion does not succeed.',
     schema: {
       input: {
         promotion: z =>
-          z.string().describe('Id of the promotion, from promotions:promote'),
+          z.string().describe('ID of the promotion, from promotions:promote'),
         timeout: z =>
           z
             .string()
             .optional()
             .describe(
-              `How long to wait, such as 10m. The promotion goes on after that. Default: ${DEFAULT_TIMEOUT}`,
+              `How long to wait, such as 10m. The promotion continues after a timeout. Default: ${DEFAULT_TIMEOUT}`,
             ),
       },
       output: {
@@ -58,10 +60,10 @@ export function createWaitAction(options: {
         const left = Math.ceil((until - Date.now()) / 1000);
         if (left <= 0) {
           throw new Error(
-            `The promotion has not ended within ${timeout}. It goes on.`,
+            `The promotion did not finish within ${timeout}. It is still in progress.`,
           );
         }
-        // The answer comes with the next line, or with the end.
+        // Long poll: returns when there is a new line or the promotion ends.
         const page = await client
           .getPromotionLog(id, {
             cursor,
@@ -83,14 +85,14 @@ export function createWaitAction(options: {
       ctx.output('message', message);
       if (phase !== 'Succeeded') {
         throw new Error(
-          `The promotion has ended as ${phase}.${message ? ` ${message}` : ''}`,
+          `The promotion ended as ${phase}.${message ? ` ${message}` : ''}`,
         );
       }
     },
   });
 }
 
-/** A backend that restarts, or a connection that breaks, ends no promotion. */
+/** Ignores server and network errors, which do not end the promotion. */
 function unlessRefused(error: unknown): undefined {
   const { response } = error as { response?: { status: number } };
   if (response && response.status < 500) {

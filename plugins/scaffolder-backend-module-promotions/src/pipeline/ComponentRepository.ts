@@ -8,11 +8,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { posix } from 'node:path';
 
-/** The repository that declares a component, as the catalog reads it. */
+/** Reads the repository that contains a component's catalog file. */
 export class ComponentRepository {
   readonly file: EntityFile;
 
-  /** @throws InputError if the component comes from somewhere else */
+  /**
+   * @throws InputError if the component is not declared in such a repository
+   */
   constructor(
     private readonly entity: Entity,
     private readonly sources: {
@@ -30,7 +32,7 @@ export class ComponentRepository {
     this.file = file;
   }
 
-  /** As the actions that publish to GitHub or GitLab want it. */
+  /** The URL in the format of the GitHub and GitLab publish actions. */
   get repoUrl(): string {
     const { host, pathname } = this.file.repository;
     const parts = pathname.replace(/^\/|\.git$/g, '').split('/');
@@ -38,24 +40,28 @@ export class ComponentRepository {
     return `${host}?${new URLSearchParams({ owner: parts.join('/'), repo })}`;
   }
 
-  /** The path of a file that lies beside the declaration. */
+  /** Returns the path of a file next to the catalog file. */
   beside(name: string): string {
     return posix.join(posix.dirname(this.file.path), name);
   }
 
-  /** What `promotions/pipeline-ref` has to say of a file beside the declaration. */
+  /**
+   * Returns the `promotions/pipeline-ref` value for a file next to the catalog
+   * file.
+   */
   reference(name: string): string {
     const { integrations } = this.sources;
     const resolve = (base: string) =>
       integrations.resolveUrl({ url: `./${name}`, base });
     const url = resolve(this.file.url);
-    // Authors may say that the source lies elsewhere; `dir:` is relative to it.
+    // `dir:` is relative to the source location, which the author may have
+    // overridden.
     return resolve(getEntitySourceLocation(this.entity).target) === url
       ? `dir:./${name}`
       : `url:${url}`;
   }
 
-  /** @returns nothing if there is no such file */
+  /** @returns undefined if the file does not exist */
   async read(path: string): Promise<string | undefined> {
     const { integrations, reader, token } = this.sources;
     const url =

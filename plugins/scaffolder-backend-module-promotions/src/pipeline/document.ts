@@ -16,10 +16,13 @@ import {
 
 const DEFAULT_KEY = 'image.tag';
 
-/** One line that people, and the plugin, read more easily in quotes. */
+/** Single-line strings that are quoted for readability. */
 const UNUSUAL = /^.*[^\w ./:@\n-].*$/;
 
-/** Which steps there are is known to the backend of the promotions alone. */
+/**
+ * Accepts any step, because only the Promotions backend knows which are
+ * installed.
+ */
 class AnyStep extends Map<string, StepKind> {
   get(): StepKind {
     return { schema: { config: z.unknown() } };
@@ -27,11 +30,11 @@ class AnyStep extends Map<string, StepKind> {
 }
 
 /**
- * The text of a pipeline document.
+ * Generates and validates a pipeline document.
  *
- * @param name - of the pipeline
- * @param schema - address of the JSON Schema, for editors
- * @throws InputError with all that is wrong with what was asked for
+ * @param name - the pipeline name
+ * @param schema - URL of the JSON Schema, for editors
+ * @throws InputError that lists all problems with the request
  */
 export async function pipelineDocument(
   request: PipelineRequest,
@@ -100,8 +103,8 @@ function gatesOf(
 }
 
 /**
- * A stage whose deployments are reported has a target to report about. One
- * without is verified as soon as its steps have succeeded.
+ * A stage with reported deployments needs a target. A stage without targets is
+ * verified as soon as its steps succeed.
  */
 function deploymentOf(
   request: PipelineRequest,
@@ -128,7 +131,7 @@ function deploymentOf(
   };
 }
 
-/** What a person has typed is no expression. */
+/** Escapes user input, so that it is not evaluated as an expression. */
 function literal(text: string): string {
   return text.replaceAll('${{', () => '$${{');
 }

@@ -1,21 +1,21 @@
 import { InputError } from '@backstage/errors';
 
-/** How a stage gets its version. */
+/** The ways in which a stage can be deployed. */
 export const DEPLOYMENTS = ['commit', 'pull-request', 'reported'] as const;
 
-/** What a form asks for. */
+/** The input of the template form. */
 export interface PipelineRequest {
   stages: Array<{ name: string; approval?: boolean }>;
   deployment: (typeof DEPLOYMENTS)[number];
   description?: string;
-  /** Refs of users and groups. */
+  /** User and group refs. */
   approvers?: string[];
-  /** With `{stage}` for the name of the stage. */
+  /** `{stage}` is replaced by the stage name. */
   file?: string;
   key?: string;
 }
 
-/** Where the file with the version of a stage lies. */
+/** The repository that contains the stages' version files. */
 export interface DeploymentRepository {
   url: string;
   branch: string;
@@ -23,7 +23,9 @@ export interface DeploymentRepository {
 
 const DEFAULT_FILE = 'deploy/{stage}/values.yaml';
 
-/** The files that promotions commit to; none where something else deploys. */
+/**
+ * Returns the files that promotions commit to, or none if another tool deploys.
+ */
 export function deploymentFiles(request: PipelineRequest): string[] {
   const { stages, deployment } = request;
   if (deployment === 'reported') {
@@ -32,7 +34,7 @@ export function deploymentFiles(request: PipelineRequest): string[] {
   const files = stages.map(({ name }) => deploymentFile(request, name));
   if (new Set(files).size < files.length) {
     throw new InputError(
-      `Several stages would deploy from ${files[0]}, so that a version for one reaches all of them. Put {stage} into the name of the file.`,
+      `Several stages would deploy from ${files[0]}, so a promotion to one would change all of them. Add {stage} to the file path.`,
     );
   }
   return files;

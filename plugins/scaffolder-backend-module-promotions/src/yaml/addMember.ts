@@ -1,12 +1,11 @@
 import { isMap, isNode, Pair, Scalar, stringify, YAMLMap } from 'yaml';
 
 /**
- * Adds a key to a map in the text of a file, and changes nothing else there:
- * after a member of the map that has lines of its own, or else within its
- * braces.
+ * Inserts a key into a YAML map, preserving the rest of the text: after a
+ * member of a block map, or inside the braces of a flow map.
  *
- * @param after - the member of the map that the new one is to follow
- * @param member - what is added, as a map of one key
+ * @param after - the member to insert after
+ * @param member - the new member, as an object with one key
  */
 export function addMember(
   text: string,
@@ -24,7 +23,7 @@ export function addMember(
   return insertLines(text, endOf(after), stringify(member), indent);
 }
 
-/** Gives a key that has no value yet one with lines of its own. */
+/** Adds a block value to a key that has no value. */
 export function addValue(
   text: string,
   pair: Pair,
@@ -54,7 +53,8 @@ function insertLines(
 
 function endOf({ key, value }: Pair): number {
   const last = isNode(value) ? value : (key as Scalar);
-  // The end of a map is that of its last member, without what follows it.
+  // Use the end of the last member, to exclude trailing comments and blank
+  // lines.
   return isMap(last) && !last.flow && last.items.length > 0
     ? endOf(last.items[last.items.length - 1])
     : last.range![1];

@@ -9,11 +9,11 @@ import { Document, isMap, isPair, isScalar, parseAllDocuments } from 'yaml';
 import { addMember, addValue } from './addMember';
 
 /**
- * Adds an annotation to an entity in the text of a file, which may declare
- * others too. All else of the text stays as it is.
+ * Adds an annotation to one entity in a catalog file, preserving the rest of
+ * the text.
  *
- * @throws ConflictError if the entity has the annotation
- * @throws InputError if it has to be added by hand
+ * @throws ConflictError if the entity already has the annotation
+ * @throws InputError if it must be added manually
  */
 export function annotate(
   text: string,
@@ -50,7 +50,7 @@ export function annotate(
     );
   if (!isAsWanted) {
     throw new InputError(
-      `The file is written in a way that cannot be edited here. Add the annotation to ${ref} yourself: ${name}: ${value}`,
+      `The file's formatting cannot be edited automatically. Add the annotation to ${ref} manually: ${name}: ${value}`,
     );
   }
   return added;
@@ -84,12 +84,12 @@ function withAnnotation(
     : undefined;
 }
 
-/** @throws InputError when it is not YAML */
+/** @throws InputError if the text is not valid YAML */
 function read(text: string): Document[] {
   const documents = [...parseAllDocuments(text)];
   const error = documents.flatMap(({ errors }) => errors)[0];
   if (error) {
-    throw new InputError(`The file is not YAML: ${error.message}`);
+    throw new InputError(`The file is not valid YAML: ${error.message}`);
   }
   return documents as Document[];
 }
