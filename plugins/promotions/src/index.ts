@@ -1,5 +1,5 @@
 /**
- * Frontend of Promotions for Backstage.
+ * Frontend plugin of Promotions for Backstage.
  *
  * @packageDocumentation
  */

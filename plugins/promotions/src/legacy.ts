@@ -1,5 +1,5 @@
 /**
- * Promotions for apps on the old frontend system.
+ * Promotions for apps that use the legacy frontend system.
  *
  * @packageDocumentation
  */

@@ -21,7 +21,8 @@ import {
 } from './routes';
 
 /**
- * The entity tab and card, the pages of all pipelines and of one promotion.
+ * The Promotions frontend plugin: entity tab and cards, fleet pages and
+ * promotion page.
  *
  * @public
  */

@@ -6,19 +6,19 @@ import {
 /** The list of pipelines. */
 export const rootRouteRef = createRouteRef();
 
-/** One promotion and its steps. */
+/** The page of one promotion. */
 export const runRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/runs/:id',
 });
 
-/** Where a version runs, ran and waits. */
+/** The version search. */
 export const versionsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/versions',
 });
 
-/** What the person may approve now. */
+/** The user's pending approvals. */
 export const approvalsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/approvals',
@@ -30,35 +30,35 @@ export const metricsRouteRef = createSubRouteRef({
   path: '/metrics',
 });
 
-/** Windows, freezes and releases by day. */
+/** The calendar of windows, freezes and releases. */
 export const calendarRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/calendar',
 });
 
-/** What keeps freight out of stages for a time. */
+/** The list of freezes. */
 export const freezesRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/freezes',
 });
 
-/** What administrators say about all pipelines. */
+/** The list of policies. */
 export const policiesRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/policies',
 });
 
-/** One pipeline for many components. */
+/** The list of pipeline templates. */
 export const templatesRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/templates',
 });
 
-/** What belongs to administrators. */
+/** The list of environments. */
 export const environmentsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/environments',
 });
 
-/** The tab on the page of an entity, relative to that page. */
+/** Path of the entity tab, relative to the entity page. */
 export const ENTITY_TAB_PATH = 'promotions';

@@ -7,14 +7,14 @@ import { companionsIn, isAbout } from '../lib/together';
 import { StageDecisions, useDecisions } from './useDecisions';
 
 /**
- * What the panel of a stage is about: the version that somebody has chosen;
- * else the one that waits to come, though a newer one may be there by now; else
- * what the board suggests. A member of a set comes with the others.
+ * Returns the decision for the stage panel: that of the selected version, else
+ * of the queued one (even if a newer version exists), else the board's
+ * suggestion. A member of a set is returned with the rest of its set.
  */
 export function usePanelDecision(options: {
   board: Board | undefined;
   stage: BoardStage | undefined;
-  /** Of the version that somebody has chosen. */
+  /** Decisions for the selected version. */
   chosen: StageDecisions | undefined;
 }): Decision | undefined {
   const { board, stage, chosen } = options;

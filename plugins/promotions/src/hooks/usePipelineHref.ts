@@ -8,7 +8,10 @@ import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common'
 import { ENTITY_TAB_PATH } from '../routes';
 import { TabState } from './useTabState';
 
-/** Where a pipeline is shown: the tab of its entity, with something chosen. */
+/**
+ * Returns a function that builds the URL of a pipeline on its entity's tab,
+ * with an optional selection.
+ */
 export function usePipelineHref(): (
   pipeline: Pick<PipelineSummary, 'id' | 'entityRef'>,
   state?: Omit<TabState, 'pipeline'>,

@@ -3,12 +3,12 @@ import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common'
 import { promotionsApiRef } from '../api';
 import { Polled, usePolling } from './usePolling';
 
-/** Pipelines come and go with documents, not with promotions. */
+/** The list changes only when pipeline documents do. */
 const EVERY = 15_000;
-/** An entity has few pipelines; this is the most that a tab offers. */
+/** Maximum number of pipelines on an entity's tab. */
 const MOST = 100;
 
-/** The pipelines of one entity. Archived ones are history, not shown here. */
+/** Polls the pipelines of an entity, excluding archived ones. */
 export function usePipelines(entityRef: string): Polled<PipelineSummary[]> {
   const api = useApi(promotionsApiRef);
   return usePolling({

@@ -1,30 +1,29 @@
 import { toError } from '@backstage/errors';
 import { useCallback, useEffect, useRef, useState } from 'react';
 
-/** Longest pause between attempts while requests fail. */
 const LONGEST_PAUSE = 30_000;
 
 export interface Polled<T> {
-  /** The newest answer; kept while later requests fail. */
+  /** The latest response. Retained while later requests fail. */
   data?: T;
-  /** Why the newest request failed; gone once one succeeds. */
+  /** Error of the latest request. Cleared on success. */
   error?: Error;
-  /** Nothing has been answered yet. */
+  /** Whether the first request is still pending. */
   loading: boolean;
-  /** Asks again now. */
+  /** Polls immediately. */
   refresh(): void;
 }
 
 export interface PollingOptions<T> {
-  /** What is asked for; an answer to another question is not shown. */
+  /** Identifies the query. Data of a different key is never returned. */
   key: string;
-  /** When it changes, asks again at once; what is there stays meanwhile. */
+  /** Polls immediately when it changes, retaining the current data. */
   revision?: string | number;
   load(): Promise<T>;
-  /** Milliseconds until the next request; undefined: not again. */
+  /** Milliseconds until the next request, or undefined to stop polling. */
   interval(data: T | undefined): number | undefined;
   enabled?: boolean;
-  /** Answers that mean the same are not passed on. */
+  /** Equality check. An equal response does not cause a re-render. */
   same?(a: T, b: T): boolean;
 }
 
@@ -35,8 +34,8 @@ interface State<T> {
 }
 
 /**
- * Asks the same question again and again while the page can be seen: not in a
- * hidden tab, less often while requests fail, at once when it is seen again.
+ * Polls while the page is visible. Pauses in a hidden tab, resumes immediately
+ * when it is shown, and backs off on errors.
  */
 export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
   const { key, revision, enabled = true } = options;
@@ -75,8 +74,8 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       asking = true;
       try {
         const data = await latest.current.load();
-        // Not compared within `setState`: React keeps an update that changes
-        // nothing, and its answer, until a render that may not come for hours.
+        // Compare outside of `setState`: React retains a no-op update, with its
+        // response, until the next render, which may be hours away.
         const isShown =
           failures === 0 &&
           answer !== undefined &&

@@ -10,16 +10,16 @@ import { isRefusal } from '../lib/errorKind';
 import { newIdempotencyKey } from '../lib/idempotencyKey';
 
 export interface Promote {
-  /** The newest decision that the backend has given. */
+  /** The latest decision from the backend. */
   decision?: Decision;
-  /** The steps that would run; absent until the backend has said. */
+  /** The steps that would run. Undefined until the dry run returns. */
   steps?: CreatePromotionResponse['steps'];
   /**
-   * `go`: it starts at once; `request`: it is kept until it may start;
-   * `refused`: something has to change first. Absent until it is known.
+   * `go`: starts immediately. `request`: is queued until eligible. `refused`:
+   * is blocked. Undefined while loading.
    */
   offer?: 'go' | 'request' | 'refused';
-  /** The decision is another one than when the person pressed the button. */
+  /** Whether the submission was refused because the decision changed. */
   changed: boolean;
   error?: Error;
   busy: boolean;
@@ -33,16 +33,16 @@ const OFFERS = {
 } as const;
 
 /**
- * Asks what a promotion would do, and starts or requests it. All attempts of
- * one dialog share a key, so that pressing twice starts one promotion.
+ * Dry-runs a promotion, then starts or requests it. All attempts of a dialog
+ * share an idempotency key, so submitting twice starts one promotion.
  */
 export function usePromote(options: {
   pipelineId: string;
   stage: string;
   freight: string;
-  /** Ids of what goes with it. Another list is asked about anew. */
+  /** IDs of the other freight in the set. A new array repeats the dry run. */
   with?: string[];
-  /** Ids of what the person has seen the stage run. */
+  /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   rollback: boolean | undefined;
   onDone(response: CreatePromotionResponse): void;
@@ -108,7 +108,8 @@ export function usePromote(options: {
             seen,
             rollback: options.rollback,
             reason: reason.trim() || undefined,
-            // Who wants it to go at once hears when it cannot any more.
+            // An immediate promotion that is no longer eligible must fail, not
+            // queue.
             ...(offer === 'request' && { request: true }),
           },
           { idempotencyKey },

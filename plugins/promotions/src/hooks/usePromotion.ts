@@ -6,10 +6,10 @@ import { Polled, usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
 const EVERY = 2000;
-/** One that has ended may be verified again, or taken back. */
+/** A finished promotion can still be verified again or rolled back. */
 const EVERY_ENDED = 15_000;
 
-/** One promotion with its steps and all that follows from it, live. */
+/** Polls a promotion with its steps and stage run. */
 export function usePromotion(id: string): Polled<PromotionDetails> {
   const api = useApi(promotionsApiRef);
   const polled = usePolling({

@@ -7,15 +7,15 @@ import { Pages, usePages } from './usePages';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
 const PAGE = 10;
-/** The most that the API gives in one answer. */
+/** Maximum page size of the API. */
 const MOST = 100;
 
-/** What was released in a pipeline, or one stage of it, the newest first. */
+/** Polls the releases of a pipeline or stage, newest first. */
 export function useReleases(
   pipelineId: string,
   options: {
     stage?: string;
-    /** Something is looked for, which may be further down. */
+    /** Loads larger pages, because matches may be far down the list. */
     searching: boolean;
   },
 ): Pages<Release> {
@@ -24,7 +24,7 @@ export function useReleases(
   const runs = useRef<Promise<Page<StageRun>>>();
   const pages = usePages(
     async query => {
-      // One answer about what followed is enough for all pages.
+      // Request the stage runs once for all pages.
       if (!query.cursor || !runs.current) {
         runs.current = api.listRuns(pipelineId, { stage, limit: MOST });
       }

@@ -9,11 +9,13 @@ import { newIdempotencyKey } from '../lib/idempotencyKey';
 import { companionsIn } from '../lib/together';
 import { useAction } from './useAction';
 
-/** Goes back at once: who sees a bad release has no time for a dialog. */
+/**
+ * Rolls back without a confirmation dialog, because a bad release is urgent.
+ */
 export function useRollback(pipelineId: string) {
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
-  /** The stage that is being taken back. */
+  /** The stage that is being rolled back. */
   const [stage, setStage] = useState<string>();
   const rollBack = useCallback(
     async (
@@ -26,7 +28,7 @@ export function useRollback(pipelineId: string) {
         stage: name,
         rollback: true,
         with: companionsIn(rollback, wanted.freight),
-        // Not what is on its way: one click must not undo a fix.
+        // Excludes incoming freight, so that one click cannot undo a fix.
         seen: current.map(({ freight }) => freight),
       };
       setStage(name);

@@ -10,7 +10,7 @@ import { rolledBackBy } from '../lib/rollback';
 
 export interface RolledBackFreight {
   id: string;
-  /** Absent while it loads, and if it cannot be loaded. */
+  /** Undefined while loading or if loading fails. */
   freight?: Freight;
 }
 
@@ -44,7 +44,7 @@ export function useRolledBackFreight(
     if (missing) {
       api.getFreight?.(pipelineId, missing).then(
         found => setFetched(known => [...known, found]),
-        // The page shows its id instead.
+        // The page falls back to the ID.
         () => undefined,
       );
     }

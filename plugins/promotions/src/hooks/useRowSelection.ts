@@ -3,7 +3,7 @@ import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 
 const NONE: ReadonlyMap<string, MatrixRow> = new Map();
 
-/** The selected rows by pipeline. Nothing stays selected behind another filter. */
+/** Selected rows by pipeline ID. Changing the filter clears the selection. */
 export function useRowSelection(filter: string) {
   const [state, setState] = useState({ filter, rows: NONE });
   if (state.filter !== filter) {
@@ -12,7 +12,7 @@ export function useRowSelection(filter: string) {
   const select = useCallback(
     (rows: MatrixRow[], isSelected: boolean) =>
       setState(known => {
-        // An answer may come after the filter has changed.
+        // A response may arrive after the filter has changed.
         if (known.filter !== filter) {
           return known;
         }

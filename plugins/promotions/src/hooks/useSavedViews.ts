@@ -5,7 +5,7 @@ const KEY = 'views';
 
 type View = { name: string; query: string };
 
-/** The person's views of the matrix, kept where the app keeps their settings. */
+/** The user's saved matrix views, persisted with the storage API. */
 export function useSavedViews() {
   const storage = useApi(storageApiRef);
   const bucket = useMemo(() => storage.forBucket('promotions'), [storage]);

@@ -1,6 +1,8 @@
 import { useTexts } from './useTexts';
 
-/** Names the first of a list that may be long, and counts the rest. */
+/**
+ * Returns a function that joins the first names of a list and counts the rest.
+ */
 export function useShortList(most = 5): (names: string[]) => string {
   const t = useTexts();
   return names => {

@@ -2,15 +2,15 @@ import { useEffect } from 'react';
 import { useSignal } from '@backstage/plugin-signals-react';
 import { signalsChannel } from '@promotions/backstage-plugin-promotions-common';
 
-/** Asks again as soon as the backend says that the pipeline has changed. */
+/** Calls `refresh` when the backend signals a change of the pipeline. */
 export function useSignalledRefresh(
   pipelineId: string | undefined,
   refresh: () => void,
 ): void {
-  // On the channel of no pipeline nothing is ever said.
+  // Nothing is published on the channel of an empty ID.
   const { lastSignal } = useSignal(signalsChannel(pipelineId ?? ''));
   useEffect(() => {
-    // A hidden page asks as soon as it is seen.
+    // A hidden page polls when it becomes visible.
     if (lastSignal && document.visibilityState !== 'hidden') {
       refresh();
     }

@@ -11,13 +11,15 @@ import { useSignalledRefresh } from './useSignalledRefresh';
 const EVERY = 10_000;
 
 export interface StageNow {
-  /** Absent until it is known, and once the stage is gone. */
+  /** Undefined while loading or if the stage was removed. */
   stage?: BoardStage;
-  /** All freight that the stage speaks of. */
+  /** All freight that the stage refers to. */
   freightById: ReadonlyMap<string, Freight>;
 }
 
-/** How one stage is now, for a page that is about something else. */
+/**
+ * Polls the current state of one stage, for pages that do not show the board.
+ */
 export function useStageNow(pipelineId: string, name: string): StageNow {
   const api = useApi(promotionsApiRef);
   const { data: board, refresh } = usePolling({

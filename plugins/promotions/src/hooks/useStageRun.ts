@@ -5,10 +5,10 @@ import { Polled, usePolling } from './usePolling';
 import { useSignalledRefresh } from './useSignalledRefresh';
 
 const EVERY = 2000;
-/** One that has ended may be run again by somebody else. */
+/** Another user may rerun a finished run. */
 const EVERY_ENDED = 15_000;
 
-/** One stage run with its tasks, live; nothing where there is none. */
+/** Polls a stage run with its tasks. Disabled if `id` is undefined. */
 export function useStageRun(id: string | undefined): Polled<StageRunDetails> {
   const api = useApi(promotionsApiRef);
   const polled = usePolling({

@@ -2,17 +2,20 @@ import { useAddress } from './useAddress';
 
 export interface TabState {
   pipeline?: string;
-  /** Id of the chosen freight. */
+  /** ID of the selected freight. */
   freight?: string;
   /** Name of the stage whose panel is open. */
   stage?: string;
-  /** The part of the panel that is shown. */
+  /** The selected tab of the panel. */
   view?: string;
-  /** `hidden`: the history of the pipeline is not shown. */
+  /** Set to `hidden` to collapse the pipeline history. */
   history?: string;
 }
 
-/** What is chosen on the tab, kept in the address so that it can be shared. */
+/**
+ * Selection state of the entity tab, stored in the URL so that it can be
+ * shared.
+ */
 export function useTabState(): [TabState, (change: Partial<TabState>) => void] {
   const [params, change] = useAddress();
   return [

@@ -6,7 +6,7 @@ import { Polled, usePolling } from './usePolling';
 
 const EVERY = 2000;
 
-/** One task with its steps, live until it has ended. */
+/** Polls a task with its steps until it finishes. */
 export function useTask(id: string): Polled<TaskDetails> {
   const api = useApi(promotionsApiRef);
   return usePolling({

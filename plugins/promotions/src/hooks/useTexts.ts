@@ -10,7 +10,7 @@ type NamesIn<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
   ? Name | NamesIn<Rest>
   : never;
 
-/** What has to be filled in, by key. */
+/** Placeholder names by message key. */
 type Names = {
   [K in Key]: K extends keyof Messages
     ? NamesIn<Messages[K]>
@@ -22,8 +22,8 @@ type Values<Name extends string, Value> = [Name] extends [never]
   : [values: { [N in Name]: N extends 'count' ? number : Value }];
 
 /**
- * Gives the text of a key, in the language of the page. With Backstage's
- * `TranslationFunction`, checking the types of so many texts takes minutes.
+ * Translation function. Replaces Backstage's `TranslationFunction`, which takes
+ * minutes to type-check with this many messages.
  */
 export interface Texts {
   <K extends Key>(key: K, ...values: Values<Names[K], string>): string;
@@ -33,7 +33,7 @@ export interface Texts {
   ): JSX.Element;
 }
 
-/** The texts of this plugin. */
+/** Returns the plugin's translation function. */
 export function useTexts(): Texts {
   return useTranslationRef(promotionsTranslationRef).t as unknown as Texts;
 }

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | undefined;
 
-/** One timer for all the times on the page, while there are any. */
+/** All subscribers share one timer, which stops with the last of them. */
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   timer ??= setInterval(() => listeners.forEach(notify => notify()), 1000);
@@ -16,7 +16,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Renders the component again every so many milliseconds. */
+/** Re-renders the component at the given interval. */
 export function useTick(every: number): void {
   useSyncExternalStore(subscribe, () => Math.floor(Date.now() / every));
 }

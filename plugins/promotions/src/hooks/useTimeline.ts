@@ -6,7 +6,7 @@ import { useSignalledRefresh } from './useSignalledRefresh';
 
 const PAGE = 20;
 
-/** What has changed in a pipeline, or one stage of it, the newest first. */
+/** Polls the timeline of a pipeline or stage, newest first. */
 export function useTimeline(
   pipelineId: string,
   about: { stage?: string; freight?: string },

@@ -1,10 +1,10 @@
 import { RefObject, useEffect, useState } from 'react';
 import { Viewport } from '../lib/visibleRange';
 
-/** Assumed until the element has been measured. */
+/** Used until the element is measured. */
 const UNMEASURED = 1200;
 
-/** What can be seen of an element that scrolls. */
+/** Tracks the scroll offset and visible size of an element. */
 export function useViewport(
   ref: RefObject<HTMLElement>,
   direction: 'sideways' | 'down' = 'sideways',

@@ -4,8 +4,8 @@ import { Polled, usePolling } from './usePolling';
 const PAUSE = 250;
 
 /**
- * Asks once somebody has stopped typing; nothing for an empty key. While it is
- * `loading`, the data is the answer to an earlier question.
+ * Debounced request that is skipped for an empty key. While `loading`, `data`
+ * is the result for the previous key.
  */
 export function useWhenTyped<T>(
   key: string,

@@ -1,31 +1,34 @@
 import { RefObject, useLayoutEffect, useState } from 'react';
 
-/** As in the style sheet: what a column needs at least, and what is between. */
+/** Minimum column width and gap in pixels. Must match the style sheet. */
 const COLUMN = 220;
 const GAP = 36;
 const STEPS = [0.5, 0.65, 0.8, 1, 1.25];
-/** Smaller text is hard to read: the columns go on in a further row instead. */
+/** Below this scale text is hard to read, so the columns wrap instead. */
 const READABLE = 0.8;
-/** Below this the stages stand one below the other, and nothing is scaled. */
+/** Below this width the stages are stacked and not scaled. */
 const NARROW = 620;
 
 export interface Zoom {
   scale: number;
-  /** Of the drawing before it is scaled; undefined where it fits as it is. */
+  /** Unscaled width of the graph. Undefined if it is not scaled. */
   width: number | undefined;
-  /** The room that the scaled drawing takes. */
+  /** Height of the scaled graph. */
   height: number | undefined;
-  /** Columns in a row; undefined where one row has all. */
+  /** Columns per row. Undefined if the graph does not wrap. */
   perRow: number | undefined;
   isNarrow: boolean;
-  /** There is something to scale. */
+  /** Whether to show the zoom controls. */
   isOffered: boolean;
   isFitted: boolean;
   fit(): void;
   change(by: 1 | -1): void;
 }
 
-/** Scales or wraps a drawing of columns so that it fits, or as the person wants it. */
+/**
+ * Scales or wraps the columns of the graph to fit, unless the user has set a
+ * zoom level.
+ */
 export function useZoom(
   frame: RefObject<HTMLElement>,
   track: RefObject<HTMLElement>,

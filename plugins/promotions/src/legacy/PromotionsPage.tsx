@@ -2,7 +2,10 @@ import { Content, PageWithHeader } from '@backstage/core-components';
 import { Router } from '../components/Router';
 import { useTexts } from '../hooks/useTexts';
 
-/** All pages, below a header, which the old frontend system leaves to plugins. */
+/**
+ * Wraps the pages in a header, which the legacy frontend system does not
+ * provide.
+ */
 export function PromotionsPage() {
   const t = useTexts();
   return (

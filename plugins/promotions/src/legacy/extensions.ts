@@ -7,7 +7,7 @@ import { inOldApp } from './inOldApp';
 import { promotionsPlugin } from './plugin';
 
 /**
- * The pages of all pipelines and of one promotion.
+ * Routable extension with the fleet pages and the promotion page.
  *
  * @public
  */
@@ -21,7 +21,7 @@ export const PromotionsPage = promotionsPlugin.provide(
 );
 
 /**
- * The tab of an entity.
+ * Entity tab that shows the entity's pipelines.
  *
  * @public
  */
@@ -38,7 +38,7 @@ export const EntityPromotionsContent = promotionsPlugin.provide(
 );
 
 /**
- * The card for the overview of an entity.
+ * Entity overview card with the status of each stage.
  *
  * @public
  */
@@ -55,7 +55,7 @@ export const EntityPromotionsCard = promotionsPlugin.provide(
 );
 
 /**
- * The delivery metrics of what a group owns, for its page.
+ * Card for group pages with the delivery metrics of the group's entities.
  *
  * @public
  */
@@ -72,7 +72,7 @@ export const EntityDeliveryMetricsCard = promotionsPlugin.provide(
 );
 
 /**
- * Leads from the sidebar to the pages.
+ * Sidebar item that links to the Promotions page.
  *
  * @public
  */

@@ -15,7 +15,7 @@ import {
 } from '../routes';
 
 /**
- * The plugin, for apps on the old frontend system.
+ * The Promotions plugin for the legacy frontend system.
  *
  * @public
  */

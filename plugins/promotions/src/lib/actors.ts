@@ -1,4 +1,4 @@
-/** Who did something, as records name them. */
+/** A parsed actor reference. */
 export type ActorName =
   | { kind: 'entity'; entityRef: string }
   | {
@@ -16,9 +16,9 @@ const PREFIXES = [
 ] as const;
 
 /**
- * Reads an entity ref, `policy:<name>`, `origin:<name>`, `sender:<name>`,
- * `service:<name>`, `permission:<name>` for whoever has it, or the name of the
- * plugin itself.
+ * Parses an entity ref, `policy:<name>`, `origin:<name>`, `sender:<name>`,
+ * `service:<name>` or `permission:<name>` (any user with that permission).
+ * Anything else is the plugin itself.
  */
 export function parseActor(actor: string): ActorName {
   for (const kind of PREFIXES) {

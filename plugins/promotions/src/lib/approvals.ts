@@ -12,29 +12,32 @@ import {
   isSelfApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Who is signed in, and every group that they belong to. */
+/** The signed-in user and all of their groups. */
 export interface Me {
   ref: string;
-  /** Full entity refs in lower case; the person is among them. */
+  /** Full lowercase entity refs, including the user's own. */
   belongsTo: ReadonlySet<string>;
 }
 
-/** An approval gate of a stage, and how far it is for one freight. */
+/** An approval gate of a stage, with its progress for one freight. */
 export interface AskedApproval {
   id: string;
   policy?: string;
   gate: ApprovalGate;
-  /** Of the decision about the freight. */
+  /** The gate's requirement in the decision for the freight. */
   requirement?: Requirement;
-  /** What people have said already, where the gate has not been asked yet. */
+  /** Approvals given before the gate was evaluated. */
   early: Approval[];
 }
 
-/** What one may do about a gate, or why nothing. */
+/**
+ * The actions available to the user on a gate, or the reason why there are
+ * none.
+ */
 export interface ApprovalActions {
   approve: boolean;
   reject: boolean;
-  /** One's own decision, which can be taken back. */
+  /** The user's own decision, which can be withdrawn. */
   mine?: Approval;
   why?: 'forbidden' | 'notAsked' | 'ownRequest';
 }
@@ -58,7 +61,9 @@ export function askedApprovals(
   });
 }
 
-/** Whom the gate asks; empty: whoever has the permission. */
+/**
+ * Returns the approvers of a gate. Empty means any user with the permission.
+ */
 export function askedPeople(
   { gate, requirement }: AskedApproval,
   owners: string[],
@@ -70,17 +75,17 @@ export function askedPeople(
 }
 
 /**
- * What the person may do about a gate. The backend checks the same; this keeps
- * buttons off the page that could only fail.
+ * Returns the actions that the user can take on a gate. The backend enforces
+ * the same rules; this only hides buttons that would fail.
  */
 export function approvalActions(options: {
   asked: AskedApproval;
   me: Me;
   /** Owners of the entity. */
   owners: string[];
-  /** The person may approve in the stage. */
+  /** Whether the user has the approve permission for the stage. */
   permitted: boolean;
-  /** Who asked for the promotion that waits, if one does. */
+  /** Requester of the pending promotion, if any. */
   requestedBy: string | undefined;
   now: Date;
 }): ApprovalActions {
@@ -107,7 +112,7 @@ export function approvalActions(options: {
     return { approve: false, reject, mine, why: 'ownRequest' };
   }
   return {
-    // One that is stale or has expired can be given again.
+    // A stale or expired approval can be given again.
     approve:
       mine?.decision !== 'approve' ||
       mine.stale === true ||
@@ -117,7 +122,7 @@ export function approvalActions(options: {
   };
 }
 
-/** What a person has said last, whether it counts or not. */
+/** Returns a user's latest decision, even if it is ignored. */
 export function ownDecision(
   progress: ApprovalProgress | undefined,
   ref: string,
@@ -130,7 +135,7 @@ export function ownDecision(
   );
 }
 
-/** Who asked for the promotion of the freight that waits or runs. */
+/** Returns the requester of the pending or running promotion of the freight. */
 export function requesterOf(
   stage: Pick<BoardStage, 'promotion' | 'queue'>,
   freight: string,
@@ -140,7 +145,7 @@ export function requesterOf(
   )?.requestedBy;
 }
 
-/** How many approvals a decision still waits for, over all its gates. */
+/** Counts the missing approvals across all gates of a decision. */
 export function missingApprovals(decision: Decision): number {
   return decision.requirements
     .filter(({ status }) => status === 'Waiting' || status === 'Unmet')

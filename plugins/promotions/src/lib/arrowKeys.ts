@@ -5,12 +5,12 @@ const MOVES: Record<string, [column: number, row: number]> = {
   ArrowDown: [0, 1],
 };
 
-/** The stage that an arrow key leads to from another one; undefined at the edge. */
+/** Returns the stage that an arrow key moves to, or undefined at the edge. */
 export function stageBeside(
   columns: string[][],
   from: string,
   key: string,
-  /** After so many columns, the next ones stand below. */
+  /** Number of columns after which the graph wraps. */
   perRow = columns.length,
 ): string | undefined {
   const move = MOVES[key];
@@ -27,7 +27,7 @@ export function stageBeside(
   if (down < 0) {
     return columns[column][row - 1] ?? columns[column - perRow]?.at(-1);
   }
-  // The last row of columns may be shorter than the others.
+  // The last row may have fewer columns.
   const startBelow = column - (column % perRow) + perRow;
   const below = columns.slice(startBelow, column + perRow + 1).at(-1);
   return columns[column][row + 1] ?? below?.[0];

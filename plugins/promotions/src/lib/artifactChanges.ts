@@ -5,18 +5,18 @@ import {
   OrderedFreight,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** One row of what a promotion changes. */
+/** The change of one artifact in a promotion. */
 export interface ArtifactChange {
   kind: Artifact['kind'];
   name: string;
-  /** What the stage runs now; absent when it runs no such artifact. */
+  /** The stage's current artifact. Undefined if it is added. */
   from?: Artifact;
-  /** What it is to run; absent when the freight has no such artifact. */
+  /** The target artifact. Undefined if it is removed. */
   to?: Artifact;
   changed: boolean;
 }
 
-/** Old to new, artifact by artifact, in the order of the new freight. */
+/** Compares two freight by artifact, in the order of the new freight. */
 export function artifactChanges(
   from: Freight | undefined,
   to: Freight,
@@ -46,7 +46,9 @@ export function artifactChanges(
   ];
 }
 
-/** Going back: the freight is older than what the stage runs of its origin. */
+/**
+ * Whether the freight is older than the stage's current freight of its origin.
+ */
 export function isRollback(
   freight: OrderedFreight,
   current: OrderedFreight | undefined,

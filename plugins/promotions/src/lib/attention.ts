@@ -12,7 +12,7 @@ import {
   unhealthyCondition,
 } from './stageStatus';
 
-/** The one thing that needs a person, the most urgent first. */
+/** The most urgent item that needs attention, in order of priority. */
 export type Attention =
   | { kind: 'broken'; errors: number }
   | { kind: 'promotionFailed'; stage: string; promotion: Promotion }
@@ -24,7 +24,7 @@ export type Attention =
   | { kind: 'promote'; stage: string; freight: string }
   | { kind: 'none' };
 
-/** What is bad about a stage, the most urgent first. */
+/** Stage problems in order of priority. */
 const TROUBLES: Attention['kind'][] = [
   'promotionFailed',
   'runFailed',
@@ -33,7 +33,10 @@ const TROUBLES: Attention['kind'][] = [
   'drift',
 ];
 
-/** `inbox`: what this person may approve, of any pipeline. */
+/**
+ * Finds the most urgent item of a board. `inbox` contains the user's pending
+ * approvals across all pipelines.
+ */
 export function findAttention(
   board: Board,
   inbox: InboxItem[] = [],
@@ -58,7 +61,7 @@ export function findAttention(
   return found ?? { kind: 'none' };
 }
 
-/** The stages about which something is bad, the most urgent first. */
+/** Returns the stages that have a problem, most urgent first. */
 export function troubledStages(stages: BoardStage[]): BoardStage[] {
   return troublesIn(stages).map(({ stage }) => stage);
 }
@@ -70,7 +73,7 @@ function troublesIn(stages: BoardStage[]) {
   );
 }
 
-/** What is bad about a stage, by the state that its card shows. */
+/** Derives a stage's problem from the status on its card. */
 function troubleOf(stage: BoardStage): Attention | undefined {
   const { name, run } = stage;
   switch (stageStatus(stage).status) {

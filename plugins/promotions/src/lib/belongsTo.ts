@@ -4,8 +4,8 @@ import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 const FIELDS = ['kind', 'metadata.name', 'metadata.namespace', 'relations'];
 
 /**
- * All that a person is, for a gate that asks people and groups: the person,
- * their groups, and the groups above those, as the catalog has them.
+ * Resolves the entity refs that an approval gate can match for a user: the
+ * user, their groups, and all parent groups in the catalog.
  */
 export async function belongsTo(
   catalog: Pick<CatalogApi, 'getEntitiesByRefs'>,

@@ -9,7 +9,9 @@ import { companionsIn } from './together';
 
 export type BulkAction = BulkQuery['action'];
 
-/** An action for chosen pipelines, or for all in which a search finds something. */
+/**
+ * An action on the selected pipelines, or on all pipelines that match a search.
+ */
 export type BulkTask = { action: BulkAction } & (
   | { pipeline: string[]; environment: string }
   | { search: string }
@@ -17,14 +19,17 @@ export type BulkTask = { action: BulkAction } & (
 
 export type PossibleRow = BulkRow & Required<Pick<BulkRow, 'freight'>>;
 
-/** So many pipelines are decided by one request, so that progress shows. */
+/** Pipelines per plan request. Small enough to show progress. */
 const PLANNED_AT_ONCE = 20;
 
 export function isPossible(row: BulkRow): row is PossibleRow {
   return (row.offer === 'go' || row.offer === 'request') && !!row.freight;
 }
 
-/** The rows of a task part by part, with how many pipelines are decided. */
+/**
+ * Yields the rows of a task in batches, with the number of pipelines evaluated
+ * so far.
+ */
 export async function* planOf(fleet: FleetApi, task: BulkTask) {
   const ids =
     'search' in task ? await allFound(fleet, task.search) : task.pipeline;
@@ -46,7 +51,9 @@ async function allFound(fleet: FleetApi, search: string): Promise<string[]> {
   return [...ids];
 }
 
-/** Does exactly what the row shows. Doing it twice with one key changes nothing more. */
+/**
+ * Performs exactly the action that the row shows. Idempotent for the same key.
+ */
 export async function carryOut(
   api: PromotionsApi,
   row: PossibleRow,
@@ -61,7 +68,7 @@ export async function carryOut(
   const comment = reason || undefined;
   if (gates) {
     const decision = action === 'reject' ? 'reject' : 'approve';
-    // One rejection is enough, and may end what the other gates ask.
+    // One rejection is enough, and may close the other gates' requests.
     for (const gate of decision === 'reject' ? gates.slice(0, 1) : gates) {
       await api.approve(pipeline.id, {
         stage,

@@ -3,14 +3,14 @@ import {
   CalendarRule,
 } from '@promotions/backstage-plugin-promotions-common';
 
-// Dates such as `2026-12-24` have no time zone, so they are counted in UTC.
+// Dates such as `2026-12-24` have no time zone, so date arithmetic uses UTC.
 const DAY = 86_400_000;
 
 function addDays(date: string, days: number): string {
   return new Date(Date.parse(date) + days * DAY).toISOString().slice(0, 10);
 }
 
-/** Whether there is such a day. */
+/** Whether the text is a valid calendar date. */
 export function isDate(text: string): boolean {
   return (
     /^2\d{3}-\d\d-\d\d$/.test(text) &&
@@ -23,7 +23,7 @@ export function monthOf(date: string): string {
   return date.slice(0, 7);
 }
 
-/** The same day of another month, or its last. */
+/** Adds months, clamping to the last day of the month. */
 export function addMonths(date: string, months: number): string {
   const [year, month, day] = date.split('-').map(Number);
   const same = Date.UTC(year, month - 1 + months, day);
@@ -35,7 +35,7 @@ function mondayOf(date: string): string {
   return addDays(date, -((new Date(date).getUTCDay() + 6) % 7));
 }
 
-/** The whole weeks, from Monday on, that have days of the month. */
+/** Returns the full weeks, starting on Monday, that overlap the month. */
 export function weeksOf(month: string): string[][] {
   const first = mondayOf(`${month}-01`);
   return Array.from({ length: 6 }, (_, week) =>
@@ -43,7 +43,7 @@ export function weeksOf(month: string): string[][] {
   ).filter(([monday]) => monthOf(monday) <= month);
 }
 
-/** Where a key leads in the grid. */
+/** Returns the date that a key moves to in the grid. */
 export function dateAfterKey(date: string, key: string): string | undefined {
   return {
     ArrowLeft: addDays(date, -1),
@@ -57,17 +57,20 @@ export function dateAfterKey(date: string, key: string): string | undefined {
   }[key];
 }
 
-/** What a rule means for one day. */
+/** The effect of a rule on one day. */
 export interface DayRule {
   rule: CalendarRule;
   state: CalendarRule['kind'] | 'unknown';
-  /** Without `from` or `to` where it reaches that end of the day. */
+  /** `from` or `to` is omitted if the span reaches that end of the day. */
   times: Array<{ from?: string; to?: string }>;
-  /** Not all of its times are known. */
+  /** Whether its spans are truncated. */
   isCut: boolean;
 }
 
-/** A window that does not open on a day is closed for all of it. */
+/**
+ * Returns the rules that affect a day. A window that does not open on a day is
+ * closed all day.
+ */
 export function rulesOn(
   day: Pick<CalendarDay, 'from' | 'to'>,
   rules: CalendarRule[],
@@ -109,7 +112,10 @@ export function dateName(
   });
 }
 
-/** Tells times of the day. Where the clock is changed, one may come twice. */
+/**
+ * Returns a time formatter. Includes the time zone on DST transition days, when
+ * a time can occur twice.
+ */
 export function clockOf(
   day: Pick<CalendarDay, 'from' | 'to'>,
   timeZone: string,

@@ -2,7 +2,10 @@ import { PipelineName } from '@promotions/backstage-plugin-promotions-common';
 import { shortRef } from './fleetFilter';
 import { lastPart } from './pipelineTitle';
 
-/** Tells a pipeline from all others of the fleet, many of which may share its name. */
+/**
+ * Returns a name that is unique across the fleet, where many pipelines may
+ * share a name.
+ */
 export function componentName(pipeline: PipelineName): string {
   const entity = shortRef(pipeline.entityRef);
   return pipeline.name === lastPart(pipeline.entityRef)

@@ -1,4 +1,4 @@
-/** How many items there are of each kind, the most first. */
+/** Counts items by key, highest count first. */
 export function countBy<T, K>(
   items: T[],
   kindOf: (item: T) => K,

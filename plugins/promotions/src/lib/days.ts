@@ -1,4 +1,4 @@
-/** What is of one day of the reader, in the order given. */
+/** Groups consecutive items by day in the user's time zone. */
 export function byDay<T>(
   items: readonly T[],
   at: (item: T) => string,
@@ -16,10 +16,10 @@ export function byDay<T>(
   return days;
 }
 
-/** `today`, `yesterday`, and the date of days before. */
+/** Returns `today`, `yesterday` or the date. */
 export function dayName(day: string, now: Date, language: string): string {
   const date = new Date(day);
-  // Days of 23 and 25 hours are days.
+  // Rounding handles the 23- and 25-hour days of DST transitions.
   const distance = Math.round(
     (date.getTime() - startOfDay(now).getTime()) / 86_400_000,
   );
@@ -36,7 +36,7 @@ export function dayName(day: string, now: Date, language: string): string {
       }).format(date);
 }
 
-/** The time of the day alone, where the day is known. */
+/** Formats a time without its date. */
 export function timeOfDay(at: string, language: string): string {
   return new Intl.DateTimeFormat(language, {
     hour: '2-digit',

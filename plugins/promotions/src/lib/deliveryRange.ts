@@ -9,19 +9,22 @@ export const RANGES = [
   'custom',
 ] as const;
 
-/** Instants; `to` is not included. */
+/** Timestamps. `to` is exclusive. */
 export interface Range {
   from: string;
   to: string;
 }
 
-/** Dates such as `2026-09-30`; both are included. */
+/** Dates such as `2026-09-30`. Both are inclusive. */
 export interface Days {
   first: string;
   last: string;
 }
 
-/** Whole days in UTC, so that everybody who opens a link reads the same numbers. */
+/**
+ * Returns whole UTC days, so that a shared link shows everyone the same
+ * numbers.
+ */
 export function rangeOf(
   name: (typeof RANGES)[number],
   now: Date,
@@ -53,7 +56,7 @@ export function daysOf({ from, to }: Range): Days {
   };
 }
 
-/** `Jul 1 – Sep 30, 2026`. */
+/** Formats a range, such as `Jul 1 – Sep 30, 2026`. */
 export function rangeText({ from, to }: Range, language: string): string {
   return dayFormat(language).formatRange(Date.parse(from), Date.parse(to) - 1);
 }

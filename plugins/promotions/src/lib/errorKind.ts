@@ -1,7 +1,7 @@
 import { isError, ResponseError } from '@backstage/errors';
 import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
 
-/** What a failed request means to the person who looks at the page. */
+/** User-facing category of a failed request. */
 export type ErrorKind =
   | 'notAllowed'
   | 'notFound'
@@ -15,24 +15,27 @@ const KINDS: Record<string, ErrorKind> = {
   AuthenticationError: 'signedOut',
 };
 
-/** Sorts an error by its name, or by the name that the backend gave it. */
+/**
+ * Classifies an error by its name or by the error name in the backend's
+ * response.
+ */
 export function errorKind(error: unknown): ErrorKind {
   if (!isError(error)) {
     return 'other';
   }
-  // What `fetch` throws when there is no answer at all.
+  // `fetch` throws a `TypeError` on network failures.
   if (error.name === 'TypeError') {
     return 'unreachable';
   }
   if (isResponseError(error)) {
-    // A route that a backend does not know is answered without a name.
+    // The response for an unknown route has no error name.
     const unnamed = error.statusCode === 404 ? 'notFound' : 'other';
     return KINDS[error.cause?.name ?? ''] ?? unnamed;
   }
   return KINDS[error.name] ?? 'other';
 }
 
-/** The sentence that the backend gave, without the status line around it. */
+/** Returns the backend's error message without the HTTP status prefix. */
 export function errorMessage(error: unknown): string {
   if (!isError(error)) {
     return String(error);
@@ -44,7 +47,7 @@ function isResponseError(error: { name: string }): error is ResponseError {
   return error.name === 'ResponseError';
 }
 
-/** The decision does not let the freight go; it is within the error. */
+/** Whether a promotion was refused. The error contains the decision. */
 export function isRefusal(error: unknown): error is PromotionRefusedError {
   return isError(error) && error.name === 'PromotionRefusedError';
 }

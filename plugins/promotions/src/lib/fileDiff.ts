@@ -1,13 +1,13 @@
-/** A line of a file, as a change leaves it. */
+/** One line of a diff. */
 export interface DiffLine {
-  /** `end`: that the line before it has no line break. */
+  /** `end` marks a missing newline at the end of the file. */
   kind: 'added' | 'removed' | 'same' | 'end';
   text: string;
 }
 
-/** Lines that stand together in a file. */
+/** A hunk of a diff. */
 export interface DiffPart {
-  /** Number of the first line once it is changed. */
+  /** Number of the first line in the new file. */
   line: number;
   lines: DiffLine[];
 }
@@ -16,7 +16,7 @@ export interface ReadDiff {
   parts: DiffPart[];
   added: number;
   removed: number;
-  /** Absent where the file was there and stays. */
+  /** Undefined if the file is only modified. */
   file?: 'added' | 'deleted';
 }
 
@@ -27,7 +27,7 @@ const KINDS: Record<string, DiffLine['kind']> = {
   '\\': 'end',
 };
 
-/** Reads how git writes the change of one file. */
+/** Parses the git diff of one file. */
 export function readDiff(diff: string): ReadDiff {
   const parts: DiffPart[] = [];
   const head: string[] = [];
@@ -37,7 +37,7 @@ export function readDiff(diff: string): ReadDiff {
     if (start) {
       parts.push({ line: Number(start[1]), lines: [] });
     } else if (part) {
-      // Some editors strip the blank of an empty line.
+      // Some editors strip the leading space of an empty line.
       part.lines.push({ kind: KINDS[row[0]] ?? 'same', text: row.slice(1) });
     } else {
       head.push(row);

@@ -1,6 +1,6 @@
 import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
 
-/** The fields of the filter that take several values. */
+/** Filter fields that accept multiple values. */
 export const FILTER_LISTS = [
   'entityRef',
   'owner',
@@ -13,14 +13,14 @@ export const FILTER_LISTS = [
 
 export const FILTER_KEYS: string[] = [...FILTER_LISTS, 'mine'];
 
-/** The values of a parameter, repeated or with commas between them. */
+/** Returns the values of a repeated or comma-separated parameter. */
 export function listIn(params: URLSearchParams, key: string): string[] {
   return [
     ...new Set(params.getAll(key).flatMap(text => text.split(','))),
   ].filter(Boolean);
 }
 
-/** Only these parameters, always in the same order. */
+/** Builds a query string with only the given parameters, in a stable order. */
 export function queryOf(params: URLSearchParams, keys: string[]): string {
   return String(
     new URLSearchParams(
@@ -41,7 +41,10 @@ export function filterIn(params: URLSearchParams): FleetFilter {
   return filter;
 }
 
-/** Without kind and default namespace. Takes any text, as an address may have. */
+/**
+ * Strips the kind and default namespace. Accepts invalid refs, which a URL may
+ * contain.
+ */
 export function shortRef(entityRef: string): string {
   return entityRef.replace(/^[^:/]+:(default\/)?/, '');
 }

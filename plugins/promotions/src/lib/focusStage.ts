@@ -1,4 +1,4 @@
-/** The first button on the card of a stage. */
+/** Returns the first button on a stage's card. */
 export function buttonOfStage(name: string): HTMLElement | null | undefined {
   return [...document.querySelectorAll<HTMLElement>('[data-stage]')]
     .find(({ dataset }) => dataset.stage === name)
@@ -11,8 +11,8 @@ export function isFocusLost(): boolean {
 }
 
 /**
- * Gives the focus to the card of a stage where nothing has it: what had it
- * before a panel or dialog opened may be gone when that closes.
+ * Focuses a stage's card if nothing has the focus. The element that opened a
+ * panel or dialog may be gone when it closes.
  */
 export function focusStage(name: string): void {
   if (isFocusLost()) {
@@ -20,7 +20,7 @@ export function focusStage(name: string): void {
   }
 }
 
-/** Brings the card of a stage into view, with the focus on it. */
+/** Scrolls a stage's card into view and focuses it. */
 export function goToStage(name: string): void {
   const button = buttonOfStage(name);
   button?.focus({ preventScroll: true });

@@ -8,7 +8,7 @@ import {
 import { scheduleProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { instantOf } from './localTime';
 
-/** What the fields of the form hold, as they are written. */
+/** Raw values of the freeze form. */
 export interface FreezeFields {
   name: string;
   reason: string;
@@ -25,7 +25,7 @@ export interface FreezeFields {
   timeZone: string;
 }
 
-/** A field whose text cannot be what it stands for. */
+/** Identifies an invalid field. */
 export type FreezeMistake =
   | 'labels'
   | 'tooMany'
@@ -33,7 +33,10 @@ export type FreezeMistake =
   | 'duration'
   | 'to';
 
-/** Reads the form; the backend checks what only it can. */
+/**
+ * Validates the form and builds the request. The backend performs the remaining
+ * checks.
+ */
 export function freezeRequest(
   fields: FreezeFields,
   now: Date,
@@ -55,7 +58,7 @@ export function freezeRequest(
   };
 }
 
-/** What the freeze applies to: the same for its preview and for itself. */
+/** Builds the scope, which is shared by the preview and the freeze. */
 export function freezeScope(
   fields: FreezeFields,
 ): FreezeScopeRequest | FreezeMistake {
@@ -78,7 +81,7 @@ export function freezeScope(
   };
 }
 
-/** Names that are separated by commas. */
+/** Splits a comma-separated list. */
 export function list(text: string): string[] {
   return text
     .split(',')

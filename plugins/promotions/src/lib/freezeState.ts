@@ -1,13 +1,13 @@
 import { Freeze } from '@promotions/backstage-plugin-promotions-common';
 import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Whether a freeze keeps freight out now, and until when. */
+/** Whether a freeze is active, and when that changes. */
 export type FreezeState =
   | { kind: 'open'; until?: string }
   | { kind: 'later'; from: string }
   | { kind: 'over' };
 
-/** One array for all, by which the rule finds what it has answered before. */
+/** Shared instance, because `evaluateWindows` caches by array identity. */
 const NO_WINDOWS: Freeze['windows'] = [];
 
 export function freezeState(

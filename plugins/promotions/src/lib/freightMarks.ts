@@ -4,17 +4,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { rolledBackIn } from './rollback';
 
-/** What has become of freight so far, stages in the order of the pipeline. */
+/** Status of freight across stages, in pipeline order. */
 export interface FreightMarks {
   runsIn: string[];
   verifiedIn: string[];
   /** Rejected for the whole pipeline. */
   rejected: boolean;
-  /** The stages that it is rejected for, where not for all. */
+  /** Stages with a stage-specific rejection. */
   rejectedFor: string[];
   rolledBackIn: string[];
   clearedFor: string[];
-  /** Stages that people have approved it for, and nobody has rejected it. */
+  /** Stages in which it has approvals and no rejection. */
   approvedFor: Array<{ stage: string; by: string[] }>;
 }
 

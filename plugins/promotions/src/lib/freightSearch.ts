@@ -5,8 +5,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Whether freight has every word of the query somewhere in what people know
- * it by: alias, versions, commits, subjects, authors, labels.
+ * Whether every word of the query occurs in the freight's alias, versions,
+ * commits, subjects, authors or labels.
  */
 export function matchesFreight(
   freight: Freight,

@@ -3,19 +3,19 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** The commits that it was made of. */
+/** Returns the commit artifacts of freight. */
 export function freightCommits(freight: Freight): CommitArtifact[] {
   return freight.artifacts.filter(
     (artifact): artifact is CommitArtifact => artifact.kind === 'commit',
   );
 }
 
-/** What its author says is new in it. */
+/** Returns the subject of the first commit artifact. */
 export function freightSubject(freight: Freight): string | undefined {
   return freightCommits(freight)[0]?.subject;
 }
 
-/** Who wrote what is new in it, where that is known. */
+/** Returns the author of the first commit artifact. */
 export function freightAuthor(freight: Freight): string | undefined {
   return freightCommits(freight)[0]?.author;
 }

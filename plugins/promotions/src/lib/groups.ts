@@ -2,16 +2,16 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 
 type Grouped = Pick<BoardStage, 'name' | 'upstreams' | 'environment'>;
 
-/** With more stages than this, those side by side begin as one. */
+/**
+ * With more stages than this, parallel stages start collapsed into one card.
+ */
 export const MANY = 12;
 
-/** Fewer than this many stages are no trouble to look at. */
+/** Smaller groups are not collapsed. */
 const LEAST = 4;
 
 /**
- * Stages that stand side by side and differ in nothing but their names: they take
- * versions from the same stages, hand them to the same ones, and belong to one
- * environment.
+ * Groups the stages that have the same upstreams, downstreams and environment.
  */
 export function parallelStages<S extends Grouped>(stages: S[]): S[][] {
   const groups = new Map<string, S[]>();
@@ -29,7 +29,10 @@ export function parallelStages<S extends Grouped>(stages: S[]): S[][] {
   return [...groups.values()].filter(group => group.length >= LEAST);
 }
 
-/** The stages among `shown` that a stage follows, past those that are left out. */
+/**
+ * Returns the nearest upstreams of each stage among `shown`, skipping hidden
+ * stages.
+ */
 export function shownUpstreams(
   stages: Pick<BoardStage, 'name' | 'upstreams'>[],
   shown: ReadonlySet<string>,
@@ -41,7 +44,7 @@ export function shownUpstreams(
     if (known) {
       return known;
     }
-    // Documents with cycles are refused; this must still end.
+    // Guards against cycles, although validation rejects them.
     found.set(name, []);
     const upstreams = (byName.get(name)?.upstreams ?? []).flatMap(up =>
       shown.has(up) ? [up] : upstreamsOf(up),
@@ -54,7 +57,10 @@ export function shownUpstreams(
   return found;
 }
 
-/** All stages in their order; of many, those side by side in one state together. */
+/**
+ * Returns all stages in order. In a large pipeline, parallel stages in the same
+ * state are grouped.
+ */
 export function alikeStages<S extends Grouped>(
   stages: S[],
   stateOf: (stage: S) => string,

@@ -6,7 +6,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Whether an entity declares a pipeline, and so has a tab and a card.
+ * Returns whether an entity declares a pipeline, and therefore gets the tab and
+ * card.
  *
  * @public
  */
@@ -17,8 +18,8 @@ export function isPromotionsAvailable(entity: Entity): boolean {
 }
 
 /**
- * The same, as the catalog is asked for such entities. Its module for templates
- * gives this annotation to those that use one.
+ * The equivalent catalog filter. The catalog module for templates adds this
+ * annotation to entities that use a template.
  */
 export const WITH_PIPELINE = {
   [`metadata.annotations.${PIPELINE_REF_ANNOTATION}`]: CATALOG_FILTER_EXISTS,

@@ -27,12 +27,12 @@ const TONES: Readonly<Record<string, Tone>> = {
   'rollback.refused': 'danger',
 };
 
-/** Whether what has happened is good news, bad news, or no more than news. */
+/** Returns the tone of a timeline entry. */
 export function historyTone({ kind }: Pick<TimelineEntry, 'kind'>): Tone {
   return Object.hasOwn(TONES, kind) ? TONES[kind] : 'neutral';
 }
 
-/** The decision that an entry keeps, as it was then. */
+/** Returns the decision recorded with an entry. */
 export function decisionOf({ data }: TimelineEntry): Decision | undefined {
   const decision = data?.decision;
   return isDecision(decision) ? decision : undefined;
@@ -48,7 +48,7 @@ function isDecision(value: unknown): value is Decision {
   );
 }
 
-/** What the kept decision answers: why it went, or how it stood. */
+/** Returns the label key for an entry's recorded decision. */
 export function decisionQuestion({
   kind,
 }: Pick<TimelineEntry, 'kind'>): 'letThrough' | 'passedOver' | 'stood' {
@@ -63,7 +63,9 @@ export function decisionQuestion({
   }
 }
 
-/** Why somebody did it in their own words, where the message leaves it out. */
+/**
+ * Returns the user's reason or comment, unless the message already contains it.
+ */
 export function reasonOf({ data, message }: TimelineEntry): string | undefined {
   const reason = data?.reason ?? data?.comment;
   return typeof reason === 'string' && reason && !message.includes(reason)

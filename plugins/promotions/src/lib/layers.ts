@@ -1,4 +1,4 @@
-/** What the layout needs to know of a stage. */
+/** The stage fields that the layout uses. */
 export interface GraphNode {
   name: string;
   upstreams: string[];
@@ -10,15 +10,15 @@ export interface GraphEdge {
 }
 
 export interface GraphLayout {
-  /** Names of stages, left to right, and top to bottom within a column. */
+  /** Stage names by column, left to right and top to bottom. */
   columns: string[][];
   edges: GraphEdge[];
 }
 
 /**
- * Puts every stage one column to the right of the farthest of its upstreams,
- * so that freight always moves to the right. Within a column stages stand
- * near the middle of what they follow, and otherwise as in the document.
+ * Places each stage one column to the right of its deepest upstream, so that
+ * freight always moves right. Within a column, stages are ordered by the mean
+ * row of their upstreams, then by document order.
  */
 export function layoutStages(stages: GraphNode[]): GraphLayout {
   const byName = new Map(stages.map(stage => [stage.name, stage]));
@@ -35,7 +35,7 @@ export function layoutStages(stages: GraphNode[]): GraphLayout {
     }
     const onward = new Set(path).add(name);
     const depth = upstreamsOf(name)
-      // Documents with cycles are refused; a layout must still end.
+      // Guards against cycles, although validation rejects them.
       .filter(upstream => !onward.has(upstream))
       .reduce((most, up) => Math.max(most, depthOf(up, onward) + 1), 0);
     depths.set(name, depth);
@@ -78,7 +78,7 @@ function orderColumns(
   }
 }
 
-/** The edges that stay within a row, where a row has only so many columns. */
+/** Returns the edges that do not cross rows when the graph wraps. */
 export function edgesWithinRows(
   { columns, edges }: GraphLayout,
   perRow = Infinity,
@@ -96,7 +96,7 @@ export interface Point {
   y: number;
 }
 
-/** A curve for SVG that leaves to the right and arrives from the left. */
+/** Returns an SVG curve that exits to the right and enters from the left. */
 export function edgePath(from: Point, to: Point): string {
   const bend = Math.max(16, Math.min(48, (to.x - from.x) / 2));
   return `M ${from.x} ${from.y} C ${from.x + bend} ${from.y}, ${to.x - bend} ${
@@ -104,7 +104,10 @@ export function edgePath(from: Point, to: Point): string {
   }, ${to.x} ${to.y}`;
 }
 
-/** As {@link edgePath} with corners, so that the edges of a stage share one line. */
+/**
+ * Like {@link edgePath} but with right angles, so that the edges of a stage
+ * share one line.
+ */
 export function trunkPath(from: Point, to: Point): string {
   return `M ${from.x} ${from.y} H ${to.x - 18} V ${to.y} H ${to.x}`;
 }

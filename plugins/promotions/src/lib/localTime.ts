@@ -1,13 +1,13 @@
 /**
- * The instant that a field for date and time means, which has no time zone of
- * its own: that of the reader. Nothing for one that is empty or half filled.
+ * Converts the value of a date-time input from the user's time zone to an ISO
+ * timestamp. Returns undefined if it is empty or incomplete.
  */
 export function instantOf(local: string): string | undefined {
   const at = local ? new Date(local).getTime() : NaN;
   return Number.isNaN(at) ? undefined : new Date(at).toISOString();
 }
 
-/** Name of the reader's time zone, as in `Europe/Berlin`. */
+/** Returns the user's time zone, such as `Europe/Berlin`. */
 export function ownTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

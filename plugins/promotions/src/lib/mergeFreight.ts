@@ -3,7 +3,9 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** All of both, newest first; what is in `fresh` replaces what is in `older`. */
+/**
+ * Merges two lists, newest first. Entries of `fresh` replace those of `older`.
+ */
 export function mergeFreight(
   fresh: FreightWithStatus[],
   older: FreightWithStatus[],

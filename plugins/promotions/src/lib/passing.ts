@@ -11,11 +11,14 @@ const AVAILABILITY: ReadonlySet<Requirement['kind']> = new Set([
   'soak',
 ]);
 
-/** What breaking glass can do about a decision, and what it cannot. */
+/**
+ * The requirements of a decision that are not met, split by whether they can be
+ * overridden.
+ */
 export interface Passing {
-  /** Gates and freezes that are not met, or have not been asked yet. */
+  /** Gates and freezes that are unmet or not evaluated. */
   choices: Requirement[];
-  /** What is not met of the availability, which nothing of this passes. */
+  /** Unmet availability requirements, which cannot be overridden. */
   availability: Requirement[];
 }
 
@@ -30,8 +33,8 @@ export function passingOf(decision: Decision): Passing {
 }
 
 /**
- * A refusal has asked further than a decision, as it took what the person wants
- * to pass over for met. What it found there counts until that is asked.
+ * Fills in unevaluated requirements from a refusal, which evaluated further
+ * because it treated the overridden ones as met.
  */
 export function withRefusal(decision: Decision, refusal: Decision): Decision {
   return {
@@ -47,13 +50,18 @@ export function withRefusal(decision: Decision, refusal: Decision): Decision {
   };
 }
 
-/** There is something to pass over, and it would help. */
+/**
+ * Whether there are gates to override and doing so would unblock the freight.
+ */
 export function canBreakGlass(decision: Decision): boolean {
   const { choices, availability } = passingOf(decision);
   return availability.length === 0 && choices.some(isOpen);
 }
 
-/** Stands in the way now; what was not asked yet may turn out to be met. */
+/**
+ * Whether a requirement currently blocks. An unevaluated one may turn out to be
+ * met.
+ */
 export function isOpen({ status }: Requirement): boolean {
   return status === 'Unmet' || status === 'Waiting';
 }

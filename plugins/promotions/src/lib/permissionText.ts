@@ -36,7 +36,7 @@ const TEXTS = {
   [templateManagePermission.name]: 'actor.permissions.manageTemplates',
 } as const;
 
-/** The key of the text that says what a permission lets one do, if it is known. */
+/** Returns the translation key that describes a permission, if there is one. */
 export function permissionText(
   name: string,
 ): (typeof TEXTS)[keyof typeof TEXTS] | undefined {

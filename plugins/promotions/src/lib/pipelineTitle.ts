@@ -1,8 +1,8 @@
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * What to call a pipeline. One that never had a good document has no name but
- * where its document lies, of which the last part is enough for a heading.
+ * Returns the display name of a pipeline. One that never had a valid document
+ * is named after its location, of which only the last segment is used.
  */
 export function pipelineTitle(
   pipeline: Pick<PipelineSummary, 'name' | 'title' | 'document'>,
@@ -14,7 +14,7 @@ export function pipelineTitle(
   return name === document.ref ? lastPart(name) : name;
 }
 
-/** Of a path or reference. */
+/** Returns the last segment of a path or reference. */
 export function lastPart(name: string): string {
   return name.split(/[/:]/).filter(Boolean).pop() ?? name;
 }

@@ -9,8 +9,8 @@ import { isRollback } from './artifactChanges';
 import { hasDrift } from './stageStatus';
 
 /**
- * What the button of a stage offers, or why it offers nothing. Only `eligible`
- * and `requestable` can be pressed: a button must not be there only to fail.
+ * State of a stage's promote button. Only `eligible` and `requestable` show a
+ * button, because it would fail in the other states.
  */
 export type PromoteState =
   | { kind: 'passesOn' }
@@ -25,12 +25,12 @@ export type PromoteState =
 
 export function promoteState(options: {
   stage: BoardStage;
-  /** The decision for the freight that is offered. */
+  /** The decision for the offered freight. */
   decision: Decision | undefined;
-  /** The decision has been asked for and is not there yet. */
+  /** Whether the decision is loading. */
   checking?: boolean;
   freight: Freight | undefined;
-  /** What the stage runs of the same origin. */
+  /** The stage's current freight of the same origin. */
   current: Freight | undefined;
 }): PromoteState {
   const { stage, decision, checking, freight, current } = options;
@@ -68,7 +68,7 @@ export function promoteState(options: {
   };
 }
 
-/** What the person should hear about first: what must change, then waits. */
+/** Returns the first unmet requirement, or else the first waiting one. */
 export function decidingRequirement(
   decision: Decision,
 ): Requirement | undefined {
@@ -77,7 +77,7 @@ export function decidingRequirement(
   return of('Unmet') ?? of('Waiting');
 }
 
-/** Going again makes sense where the deployment failed or was tampered with. */
+/** Current freight can be promoted again after a failed run or drift. */
 function runsWell(stage: BoardStage, freight: string): boolean {
   return (
     stage.current.some(current => current.freight === freight) &&

@@ -11,11 +11,11 @@ import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/e
 import { rolledBackBy } from './rollback';
 import { Tone } from './tones';
 
-/** A promotion with all that followed from it. */
+/** A promotion together with the outcome of its stage run. */
 export interface Release {
   promotion: Promotion;
   outcome: ReleaseOutcome;
-  /** When the whole of it ended; absent while it goes on. */
+  /** When the whole release ended. Undefined while it is in progress. */
   endedAt?: string;
 }
 
@@ -44,14 +44,14 @@ const UNDER_WAY = [
   'Finishing',
 ] as const satisfies ReleaseState[];
 
-/** Whether it still waits for something, or something of it runs. */
+/** Whether the release is still waiting or running. */
 export function isUnderWay(
   state: ReleaseState,
 ): state is (typeof UNDER_WAY)[number] {
   return UNDER_WAY.some(other => other === state);
 }
 
-/** Backends of earlier versions do not tell the outcome. */
+/** Derives the outcome if the backend is too old to return it. */
 export function releaseOf(promotion: Promotion, run?: StageRun): Release {
   const outcome = promotion.outcome ?? releaseOutcome({ promotion, run });
   return {
@@ -64,7 +64,7 @@ export function releaseOf(promotion: Promotion, run?: StageRun): Release {
   };
 }
 
-/** What the targets of its stage report about a release, and not about others. */
+/** Returns the target reports of a stage that concern the given release. */
 export function reportsOf(
   promotion: Pick<Promotion, 'freight'>,
   stage: Pick<BoardStage, 'targets'> | undefined,
@@ -77,8 +77,8 @@ export function reportsOf(
 }
 
 /**
- * Id of the freight that a release took its stage back from, whether a policy
- * did so or a person.
+ * Returns the ID of the freight that a release rolled back, automatically or
+ * manually.
  *
  * @param releases - newest first
  */

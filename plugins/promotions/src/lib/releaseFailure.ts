@@ -5,12 +5,12 @@ import { stepName } from './stepProgress';
 
 export interface FailedPart {
   name: string;
-  /** Where to read more, on the page or elsewhere. */
+  /** Link to the details: an anchor or an external URL. */
   href: string;
   message?: string;
 }
 
-/** What of a release has failed. */
+/** The failed phase of a release, with its failed steps or tasks. */
 export interface ReleaseFailure {
   what: 'steps' | 'deploy' | 'verification' | 'promotionTasks';
   parts: FailedPart[];
@@ -45,7 +45,8 @@ export function releaseFailure({
         })),
     };
   }
-  // One that was superseded while it was verified again had failed before.
+  // A run that was superseded during re-verification had failed verification
+  // before.
   const what = failedPhase(run) ?? 'verification';
   return {
     what,

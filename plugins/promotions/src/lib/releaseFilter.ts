@@ -5,7 +5,7 @@ import {
 import { matchesFreight } from './freightSearch';
 import { isUnderWay, Release } from './release';
 
-/** What people look for among releases. */
+/** Outcomes that releases can be filtered by. */
 export const OUTCOMES = [
   'UnderWay',
   'Succeeded',
@@ -17,7 +17,7 @@ export const OUTCOMES = [
 
 export interface ReleaseFilter {
   outcome?: (typeof OUTCOMES)[number];
-  /** Words of what people know the version by. */
+  /** Search terms for the freight. */
   text: string;
 }
 

@@ -1,6 +1,9 @@
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
 
-/** The part of an id that people gave: of a freeze and of a policy's gate too. */
+/**
+ * Returns the display name of a requirement, without the freeze or policy
+ * prefix of its ID.
+ */
 export function requirementName({
   id,
   kind,

@@ -13,17 +13,17 @@ export {
   rolledBackBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** What a policy has done about freight that was bad for a stage. */
+/** Outcome of an automatic rollback. */
 export interface RollbackOutcome {
   kind: 'gracePeriod' | 'done' | 'refused';
-  /** Id of the freight that was bad. */
+  /** ID of the failed freight. */
   from: string | undefined;
-  /** From what to what, and why; or why it was not possible. */
+  /** Describes the rollback, or why it was refused. */
   message: string | undefined;
   at: string;
 }
 
-/** What is to be told of it; nothing any more once that is over. */
+/** Returns the outcomes of the active rollback conditions. */
 export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
   return conditions
     .filter(isPresentRollback)
@@ -35,7 +35,7 @@ export function rollbackOutcomes(conditions: Condition[]): RollbackOutcome[] {
     }));
 }
 
-/** Reads the status of a `RolledBack` condition that is not over. */
+/** Maps the status of an active `RolledBack` condition. */
 export function rollbackKind(status: string): RollbackOutcome['kind'] {
   if (status === 'Unknown') {
     return 'gracePeriod';

@@ -13,15 +13,15 @@ const PATHS = {
 
 export const FILTER_FIELDS = Object.keys(PATHS) as Array<keyof typeof PATHS>;
 
-/** Components by one of their fields. */
+/** Form state of a component filter on one field. */
 export interface FilterForm {
   by: keyof typeof PATHS | 'none' | 'kept';
   values: string;
-  /** A filter that says more than the form can. */
+  /** The original filter, if the form cannot represent it. */
   kept?: Predicate;
 }
 
-/** A roll-out as it is entered. */
+/** Form state of a rollout. */
 export interface RolloutForm {
   version: number;
   share: string;
@@ -44,7 +44,7 @@ export function toForm({
   };
 }
 
-/** Undefined while the share is none. */
+/** Returns undefined if the share is invalid. */
 export function toRollout(form: RolloutForm): TemplateRollout | undefined {
   const { version, others } = form;
   const share = Number(form.share);

@@ -1,9 +1,9 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 
-/** A stage at the moment when a dialog opened over its card. */
+/** Snapshot of a stage at the time a dialog opened. */
 export interface Sight {
   ran: BoardStage['current'];
-  /** Ids of freight that was being promoted there, or waited to be. */
+  /** IDs of the freight that was being promoted or was queued. */
   underWay: string[];
 }
 
@@ -17,9 +17,10 @@ export function sightOf(stage: BoardStage | undefined): Sight {
 }
 
 /**
- * Ids of what a dialog shows the stage to run, and of what was on its way when it
- * opened. What it offers does not count where that arrived while it was open:
- * nobody has asked to promote it twice.
+ * Returns the `seen` field of a promotion request: the stage's current freight,
+ * plus freight that was incoming when the dialog opened. Excludes the offered
+ * freight if it arrived while the dialog was open, so that it is not promoted
+ * twice.
  */
 export function seenIn(
   { current }: Pick<BoardStage, 'current'>,

@@ -5,14 +5,16 @@ import {
   TaskState,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** A phase of a run as a page shows it. */
+/** A phase of a run, for display. */
 export interface RunPhase {
   name: 'deploy' | TaskPhase;
   state: TaskState;
   tasks: StageTask[];
 }
 
-/** The phases of a run in their order, with the tasks of its present round. */
+/**
+ * Returns the phases of a run in order, with the tasks of the current round.
+ */
 export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
   const of = (phase: TaskPhase) =>
     presentTasks(run, tasks, phase).sort((a, b) => a.position - b.position);
@@ -32,8 +34,8 @@ export function runPhases(run: StageRun, tasks: StageTask[]): RunPhase[] {
 }
 
 /**
- * The newest there are of the phase: where the promotion tasks alone were run
- * again, the verification is that of an earlier round.
+ * Returns the newest tasks of a phase. If only the promotion tasks were rerun,
+ * the verification tasks are from an earlier round.
  */
 function presentTasks(
   run: StageRun,
@@ -42,7 +44,7 @@ function presentTasks(
 ): StageTask[] {
   const ofPhase = tasks.filter(task => task.phase === phase);
   const newest = Math.max(0, ...ofPhase.map(({ round }) => round));
-  // Of a verification that runs again, the promotion tasks are still to come.
+  // During re-verification, the promotion tasks of this round do not exist yet.
   return phase === 'promotionTasks' && newest < run.round
     ? []
     : ofPhase.filter(({ round }) => round === newest);
@@ -65,19 +67,22 @@ export function earlierRounds(
     .map(([round, of]) => ({ round, tasks: of }));
 }
 
-/** Whether a task does not change any more. */
+/** Whether a task is in a terminal state. */
 export function taskHasEnded(task: Pick<StageTask, 'state'>): boolean {
   return !['Pending', 'Progressing'].includes(task.state);
 }
 
-/** What a task means for its run: a failure that does not block is a warning. */
+/** Returns a task's state for display. A non-blocking failure is a warning. */
 export function stateInRun(
   task: Pick<StageTask, 'state' | 'blocking'>,
 ): TaskState {
   return task.state === 'Failed' && !task.blocking ? 'Warning' : task.state;
 }
 
-/** What a task says, without the name of its one step, which is its own. */
+/**
+ * Returns a task's message without the step prefix, which repeats the task's
+ * name.
+ */
 export function taskMessage(
   task: Pick<StageTask, 'message' | 'title' | 'name'>,
 ): string | undefined {

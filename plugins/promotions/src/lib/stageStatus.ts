@@ -15,7 +15,6 @@ export {
   unhealthyCondition,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** The tone of each state. */
 export const STATUS_TONES: Record<StageStatus, Tone> = {
   passesOn: 'neutral',
   promoting: 'info',
@@ -37,17 +36,19 @@ export const STATUS_TONES: Record<StageStatus, Tone> = {
 export interface StageState {
   status: StageStatus;
   tone: Tone;
-  /** Why it is so, where that is not good. */
+  /** The reason, for states that indicate a problem. */
   message?: string;
 }
 
-/** The state of a stage, with its tone. */
+/** Returns the status of a stage with its tone. */
 export function stageStatus(stage: BoardStage): StageState {
   const [status, message] = stageState(stage);
   return { status, tone: STATUS_TONES[status], message };
 }
 
-/** Whether something in the stage moves now, so that the page looks sooner. */
+/**
+ * Whether the stage has work in progress, in which case the page polls faster.
+ */
 export function isMoving(stage: BoardStage): boolean {
   return (
     stage.promotion !== undefined ||

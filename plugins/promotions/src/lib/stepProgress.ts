@@ -1,14 +1,14 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 
 export interface StepProgress {
-  /** Steps that have ended, however they did. */
+  /** Number of finished steps, regardless of outcome. */
   done: number;
   count: number;
-  /** The one that runs, or is next; its number counts from 1. */
+  /** The running or next step. `index` is 1-based. */
   step?: { index: number; name: string };
 }
 
-/** How far a promotion has come; nothing for one without steps. */
+/** Returns the progress of a promotion, or undefined if it has no steps. */
 export function stepProgress(steps: StepRecord[]): StepProgress | undefined {
   if (steps.length === 0) {
     return undefined;
@@ -25,8 +25,8 @@ export function stepProgress(steps: StepRecord[]): StepProgress | undefined {
 }
 
 /**
- * What to call a step: the name that its author gave it, or its id as its
- * author wrote it, without the bundle and the target that it belongs to.
+ * Returns the display name of a step: its name, or else its ID without the
+ * bundle and target.
  */
 export function stepName(step: {
   id: string;
@@ -48,7 +48,7 @@ export function stepName(step: {
   return /^step-\d+$/.test(id) ? step.uses : id;
 }
 
-/** The steps of each target together, in the order in which they run. */
+/** Groups consecutive steps by target. */
 export function stepsByTarget<T extends { target?: string }>(
   steps: T[],
 ): Array<{ target?: string; steps: T[] }> {

@@ -12,13 +12,13 @@ const UNITS: Array<[Intl.RelativeTimeFormatUnit, number]> = [
   ['second', SECOND],
 ];
 
-/** Closer than this is `now`, so that clocks that differ a little do not show. */
+/** Shorter distances are shown as `now`, to hide clock skew. */
 const NOW = 5 * SECOND;
 
 /**
- * How far away an instant is, in the largest unit that it fills: `5 minutes
- * ago`, `1 day ago`, `now`. `narrow` is for where there is little space. For what
- * is to come `durationText` is closer: nothing of what is left is cut off.
+ * Formats a relative time in its largest whole unit: `5 minutes ago`,
+ * `1 day ago`, `now`. `narrow` abbreviates it. Prefer `durationText` for future
+ * times, because this truncates the remainder.
  */
 export function relativeTime(
   at: string,
@@ -33,17 +33,20 @@ export function relativeTime(
       style,
     }).format(0, 'second');
   }
-  // Not `tomorrow`: two days less an hour are one day here, and no tomorrow.
+  // Avoids `tomorrow`: 47 hours truncate to one day, but may not be tomorrow.
   const format = new Intl.RelativeTimeFormat(language, { style });
   const [unit, size] =
     UNITS.find(([, ms]) => Math.abs(distance) >= ms) ?? UNITS[UNITS.length - 1];
   return format.format(Math.trunc(distance / size), unit);
 }
 
-/** By language. Every relative time on a page needs one, and they are slow to create. */
+/**
+ * Cached by language, because every relative time needs one and they are slow
+ * to create.
+ */
 const exactFormats = new Map<string, Intl.DateTimeFormat>();
 
-/** The instant itself, in the reader's time zone, which is named. */
+/** Formats a timestamp in the user's time zone, including the zone's name. */
 export function exactTime(at: string, language: string): string {
   const format =
     exactFormats.get(language) ??
@@ -55,7 +58,7 @@ export function exactTime(at: string, language: string): string {
   return format.format(new Date(at));
 }
 
-/** The instant in few words, in the reader's time zone. */
+/** Formats a timestamp briefly, in the user's time zone. */
 export function shortTime(at: string, language: string): string {
   return new Intl.DateTimeFormat(language, {
     weekday: 'short',
@@ -68,8 +71,8 @@ export function shortTime(at: string, language: string): string {
 }
 
 /**
- * A length of time in its largest units, two unless told: `1 min 5 sec`, `2
- * days`.
+ * Formats a duration in its largest units, two by default: `1 min 5 sec`,
+ * `2 days`.
  */
 export function durationText(
   ms: number,

@@ -9,7 +9,10 @@ import {
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Ids of what goes with the freight, if the decision is about a set that has it. */
+/**
+ * Returns the IDs of the other members, if the decision is for a set that
+ * contains the freight.
+ */
 export function companionsIn(
   decision: Decision | undefined,
   freight: string,
@@ -27,7 +30,10 @@ const WORST_FIRST: Requirement['status'][] = [
   'Met',
 ];
 
-/** Each requirement once; of a set, as it is for the member furthest from meeting it. */
+/**
+ * Returns each requirement once. For a set, uses the worst status among the
+ * members.
+ */
 export function jointRequirements(decision: Decision): Requirement[] {
   const rank = ({ status }: Requirement) => WORST_FIRST.indexOf(status);
   const worst = new Map<string, Requirement>();
@@ -42,7 +48,9 @@ export function jointRequirements(decision: Decision): Requirement[] {
   return [...worst.values()];
 }
 
-/** How it stands now with the members of a promotion that has not started. */
+/**
+ * Fetches the current joint decision for the members of a pending promotion.
+ */
 export async function askTogether(
   api: PromotionsApi,
   pipelineId: string,
@@ -57,7 +65,7 @@ export async function askTogether(
   return found.length > 0 ? jointDecision(found) : undefined;
 }
 
-/** Whether the decision is about exactly this set. */
+/** Whether the decision is for exactly this set. */
 export function isAbout(decision: Decision, ids: string[]): boolean {
   const members = memberDecisions(decision);
   return (

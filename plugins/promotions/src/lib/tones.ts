@@ -15,7 +15,7 @@ import {
 import { FreezeState } from './freezeState';
 import { isRollback, rollbackKind } from './rollback';
 
-/** How something is; each has its own icon as well as its own colour. */
+/** Visual category of a status. Each has its own icon and color. */
 export type Tone =
   | 'success'
   | 'danger'
@@ -24,7 +24,7 @@ export type Tone =
   | 'waiting'
   | 'neutral';
 
-/** An automatic rollback that is not possible needs people. */
+/** A refused automatic rollback requires manual action. */
 export const ROLLBACK_TONES = {
   gracePeriod: 'warning',
   done: 'warning',
@@ -102,7 +102,7 @@ export function phaseTone(phase: PromotionPhase): Tone {
   }
 }
 
-/** A step that has not started waits for nothing but its turn. */
+/** A pending step is neutral, because it waits only for earlier steps. */
 export function stepTone(state: StepState): Tone {
   return state === 'Pending' || state === 'Skipped'
     ? 'neutral'
@@ -135,7 +135,6 @@ export function verdictTone(verdict: Verdict): Tone {
   }
 }
 
-/** A freeze that holds now is news; one to come is good to know. */
 export function freezeTone(kind: FreezeState['kind']): Tone {
   switch (kind) {
     case 'open':

@@ -1,19 +1,19 @@
 export interface Viewport {
-  /** Pixels that are scrolled out of sight before the first visible one. */
+  /** Scroll offset in pixels. */
   offset: number;
-  /** Pixels that can be seen. */
+  /** Visible size in pixels. */
   size: number;
 }
 
 /**
- * The items of a list that are in sight, with some on each side,
- * so that the cost of a list does not grow with its length.
+ * Computes the range of items to render in a virtualized list, including
+ * overscan.
  *
- * @returns Index of the first item, and of the first one after the last.
+ * @returns The start index (inclusive) and end index (exclusive).
  */
 export function visibleRange(options: {
   viewport: Viewport;
-  /** The pixel at which an item begins; for `count`, where the last one ends. */
+  /** Pixel offset of an item. For `count`, the end of the last item. */
   edgeOf(index: number): number;
   count: number;
   overscan: number;
@@ -28,7 +28,10 @@ export function visibleRange(options: {
   };
 }
 
-/** By bisection, the index from which on something holds; else `count`. */
+/**
+ * Binary search for the first index that satisfies the predicate. Returns
+ * `count` if none does.
+ */
 function firstWhere(count: number, holds: (index: number) => boolean): number {
   let low = 0;
   let high = count;
@@ -43,7 +46,7 @@ function firstWhere(count: number, holds: (index: number) => boolean): number {
   return low;
 }
 
-/** The scroll offset, changed as little as brings an item wholly into sight. */
+/** Returns the nearest scroll offset at which an item is fully visible. */
 export function scrollInto(options: {
   viewport: Viewport;
   pitch: number;

@@ -6,17 +6,17 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { missingApprovals } from './approvals';
 
-/** What a promotion that is pending waits for. */
+/** What a pending promotion is waiting for. */
 export interface Waiting {
-  /** Approvals that are still missing, over all gates. */
+  /** Number of missing approvals across all gates. */
   approvals: number;
-  /** Everything else that it waits for, but for its turn. */
+  /** The other blocking requirements, excluding its position in the queue. */
   others: Requirement[];
 }
 
 /**
- * The decision about the freight is newer on the board than in the promotion,
- * which holds the one at its creation; what it says of itself is always new.
+ * Uses the board's decision, because the promotion stores only the one from its
+ * creation. The promotion's message is always current.
  */
 export function waitingOf(
   stage: Pick<BoardStage, 'suggestion'>,

@@ -11,8 +11,8 @@ export function failedHere(stage: BoardStage, freight: string): boolean {
 }
 
 /**
- * The last good version, where what the stage runs is bad and the person may go
- * back at once.
+ * Returns the decision for the last good version, if the current freight is bad
+ * and the user can roll back immediately.
  */
 export function wayBack(stage: BoardStage): Decision | undefined {
   const { rollback, permissions, promotion, queue, run } = stage;
@@ -31,7 +31,7 @@ export function wayBack(stage: BoardStage): Decision | undefined {
 function runsBadFreight(stage: BoardStage): boolean {
   const failed = (stage.failures ?? []).some(
     ({ freight, what }) =>
-      // A failed promotion says nothing against the running version.
+      // A failed promotion does not implicate the running version.
       what !== 'promotion' &&
       stage.current.some(current => current.freight === freight),
   );

@@ -1,4 +1,4 @@
-/** The head of the tab, the strip of freight and the cards of the stages. */
+/** Messages for the tab header, freight strip and stage cards. */
 export const boardTexts = {
   tab: {
     pipeline: 'Pipeline',

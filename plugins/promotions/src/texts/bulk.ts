@@ -1,4 +1,4 @@
-/** Where a version is, and actions for many components. */
+/** Messages for the version search and bulk actions. */
 export const bulkTexts = {
   bulk: {
     bar: 'Actions for the selection',

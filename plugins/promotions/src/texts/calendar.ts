@@ -1,4 +1,4 @@
-/** The calendar, and choosing what a freeze applies to. */
+/** Messages for the calendar and the scope of a freeze. */
 export const calendarTexts = {
   freezeScope: {
     entityRefs: 'Components',

@@ -1,4 +1,4 @@
-/** What a version brings to a stage: its commits, and the files it changes. */
+/** Messages for the commits and file changes of a promotion. */
 export const changesTexts = {
   ships: {
     titleBack: 'What is taken back',

@@ -1,4 +1,4 @@
-/** The delivery metrics, and the deployments behind them. */
+/** Messages for delivery metrics and deployments. */
 export const deliveryTexts = {
   delivery: {
     nav: 'Metrics',

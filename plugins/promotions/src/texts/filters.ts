@@ -1,4 +1,4 @@
-/** What the pages about the fleet share. */
+/** Messages shared by the fleet pages. */
 export const filterTexts = {
   filters: {
     label: 'Filters',

@@ -1,4 +1,4 @@
-/** Pages about all pipelines: approvals, freezes and policies. */
+/** Messages for the approvals, environments, freezes and policies pages. */
 export const fleetTexts = {
   nav: {
     label: 'Promotions',
@@ -107,7 +107,8 @@ export const fleetTexts = {
     created: 'The freeze {{name}} was created.',
     more: 'Load more',
   },
-  // Those about environments and entities stay for translations that name them.
+  // The environment and entity keys are unused, but existing translations may
+  // refer to them.
   newFreeze: {
     title: 'New freeze',
     name: 'Name',

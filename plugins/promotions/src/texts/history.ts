@@ -1,4 +1,4 @@
-/** What has changed, and what a policy has taken back. */
+/** Messages for the history and automatic rollbacks. */
 export const historyTexts = {
   history: {
     heading: 'History',
@@ -35,7 +35,7 @@ export const historyTexts = {
     about: '{{question}}: {{message}}',
     asOf: 'as of',
   },
-  /** How a whole release goes or ended. */
+  /** States and outcomes of a release. */
   release: {
     UnderWay: 'In progress',
     Waiting: 'Waiting',

@@ -1,4 +1,4 @@
-/** What runs where. */
+/** Messages for the matrix page. */
 export const matrixTexts = {
   matrix: {
     title: 'What runs where',

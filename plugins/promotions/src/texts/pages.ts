@@ -1,4 +1,7 @@
-/** The card, the list of pipelines, new freight, and what all share. */
+/**
+ * Messages for the overview card, pipeline list, new freight dialog and shared
+ * components.
+ */
 export const pageTexts = {
   problem: {
     notAllowedTitle: 'You may not see this',
@@ -50,7 +53,7 @@ export const pageTexts = {
   catalog: {
     hasPipeline: 'Has a pipeline',
   },
-  // Apps may translate all of these keys, so those that no page shows stay.
+  // Unused keys remain, because apps may translate any of them.
   pipelines: {
     title: 'Pipelines',
     entity: 'Entity',

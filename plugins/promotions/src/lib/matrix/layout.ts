@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Line } from './rows';
 
-/** Where a row is a card: its name, and its environments below, two abreast. */
+/** On phones, a row becomes a card with its environments in two columns. */
 export const PHONE = '(max-width: 600px)';
 
 /** Heights in rem. */
@@ -12,14 +12,17 @@ const ROW = 4.25;
 export const NAME_HEIGHT = 3.25;
 const TILE = 5.25;
 
-/** The styles place tiles as odd and even ones. */
+/** Must match the style sheet, which positions odd and even tiles. */
 const ABREAST = 2;
 
-/** The name of an environment with more characters may take a second line. */
+/** Longer environment names may wrap to a second line. */
 const SHORT_NAME = 14;
 const SECOND_LINE = 1;
 
-/** A card leaves out the environments in which it has no stage. */
+/**
+ * Returns the columns of a row. A card omits environments in which it has no
+ * stage.
+ */
 export function columnsIn(
   row: MatrixRow,
   columns: MatrixColumn[],
@@ -32,7 +35,7 @@ export function columnsIn(
     : columns;
 }
 
-/** In pixels: where each line begins, and where the last one ends. */
+/** Returns the pixel offset of each line, followed by the total height. */
 export function edgesOf(
   lines: Line[],
   columns: MatrixColumn[],

@@ -11,13 +11,16 @@ type Api = Pick<FleetApi, 'getMatrix'>;
 
 export const PAGE_ROWS = 100;
 
-/** From the first row to the one after the last. */
+/** Row indexes. `end` is exclusive. */
 export interface RowRange {
   start: number;
   end: number;
 }
 
-/** Reads only the pages that have these rows, and keeps the others. */
+/**
+ * Reloads only the pages that contain the range and reuses the other cached
+ * pages.
+ */
 export async function refreshPages(
   api: Api,
   query: MatrixQuery,
@@ -41,7 +44,8 @@ export async function refreshPages(
     rows += page.items.length;
     cursor = page.nextCursor;
   } while (cursor && rows < range.end);
-  // Once a row has come or gone, later pages would skip or repeat one.
+  // Drop later pages if a row was added or removed, because they would skip or
+  // repeat one.
   const lastOf = (all: MatrixPage[]) =>
     all.at(pages.length - 1)?.items.at(-1)?.pipelineId;
   return cursor && lastOf(pages) === lastOf(known)
@@ -49,7 +53,9 @@ export async function refreshPages(
     : pages;
 }
 
-/** Every row that matches; undefined while some may be missing. */
+/**
+ * Loads all matching rows. Returns undefined while the backend is catching up.
+ */
 export async function allRows(
   api: Api,
   query: MatrixQuery,
@@ -71,13 +77,16 @@ export async function allRows(
   return rowsOf(pages);
 }
 
-/** A pipeline that was renamed between two requests counts once. */
+/** Deduplicates pipelines that were renamed between two requests. */
 export function rowsOf(pages: MatrixPage[]): MatrixRow[] {
   const rows = pages.flatMap(page => page.items);
   return [...new Map(rows.map(row => [row.pipelineId, row])).values()];
 }
 
-/** The columns of all pages. A new one comes before what follows it in its page. */
+/**
+ * Merges the columns of all pages. A new column is inserted before its
+ * successor in its page.
+ */
 export function columnsOf(pages: MatrixPage[]): MatrixColumn[] {
   const all: MatrixColumn[] = [];
   for (const page of pages.filter(({ items }) => items.length > 0)) {

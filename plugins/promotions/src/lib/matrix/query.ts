@@ -7,10 +7,10 @@ import { FILTER_KEYS, filterIn, listIn } from '../fleetFilter';
 export const STATES = ['waiting', 'behind', ...STAGE_STATUSES] as const;
 export const ORDERS = ['name', 'owner', 'system'] as const;
 export const OWN_FILTERS = ['name', 'state'];
-/** The parameters that make up a view. */
+/** URL parameters that a saved view stores. */
 export const VIEW_KEYS = [...FILTER_KEYS, ...OWN_FILTERS, 'group'];
 
-/** What the address asks for. */
+/** Parses the matrix query from URL parameters. */
 export function matrixQueryIn(params: URLSearchParams): MatrixQuery {
   const asked = listIn(params, 'state');
   const state = STATES.filter(known => asked.includes(known));

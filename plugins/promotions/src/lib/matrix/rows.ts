@@ -9,10 +9,13 @@ import { shortRef } from '../fleetFilter';
 import { lastPart } from '../pipelineTitle';
 import { STATUS_TONES } from '../stageStatus';
 
-/** A row of the grid: a pipeline, or the heading of the group that begins with it. */
+/**
+ * A line of the grid: a pipeline, or the heading of the group that starts with
+ * it.
+ */
 export interface Line {
   row: MatrixRow;
-  /** Of the pipeline among the pipelines. */
+  /** Index of the pipeline, not counting headings. */
   index: number;
   heading?: 'owner' | 'system';
 }
@@ -31,7 +34,7 @@ export function linesOf(
   );
 }
 
-/** The pipeline is named only where that tells more than the component. */
+/** Omits the pipeline name if it equals the component name. */
 export function namesOf(row: MatrixRow): {
   component: string;
   pipeline?: string;
@@ -53,7 +56,10 @@ export function behindOf(stage: MatrixStage): number {
   return Math.max(0, ...stage.current.map(({ behind }) => behind));
 }
 
-/** The stage that a cell shows: the one in trouble, or waiting, or furthest behind. */
+/**
+ * Returns the stage that represents a cell: one with a problem, else one
+ * awaiting approval, else the furthest behind.
+ */
 export function leadingStage(cell: MatrixCell): MatrixStage {
   const [worst] = cell.stages
     .filter(({ state }) => state === cell.state)
@@ -84,7 +90,10 @@ const HEADINGS = [
   'waiting',
 ];
 
-/** A line for each version in each stage, and one for what has none. */
+/**
+ * Builds one CSV row per version and stage, with blank cells for empty stages
+ * and pipelines.
+ */
 export function sheetOf(rows: MatrixRow[]): CsvRows {
   const orBlank = <T>(list: T[]): Array<T | undefined> =>
     list.length > 0 ? list : [undefined];
