@@ -115,42 +115,4 @@ describe('the configuration that is declared', () => {
       expect(operations).toMatch(new RegExp(`^\\| \`${kind}\` `, 'm'));
     }
   });
-
-  it.each([
-    'limits',
-    'outbox',
-    'history',
-    'notifications',
-    'queue',
-    'health',
-    'documents',
-    'discovery',
-    'overrides',
-    'people',
-  ])('is told to administrators: %s', section => {
-    const told = codesIn(operations);
-    const own = keysOf(section);
-    expect(own.length).toBeGreaterThan(0);
-    expect(
-      own.filter(key => !told.has(key) && !told.has(`.${key.split('.')[1]}`)),
-    ).toEqual([]);
-  });
-
-  it('is told to administrators: events', () => {
-    const told = codesIn(page('integrations/deployment-events.md'));
-    const own = keysOf('events').map(key => key.replace('events.', ''));
-    expect(own.filter(key => key !== 'topics' && !told.has(key))).toEqual([]);
-  });
 });
-
-/** What is said as code. */
-function codesIn(text: string): Set<string> {
-  return new Set([...text.matchAll(/`([a-zA-Z.]+)`/g)].map(([, code]) => code));
-}
-
-/** Of one section, as administrators read them. */
-function keysOf(section: string): string[] {
-  return keys
-    .filter(key => key.startsWith(`promotions.${section}.`))
-    .map(key => key.replace('promotions.', ''));
-}

@@ -7,10 +7,7 @@ import { ServiceFactoryTester } from '@backstage/backend-test-utils';
 import { context, trace } from '@opentelemetry/api';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
-import fs from 'node:fs';
-import path from 'node:path';
 import { Collector } from './__testUtils__/Collector';
-import { COUNTERS, GAUGES, HISTOGRAMS, Metric } from './metrics';
 import { openTelemetry } from './services';
 import { Telemetry } from './Telemetry';
 import { currentTrace, withinTrace } from './traceContext';
@@ -271,32 +268,6 @@ describe.each(Object.entries(SERVICES))(
         expect(handed).toEqual(found);
         expect(withinTrace(found, currentTrace)).toBeUndefined();
       });
-    });
-
-    it('is what administrators read about', () => {
-      const page = fs.readFileSync(
-        path.join(__dirname, '../../../../docs/operations/configuration.md'),
-        'utf8',
-      );
-      const rows = [...page.matchAll(/^\| `(promotions\.[a-z._]+)` .*$/gm)];
-      const told = rows.map(([row]) =>
-        row
-          .split('|')
-          .slice(1, -1)
-          .map(cell => cell.trim().replace(/`/g, '')),
-      );
-      const row = (kind: string, metric: Metric) => [
-        metric.name,
-        kind,
-        metric.unit.replace(/[{}]/g, ''),
-        metric.attributes.join(', ') || '-',
-        metric.description,
-      ];
-      expect(told).toEqual([
-        ...Object.values(COUNTERS).map(metric => row('counter', metric)),
-        ...Object.values(HISTOGRAMS).map(metric => row('histogram', metric)),
-        ...Object.values(GAUGES).map(metric => row('gauge', metric)),
-      ]);
     });
   },
 );

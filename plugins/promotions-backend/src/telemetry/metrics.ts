@@ -1,4 +1,4 @@
-/** What is measured, as docs/operations/configuration.md tells it. */
+/** Definition of a metric. docs/reference/metrics.md is generated from these. */
 export interface Metric {
   name: string;
   /** As in UCUM. */
