@@ -71,7 +71,9 @@ function nestedFields({ key, schema }: Field, root: Schema): Field[] {
 function resolve({ $ref, ...schema }: Schema, root: Schema): Schema {
   const target = root.$defs?.[$ref?.split('/').pop() ?? ''];
   const isAnyJson = target?.anyOf?.some(({ type }) => type === 'null');
-  return isAnyJson ? schema : { ...target, ...schema };
+  const resolved = isAnyJson ? schema : { ...target, ...schema };
+  const anyOf = resolved.anyOf?.map(option => resolve(option, root));
+  return { ...resolved, anyOf };
 }
 
 /** Builds the table of the keys of a schema. Empty if there are none. */

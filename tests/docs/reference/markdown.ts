@@ -1,3 +1,5 @@
+const ESCAPES: Record<string, string> = { '<': '&lt;', '*': '\\*' };
+
 /** Formats text as inline code. */
 export function code(text: string): string {
   return `\`${text}\``;
@@ -13,7 +15,7 @@ export function sentence(text = ''): string {
   return text
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/`[^`]*`|</g, match => (match === '<' ? '&lt;' : match))
+    .replace(/`[^`]*`|[<*]/g, match => ESCAPES[match] ?? match)
     .replace(/([^.])$/, '$1.');
 }
 
