@@ -5,7 +5,7 @@ import gitModule from '.';
 
 const STAGES = Array.from({ length: 12 }, (_, index) => `stage-${index + 1}`);
 
-/** Each sets a line of its own in one file, and tells the commit. */
+/** Each stage sets its own line in one file and outputs the commit. */
 const documentFor = (url: string) => `
 apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -26,7 +26,7 @@ ${STAGES.map(
 `,
 ).join('')}`;
 
-it('a dozen stages change neighbouring lines of one file at once, and all arrive', async () => {
+it('a dozen stages concurrently change adjacent lines of one file, and all succeed', async () => {
   const remote = await Remote.start(
     {},
     { 'values.yaml': STAGES.map(name => `${name}: none\n`).join('') },
@@ -74,7 +74,7 @@ it('a dozen stages change neighbouring lines of one file at once, and all arrive
       expect(details).toMatchObject({ phase: 'Succeeded' });
       const output = (step: string) =>
         details.steps.find(each => each.id === step)?.output;
-      // What was done anew is what later steps read.
+      // Later steps see the outputs of the rerun.
       expect(output('push')).toMatchObject({ pushed: true });
       expect(output('told')).toEqual({ commit: output('push')?.commit });
     }

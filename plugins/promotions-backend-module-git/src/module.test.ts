@@ -2,7 +2,7 @@ import { registerModules } from '@promotions/testkit/backend';
 import { promotionsModuleGit } from './module';
 
 describe('the module', () => {
-  it('adds its steps and its source to the plugin', async () => {
+  it('registers its steps and its source', async () => {
     const { steps, freightSources } = await registerModules(
       [promotionsModuleGit],
       { promotions: { git: { committer: { name: 'Bot' } } } },
@@ -17,7 +17,7 @@ describe('the module', () => {
       'git-wait-for-pr',
       'git-merge-pr',
     ]);
-    // The engine makes the working directory again by these.
+    // The engine replays these steps to rebuild the working directory.
     expect(runners.map(({ buildsWorkDir }) => buildsWorkDir)).toEqual([
       true,
       true,

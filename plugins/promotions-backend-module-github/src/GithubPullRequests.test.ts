@@ -71,14 +71,14 @@ pullRequestContract(() => {
 });
 
 describe('pull requests on GitHub', () => {
-  it('are for the hosts that administrators have configured', () => {
+  it('are handled for configured hosts', () => {
     expect(provider.handles(github.cloneUrl)).toBe(true);
-    // That one is known to every Backstage.
+    // Every Backstage has an integration for github.com.
     expect(provider.handles('https://github.com/acme/deploy')).toBe(true);
     expect(provider.handles('https://git.example.com/a/b.git')).toBe(false);
   });
 
-  it('are asked for at the API of the integration, for their repository', async () => {
+  it("are requested from the integration's API", async () => {
     const call = forgeCall(github);
     await provider.find(call, branches);
     expect(call.sent).toMatchObject([
@@ -93,7 +93,7 @@ describe('pull requests on GitHub', () => {
   });
 
   it.each(['merge', 'squash', 'rebase'] as const)(
-    'are merged by %s, and the commit is told',
+    'are merged by %s, and the commit is returned',
     async method => {
       await open();
       await repo.commit({ 'b.txt': 'other\n' });
@@ -104,7 +104,7 @@ describe('pull requests on GitHub', () => {
       expect(await repo.file('b.txt')).toContain('other');
       const merged = await provider.get(forgeCall(github), 1);
       expect(merged).toMatchObject({ state: 'merged', mergeCommit: head });
-      // Once more, as after a crash.
+      // Retry, as after a crash.
       expect(await merge(method)).toEqual(answer);
       expect(await repo.head('main')).toBe(head);
     },
@@ -114,7 +114,7 @@ describe('pull requests on GitHub', () => {
 describe('a pull request is not merged', () => {
   beforeEach(() => open());
 
-  it('where the repository does not allow the method', async () => {
+  it('if the repository does not allow the method', async () => {
     repo.mergeMethods = ['squash'];
     expect(await merge('rebase')).toMatchObject({
       state: 'impossible',
@@ -123,7 +123,7 @@ describe('a pull request is not merged', () => {
     expect(await merge('squash')).toMatchObject({ state: 'merged' });
   });
 
-  it('while GitHub does not know yet whether it can be', async () => {
+  it('while GitHub computes its mergeability', async () => {
     const { head } = await provider.get(forgeCall(github), 1);
     repo.unknownMergeability = 1;
     const request = { number: 1, head, method: 'merge' as const };
@@ -139,7 +139,7 @@ describe('a pull request is not merged', () => {
   it.each([
     ['behind', /is behind branch "main"/],
     ['draft', /is a draft/],
-    ['blocked', /rules of branch "main" require, such as a review/],
+    ['blocked', /requirement of branch "main", such as a review/],
   ])('while it is %s', async (state, message) => {
     repo.mergeableState = state;
     expect(await merge()).toEqual({
@@ -149,7 +149,7 @@ describe('a pull request is not merged', () => {
   });
 
   it.each(['blocked', 'unstable'])(
-    'while checks are pending, where it is %s',
+    'while checks are pending and it is %s',
     async state => {
       repo.mergeableState = state;
       repo.checkRuns = [
@@ -159,7 +159,7 @@ describe('a pull request is not merged', () => {
       repo.statuses = [{ context: 'ci/deploy', state: 'pending' }];
       expect(await merge()).toEqual({
         state: 'waiting',
-        message: 'Pull request #1 waits for build, ci/deploy.',
+        message: 'Pull request #1 is waiting for build, ci/deploy.',
         unattended: true,
       });
     },
@@ -172,7 +172,7 @@ describe('a pull request is not merged', () => {
     repo.statuses = [{ context: 'ci/deploy', state: 'error' }];
   };
 
-  it('where checks failed that the rules ask for, but where they do not ask', async () => {
+  it('if required checks failed, unlike optional ones', async () => {
     failed();
     repo.mergeableState = 'blocked';
     repo.requiredChecks = { protection: ['build'], ruleset: ['ci/deploy'] };
@@ -184,18 +184,18 @@ describe('a pull request is not merged', () => {
     expect(await merge()).toMatchObject({ state: 'merged' });
   });
 
-  it('for want of a review, whatever has become of checks that nobody asks for', async () => {
+  it('without a review, regardless of optional checks', async () => {
     failed();
     repo.mergeableState = 'blocked';
     repo.requiredChecks = { protection: ['lint'], ruleset: [] };
     expect(await merge()).toEqual({
       state: 'waiting',
       message:
-        'Pull request #1 waits for what the rules of branch "main" require, such as a review.',
+        'Pull request #1 is waiting for a requirement of branch "main", such as a review.',
     });
   });
 
-  it('for one reason or the other, where the rules cannot be read', async () => {
+  it('with both possible causes if the rules are unreadable', async () => {
     failed();
     repo.mergeableState = 'blocked';
     github.intercept = (_moment, asked) =>
@@ -203,12 +203,12 @@ describe('a pull request is not merged', () => {
     expect(await merge()).toMatchObject({
       state: 'waiting',
       message: expect.stringContaining(
-        'such as a review. It may also be that build, ci/deploy failed.',
+        'such as a review. Another possible cause: build, ci/deploy failed.',
       ),
     });
   });
 
-  it('where the branch has a merge queue, until people have added it there', async () => {
+  it('if the branch has a merge queue', async () => {
     repo.mergeQueue = true;
     expect(await merge()).toEqual({
       state: 'waiting',
@@ -217,7 +217,7 @@ describe('a pull request is not merged', () => {
     });
   });
 
-  describe('with a fine-grained token, which may read no checks', () => {
+  describe('with a fine-grained token that cannot read checks', () => {
     beforeEach(() => {
       github.intercept = (_moment, asked) =>
         asked.includes('/check-runs') ? { status: 403 } : undefined;
@@ -237,7 +237,7 @@ describe('a pull request is not merged', () => {
       });
     });
 
-    it('but not for what GitHub does not ask for', async () => {
+    it('unless only optional checks are missing', async () => {
       repo.mergeableState = 'unstable';
       expect(await merge()).toMatchObject({ state: 'merged' });
     });
@@ -247,7 +247,7 @@ describe('a pull request is not merged', () => {
 describe('superseding', () => {
   beforeEach(() => open());
 
-  it('finds what is open, on as many pages as there are', async () => {
+  it('lists open pull requests from all pages', async () => {
     const [first] = repo.pulls;
     for (let number = 2; number <= 60; number++) {
       repo.pulls.push({ ...first, number, comments: [] });
@@ -262,7 +262,7 @@ describe('superseding', () => {
   });
 });
 
-describe('what GitHub answers otherwise', () => {
+describe('unexpected responses', () => {
   const get = () => provider.get(forgeCall(github), 1);
   const answering = (status: number, headers = {}, body: unknown = {}) => {
     github.intercept = () => ({ status, headers, body });
@@ -282,7 +282,7 @@ describe('what GitHub answers otherwise', () => {
     [403, {}, { message: 'You have exceeded a secondary rate limit.' }, 60_000],
     [429, {}, {}, 60_000],
   ])(
-    'asks to come back later: %i %j %j',
+    'detects a rate limit: %i %j %j',
     async (status, headers, body, retryAfterMs) => {
       answering(status, headers, body);
       await expect(get()).rejects.toMatchObject({
@@ -292,14 +292,14 @@ describe('what GitHub answers otherwise', () => {
     },
   );
 
-  it('is no request opened, where it lists them instead', async () => {
+  it('treats a list in response to a creation as a moved repository', async () => {
     answering(200, {}, []);
     await expect(open()).rejects.toThrow('has moved');
   });
 
-  it('says why a request cannot be opened', async () => {
+  it('reports why a pull request cannot be opened', async () => {
     await expect(open({ sourceBranch: 'gone' })).rejects.toThrow(
-      'GitHub says: Validation Failed; head is invalid',
+      'GitHub reported: Validation Failed; head is invalid',
     );
     await expect(open({ sourceBranch: 'main' })).rejects.toThrow(
       'No commits between main and main',
@@ -307,28 +307,28 @@ describe('what GitHub answers otherwise', () => {
   });
 });
 
-describe('a repository is not asked', () => {
+describe('no request is sent', () => {
   const find = (change: Parameters<typeof forgeCall>[1], by = provider) =>
     by.find(forgeCall(github, change), branches);
 
-  it('whose address is not one of GitHub', async () => {
+  it('for an invalid repository URL', async () => {
     await expect(
       find({ url: `${github.server.baseUrl}/git/group/deploy.git` }),
-    ).rejects.toThrow('is not the address of a repository on GitHub');
+    ).rejects.toThrow('is not a GitHub repository URL');
   });
 
-  it('whose API is not known', async () => {
+  it('without an API URL', async () => {
     const host = 'github.acme.com';
     await expect(
       find({ url: `https://${host}/a/b` }, providerFor({ host })),
     ).rejects.toThrow('set `apiBaseUrl` of its integration');
   });
 
-  it('whose credentials would leave encryption behind', async () => {
+  it('to an unencrypted API', async () => {
     const host = 'github.acme.com';
     const apiBaseUrl = 'http://github.acme.com/api/v3';
     await expect(
       find({ url: `https://${host}/a/b` }, providerFor({ host, apiBaseUrl })),
-    ).rejects.toThrow('is configured without encryption');
+    ).rejects.toThrow('is not encrypted');
   });
 });

@@ -16,7 +16,7 @@ import {
 
 type Schemas = components['schemas'];
 
-/** Does not compile where GitHub may answer what the schema does not take. */
+/** Fails to compile if the schema rejects a response that GitHub may send. */
 function takes<TAnswer>() {
   return <TSchema extends z.ZodType>(
     schema: TSchema,
@@ -24,8 +24,8 @@ function takes<TAnswer>() {
   ) => schema;
 }
 
-describe('what is read of the answers of GitHub', () => {
-  it('is in the published description, with the same types', () => {
+describe('GitHub response schemas', () => {
+  it('match the published OpenAPI types', () => {
     takes<Schemas['pull-request']>()(pullRequestSchema, true);
     takes<Schemas['pull-request-simple']>()(listedSchema, true);
     takes<Schemas['pull-request-merge-result']>()(mergedSchema, true);
@@ -42,7 +42,7 @@ describe('what is read of the answers of GitHub', () => {
     expect.assertions(0);
   });
 
-  it('tells a commit that was made to try a merge from one that merged', () => {
+  it('distinguish a test merge commit from the real one', () => {
     const answer = {
       node_id: 'PR_1',
       number: 1,

@@ -37,7 +37,7 @@ const webhook = (event: string, body: object = {}) =>
     },
   });
 
-/** The example of the manual, with all polling too slow to matter. */
+/** Starts the manual's example, with polling effectively disabled. */
 async function open(change = (text: string) => text) {
   const manual = await readFile(
     resolvePackagePath(
@@ -114,7 +114,7 @@ const succeeded = (promotion: string) =>
 const reported = (state: string) =>
   until(async () => repo.deployments[0]?.statuses.at(-1)?.state === state);
 
-it('takes a push through its checks and a pull request by webhooks alone, and shows the deployment', async () => {
+it('drives a push through checks and a pull request with webhooks only, and reports the deployment', async () => {
   repo.checkRuns = [{ name: 'build', status: 'in_progress', conclusion: null }];
   const { id, freightOf, request, condition } = await open();
   const commit = await repo.commit({ 'app.js': '2' });
@@ -146,7 +146,7 @@ it('takes a push through its checks and a pull request by webhooks alone, and sh
   await until(async () =>
     (
       await backend.client.getPromotion(promotion)
-    ).steps.some(step => step.message?.includes('waits to be merged')),
+    ).steps.some(step => step.message?.includes('Waiting for pull request')),
   );
 
   await repo.merge(1);
@@ -165,7 +165,7 @@ it('takes a push through its checks and a pull request by webhooks alone, and sh
   ]);
 });
 
-it('asks again when a check ends while the first answer is on its way', async () => {
+it('polls again if a check finishes during the first request', async () => {
   github.delay = async asked => {
     const sha = /commits\/(\w{40})\/status$/.exec(asked)?.[1];
     if (sha) {
@@ -180,7 +180,7 @@ it('asks again when a check ends while the first answer is on its way', async ()
   expect(github.delay).toBeUndefined();
 });
 
-it('merges when a status comes while deployments get no answer, and reports one later', async () => {
+it('merges on a status event while deployments are rate limited, and reports the deployment later', async () => {
   repo.statuses = [
     { context: 'build', state: 'success' },
     { context: 'lint', state: 'pending' },
@@ -194,7 +194,7 @@ it('merges when a status comes while deployments get no answer, and reports one 
     text.replace(/^( +)strategy: .*/m, '$&\n$1merge: true'),
   );
   const promotion = await request(first.id);
-  await condition('PullRequestOpen', 'waits for lint');
+  await condition('PullRequestOpen', 'is waiting for lint');
   repo.mergeableState = 'clean';
   await webhook('status', { sha: repo.pulls[0].sha });
   await succeeded(promotion);

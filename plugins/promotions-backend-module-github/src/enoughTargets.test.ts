@@ -87,7 +87,7 @@ const states = (s: Scenario) =>
 
 describeSqlite('two pull requests, of which one is required', databases => {
   it.concurrent(
-    'the next stage goes after one merge, and a late merge is recognized after a restart',
+    'the next stage proceeds after one merge, and a late merge is recognized after a restart',
     withScenario(async s => {
       const { database } = await databases.create();
       await open(s, database);

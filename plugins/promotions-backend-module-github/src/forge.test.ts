@@ -60,14 +60,14 @@ describe('the statuses of a commit', () => {
     ['completed', 'action_required', 'failed'],
     ['queued', null, 'pending'],
   ] as const)(
-    'count a check that is %s with %s as %s',
+    'map a check that is %s with %s to %s',
     async (status, conclusion, state) => {
       repo.checkRuns = [{ name: 'build', status, conclusion }];
       expect(await read()).toEqual({ statuses: [{ name: 'build', state }] });
     },
   );
 
-  it('are read from all pages, up to a limit that is told', async () => {
+  it('are read from all pages, and the limit is reported', async () => {
     const many = (length: number) =>
       Array.from({ length }, (_, n) => ({ context: `s${n}`, state: 'error' }));
     repo.statuses = many(250);
@@ -79,18 +79,16 @@ describe('the statuses of a commit', () => {
     expect((await read()).incomplete).toContain('first 1000');
   });
 
-  it('are incomplete where the token cannot read checks', async () => {
+  it('are incomplete if the token cannot read checks', async () => {
     github.intercept = (_, asked) =>
       asked.endsWith('check-runs') ? refuse(403, 'No') : undefined;
     expect((await read()).incomplete).toContain('cannot read checks');
   });
 
-  it('are an error with wrong credentials, or where a web page answers', async () => {
-    await expect(read('wrong')).rejects.toThrow(
-      'does not accept the credentials',
-    );
+  it('fail with wrong credentials or an HTML response', async () => {
+    await expect(read('wrong')).rejects.toThrow('rejected the credentials');
     github.intercept = () => ({ status: 200, body: '<html>' });
-    await expect(read()).rejects.toThrow('not valid');
+    await expect(read()).rejects.toThrow('invalid response');
   });
 
   it.each([
@@ -101,7 +99,7 @@ describe('the statuses of a commit', () => {
       'https://git.acme.test/api/v3',
     ],
     ['acme.ghe.test', 'https://api.acme.ghe.test', 'https://api.acme.ghe.test'],
-  ])('are asked for at the API of %s', async (host, apiBaseUrl, base) => {
+  ])('are requested from the API of %s', async (host, apiBaseUrl, base) => {
     const fetch = jest.fn().mockRejectedValue(new Error('Not sent.'));
     const call = {
       ...forgeCall(github, { url: `https://${host}/acme/app.git` }),
@@ -131,7 +129,7 @@ describe('a deployment', () => {
     startedAt: '2026-01-01T00:00:00Z',
   };
 
-  it('names the commit and not its tag, merges nothing, and gets each state once', async () => {
+  it('references the commit instead of its tag, disables auto-merge, and sets each state once', async () => {
     const call = forgeCall(github);
     const id = await forge.create(call, deployment);
     for (const state of ['running', 'canceled', 'canceled'] as const) {
@@ -157,11 +155,11 @@ describe('a deployment', () => {
     expect(await forge.find(call, deployment)).toEqual([id]);
   });
 
-  it('may have been deleted, which is not the same as having no access', async () => {
+  it('may be deleted, which is distinguished from lost access', async () => {
     const update = () => forge.update(forgeCall(github), '999', deployment);
     await expect(update()).resolves.toBeUndefined();
     github.intercept = () => refuse(404, 'Not Found');
-    await expect(update()).rejects.toThrow('have no access');
+    await expect(update()).rejects.toThrow('cannot access it');
     github.intercept = () => refuse(403, 'No');
     await expect(update()).rejects.toThrow('write access to deployments');
   });
@@ -188,16 +186,13 @@ describe('a webhook', () => {
       { check_run: { head_sha: commit } },
       { kind: 'status', commit },
     ],
-  ])(
-    'is read, or passed over where it is malformed: %s',
-    (event, body, news) => {
-      const read = (eventPayload: unknown) =>
-        webhooks.read({ topic: `github.${event}`, eventPayload });
-      expect(read({ ...body, repository: { html_url: repository } })).toEqual({
-        ...news,
-        repository,
-      });
-      expect([body, null, 'text'].filter(read)).toEqual([]);
-    },
-  );
+  ])('is parsed, or ignored if malformed: %s', (event, body, news) => {
+    const read = (eventPayload: unknown) =>
+      webhooks.read({ topic: `github.${event}`, eventPayload });
+    expect(read({ ...body, repository: { html_url: repository } })).toEqual({
+      ...news,
+      repository,
+    });
+    expect([body, null, 'text'].filter(read)).toEqual([]);
+  });
 });

@@ -34,7 +34,7 @@ async function promoteDev(...steps: object[]) {
   return world.promote('dev', `1.0.${versions++}`);
 }
 
-describe('where production owns a folder on every branch', () => {
+describe('when production owns a directory on every branch', () => {
   beforeEach(async () => {
     world = await startGuardedPipeline();
   });
@@ -62,7 +62,7 @@ describe('where production owns a folder on every branch', () => {
     expect(message).toMatch(REFUSED);
   });
 
-  it('no name of a branch forces a push or deletes a branch', async () => {
+  it('no branch name can force a push or delete a branch', async () => {
     await world.repo.commit(
       { 'prod/version': '1' },
       { branch: 'other', from: 'main' },
@@ -150,7 +150,7 @@ describe('where production owns a folder on every branch', () => {
   });
 });
 
-describe('where production owns a folder on some branches and tags', () => {
+describe('when production owns a directory on some branches and tags', () => {
   beforeEach(async () => {
     world = await startGuardedPipeline({
       owns: [{ branches: ['main', 'release/*', 'v*'], paths: ['prod'] }],
@@ -170,7 +170,7 @@ describe('where production owns a folder on some branches and tags', () => {
     expect((await promoteDev(clone(), tag('v1'))).phase).toBe('Succeeded');
   });
 
-  it('another stage cannot open or merge a pull request that changes the folder', async () => {
+  it('another stage cannot open or merge a pull request that changes the directory', async () => {
     const repository = world.github.cloneUrl;
     const open = (sourceBranch: string) => ({
       uses: 'git-open-pr',

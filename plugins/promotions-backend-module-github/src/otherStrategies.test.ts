@@ -9,12 +9,12 @@ import {
 // Concurrent tests share the CPU.
 jest.setTimeout(120_000);
 
-describe('the strategy commit', () => {
+describe('the commit strategy', () => {
   const commit = (s: Scenario) =>
     s.strategy().replace('pull-request', 'commit');
 
   it.concurrent(
-    'changes the branch itself, for a person',
+    'commits to the branch for a manual promotion',
     withScenario(async s => {
       await s.open(commit(s));
       const details = await s.ended(await s.promote('2.0.0'));
@@ -27,7 +27,7 @@ describe('the strategy commit', () => {
   );
 
   it.concurrent(
-    'and for a policy',
+    'commits to the branch for an automatic promotion',
     withScenario(async s => {
       await s.open(commit(s), AUTOMATIC);
       const made = await s.freight('2.0.0');
@@ -38,7 +38,7 @@ describe('the strategy commit', () => {
   );
 
   it.concurrent(
-    'but a policy leaves it to people where it is manual',
+    'is not promoted automatically if it is manual',
     withScenario(async s => {
       await s.open(commit(s).replace(/}$/, ', manual: true }'), AUTOMATIC);
       await s.freight('2.0.0');
@@ -47,12 +47,12 @@ describe('the strategy commit', () => {
   );
 });
 
-describe('the strategy notification', () => {
+describe('the notification strategy', () => {
   it.concurrent.each([
     ['a person', {}],
     ['a policy', AUTOMATIC],
   ])(
-    'tells people, and the freight is current, for %s',
+    'sends a notification and makes the freight current, for %s',
     withScenario(async (s, who: string, policies: object) => {
       await s.open(
         "{ strategy: notification, message: 'Deploy ${{ freight.alias }}', to: 'group:default/ops' }",

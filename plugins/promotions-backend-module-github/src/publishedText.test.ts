@@ -120,7 +120,7 @@ describe('a secret', () => {
   });
 
   it.each(publishing)(
-    'that was read back and split is refused in `%s`',
+    'that was read back and split is rejected in `%s`',
     async (field, publish) => {
       const promotion = await promote([...writeAndRead(), publish(PIECE)]);
       expect(promotion.message).toContain(
@@ -166,7 +166,7 @@ describe('a version with markup', () => {
     openPr({ sourceBranch: branch, ...config }),
   ];
 
-  it('is text in titles, descriptions and comments', async () => {
+  it('is escaped in titles, descriptions and comments', async () => {
     const title = 'Deploy ${{ freight.version }}';
     const body = '| **${{ freight.version }}** | @ops |';
     await promote(propose('first', { title, body }), VERSION);

@@ -23,7 +23,7 @@ describe('the lifecycle of a pull request', () => {
   };
 
   it.concurrent(
-    'a promotion that does not wait has the condition follow it until it is closed, and no longer',
+    'is tracked by the condition until it closes if the promotion does not wait',
     withScenario(async s => {
       await s.open(steps(s));
       const promotionId = await s.promote('2.0.0');
@@ -49,7 +49,7 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
-    'a promotion that does not wait has its request closed by the next one, which is followed then',
+    'is closed by the next promotion, whose pull request is then tracked',
     withScenario(async s => {
       await s.open(steps(s));
       await s.ended(await s.promote('2.0.0'));
@@ -70,7 +70,7 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
-    'a promotion that does not wait has its request closed by a next one that has nothing to change',
+    'is closed by a later promotion that has nothing to change',
     withScenario(async s => {
       await s.open(
         steps(s)
@@ -89,7 +89,7 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
-    'a newer version takes the place of one that waits for people, whose request says so',
+    'is closed with a comment when a newer version supersedes it',
     withScenario(async s => {
       await s.open(s.strategy());
       const first = await s.promote('2.0.0');
@@ -116,7 +116,7 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
-    'a newer version is promoted by a policy although a request waits',
+    'does not block the automatic promotion of a newer version',
     withScenario(async s => {
       await s.open(s.strategy(), AUTOMATIC);
       await s.freight('2.0.0');
@@ -131,7 +131,7 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
-    'an aborted promotion closes its request, and says who ended it',
+    'is closed with a comment that names who aborted the promotion',
     withScenario(async s => {
       await s.open(s.strategy());
       const promotionId = await s.promote('2.0.0');
@@ -156,7 +156,7 @@ describe('the lifecycle of a pull request', () => {
       .concat('\n      targets: [{ name: eu }, { name: us }]');
 
   it.concurrent(
-    'requests per target are all open at once, and each counts for itself',
+    'is independent for each target',
     withScenario(async s => {
       await s.open(byTarget(s));
       const promotionId = await s.promote('2.0.0');

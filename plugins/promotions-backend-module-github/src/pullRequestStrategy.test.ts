@@ -6,9 +6,9 @@ import { AUTOMATIC, outputOf, withScenario } from './__testUtils__/Scenario';
 // Concurrent tests share the CPU.
 jest.setTimeout(120_000);
 
-describeSqlite('the strategy pull-request', databases => {
+describeSqlite('the pull-request strategy', databases => {
   it.concurrent(
-    'proposes a change, waits until a person has merged it, and the freight is current',
+    'opens a pull request and makes the freight current once it is merged',
     withScenario(async s => {
       await s.open(s.strategy());
       const promotionId = await s.promote('2.0.0');
@@ -61,7 +61,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'merges by itself where it is asked to, and what is merged is in git',
+    'merges automatically with `merge: true`',
     withScenario(async s => {
       await s.open(s.strategy(', merge: true'));
       const details = await s.ended(await s.promote('3.0.0'));
@@ -74,7 +74,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'fails when the request is closed, and a later promotion proposes anew',
+    'fails when the pull request is closed, and a later promotion opens a new one',
     withScenario(async s => {
       await s.open(s.strategy());
       const first = await s.promote('2.0.0');
@@ -99,7 +99,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'goes back to what was merged before by a request of its own',
+    'rolls back with a new pull request',
     withScenario(async s => {
       await s.open(s.strategy(', merge: true'));
       const { freightDetails } = await s.ended(await s.promote('2.0.0'));
@@ -112,7 +112,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'is started by a policy as by a person',
+    'works with automatic promotion',
     withScenario(async s => {
       await s.open(s.strategy(', merge: true'), AUTOMATIC);
       const made = await s.freight('2.0.0');
@@ -123,7 +123,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'opens one request when the backend ends before it has written down that it did',
+    'opens only one pull request if the backend stops before recording it',
     withScenario(async s => {
       const { database } = await databases.create();
       s.github.intercept = (moment, asked) =>
@@ -145,7 +145,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'goes on when GitHub takes requests again',
+    'resumes after a rate limit',
     withScenario(async s => {
       let busy = 2;
       s.github.intercept = moment =>
@@ -160,7 +160,7 @@ describeSqlite('the strategy pull-request', databases => {
   );
 
   it.concurrent(
-    'is refused for a repository whose forge nobody speaks for',
+    'is rejected for a repository without a provider',
     withScenario(async s => {
       const elsewhere = s.github.cloneUrl.replace('localhost', '127.0.0.1');
       await s.writeDocument(s.strategy().replace(s.github.cloneUrl, elsewhere));
@@ -169,9 +169,7 @@ describeSqlite('the strategy pull-request', databases => {
       expect(
         items[0].document.errors.map(({ message }) => message),
       ).toContainEqual(
-        expect.stringContaining(
-          `No installed module can open pull requests in ${elsewhere}.`,
-        ),
+        expect.stringContaining(`No pull request provider for ${elsewhere}.`),
       );
     }),
   );

@@ -12,7 +12,7 @@ let repo: SimulatedRepository;
 let backend: GithubBackend;
 let id: string;
 
-/** The pipeline deploys commits of the repository in which it stands. */
+/** The pipeline deploys commits of the repository that contains it. */
 const documentOf = (url: string) => `
 apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -89,7 +89,7 @@ const promote = async (freight: string) => {
   });
 };
 
-it('tells which commits and pull requests come, and which a rollback takes back', async () => {
+it('lists the commits and pull requests of a promotion and of a rollback', async () => {
   const first = await repo.commit({ a: '1' }, { message: 'One' });
   const proposed = await repo.commit(
     { b: '1' },
@@ -179,7 +179,7 @@ it('tells which commits and pull requests come, and which a rollback takes back'
   });
 });
 
-it('shows how a promotion will change files, and leaves nothing behind', async () => {
+it('previews file changes without side effects', async () => {
   const commit = await repo.commit({ a: '1' });
   const freight = await freightOf(commit);
   const before = await repo.head('env/prod');
@@ -219,7 +219,7 @@ it('shows how a promotion will change files, and leaves nothing behind', async (
   expect(await repo.file('VERSION', 'env/prod')).toBe(commit);
 });
 
-it('says why nothing can be shown', async () => {
+it('explains why commits cannot be compared', async () => {
   const missing = await freightOf('e'.repeat(40));
   await promote(missing);
   const next = await freightOf(await repo.commit({ a: '2' }));

@@ -27,7 +27,7 @@ const posts = () =>
   github.requests.filter(asked => asked === 'POST /repos/git/deploy/pulls');
 
 describe('git-open-pr', () => {
-  it('opens one request, however often it is run', async () => {
+  it('opens one pull request across retries', async () => {
     const first = await open();
     expect(first).toMatchObject({
       status: 'Succeeded',
@@ -39,7 +39,7 @@ describe('git-open-pr', () => {
     expect(posts()).toHaveLength(1);
   });
 
-  it('finds its own again when it was merged, or closed, in the meantime', async () => {
+  it('finds its own pull request after it was merged or closed', async () => {
     await open();
     await repo.merge(1);
     expect(await open()).toMatchObject({
@@ -49,14 +49,14 @@ describe('git-open-pr', () => {
     expect(posts()).toHaveLength(1);
   });
 
-  it('finds it when the answer got lost', async () => {
+  it('finds it if the response was lost', async () => {
     github.intercept = (moment, asked) =>
       moment === 'after' && asked.startsWith('POST') ? 'cut' : undefined;
     expect(await open()).toMatchObject({ output: { number: 1 } });
     expect(repo.pulls).toHaveLength(1);
   });
 
-  it('takes an open one that a person opened for the branches, but none that is over', async () => {
+  it("reuses a user's open pull request for the branches, but not a closed one", async () => {
     await open();
     repo.pulls[0].body = 'By hand';
     expect(await open()).toMatchObject({ output: { number: 1 } });
@@ -64,22 +64,22 @@ describe('git-open-pr', () => {
     expect(await open()).toMatchObject({ output: { number: 2 } });
   });
 
-  it('says what the document says', async () => {
+  it('uses the configured body', async () => {
     await open({ body: 'Why it is.' }, { idempotencyKey: 'p1/step' });
     expect(repo.pulls[0].body).toMatch(
       /^Why it is\.\n\n<!-- Promotion-Step: p1\/step -->\n<!-- Promotion-Place: \w+ -->\n$/,
     );
   });
 
-  it('opens nothing once another one has taken over', async () => {
+  it('opens nothing after the worker lost its lease', async () => {
     const beforeEffect = async () => {
-      throw new Error('It is the work of somebody else.');
+      throw new Error('Lease lost.');
     };
-    await expect(open({}, { beforeEffect })).rejects.toThrow('somebody else');
+    await expect(open({}, { beforeEffect })).rejects.toThrow('Lease lost');
     expect(posts()).toEqual([]);
   });
 
-  it('comes back when GitHub is busy', async () => {
+  it('retries after a rate limit', async () => {
     github.intercept = () => ({ status: 429, headers: { 'retry-after': '9' } });
     expect(await open()).toMatchObject({
       status: 'Running',
@@ -87,7 +87,7 @@ describe('git-open-pr', () => {
     });
   });
 
-  it('tells of the target that it is run for', async () => {
+  it('reports the condition for its target', async () => {
     const target = { name: 'eu', labels: {} };
     expect(await open({}, { target })).toMatchObject({
       conditions: [{ target: 'eu' }],
@@ -101,7 +101,7 @@ describe('git-wait-for-pr', () => {
 
   beforeEach(() => open());
 
-  it('waits as long as it is open, at the interval', async () => {
+  it('polls at the interval while the pull request is open', async () => {
     expect(await wait()).toMatchObject({
       status: 'Running',
       retryAfterMs: 30_000,
@@ -112,7 +112,7 @@ describe('git-wait-for-pr', () => {
     });
   });
 
-  it('gives the commit that the branch got', async () => {
+  it('outputs the merge commit', async () => {
     await repo.merge(1, 'squash');
     expect(await wait()).toMatchObject({
       status: 'Succeeded',
@@ -128,7 +128,7 @@ describe('git-wait-for-pr', () => {
     });
   });
 
-  it('fails for good when it is closed', async () => {
+  it('fails terminally when the pull request is closed', async () => {
     await repo.close(1);
     expect(await wait()).toMatchObject({
       status: 'Failed',
@@ -154,7 +154,7 @@ describe('the condition source git-pull-request', () => {
 
   beforeEach(() => open());
 
-  it('says whether it is open, and what its merge has left', async () => {
+  it('reports the state and the merge commit', async () => {
     expect(await look()).toMatchObject({ status: 'True', reason: 'Open' });
     await repo.merge(1);
     expect(await look()).toMatchObject({
@@ -171,7 +171,7 @@ describe('git-merge-pr', () => {
 
   beforeEach(() => open());
 
-  it('merges, and finds that it has merged', async () => {
+  it('merges idempotently', async () => {
     const commit = await repo.head('change');
     const merged = await merge({ commit, method: 'squash' });
     expect(merged).toMatchObject({
@@ -183,7 +183,7 @@ describe('git-merge-pr', () => {
     expect(await merge({ commit })).toEqual(merged);
   });
 
-  it('finds that it has merged when the answer got lost', async () => {
+  it('detects the merge if the response was lost', async () => {
     github.intercept = (moment, asked) =>
       moment === 'after' && asked.startsWith('PUT') ? 'cut' : undefined;
     await expect(merge()).rejects.toThrow();
@@ -193,7 +193,7 @@ describe('git-merge-pr', () => {
     });
   });
 
-  it('merges nothing that was pushed by others', async () => {
+  it('does not merge an unexpected head commit', async () => {
     const commit = await repo.head('change');
     await repo.commit({ 'b.txt': 'mine\n' }, { branch: 'change' });
     expect(await merge({ commit })).toMatchObject({
@@ -203,7 +203,7 @@ describe('git-merge-pr', () => {
     });
   });
 
-  it('waits, and says what for', async () => {
+  it('waits and reports the reason', async () => {
     repo.mergeableState = 'blocked';
     expect(await merge({ interval: '1m' })).toMatchObject({
       status: 'Running',
@@ -215,18 +215,18 @@ describe('git-merge-pr', () => {
     });
   });
 
-  it('fails for good where it cannot be merged', async () => {
+  it('fails terminally if the merge is impossible', async () => {
     await repo.commit({ 'a.txt': 'a: 3\n' });
     expect(await merge()).toMatchObject({ status: 'Failed', terminal: true });
     await repo.close(1);
     expect(await merge()).toMatchObject({ status: 'Failed', terminal: true });
   });
 
-  it('merges nothing once another one has taken over', async () => {
+  it('merges nothing after the worker lost its lease', async () => {
     const beforeEffect = async () => {
-      throw new Error('It is the work of somebody else.');
+      throw new Error('Lease lost.');
     };
-    await expect(merge({}, { beforeEffect })).rejects.toThrow('somebody else');
+    await expect(merge({}, { beforeEffect })).rejects.toThrow('Lease lost');
     expect(repo.pulls[0].state).toBe('open');
   });
 });

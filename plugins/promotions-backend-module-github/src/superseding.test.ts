@@ -19,7 +19,10 @@ const artifact = (version: string) => ({
   version,
 });
 
-/** Proposes a version in a promotion of its own, on a branch of its own. */
+/**
+ * Opens a pull request for a version, in its own promotion and on its own
+ * branch.
+ */
 async function propose(
   version: string,
   change: {
@@ -60,7 +63,7 @@ async function propose(
 const states = () => repo.pulls.map(({ state }) => state).join(' ');
 
 describe('a newer version', () => {
-  it('closes the request of the older one, which says what came after it', async () => {
+  it('closes the older pull request with a link to the new one', async () => {
     await propose('1.0.0');
     await propose('2.0.0');
     expect(states()).toBe('closed open');
@@ -69,7 +72,7 @@ describe('a newer version', () => {
     ]);
   });
 
-  it('does so again where it was not told that it had', async () => {
+  it('retries closing without repeating the comment', async () => {
     await propose('1.0.0');
     github.intercept = (moment, asked) =>
       moment === 'before' && asked.startsWith('PATCH') ? 'cut' : undefined;
@@ -80,7 +83,7 @@ describe('a newer version', () => {
     expect(repo.pulls[0].comments).toHaveLength(1);
   });
 
-  it('leaves alone what is for other stages, targets and origins', async () => {
+  it('ignores pull requests for other stages, targets and origins', async () => {
     await propose('1.0.0', { stage: 'staging' });
     await propose('1.0.0', { target: 'eu' });
     await propose('1.0.0', { target: 'us' });
@@ -89,13 +92,13 @@ describe('a newer version', () => {
     expect(states()).toBe('open closed open open open');
   });
 
-  it('leaves alone the other requests of its own promotion', async () => {
+  it('ignores other pull requests of the same promotion', async () => {
     await propose('2.0.0', { alias: 'config' });
     await propose('2.0.0', { alias: 'image' });
     expect(states()).toBe('open open');
   });
 
-  it('never closes what a person has opened, also with a copied text', async () => {
+  it("never closes a user's pull request, even with a copied body", async () => {
     await propose('1.0.0');
     await repo.commit({ 'b.txt': 'b' }, { branch: 'mine', from: 'main' });
     repo.pulls.push({
@@ -108,7 +111,7 @@ describe('a newer version', () => {
     expect(states()).toBe('closed open open');
   });
 
-  it('goes on where the credentials may not close, and says so in its log', async () => {
+  it('continues if the credentials cannot close it', async () => {
     await propose('1.0.0');
     github.intercept = (_moment, asked) =>
       asked.endsWith('/comments') ? { status: 403 } : undefined;
@@ -116,7 +119,7 @@ describe('a newer version', () => {
     expect(states()).toBe('open open');
   });
 
-  it('takes over the request where it is pushed to the same branch', async () => {
+  it('reuses the pull request of the same branch', async () => {
     await propose('1.0.0', { branch: 'release' });
     const second = await propose('2.0.0', { branch: 'release' });
     expect(second).toMatchObject({ output: { number: 1 } });

@@ -119,7 +119,7 @@ describe('a rerun', () => {
     world.server.asked.length = 0;
   });
 
-  it('is refused during a freeze if a task writes, and writes once it is approved and the freeze is over', async () => {
+  it('is rejected during a freeze if a task writes, and writes once it is approved and the freeze is over', async () => {
     const { id: freeze } = await world.freeze();
     await declare(verifying(WRITE));
     expect(await refusalOf(world.rerun())).toMatch(
@@ -134,7 +134,7 @@ describe('a rerun', () => {
     expect(await world.repo.file('prod/version')).toBe('6.6.6');
   });
 
-  it('stops every kind of write that only shows when the task runs', async () => {
+  it('blocks every kind of write that is detected only at run time', async () => {
     await world.freeze();
     const authorization = '${{ secrets.prod_token }}';
     const override = { 'X-HTTP-Method-Override': 'DELETE' };

@@ -16,7 +16,7 @@ afterEach(async () => {
   await github.stop();
 });
 
-/** Tags commits of the repository at once, as one push does. */
+/** Pushes several tags at once. */
 async function tag(commits: Record<string, string>): Promise<void> {
   await repo.git(
     'push',
@@ -26,13 +26,13 @@ async function tag(commits: Record<string, string>): Promise<void> {
   );
 }
 
-/** As the page lists it. */
+/** The versions in board order. */
 const versions = ({ freight }: Board) =>
   freight.map(({ artifacts: [artifact] }) =>
     artifact.kind === 'commit' ? artifact.tag : artifact.kind,
   );
 
-it('tags of a repository become freight, a policy takes the newest, and the page says why there is none', async () => {
+it('tags become freight, a policy promotes the newest, and the board explains missing freight', async () => {
   const url = github.cloneUrl;
   const commits = [];
   for (const version of ['1', '2', '3', '4']) {
@@ -95,7 +95,7 @@ spec:
   await board(({ freight }) => freight.length === 3);
   await deployed('v1.1.0+p2');
 
-  // It mends what runs no more.
+  // A fix for an old release line.
   await tag({ 'v1.0.1': oldest });
   const last = await board(({ freight }) => freight.length === 4);
   expect(versions(last)).toEqual([

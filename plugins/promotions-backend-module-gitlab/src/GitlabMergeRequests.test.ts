@@ -55,14 +55,14 @@ pullRequestContract(() => ({
 }));
 
 describe('a project', () => {
-  it('lies on gitlab.com or a configured host', () => {
+  it('is handled on gitlab.com and configured hosts', () => {
     expect(provider.handles(gitlab.url)).toBe(true);
     expect(provider.handles('https://gitlab.com/a/b.git')).toBe(true);
     expect(provider.handles('https://github.com/a/b.git')).toBe(false);
   });
 
   it.each(['/gitlab/7', '/others/acme/shop', '/gitlab/a/b/-/tree/main'])(
-    'is not asked for as %s',
+    'is rejected with the path %s',
     async path => {
       const call = gitlab.call(new URL(path, gitlab.url).href);
       await expect(provider.get(call, 1)).rejects.toThrow(
@@ -74,14 +74,14 @@ describe('a project', () => {
 });
 
 describe('merge requests', () => {
-  it('are not opened for a branch that is missing', async () => {
+  it('are not opened for a missing branch', async () => {
     await expect(open({ targetBranch: 'gone' })).rejects.toThrow(
       'has no branch "gone"',
     );
     expect(gitlab.requests.all).toEqual([]);
   });
 
-  it('are found on all pages, but not those from forks', async () => {
+  it('are found on all pages, excluding forks', async () => {
     await open();
     const { all } = gitlab.requests;
     for (let iid = 2; iid <= 60; iid++) {
@@ -124,7 +124,7 @@ describe('a merge request', () => {
     ['rebase', 'ff', 'default_off', 2, false],
     ['squash', 'ff', 'default_off', 2, true],
   ] as const)(
-    'is merged by %s where the project has %s and squashes %s',
+    'is merged by %s with project method %s and squash option %s',
     async (method, own, option, count, squashed) => {
       configure({ merge_method: own, squash_option: option });
       const answer = await merge(method);
@@ -136,22 +136,24 @@ describe('a merge request', () => {
     },
   );
 
-  it('is not merged in another way than was asked for', async () => {
+  it('is not merged with a method other than the requested one', async () => {
     configure({ squash_option: 'never' });
     expect(await merge('squash')).toEqual(impossible('by squash'));
     expect(await merge('rebase')).toEqual(impossible('by rebase'));
   });
 
-  it('is given up where a fast-forward is no longer possible', async () => {
+  it('fails if a fast-forward is no longer possible', async () => {
     configure({ merge_method: 'ff' });
     await gitlab.commit({ 'b.txt': 'b' });
     expect(await merge()).toEqual(impossible('is behind branch "main"'));
   });
 
-  it('waits for approvals, unless they would be in vain', async () => {
+  it('waits for approvals, unless it cannot be merged anyway', async () => {
     gitlab.requests.approvalsLeft = 2;
     gitlab.ci.run(head, 'failed');
-    expect(await merge()).toEqual(waiting('!1 waits for 2 more approvals.'));
+    expect(await merge()).toEqual(
+      waiting('!1 is waiting for 2 more approvals.'),
+    );
     configure({ only_allow_merge_if_pipeline_succeeds: true });
     expect(await merge()).toEqual(impossible('/-/pipelines/1'));
     await gitlab.commit({ 'a.txt': 'a: 3' });
@@ -166,10 +168,10 @@ describe('a merge request', () => {
     ['failed', false, merged],
     ['manual', true, waiting('manual jobs')],
     ['manual', false, merged],
-    ['skipped', true, waiting('Run one')],
+    ['skipped', true, waiting('Run a pipeline')],
     ['success', true, merged],
   ])(
-    'heeds a pipeline that is %s (required: %s)',
+    'respects a pipeline that is %s (required: %s)',
     async (status, required, answer) => {
       configure({ only_allow_merge_if_pipeline_succeeds: required });
       gitlab.ci.run(head, status);
@@ -177,11 +179,11 @@ describe('a merge request', () => {
     },
   );
 
-  it('heeds the pipeline of its merged result, but not of an earlier commit', async () => {
+  it('respects its merged results pipeline, but not that of an earlier commit', async () => {
     configure({ only_allow_merge_if_pipeline_succeeds: true });
     const pipeline = gitlab.ci.run('b'.repeat(40), 'failed');
     gitlab.requests.shown.head_pipeline = pipeline;
-    expect(await merge()).toEqual(waiting('needs a pipeline'));
+    expect(await merge()).toEqual(waiting('requires a successful pipeline'));
     pipeline.ref = 'refs/merge-requests/1/merge';
     expect(await merge()).toEqual(impossible('did not succeed'));
   });
@@ -191,17 +193,17 @@ describe('a merge request', () => {
     ['approvals_syncing', soon('being checked')],
     ['commits_status', impossible('nothing to merge')],
     ['draft_status', waiting('is a draft')],
-    ['not_approved', waiting('waits for approval.')],
-    ['new_rule', waiting('what GitLab calls "new_rule"')],
+    ['not_approved', waiting('is waiting for approval.')],
+    ['new_rule', waiting('GitLab merge status "new_rule"')],
     [undefined, waiting('GitLab 15.6')],
   ])('is not merged with the status %s', async (status, answer) => {
     gitlab.requests.shown.detailed_merge_status = status;
     expect(await merge()).toEqual(answer);
   });
 
-  it('is left alone until it is prepared, and while it is locked', async () => {
+  it('is not changed while it is being prepared or is locked', async () => {
     gitlab.requests.shown = { sha: null };
-    await expect(get()).rejects.toThrow('knows no commit');
+    await expect(get()).rejects.toThrow('has no head commit');
     gitlab.requests.shown = { prepared_at: null };
     expect(await merge()).toEqual(soon('being checked'));
     gitlab.requests.shown = { state: 'locked' };
@@ -210,30 +212,30 @@ describe('a merge request', () => {
     await expect(close('Old.')).rejects.toThrow('being merged');
   });
 
-  it('waits for a person where the branch is protected', async () => {
+  it('waits for a manual merge if the branch is protected', async () => {
     gitlab.requests.mayMerge = false;
     expect(await merge()).toEqual(waiting('protected branch "main"'));
     gitlab.requests.shown.user = { can_merge: true };
     expect(await merge()).toEqual(waiting('protected branch "main"'));
   });
 
-  it('does not pass a merge train', async () => {
+  it('does not bypass a merge train', async () => {
     configure({ merge_trains_enabled: true });
     expect(await merge()).toEqual(waiting('Add it to the train.'));
   });
 
-  it('is not merged with what is pushed at the last moment', async () => {
+  it('is not merged after a last-moment push', async () => {
     gitlab.requests.all[0].sha = (await gitlab.head('main'))!;
     gitlab.requests.shown.sha = head;
     expect(await merge()).toEqual(soon('has just changed'));
   });
 
-  it('says why a hook rejects it', async () => {
+  it('reports why a hook rejects it', async () => {
     gitlab.requests.rejection = `Not on Fridays, ${TOKEN}`;
     expect(await merge()).toEqual(waiting('yet: Not on Fridays, ***'));
   });
 
-  it('is given up where its project has moved', async () => {
+  it('fails if its project has moved', async () => {
     gitlab.intercept = (_, asked) =>
       asked.startsWith('GET')
         ? undefined
@@ -245,23 +247,27 @@ describe('a merge request', () => {
   });
 });
 
-describe('what GitLab answers otherwise', () => {
+describe('an unexpected response', () => {
   it.each([
     [
       401,
       { error: 'invalid_token', error_description: 'Token is expired.' },
-      'says: Token is expired.',
+      'reported: Token is expired.',
     ],
-    [400, { error: 'title is missing' }, 'says: title is missing'],
-    [400, { message: { title: ['is too long'] } }, 'says: title: is too long'],
+    [400, { error: 'title is missing' }, 'reported: title is missing'],
+    [
+      400,
+      { message: { title: ['is too long'] } },
+      'reported: title: is too long',
+    ],
     [200, '<html>Sign in</html>', 'it is not JSON'],
     [502, '<html>Waiting for GitLab to boot</html>', /502 .* later\.$/],
-  ])('is told in words: %i %j', async (status, body, message) => {
+  ])('becomes a readable error: %i %j', async (status, body, message) => {
     gitlab.intercept = () => ({ status, body });
     await expect(get()).rejects.toThrow(message);
   });
 
-  it('is waited out where it is a rate limit', async () => {
+  it('is retried later if it is a rate limit', async () => {
     const headers = {
       'RateLimit-Remaining': '0',
       'RateLimit-Reset': String(NOW.getTime() / 1000 + 40),

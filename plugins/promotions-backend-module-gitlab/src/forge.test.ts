@@ -48,14 +48,14 @@ describe('the statuses of a commit', () => {
     }
   });
 
-  it('show a pipeline that failed without any job', async () => {
+  it('include a pipeline that failed without any job', async () => {
     const { web_url: url } = gitlab.ci.run(commit, 'failed');
     expect(await read()).toEqual({
       statuses: [{ name: 'pipeline', state: 'failed', url }],
     });
   });
 
-  it('say so if there are more than are read', async () => {
+  it('are marked incomplete above the limit', async () => {
     const jobs = Array.from({ length: 1200 }, (_, i) => ({
       name: `job ${i}`,
       status: 'success',
@@ -63,10 +63,10 @@ describe('the statuses of a commit', () => {
     gitlab.ci.run(commit, 'success', jobs);
     const { statuses, incomplete } = await read();
     expect(statuses).toHaveLength(1001);
-    expect(incomplete).toContain('Only 1000 jobs');
+    expect(incomplete).toContain('Only the first 1000 jobs');
   });
 
-  it('are refused for what does not exist', async () => {
+  it('are rejected for an unknown ref', async () => {
     await expect(read('main?x')).rejects.toThrow(
       'no commit, branch or tag "main?x"',
     );
@@ -88,7 +88,7 @@ describe('a deployment', () => {
   const create = (change?: Partial<ForgeDeployment>) =>
     deployments.create(gitlab.call(), of(change));
 
-  it('names its tag or branch, unless that is gone', async () => {
+  it('references its tag or branch if it still exists', async () => {
     await git(gitlab.bare, 'tag', 'v1', commit);
     await create({ tag: 'v1', branch: 'change/one' });
     await create({ branch: 'change/one' });
@@ -103,9 +103,9 @@ describe('a deployment', () => {
     );
   });
 
-  it('creates an environment of production once', async () => {
+  it('creates a production environment once', async () => {
     await create({ production: true });
-    // As if another one created it in between.
+    // Simulates a concurrent creation.
     gitlab.intercept = (_, asked) =>
       /^GET .*environments/.test(asked) ? ok([]) : undefined;
     expect(await create({ production: true })).toBe('2');
@@ -119,7 +119,7 @@ describe('a deployment', () => {
     ['inactive', 'success'],
     ['failure', 'failed'],
     ['canceled', 'canceled'],
-  ] as const)('ends as %s, however often it is told', async (end, status) => {
+  ] as const)('ends as %s, and updates are idempotent', async (end, status) => {
     const id = await create();
     for (const state of ['running', end, end, 'running'] as const) {
       await deployments.update(gitlab.call(), id, of({ state }));
@@ -127,7 +127,7 @@ describe('a deployment', () => {
     expect(gitlab.ci.deployments).toMatchObject([{ status }]);
   });
 
-  it('may have been deleted, but its project may not', async () => {
+  it('may be deleted, but a missing project is an error', async () => {
     const update = (url?: string) =>
       deployments.update(gitlab.call(url), '9', of({ state: 'success' }));
     await expect(update()).resolves.toBeUndefined();
@@ -136,7 +136,7 @@ describe('a deployment', () => {
     );
   });
 
-  it('is not mistaken for one of the same commit that has just ended', async () => {
+  it('is not confused with a finished one of the same commit', async () => {
     const id = await create();
     await deployments.update(gitlab.call(), id, of({ state: 'failure' }));
     expect(await deployments.find(gitlab.call(), of({ key: 'two' }))).toEqual(
@@ -144,7 +144,7 @@ describe('a deployment', () => {
     );
   });
 
-  it('is found again among those of jobs, earlier times and other places', async () => {
+  it('is distinguished from job, earlier and unrelated deployments', async () => {
     await create();
     await create();
     await create();
@@ -181,7 +181,7 @@ describe('a webhook', () => {
     ],
     ['issue', { object_attributes: { iid: 3 } }, undefined],
     ['push', { project: null }, undefined],
-  ])('of the kind %s with %j means %j', (kind, fields, news) => {
+  ])('of kind %s with %j is parsed as %j', (kind, fields, news) => {
     const eventPayload = {
       object_kind: kind,
       project: { web_url: repository },

@@ -27,7 +27,7 @@ afterEach(async () => {
   await gitlab.stop();
 });
 
-/** Starts with the first pipeline document of a page of the manual. */
+/** Starts a backend with the first pipeline document on a manual page. */
 async function start(
   page: string,
   { interval, grant }: { interval: string; grant?: object },
@@ -63,7 +63,7 @@ async function start(
   return { events };
 }
 
-/** Waits until the text is somewhere in what is looked at. */
+/** Polls until the serialized result contains the text. */
 async function until(look: () => unknown, text: string): Promise<void> {
   const end = Date.now() + 60_000;
   let seen = '';
@@ -87,7 +87,7 @@ async function release(version: string) {
   return { alias };
 }
 
-/** Gives a way to look at the promotion. */
+/** Returns a function that reads the promotion. */
 async function promote({ alias }: { alias: string }) {
   const { client } = backend;
   const { promotion } = await client.createPromotion(pipelineId, {
@@ -98,7 +98,7 @@ async function promote({ alias }: { alias: string }) {
 }
 
 describe('a backend with GitLab', () => {
-  it('supersedes a request, and merges the next after approval, a rate limit and its pipeline', async () => {
+  it('supersedes a merge request, and merges the next after approval, a rate limit and its pipeline', async () => {
     const { requests, ci } = gitlab;
     requests.approvalsLeft = 1;
     Object.assign(requests.project, {
@@ -107,20 +107,20 @@ describe('a backend with GitLab', () => {
     });
     await start('../../docs/integrations/pull-requests.md', { interval: '1s' });
     const first = await promote(await release('2.0.0'));
-    await until(first, '!1 waits for 1 more approval.');
+    await until(first, '!1 is waiting for 1 more approval.');
 
     const second = await promote(await release('3.0.0'));
-    await until(second, '!2 waits for 1 more approval.');
+    await until(second, '!2 is waiting for 1 more approval.');
     expect(await first()).toMatchObject({ phase: 'Aborted' });
     expect(requests.all[0].state).toBe('closed');
     expect(requests.notes[0].body).toContain('Superseded by');
 
     gitlab.intercept = () => ({ status: 429, headers: { 'retry-after': '1' } });
-    await until(second, 'GitLab accepts no more requests');
+    await until(second, 'GitLab rate limit exceeded');
     const pipeline = ci.run(requests.all[1].sha, 'running');
     requests.approvalsLeft = 0;
     gitlab.intercept = () => undefined;
-    await until(second, '!2 waits for its pipeline.');
+    await until(second, '!2 is waiting for its pipeline.');
 
     pipeline.status = 'success';
     await until(async () => (await second()).phase, 'Succeeded');
@@ -131,7 +131,7 @@ describe('a backend with GitLab', () => {
     });
   });
 
-  it('publishes a version with markup as text', async () => {
+  it('escapes markup in a version', async () => {
     const { requests } = gitlab;
     requests.approvalsLeft = 1;
     await start('../../docs/integrations/pull-requests.md', { interval: '1s' });
@@ -140,7 +140,7 @@ describe('a backend with GitLab', () => {
       const freight = await backend.client.createFreight(pipelineId, {
         artifacts: [{ kind: 'generic', name: 'app', version }],
       });
-      await until(await promote(freight), `!${number} waits for 1 more`);
+      await until(await promote(freight), `!${number} is waiting for 1 more`);
     }
     for (const text of [requests.all[0].description, requests.notes[0].body]) {
       expect(text).toContain('all closes');
@@ -148,7 +148,7 @@ describe('a backend with GitLab', () => {
     }
   });
 
-  it('gates on a pipeline, follows webhooks, and reports one deployment though an answer is lost', async () => {
+  it('gates on a pipeline, handles webhooks, and reports one deployment despite a lost response', async () => {
     const { ci } = gitlab;
     const { events } = await start('README.md', {
       interval: '1h',
@@ -184,7 +184,7 @@ describe('a backend with GitLab', () => {
       'pipeline passed',
     );
     const promotion = await promote(version);
-    await until(promotion, 'waits to be merged');
+    await until(promotion, 'Waiting for pull request');
     await until(() => ci.deployments, 'running');
 
     await gitlab.merge(1);

@@ -219,7 +219,7 @@ describe('templates and promotions', () => {
 
     expect(impatient.status).toBe('failed');
     expect(impatient.log).toContain(
-      'The promotion has not ended within 1s. It goes on.',
+      'The promotion did not finish within 1s. It is still in progress.',
     );
     expect([patient.status, approving.status]).toEqual([
       'completed',

@@ -25,7 +25,10 @@ import { createGitTagRunner } from '../steps/tag';
 
 const committer = { name: 'Promotions', email: 'promotions@localhost' };
 
-/** One for each remote, beside the working directories, for all processes. */
+/**
+ * One cache per remote, next to the working directories and shared by all
+ * processes.
+ */
 const caches = new Map<string, BranchCopies>();
 
 function cacheBeside(workDir: string): BranchCopies {
@@ -50,11 +53,11 @@ export type Parts = Partial<
 > & {
   workDir: string;
   promotion?: Partial<Promotion>;
-  /** It is a step of a task, and not of the promotion. */
+  /** Runs the step in a task instead of the promotion. */
   task?: Partial<StageTask>;
 };
 
-/** Everything is granted, as long as the credentials are right. */
+/** Grants every repository with the given credentials. */
 export function openOutbound(credentials?: {
   username: string;
   password: string;
@@ -62,12 +65,12 @@ export function openOutbound(credentials?: {
   return {
     repository: async url => ({ url, credentials }),
     fetch: async () => {
-      throw new Error('Nothing is fetched by git steps.');
+      throw new Error('Git steps must not call fetch.');
     },
   };
 }
 
-/** Runs one step with a configuration as a document would give it. */
+/** Runs one step with an unparsed configuration. */
 export async function runStep(
   uses: keyof typeof runners,
   config: Record<string, unknown>,
@@ -96,7 +99,7 @@ export async function runStep(
   );
 }
 
-/** Sets one value of a file of lines, as an updating step would. */
+/** Sets one `key: value` line in a file, like an update step. */
 export async function setValue(
   directory: string,
   file: string,
@@ -110,10 +113,10 @@ export async function setValue(
 }
 
 /**
- * Pushes, and does what comes before it anew whenever the push asks for that,
- * as the engine does.
+ * Pushes, rerunning the earlier steps whenever the push requests it, as the
+ * engine does.
  *
- * @param build - clone, changes and commit
+ * @param build - clones, changes and commits
  */
 export async function pushInTheEnd(
   config: Record<string, unknown>,

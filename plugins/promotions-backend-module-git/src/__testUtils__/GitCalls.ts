@@ -8,7 +8,7 @@ import {
 } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Stands before git in the path, and notes with what it is called. */
+/** A shim on the PATH that records git invocations. */
 export class GitCalls {
   private readonly path = process.env.PATH;
   private readonly log: string;
@@ -29,7 +29,7 @@ export class GitCalls {
     process.env.PATH = `${bin}${delimiter}${this.path}`;
   }
 
-  /** Commands since the last time, without those of the server. */
+  /** Returns the commands since the last call, excluding the server's. */
   take(): string[] {
     const calls = readFileSync(this.log, 'utf8').split('\n');
     rmSync(this.log);

@@ -6,8 +6,8 @@ import type { FlowRequest } from './flowProcess';
 
 const root = resolve(__dirname, '../../../..');
 
-// Stands before git in the path, counts the calls, and kills the process that
-// made the one that was asked for.
+// A git shim that counts invocations and kills the caller at the configured
+// one.
 const SHIM = (git: string) => `#!/bin/sh
 here="$(dirname "$0")"
 left=$(cat "$here/left")
@@ -27,8 +27,8 @@ export type Outcome =
   | { killed: false; push: Record<string, unknown> };
 
 /**
- * Processes that run promotions and can be killed while they do. The next one
- * is always started in advance.
+ * Killable worker processes that run promotions. The next one is always started
+ * in advance.
  */
 export class Workers {
   private readonly bin: string;
@@ -45,12 +45,14 @@ export class Workers {
     this.start();
   }
 
-  /** The call of git, counted from 1, at which the worker dies; 0 for none. */
+  /**
+   * Sets the git invocation, counted from 1, that kills the worker; 0 for none.
+   */
   killAtCall(call: number) {
     writeFileSync(join(this.bin, 'left'), String(call));
   }
 
-  /** Gives a promotion to a worker, which may be killed by what it does. */
+  /** Runs a promotion in a worker, which may be killed. */
   async run(
     request: FlowRequest,
     onStart: (worker: ChildProcess) => void = () => {},
@@ -70,7 +72,11 @@ export class Workers {
           if (signal === 'SIGKILL') {
             done({ killed: true });
           } else {
-            failed(new Error(errors.join('') || `It ended with ${code}.`));
+            failed(
+              new Error(
+                errors.join('') || `The worker exited with code ${code}.`,
+              ),
+            );
           }
         });
         lines.once('line', line =>

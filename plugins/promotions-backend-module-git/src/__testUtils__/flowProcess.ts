@@ -1,7 +1,7 @@
 /*
- * A worker that can be killed: runs clone, change, commit and push of one
- * promotion, and goes on where the one before it was, as the engine does.
- * Every line of its input is a promotion to run; it ends after the last one.
+ * A killable worker. Runs clone, change, commit and push of a promotion,
+ * resuming where the previous worker stopped, as the engine does. Each input
+ * line is one promotion; it exits after the last.
  */
 import { existsSync } from 'node:fs';
 import { readFile, rename, writeFile } from 'node:fs/promises';
@@ -9,25 +9,24 @@ import { createInterface } from 'node:readline';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
 import { Parts, runStep, setValue } from './Flow';
 
-/** What a worker is asked to do. */
 export interface FlowRequest {
   url: string;
   workDir: string;
   promotion: string;
   image: string;
   depth?: number;
-  /** Where it notes which steps are done. */
+  /** The file that records completed steps. */
   journal: string;
-  /** The step at whose end it kills itself, before it has noted it. */
+  /** The worker kills itself after this step, before recording it. */
   dieAfter?: string;
 }
 
 type Steps = Array<{ name: string; builds: boolean; run: Run }>;
 type Run = (parts: Partial<Parts>) => Promise<unknown>;
 
-/** What is known of a promotion, whoever runs it. */
+/** The persisted progress of a promotion. */
 interface Journal {
-  /** Which time the steps are done. */
+  /** Incremented whenever the steps are restarted. */
   attempt: number;
   done: Record<string, { output?: Record<string, unknown> }>;
 }
@@ -95,7 +94,7 @@ async function runFlow(request: FlowRequest): Promise<unknown> {
       process.kill(process.pid, 'SIGKILL');
     }
     if (result.status === 'Running') {
-      // It asks for all of them to be done anew.
+      // The push requests a restart from the clone.
       journal.attempt += 1;
       journal.done = {};
     } else {

@@ -12,7 +12,7 @@ const place = { stage: 'dev', stages: new Map(), task: false };
 
 function provider(name: string, host: string) {
   const never = async () => {
-    throw new Error('Nothing is asked here.');
+    throw new Error('Unexpected call.');
   };
   return {
     name,
@@ -29,9 +29,9 @@ const config = {
 };
 
 describe('forges', () => {
-  const refusal = `No installed module can open pull requests in ${url}. Ask an administrator to install the module for its forge and to configure the integration for git.example.com (installed: github).`;
+  const refusal = `No pull request provider for ${url}. Ask an administrator to install the module for its forge and configure the integration for git.example.com (installed: github).`;
 
-  it('are found by their repositories, and a document is refused without one', () => {
+  it('are matched by repository, and a document without one is rejected', () => {
     const forges = new Forges();
     const { problems } = createOpenPrRunner(forges);
     forges.addProvider(provider('github', 'github.com'));
@@ -40,12 +40,12 @@ describe('forges', () => {
     ]);
     forges.addProvider(provider('other', 'git.example.com'));
     expect(problems?.(config, place)).toEqual([]);
-    // What is not known yet, or no address, is told where it is reached.
+    // Invalid and unresolved URLs are reported when the step runs.
     const unknown = { ...config, repository: '${{ vars.repository }}' };
     expect(problems?.(unknown, place)).toEqual([]);
   });
 
-  it('that are lacking when a step is run make it fail for good', async () => {
+  it('fail a step terminally if none is installed', async () => {
     const forges = new Forges();
     forges.addProvider(provider('github', 'github.com'));
     const context = createMockStepContext<unknown>({
@@ -57,7 +57,7 @@ describe('forges', () => {
     );
   });
 
-  it('are asked only where a grant opens the repository', async () => {
+  it('are called only for granted repositories', async () => {
     const forges = new Forges();
     forges.addProvider(provider('other', 'git.example.com'));
     await expect(
@@ -67,16 +67,16 @@ describe('forges', () => {
     ).rejects.toThrow('No grant');
   });
 
-  it('have names of their own', () => {
+  it('must have unique names', () => {
     const forges = new Forges();
     forges.addProvider(provider('github', 'github.com'));
     expect(() =>
       forges.addProvider(provider('github', 'github.acme.com')),
-    ).toThrow('Two modules bring pull requests of "github".');
+    ).toThrow('Duplicate pull request provider "github".');
   });
 });
 
-describe('how often pull requests are looked at', () => {
+describe('the pull request polling interval', () => {
   const read = (interval: string | Record<string, number>) =>
     readInterval(
       new ConfigReader({
@@ -84,14 +84,14 @@ describe('how often pull requests are looked at', () => {
       }),
     );
 
-  it('is half a minute, or what administrators say', () => {
+  it('defaults to 30 seconds and is configurable', () => {
     expect(readInterval(new ConfigReader({}))).toBe(30_000);
     expect(read('2m')).toBe(120_000);
     expect(read('1h30m')).toBe(5_400_000);
     expect(read({ seconds: 5 })).toBe(5_000);
   });
 
-  it.each(['now', '0s', { days: 2 }])('is not %j', interval => {
+  it.each(['now', '0s', { days: 2 }])('rejects %j', interval => {
     expect(() => read(interval)).toThrow(
       'promotions.git.pullRequests.interval: must be a duration from 1 second to 1 day',
     );

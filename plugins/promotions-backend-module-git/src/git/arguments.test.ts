@@ -1,11 +1,11 @@
 import { checkBranch, checkUrl } from './arguments';
 
-describe('the address of a repository', () => {
+describe('checkUrl', () => {
   it.each([
     'https://git.example.com/team/app.git',
     'http://localhost:7008/git/app.git',
     'https://git.example.com/~user/a%20b',
-  ])('can be %s', url => {
+  ])('accepts %s', url => {
     expect(checkUrl(url)).toBe(url);
   });
 
@@ -23,7 +23,7 @@ describe('the address of a repository', () => {
     'http://localhost/x.git?service=other',
     'http://localhost/x.git#part',
     'http://localhost/x.git\nhttp://localhost/y.git',
-  ])('cannot be %j', url => {
+  ])('rejects %j', url => {
     expect(() => checkUrl(url)).toThrow(
       expect.objectContaining({
         terminal: true,
@@ -33,9 +33,9 @@ describe('the address of a repository', () => {
   });
 });
 
-describe('the name of a branch', () => {
+describe('checkBranch', () => {
   it.each(['main', 'release/1.x', 'feature/a-b_c', 'ümlaut', 'a@b'])(
-    'can be %s',
+    'accepts %s',
     branch => {
       expect(checkBranch(branch)).toBe(branch);
     },
@@ -64,7 +64,7 @@ describe('the name of a branch', () => {
     'a\\b',
     'x'.repeat(251),
     '',
-  ])('cannot be %j', branch => {
-    expect(() => checkBranch(branch)).toThrow('cannot be the name of a branch');
+  ])('rejects %j', branch => {
+    expect(() => checkBranch(branch)).toThrow('is not a valid branch name');
   });
 });

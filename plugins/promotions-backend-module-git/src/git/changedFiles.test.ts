@@ -5,7 +5,7 @@ import { runStep } from '../__testUtils__/Flow';
 import { changedFiles } from './changedFiles';
 import { WorkRepository } from './WorkRepository';
 
-describe('the changed files of a clone', () => {
+describe('changedFiles', () => {
   let remote: Remote;
 
   beforeEach(async () => {
@@ -23,7 +23,7 @@ describe('the changed files of a clone', () => {
 
   afterEach(() => remote.stop());
 
-  it('are those that a commit has, and would have, each with its own diff', async () => {
+  it('lists committed and uncommitted changes, each with its diff', async () => {
     const workDir = remote.workDir();
     const write = (name: string, text: string) =>
       writeFile(join(workDir, name), text);

@@ -1,7 +1,7 @@
 import { Remote } from '@promotions/testkit/git';
 import { assertMayMerge } from './changedPaths';
 
-describe('a merge into a branch of which others own a part', () => {
+describe('a merge into a partly owned branch', () => {
   let remote: Remote;
 
   beforeEach(async () => {
@@ -13,7 +13,7 @@ describe('a merge into a branch of which others own a part', () => {
   it.each([
     ['dev/a', true],
     ['prod/a', false],
-  ])('that changes %s may be made: %s', async (path, may) => {
+  ])('that changes %s is allowed: %s', async (path, may) => {
     const head = await remote.commit('Propose', { [path]: '2' }, 'proposed');
     await remote.commit('Meanwhile', { 'prod/b': '1' }, 'main');
     const access = {

@@ -4,7 +4,7 @@ import { readGitLimits } from './limits';
 const read = (cache?: Record<string, any>) =>
   readGitLimits(new ConfigReader({ promotions: { git: { cache } } }));
 
-describe('what may be kept of repositories', () => {
+describe('readGitLimits', () => {
   it('has defaults', () => {
     expect(read()).toEqual({
       maxBytes: 10 * 1024 ** 3,
@@ -13,7 +13,7 @@ describe('what may be kept of repositories', () => {
     });
   });
 
-  it('is what administrators say', () => {
+  it('reads the configured limits', () => {
     expect(
       read({
         maxBytes: 2 ** 30,
@@ -32,9 +32,9 @@ describe('what may be kept of repositories', () => {
     [{ maxBytes: 'much' }, 'maxBytes: must be a whole number of bytes'],
     [{ maxRepositoryBytes: 0.5 }, 'maxRepositoryBytes: must be'],
     [{ maxAge: 14 }, 'maxAge: must be a duration such as'],
-  ])('is refused with its key where it cannot be meant: %j', (cache, why) => {
+  ])('rejects %j and names the key', (cache, why) => {
     expect(() => read(cache)).toThrow(
-      `The configuration is wrong: promotions.git.cache.${why}`,
+      `Invalid configuration: promotions.git.cache.${why}`,
     );
   });
 });

@@ -32,7 +32,7 @@ describe('a repository that redirects', () => {
   const look = () => listRemote({ url }, [], { cwd: tmpdir() });
 
   it.each([301, 308])(
-    'has moved for good with %i: the new address is told, and nobody goes there',
+    'reports the new URL on %i without following it',
     async status => {
       const target = url.replace('old', 'team/new');
       answer = {
@@ -40,31 +40,31 @@ describe('a repository that redirects', () => {
         location: `${target}/info/refs?service=git-upload-pack`,
       };
       await expect(look()).rejects.toMatchObject({
-        message: 'old has moved to team/new. Use its new address.',
+        message: 'old has moved to team/new. Use its new URL.',
         terminal: true,
       });
       expect(asked.filter(path => !path.startsWith('/old.git'))).toEqual([]);
     },
   );
 
-  it('has moved also where it does not say where to', async () => {
+  it('reports a move without a location', async () => {
     answer = { status: 301 };
-    await expect(look()).rejects.toThrow('old has moved. Use its new address.');
+    await expect(look()).rejects.toThrow('old has moved. Use its new URL.');
   });
 
-  it('may have moved to another host, whose name is not told', async () => {
+  it('does not reveal the host that it moved to', async () => {
     const location = url.replace('localhost', '127.0.0.1');
     answer = { status: 301, location };
     await expect(look()).rejects.toThrow(
-      'old has moved to old at another address. Use its new address.',
+      'old has moved to old on another host. Use its new URL.',
     );
   });
 
-  it('may ask for a person to log in', async () => {
+  it('suggests that a temporary redirect is a login page', async () => {
     answer = { status: 302, location: '/users/sign_in?secret=1' };
     await expect(look()).rejects.toMatchObject({
       message: expect.stringMatching(
-        /redirects to users\/sign_in, and redirects are not followed\. .* credentials of its grant/,
+        /redirects to users\/sign_in, and redirects are not followed\. .* grant's credentials/,
       ),
       terminal: true,
     });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sizeOf, withinSize } from './size';
 
-describe('the size of a folder', () => {
+describe('directory size', () => {
   let directory: string;
 
   beforeEach(async () => {
@@ -23,7 +23,7 @@ describe('the size of a folder', () => {
       work,
     );
 
-  it('is that of all files in it, and of nothing that links point at', async () => {
+  it('sums all files without following symlinks', async () => {
     await mkdir(join(directory, 'a/b'), { recursive: true });
     await writeFile(join(directory, 'a/one'), 'x'.repeat(1_000));
     await writeFile(join(directory, 'a/b/two'), 'x'.repeat(500));
@@ -34,7 +34,7 @@ describe('the size of a folder', () => {
     expect(await sizeOf(join(directory, 'nothing'))).toBe(0);
   });
 
-  it('may be as large as is allowed', async () => {
+  it('allows a size at the limit', async () => {
     await expect(
       fill(1_000, async () => {
         await writeFile(join(directory, 'file'), 'x'.repeat(1_000));
@@ -43,24 +43,26 @@ describe('the size of a folder', () => {
     ).resolves.toBe('done');
   });
 
-  it('ends in an error for good where it is larger, and says how much it may be', async () => {
+  it('fails terminally above the limit and reports it', async () => {
     await expect(
       fill(1_536, () => writeFile(join(directory, 'file'), 'x'.repeat(2_000))),
     ).rejects.toMatchObject({
-      message: expect.stringContaining('team/large takes more than 1.5 KiB'),
+      message: expect.stringContaining(
+        'team/large exceeds the size limit of 1.5 KiB',
+      ),
       terminal: true,
     });
   });
 
-  it('stops what fills it, without waiting for its end', async () => {
+  it('aborts the operation without waiting for it to finish', async () => {
     await expect(
       fill(1_000, async signal => {
         await writeFile(join(directory, 'file'), 'x'.repeat(2_000));
-        // As a clone of which there is no end.
+        // Simulates a clone that never finishes.
         await new Promise((_, reject) => {
           signal.addEventListener('abort', () => reject(signal.reason));
         });
       }),
-    ).rejects.toThrow('takes more than 1000 bytes');
+    ).rejects.toThrow('exceeds the size limit of 1000 bytes');
   });
 });

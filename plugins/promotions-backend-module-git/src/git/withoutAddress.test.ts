@@ -1,7 +1,7 @@
 import { withoutAddress } from './withoutAddress';
 
-describe('what people read of git', () => {
-  it('says nothing of where it lies when git cannot reach it', () => {
+describe('withoutAddress', () => {
+  it('removes the host from a connection error', () => {
     const url = 'http://localhost:21380/git/orders.git';
     expect(
       withoutAddress(

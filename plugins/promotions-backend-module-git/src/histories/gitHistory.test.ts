@@ -30,7 +30,7 @@ describe('the history of a commit', () => {
       });
   };
 
-  /** As a person goes back by git alone. */
+  /** Simulates a manual revert. */
   const revert = async (...options: string[]) => {
     await remote.git('revert', '--no-edit', ...options, 'HEAD');
     const bare = remote.server.repositories.directory(remote.repo);
@@ -38,7 +38,7 @@ describe('the history of a commit', () => {
     return remote.git('rev-parse', 'HEAD');
   };
 
-  it('holds what was pushed before it, on whichever branch, and itself', async () => {
+  it('contains the commit and its ancestors, on any branch', async () => {
     const held = askAbout();
     const aside = await remote.commit('Aside', { c: '1' }, 'other');
     const first = await remote.commit('Promote', { a: '1' });
@@ -48,7 +48,7 @@ describe('the history of a commit', () => {
     expect(await held(aside, [first, second, aside])).toEqual([aside]);
   });
 
-  it('holds nothing that was reverted, until the revert is', async () => {
+  it('excludes a reverted commit until the revert is reverted', async () => {
     const held = askAbout();
     const first = await remote.commit('Promote 1', { a: '1' });
     const second = await remote.commit('Promote 2', { a: '2' });
@@ -58,7 +58,7 @@ describe('the history of a commit', () => {
     expect(await held(redone, [second, first])).toEqual([second, first]);
   });
 
-  it('holds nothing of a merge that was reverted', async () => {
+  it('excludes the commits of a reverted merge', async () => {
     const held = askAbout();
     const first = await remote.commit('Promote 1', { a: '1' });
     await remote.git('checkout', '--quiet', '-b', 'proposed');
@@ -70,7 +70,7 @@ describe('the history of a commit', () => {
     expect(await held(undone, [merge, second, first])).toEqual([first]);
   });
 
-  it('is asked for once, also by many at a time', async () => {
+  it('is fetched once, even for concurrent callers', async () => {
     const held = askAbout();
     const first = await remote.commit('Promote', { a: '1' });
     const second = await remote.commit('Something else', { b: '1' });
@@ -82,12 +82,12 @@ describe('the history of a commit', () => {
     expect(await held(second, [first])).toEqual([first]);
   });
 
-  it('is empty where the repository does not have the commit', async () => {
+  it('is empty for an unknown commit', async () => {
     const first = await remote.commit('Promote', { a: '1' });
     expect(await askAbout()('e'.repeat(40), [first])).toEqual([]);
   });
 
-  it('is for those alone who may read the repository', async () => {
+  it('requires a grant even when cached', async () => {
     const held = askAbout();
     const first = await remote.commit('Promote', { a: '1' });
     await held(first, [first]);
@@ -134,7 +134,7 @@ describe('the comparison of two commits', () => {
     };
   };
 
-  it('has what comes, and what is taken back', async () => {
+  it('lists added and removed commits', async () => {
     const compare = comparing();
     const first = await remote.commit('One', { a: '1' });
     await remote.commit('Two', { a: '2' });
@@ -155,7 +155,7 @@ describe('the comparison of two commits', () => {
     });
   });
 
-  it('tells of commits that the other one lacks', async () => {
+  it('reports diverged histories', async () => {
     const first = await remote.commit('One', { a: '1' });
     const aside = await remote.commit('Aside', { b: '1' }, 'other');
     await remote.git('checkout', '--quiet', '-B', 'main', first);
@@ -169,7 +169,7 @@ describe('the comparison of two commits', () => {
     });
   });
 
-  it('has all of a commit, also of one that merges', async () => {
+  it('returns all details of a merge commit', async () => {
     const first = await remote.commit('One', { a: '1' });
     const second = await remote.commit('Two', { a: '2' }, 'proposed');
     await remote.git('checkout', '--quiet', '-B', 'main', first);
@@ -203,13 +203,13 @@ describe('the comparison of two commits', () => {
     expect(found!.commits).toHaveLength(2);
   });
 
-  it('is not there for a commit that the repository does not have', async () => {
+  it('is undefined for an unknown commit', async () => {
     const first = await remote.commit('One', { a: '1' });
 
     expect(await comparing()(first, 'e'.repeat(40))).toBeUndefined();
   });
 
-  it('is for those alone who may read the repository', async () => {
+  it('requires a grant even when cached', async () => {
     const compare = comparing();
     const first = await remote.commit('One', { a: '1' });
     const second = await remote.commit('Two', { a: '2' });

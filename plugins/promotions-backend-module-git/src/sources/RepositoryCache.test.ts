@@ -9,7 +9,7 @@ import { Detail, RepositoryCache } from './RepositoryCache';
 
 const DAY = 24 * 60 * 60 * 1000;
 
-describe('what is kept of repositories', () => {
+describe('RepositoryCache', () => {
   let remote: Remote;
   let root: string;
 
@@ -41,7 +41,7 @@ describe('what is kept of repositories', () => {
     await utimes(join(directory, 'config'), then, then);
   }
 
-  it('goes when nobody has used it for long', async () => {
+  it('evicts expired entries', async () => {
     const cache = cacheWith({ maxAgeMs: 7 * DAY });
     const old = await fetch(cache, 'commits');
     const young = await fetch(cache, 'trees');
@@ -51,11 +51,11 @@ describe('what is kept of repositories', () => {
     await cache.tidy();
 
     expect(await readdir(root)).toEqual([young.slice(root.length + 1)]);
-    // It is simply fetched again.
+    // It is fetched again.
     expect(await fetch(cache, 'commits')).toBe(old);
   });
 
-  it('goes, unused longest first, until the rest is small enough', async () => {
+  it('evicts the least recently used entries down to the size limit', async () => {
     const cache = cacheWith();
     const older = await fetch(cache, 'commits');
     const newer = await fetch(cache, 'trees');
@@ -67,7 +67,7 @@ describe('what is kept of repositories', () => {
     expect(await readdir(root)).toEqual([newer.slice(root.length + 1)]);
   });
 
-  it('is tidied now and then as it is used', async () => {
+  it('evicts periodically during use', async () => {
     const before = await fetch(cacheWith(), 'commits');
     await unusedFor(before, 100);
 
@@ -76,11 +76,13 @@ describe('what is kept of repositories', () => {
     expect(await readdir(root)).toEqual([after.slice(root.length + 1)]);
   });
 
-  it('is never more of one repository than is allowed', async () => {
+  it('rejects a repository above the size limit', async () => {
     const cache = cacheWith({ maxRepositoryBytes: 100 });
 
     await expect(fetch(cache, 'commits')).rejects.toMatchObject({
-      message: expect.stringMatching(/^[^:]+ takes more than 100 bytes/),
+      message: expect.stringMatching(
+        /^[^:]+ exceeds the size limit of 100 bytes/,
+      ),
       terminal: true,
     });
 

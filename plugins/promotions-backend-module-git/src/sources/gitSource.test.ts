@@ -32,7 +32,7 @@ describe('the git freight source', () => {
   ): Promise<Discovery> {
     return source.discover({
       config: source.schema.parse({ url: remote.url, ...config }),
-      // As it comes back from the database.
+      // Simulates a round trip through the database.
       cursor: cursor && JSON.parse(JSON.stringify(cursor)),
       pipeline: { id: 'p', name: 'app', entityRef: 'component:default/app' },
       entity: {},
@@ -46,7 +46,7 @@ describe('the git freight source', () => {
     artifacts.map(artifact => (artifact as { subject?: string }).subject);
 
   describe('on a branch', () => {
-    it('takes the newest commit alone at the first look', async () => {
+    it('returns only the newest commit on the first poll', async () => {
       const commit = await remote.commit('Second', { 'src/a': '1' });
       const found = await discover({});
       expect(found.artifacts).toEqual<Artifact[]>([
@@ -63,7 +63,7 @@ describe('the git freight source', () => {
       ]);
     });
 
-    it('keeps the merge request that GitLab names in the body', async () => {
+    it('extracts the GitLab merge request from the body', async () => {
       await remote.commit('Merge\n\nFix #3\n\nSee merge request a/b/c!12', {
         'src/a': '1',
       });
@@ -72,7 +72,7 @@ describe('the git freight source', () => {
       ]);
     });
 
-    it('then takes what is new, oldest first', async () => {
+    it('returns new commits, oldest first', async () => {
       const first = await discover({ branch: 'main', name: 'app' });
       await remote.commit('Second', { 'src/a': '1' });
       await remote.commit('Third', { 'src/a': '2' });
@@ -97,7 +97,7 @@ describe('the git freight source', () => {
       await expect(readdir(cache)).rejects.toThrow('ENOENT');
     });
 
-    it('takes the newest ones when there are more than it may', async () => {
+    it('returns the newest commits above the limit', async () => {
       const first = await discover({});
       for (const subject of ['One', 'Two', 'Three']) {
         await remote.commit(subject, { 'src/a': subject });
@@ -119,7 +119,7 @@ describe('the git freight source', () => {
       ],
       [['srcs'], []],
       [[':(exclude)src'], []],
-    ])('takes only commits that touch %j', async (paths, expected) => {
+    ])('returns only commits that touch %j', async (paths, expected) => {
       const first = await discover({ paths });
       await remote.commit('Source', { 'src/a': '1' });
       await remote.commit('Docs', { 'docs/read.md': '1' });
@@ -130,13 +130,13 @@ describe('the git freight source', () => {
       expect(again.artifacts).toEqual([]);
     });
 
-    it('finds the newest commit that touches the paths at the first look', async () => {
+    it('finds the newest commit that touches the paths on the first poll', async () => {
       await remote.commit('Source', { 'src/a': '1' });
       await remote.commit('Docs', { 'docs/read.md': '1' });
       expect(subjects(await discover({ paths: ['src/'] }))).toEqual(['Source']);
     });
 
-    it('counts a merge as one commit, by what it brought', async () => {
+    it('counts a merge as one commit, by its changes', async () => {
       const first = await discover({ paths: ['src/'] });
       const side = await remote.commit('On the side', { 'src/a': '1' }, 'side');
       await remote.commit('Docs', { 'docs/read.md': '1' });
@@ -152,18 +152,18 @@ describe('the git freight source', () => {
       ).toEqual([]);
     });
 
-    it('says how many are left out', async () => {
+    it('reports how many commits were skipped', async () => {
       const first = await discover({});
       for (const subject of ['One', 'Two', 'Three', 'Four']) {
         await remote.commit(subject, { 'src/a': subject });
       }
       expect((await discover({ limit: 4 }, first.cursor)).notes).toEqual([]);
       expect((await discover({ limit: 3 }, first.cursor)).notes).toEqual([
-        'At most 3 are taken at once, which leaves out 1 older commit.',
+        'Skipped 1 older commit: the limit is 3 per poll.',
       ]);
     });
 
-    it('takes all that is new in a history that was rewritten, and says so', async () => {
+    it('returns the new commits of a rewritten history and reports the rewrite', async () => {
       const gone = await remote.commit('Second', { 'src/a': '1' });
       const first = await discover({});
       await remote.served('update-ref', 'refs/heads/main', 'main~1');
@@ -179,14 +179,14 @@ describe('the git freight source', () => {
       ]);
     });
 
-    it('comes back to the older commit where the newer ones were taken away', async () => {
+    it('returns the older commit after a reset', async () => {
       await remote.commit('Second', { 'src/a': '1' });
       const first = await discover({});
       await remote.served('update-ref', 'refs/heads/main', 'main~1');
       expect(subjects(await discover({}, first.cursor))).toEqual(['Begin']);
     });
 
-    it('lets no commit be older than the one before it, whatever clocks say', async () => {
+    it('never lets commit timestamps decrease', async () => {
       remote.committedAt = '2026-09-01T12:00:00Z';
       await remote.commit('Second', { 'src/a': '1' });
       const first = await discover({});
@@ -201,7 +201,7 @@ describe('the git freight source', () => {
       ]);
     });
 
-    it('says so while no commit counts', async () => {
+    it('reports while no commit matches', async () => {
       const message = 'No commit of main touches api/, web/.';
       const paths = ['api/', 'web/'];
       const first = await discover({ paths });
@@ -217,14 +217,14 @@ describe('the git freight source', () => {
       expect((await discover({ paths }, third.cursor)).message).toBe(undefined);
     });
 
-    it('does so, too, when the old commit is not to be had any more', async () => {
+    it('returns the newest commit if the previous one no longer exists', async () => {
       const first = await discover({});
       const cursor = { ...(first.cursor as object), commit: 'a'.repeat(40) };
       await remote.commit('Second', { 'src/a': '1' });
       expect(subjects(await discover({}, cursor))).toEqual(['Second']);
     });
 
-    it('starts anew when it is asked something else', async () => {
+    it('starts over when the configuration changes', async () => {
       const first = await discover({});
       await remote.commit('Second', { 'docs/a': '1' });
       await remote.commit('Third', { 'src/a': '1' });
@@ -235,7 +235,7 @@ describe('the git freight source', () => {
       expect(subjects(await discover({}, 'not a cursor'))).toEqual(['Fourth']);
     });
 
-    it('mends what it has kept when that is damaged', async () => {
+    it('recreates a corrupt cache', async () => {
       const first = await discover({});
       const [kept] = await readdir(cache);
       await rm(join(cache, kept, 'objects'), { recursive: true });
@@ -244,7 +244,7 @@ describe('the git freight source', () => {
       expect(subjects(await discover({}, first.cursor))).toEqual(['Second']);
     });
 
-    it('can be asked by many at once', async () => {
+    it('supports concurrent polls', async () => {
       await remote.commit('Source', { 'src/a': '1' });
       const looks = await Promise.all([
         discover({}),
@@ -255,12 +255,12 @@ describe('the git freight source', () => {
       expect(looks.map(subjects)).toEqual(Array(4).fill(['Source']));
     });
 
-    it('says so when there is no such branch', async () => {
+    it('reports a missing branch', async () => {
       await expect(discover({ branch: 'next' })).rejects.toThrow(
         'has no branch "next"',
       );
       await expect(discover({ branch: '--all' })).rejects.toThrow(
-        'cannot be the name of a branch',
+        'is not a valid branch name',
       );
     });
   });
@@ -274,7 +274,7 @@ describe('the git freight source', () => {
     const tags = ({ artifacts }: Discovery) =>
       artifacts.map(artifact => (artifact as { tag?: string }).tag);
 
-    it('takes the highest version at the first look, then all that come', async () => {
+    it('returns the highest version on the first poll, then every new one', async () => {
       await tag('v1.9.0');
       await tag('v1.10.0', '-a', '-m', 'annotated');
       await tag('v1.2.0');
@@ -318,12 +318,12 @@ describe('the git freight source', () => {
       }
       const all = await discover(config, first.cursor);
       expect(tags(all)).toEqual(names);
-      // One after the other, too.
+      // Also works incrementally.
       await remote.tag('v3000.1.1');
       expect(tags(await discover(config, all.cursor))).toEqual(['v3000.1.1']);
     });
 
-    it('returns last what is the newest, also where an older commit got a tag', async () => {
+    it('returns the newest last, even if an older commit was tagged', async () => {
       remote.committedAt = '2026-09-01T12:00:00Z';
       const old = await remote.commit('Old', { 'src/a': '1' });
       remote.committedAt = '2026-09-02T12:00:00Z';
@@ -334,7 +334,7 @@ describe('the git freight source', () => {
       expect(tags(found)).toEqual(['v1.1.0', 'v1.0.0']);
     });
 
-    it('takes a tag again that was moved, and says so', async () => {
+    it('returns a moved tag again and reports the move', async () => {
       await tag('v1.0.0');
       const first = await discover({ tags: {} });
       const commit = await remote.commit('Mended', { 'src/a': '2' });
@@ -345,12 +345,12 @@ describe('the git freight source', () => {
       ]);
       expect(found.notes).toEqual([
         expect.stringMatching(
-          /^The tag v1\.0\.0 was moved from commit [0-9a-f]{12} to [0-9a-f]{12}\.$/,
+          /^Tag v1\.0\.0 moved from commit [0-9a-f]{12} to [0-9a-f]{12}\.$/,
         ),
       ]);
     });
 
-    it('does not take v1 for a version where it moves on with each release', async () => {
+    it('ignores a floating v1 tag', async () => {
       await tag('v1.0.0');
       await remote.tag('v1');
       const first = await discover({ tags: {} });
@@ -362,7 +362,7 @@ describe('the git freight source', () => {
       ]);
     });
 
-    it('takes the highest when there are more than it may, and says so', async () => {
+    it('returns the highest tags above the limit and reports the rest', async () => {
       await tag('v1.0.0');
       const first = await discover({ tags: {} });
       for (const name of ['v1.1.0', 'v1.2.0', 'v1.3.0', 'v1.4.0']) {
@@ -371,13 +371,13 @@ describe('the git freight source', () => {
       const found = await discover({ tags: {}, limit: 2 }, first.cursor);
       expect(tags(found)).toEqual(['v1.3.0', 'v1.4.0']);
       expect(found.notes).toEqual([
-        'At most 2 are taken at once, which leaves out 2 lower tags.',
+        'Skipped 2 lower tags: the limit is 2 per poll.',
       ]);
       const again = await discover({ tags: {}, limit: 2 }, found.cursor);
       expect(again.artifacts).toEqual([]);
     });
 
-    it('goes on from what earlier releases have remembered', async () => {
+    it('resumes from the cursor of an earlier release', async () => {
       await tag('v1.0.0');
       await tag('v1.1.0');
       await tag('v1.2.0');
@@ -389,7 +389,7 @@ describe('the git freight source', () => {
       expect(tags(await discover({ tags: {} }, cursor))).toEqual(['v1.2.0']);
     });
 
-    it('keeps to the constraint and the pattern', async () => {
+    it('applies the constraint and the pattern', async () => {
       await tag('api-v1.3.0');
       await tag('api-v2.0.0');
       await tag('web-v1.4.0');
@@ -402,55 +402,52 @@ describe('the git freight source', () => {
       [
         ['nightly'],
         {},
-        'There is one tag, and none names a version. One of them is nightly.',
+        'Found 1 tag, but none is a version. One of them is nightly.',
       ],
       [
         ['v1.9.0', 'v1.10.0'],
         { pattern: 'api-*' },
-        'There are 2 tags, and none matches the pattern `api-*`. The highest is v1.10.0.',
+        'Found 2 tags, but none matches the pattern `api-*`. The highest is v1.10.0.',
       ],
       [
         ['v1.9.0', 'v1.10.0', 'nightly'],
         { pattern: 'v*', constraint: '^2.0.0' },
-        'There are 2 tags, and none is a version within `^2.0.0`. The highest is v1.10.0.',
+        'Found 2 tags, but none satisfies `^2.0.0`. The highest is v1.10.0.',
       ],
       [
         ['v1.1.0-rc.9', 'v1.1.0-rc.10'],
         {},
-        'There are 2 tags, and none is a version within `*`. The highest is v1.1.0-rc.10. Pre-releases count where the constraint names one, as in `>=1.0.0-0`.',
+        'Found 2 tags, but none satisfies `*`. The highest is v1.1.0-rc.10. Pre-releases are included only if the constraint names one, as in `>=1.0.0-0`.',
       ],
-    ])(
-      'says why none of %j counts under %j',
-      async (names, config, message) => {
-        for (const name of names) {
-          await remote.tag(name);
-        }
-        const found = await discover({ tags: config });
-        expect(found).toMatchObject({ artifacts: [], message });
-        await remote.tag('v2.0.0');
-        await remote.tag('api-v2.0.0');
-        const next = await discover({ tags: config }, found.cursor);
-        expect([next.artifacts.length > 0, next.message]).toEqual([
-          true,
-          undefined,
-        ]);
-      },
-    );
+    ])('explains why none of %j matches %j', async (names, config, message) => {
+      for (const name of names) {
+        await remote.tag(name);
+      }
+      const found = await discover({ tags: config });
+      expect(found).toMatchObject({ artifacts: [], message });
+      await remote.tag('v2.0.0');
+      await remote.tag('api-v2.0.0');
+      const next = await discover({ tags: config }, found.cursor);
+      expect([next.artifacts.length > 0, next.message]).toEqual([
+        true,
+        undefined,
+      ]);
+    });
   });
 
   it.each([
-    [{ tags: {}, branch: 'main' }, 'Watch either tags or a branch'],
-    [{ tags: {}, paths: ['src'] }, 'Watch either tags or a branch'],
-    [{ tags: { constraint: 'newest' } }, 'range of semantic versions'],
+    [{ tags: {}, branch: 'main' }, '`tags` cannot be combined with'],
+    [{ tags: {}, paths: ['src'] }, '`tags` cannot be combined with'],
+    [{ tags: { constraint: 'newest' } }, 'semantic version range'],
     [{ tags: { pattern: '*a*a*a*a*' } }, 'at most three wildcards'],
     [{ limit: 0 }, 'limit'],
     [{ depth: 1 }, 'depth'],
-  ])('does not accept %j', (config, message) => {
+  ])('rejects %j', (config, message) => {
     const result = source.schema.safeParse({ url: remote.url, ...config });
     expect(JSON.stringify(result.error?.issues)).toContain(message);
   });
 
-  it('asks the grants, and names what it needs', async () => {
+  it('checks the grants and declares its needs', async () => {
     expect(source.needs?.({ url: remote.url })).toEqual({
       repositories: [remote.url],
     });

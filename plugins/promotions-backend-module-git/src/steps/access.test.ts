@@ -9,7 +9,7 @@ import { openOutbound, runStep, setValue } from '../__testUtils__/Flow';
 const run = promisify(execFile);
 const credentials = { username: 'bot', password: 'p/ss word' };
 
-describe('what the git steps can reach', () => {
+describe('access of the git steps', () => {
   let remote: Remote;
   let workDir: string;
 
@@ -28,7 +28,7 @@ describe('what the git steps can reach', () => {
     await runStep('git-commit', { message: 'Two' }, granted());
   }
 
-  it('is asked of the grants by each step that goes out', async () => {
+  it('is checked against the grants by every step that connects', async () => {
     const asked: string[] = [];
     const outbound = {
       ...openOutbound(),
@@ -47,7 +47,7 @@ describe('what the git steps can reach', () => {
     expect(asked).toEqual([remote.url, remote.url]);
   });
 
-  it('is opened by the credentials of the grant, which stay where they are', async () => {
+  it("uses the grant's credentials without storing them", async () => {
     await clone();
     const result = await runStep('git-push', {}, granted());
     expect(JSON.stringify(result)).not.toContain(credentials.password);
@@ -66,7 +66,7 @@ describe('what the git steps can reach', () => {
     }
   });
 
-  it('is only what was at the address that the grant was checked for', async () => {
+  it('is pinned to the validated IP addresses', async () => {
     const url = remote.url.replace('localhost', 'git.example.invalid');
     const pinned = (...addresses: string[]) => ({
       workDir,
@@ -81,7 +81,7 @@ describe('what the git steps can reach', () => {
     expect([cloned.status, pushed.status]).toEqual(['Succeeded', 'Succeeded']);
   });
 
-  it('stays closed without credentials, or with wrong ones', async () => {
+  it('fails with missing or wrong credentials', async () => {
     for (const outbound of [
       openOutbound(),
       openOutbound({ username: 'bot', password: 'wrong' }),
@@ -103,7 +103,7 @@ describe('what the git steps can reach', () => {
     { url: 'file:///etc' },
     { branch: '--upload-pack=true' },
     { path: '../other' },
-  ])('is never %j', async config => {
+  ])('rejects %j', async config => {
     const refused = runStep(
       'git-clone',
       { url: remote.url, ...config },
@@ -113,10 +113,10 @@ describe('what the git steps can reach', () => {
     await clone();
     await expect(
       runStep('git-push', { targetBranch: '-f' }, granted()),
-    ).rejects.toThrow('cannot be the name of a branch');
+    ).rejects.toThrow('is not a valid branch name');
   });
 
-  it('is not widened by what a step has written into the clone', async () => {
+  it('ignores hooks and configuration written into the clone', async () => {
     await clone();
     const proof = join(remote.dir, 'proof');
     const command = `touch ${proof}`;
@@ -145,7 +145,7 @@ describe('what the git steps can reach', () => {
     await expect(readFile(proof)).rejects.toThrow('ENOENT');
   });
 
-  it('takes nothing from a repository around the working directory', async () => {
+  it('ignores an enclosing repository', async () => {
     await run('git', ['init', '--quiet'], { cwd: remote.dir });
     await run(
       'git',
@@ -157,7 +157,7 @@ describe('what the git steps can reach', () => {
     expect(await remote.subjects()).toEqual(['Two', 'Begin']);
   });
 
-  it('takes nothing from the configuration of the machine', async () => {
+  it("ignores the host's git configuration", async () => {
     const home = join(remote.dir, 'home');
     await rm(home, { recursive: true, force: true });
     const before = { ...process.env };

@@ -21,7 +21,7 @@ describe('git-clone', () => {
     return runStep('git-clone', { url: remote.url, ...config }, { workDir });
   }
 
-  it('checks out the branch and says which commit that is', async () => {
+  it('checks out the branch and outputs its commit', async () => {
     const result = await clone();
     expect(result.output).toEqual({
       commit: await remote.git('rev-parse', 'HEAD'),
@@ -33,7 +33,7 @@ describe('git-clone', () => {
     ).resolves.toBe(VALUES);
   });
 
-  it('takes only as much of the history as is asked for', async () => {
+  it('fetches only the requested depth', async () => {
     await remote.commit('Second', { a: '1' });
     await clone(remote.workDir(), { branch: 'main', depth: 1, path: 'repo' });
     await expect(
@@ -41,7 +41,7 @@ describe('git-clone', () => {
     ).resolves.toContain(await remote.git('rev-parse', 'HEAD'));
   });
 
-  it('begins anew where an attempt of the same step was cut off', async () => {
+  it('starts over after an interrupted attempt', async () => {
     await clone();
     await writeFile(join(remote.workDir(), '.git/index.lock'), '');
     await writeFile(join(remote.workDir(), 'rest'), '');
@@ -51,7 +51,7 @@ describe('git-clone', () => {
     ).rejects.toThrow('ENOENT');
   });
 
-  it('does not clone over what another step has put there', async () => {
+  it('does not overwrite the files of another step', async () => {
     await clone();
     await expect(
       runStep(
@@ -59,10 +59,10 @@ describe('git-clone', () => {
         { url: remote.url },
         { workDir: remote.workDir(), idempotencyKey: 'other' },
       ),
-    ).rejects.toThrow('There are files at "." already');
+    ).rejects.toThrow('Directory "." is not empty');
   });
 
-  it('says so when there is no such branch or repository', async () => {
+  it('reports a missing branch or repository', async () => {
     await expect(clone(undefined, { branch: 'next' })).rejects.toMatchObject({
       message: expect.stringContaining('has no branch "next"'),
       terminal: true,
@@ -74,7 +74,7 @@ describe('git-clone', () => {
     });
   });
 
-  it('stops when the repository takes more than it may', async () => {
+  it('fails if the repository exceeds the size limit', async () => {
     const runner = createGitCloneRunner({ maxRepositoryBytes: 1_000 });
     await expect(
       runner.run(
@@ -85,12 +85,12 @@ describe('git-clone', () => {
         }),
       ),
     ).rejects.toMatchObject({
-      message: expect.stringContaining('takes more than 1000 bytes'),
+      message: expect.stringContaining('exceeds the size limit of 1000 bytes'),
       terminal: true,
     });
   });
 
-  it('leaves links of the repository as they are, and no step follows them', async () => {
+  it('preserves symlinks, and no step follows them', async () => {
     await symlink('/etc/hostname', join(remote.person, 'link'));
     await symlink('/tmp', join(remote.person, 'folder'));
     await remote.commit('Link', {});

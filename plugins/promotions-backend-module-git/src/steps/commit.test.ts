@@ -32,7 +32,7 @@ describe('git-commit', () => {
   const push = (config = {}, parts: Partial<Parts> = {}) =>
     runStep('git-push', config, { workDir: remote.workDir(), ...parts });
 
-  it('gives the same hash when it is done again on the same parent', async () => {
+  it('produces the same hash on the same parent', async () => {
     const first = await change('1.0');
     const second = await change('1.0', { workDir: remote.workDir('two') });
     expect(first.output).toEqual({
@@ -42,7 +42,7 @@ describe('git-commit', () => {
     expect(second.output).toEqual(first.output);
   });
 
-  it('gives the same answer when it is asked again after it has committed', async () => {
+  it('returns the same output when retried after committing', async () => {
     const first = await change('1.0');
     const again = await runStep(
       'git-commit',
@@ -52,7 +52,7 @@ describe('git-commit', () => {
     expect(again.output).toEqual(first.output);
   });
 
-  it('frees what a killed process has locked', async () => {
+  it('removes the locks of a killed process', async () => {
     const workDir = remote.workDir();
     await clone(workDir);
     await setValue(workDir, 'dev/values.yaml', 'image', '1.0');
@@ -73,7 +73,7 @@ describe('git-commit', () => {
     });
   });
 
-  it('says who, when and for which promotion', async () => {
+  it('records the author, date and promotion', async () => {
     await clone();
     await writeFile(join(remote.workDir(), 'new.txt'), 'new');
     await runStep(
@@ -106,7 +106,7 @@ describe('git-commit', () => {
     );
   });
 
-  it('never commits to a repository around the clone', async () => {
+  it('never commits to an enclosing repository', async () => {
     await remote.git('init', '--quiet', remote.dir);
     await clone();
     await rm(join(remote.workDir(), '.git/HEAD'));
@@ -116,17 +116,17 @@ describe('git-commit', () => {
     expect(await remote.git('-C', remote.dir, 'ls-files')).toBe('');
   });
 
-  it('says what is missing when nothing was cloned', async () => {
+  it('reports a missing clone', async () => {
     await expect(
       runStep(
         'git-commit',
         { message: 'x', path: 'repo' },
         { workDir: remote.dir },
       ),
-    ).rejects.toThrow('There is no clone at "repo". Add a git-clone step');
+    ).rejects.toThrow('No clone found at "repo". Add a git-clone step');
   });
 
-  it('does not take a clone within a clone for a part of it', async () => {
+  it('rejects a nested clone', async () => {
     await clone();
     await runStep(
       'git-clone',
@@ -135,6 +135,6 @@ describe('git-commit', () => {
     );
     await expect(
       runStep('git-commit', { message: 'x' }, { workDir: remote.workDir() }),
-    ).rejects.toThrow('"inner" is a separate repository');
+    ).rejects.toThrow('"inner" is a nested repository');
   });
 });

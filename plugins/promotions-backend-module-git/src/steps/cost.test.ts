@@ -9,7 +9,7 @@ import { sizeOf } from '../git/size';
 const VALUES = 'image: none\nreplicas: 1\n';
 const SIZE = 400_000;
 
-describe('what a promotion costs', () => {
+describe('a promotion with the clone cache', () => {
   let remote: Remote;
   let count = 0;
 
@@ -46,7 +46,7 @@ describe('what a promotion costs', () => {
 
   const copies = () => join(remote.dir, 'git-cache');
 
-  /** Bytes that came with the last fetch: what was there before is linked. */
+  /** Bytes of the last fetch, excluding the packs linked from the cache. */
   async function fetched({ workDir }: Parts): Promise<number> {
     const packs = join(workDir, '.git/objects/pack');
     const [copy] = await readdir(copies());
@@ -58,7 +58,7 @@ describe('what a promotion costs', () => {
   }
 
   it.each([{}, { branch: 'main' }])(
-    'is four calls of git with %j',
+    'runs git four times with %j',
     async config => {
       await promote(next(), config);
       const calls = new GitCalls(remote.dir);
@@ -72,7 +72,7 @@ describe('what a promotion costs', () => {
     },
   );
 
-  it('is only what is new of the repository, whoever has pushed it', async () => {
+  it('fetches only new objects', async () => {
     await promote();
     await remote.commit('Somebody else', { other: '1' });
     const parts = next();
@@ -83,7 +83,7 @@ describe('what a promotion costs', () => {
     expect(await fetched(parts)).toBeLessThan(5_000);
   });
 
-  it('is no more where the working directory was lost, even if the commit is old', async () => {
+  it('uses the cache to rebuild a lost working directory at an old commit', async () => {
     const first = next();
     const { output } = await clone(first);
     await remote.commit('Somebody else', { other: '1' });
@@ -93,7 +93,7 @@ describe('what a promotion costs', () => {
     expect(await fetched(again)).toBeLessThan(5_000);
   });
 
-  it('is all of the repository again where its history was rewritten', async () => {
+  it('fetches everything after a history rewrite', async () => {
     await promote();
     await remote.git('checkout', '--quiet', '--orphan', 'other');
     await remote.git('commit', '--quiet', '-m', 'Begin again');
@@ -102,7 +102,7 @@ describe('what a promotion costs', () => {
     const parts = next();
     await promote(parts);
     expect(await remote.subjects()).toEqual([`1.${count}`, 'Begin again']);
-    // Nothing of the old history is left, here or for the next one.
+    // Neither this clone nor the next contains the old history.
     const later = next();
     await clone(later);
     for (const { workDir } of [parts, later]) {
@@ -122,9 +122,9 @@ describe('what a promotion costs', () => {
   });
 
   it.each([
-    ['is cut off', (file: string) => truncate(file, 1_000)],
-    ['is gone', (file: string) => rm(file)],
-  ])('does not fail where a part of the copy %s', async (_, damage) => {
+    ['is truncated', (file: string) => truncate(file, 1_000)],
+    ['is missing', (file: string) => rm(file)],
+  ])('succeeds if a cached pack %s', async (_, damage) => {
     await clone(next());
     const [copy] = await readdir(copies());
     const folder = join(copies(), copy);
@@ -137,12 +137,12 @@ describe('what a promotion costs', () => {
     expect(await remote.subjects()).toHaveLength(3);
   });
 
-  it('is one copy for many that begin at once', async () => {
+  it('creates one copy for concurrent clones', async () => {
     await Promise.all([1, 2, 3, 4].map(() => clone(next())));
     expect(await readdir(copies())).toHaveLength(1);
   });
 
-  it('needs no copy once the clone is there', async () => {
+  it('does not need the cache after cloning', async () => {
     const parts = next();
     await clone(parts);
     await rm(copies(), { recursive: true });
@@ -153,7 +153,7 @@ describe('what a promotion costs', () => {
   });
 });
 
-it('what others have cloned is not for those who may not read it', async () => {
+it('the clone cache is not available without valid credentials', async () => {
   const credentials = { username: 'bot', password: 'secret' };
   const remote = await Remote.start({ credentials });
   try {

@@ -7,8 +7,8 @@ const VALUES = 'image: none\nreplicas: 1\n';
 
 type Moment = 'before' | 'after';
 
-// Real processes that are killed with SIGKILL, a real server, and another
-// process that goes on, as after a restart of the backend.
+// Kills real processes with SIGKILL and resumes in another one, as after a
+// backend restart.
 describe.each([
   { folder: 'kept', lost: false, first: 1 },
   { folder: 'lost', lost: true, first: 2 },
@@ -49,7 +49,7 @@ describe.each([
       };
     }
 
-    /** Goes on as another process does, with or without the files. */
+    /** Resumes in another process, with or without the working directory. */
     async function recover(flow: FlowRequest): Promise<Outcome> {
       if (lost) {
         await rm(flow.workDir, { recursive: true, force: true });
@@ -57,7 +57,7 @@ describe.each([
       return workers.run({ ...flow, dieAfter: undefined });
     }
 
-    /** The promotion is on the branch once, and the server saw one push of it. */
+    /** Asserts one commit on the branch and one push of it. */
     async function expectOneEffect(flow: FlowRequest, outcome: Outcome) {
       const commits = await remote.served(
         'log',
@@ -87,7 +87,7 @@ describe.each([
     }
 
     it.each(['git-clone', 'change', 'git-commit', 'git-push'])(
-      'after %s, before that was noted: the promotion succeeds with one commit',
+      'after %s, before it is recorded: succeeds with one commit',
       async dieAfter => {
         const flow = request({ dieAfter });
         expect(await workers.run(flow)).toEqual({ killed: true });
@@ -96,7 +96,7 @@ describe.each([
     );
 
     it.each<Moment>(['before', 'after'])(
-      'within the push, %s the server has carried it out: one commit',
+      'during the push, %s the server applies it: one commit',
       async moment => {
         const flow = request();
         const outcome = await workers.run(flow, worker => {
@@ -112,7 +112,7 @@ describe.each([
       },
     );
 
-    it('within the push, and what it left running arrives with the next one: one commit', async () => {
+    it('during the push, which then races with the retry: one commit', async () => {
       const flow = request();
       let release = () => {};
       const outcome = await workers.run(flow, worker => {
@@ -130,7 +130,7 @@ describe.each([
       await expectOneEffect(flow, await recover(flow));
     });
 
-    it('at every call of git, and others push meanwhile: one commit', async () => {
+    it('at every git invocation, with concurrent pushes: one commit', async () => {
       let call = first;
       workers.killAtCall(call);
       for (
@@ -144,7 +144,7 @@ describe.each([
         call += 1;
         workers.killAtCall(call);
       }
-      // The last one made fewer calls than that: all of them have been tried.
+      // The last run made fewer invocations, so every one has been covered.
       workers.killAtCall(0);
       expect(call).toBeGreaterThan(4);
     }, 300_000);

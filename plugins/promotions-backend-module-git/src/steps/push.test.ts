@@ -39,7 +39,10 @@ describe('git-push', () => {
   const push = (config = {}, parts: Partial<Parts> = {}) =>
     runStep('git-push', config, { workDir: remote.workDir(), ...parts });
 
-  /** What the engine makes of it when the branch has moved. */
+  /**
+   * Pushes and restarts from the clone if the branch has moved, as the engine
+   * does.
+   */
   const arrive = (image: string, config = {}) =>
     pushInTheEnd({}, { workDir: remote.workDir() }, async parts => {
       await clone(parts.workDir, config);
@@ -47,7 +50,7 @@ describe('git-push', () => {
       await runStep('git-commit', { message: `dev: ${image}` }, parts);
     });
 
-  it('brings the commit onto the branch', async () => {
+  it('pushes the commit to the branch', async () => {
     const committed = await change('1.0');
     const result = await push();
     expect(result.output).toEqual({
@@ -60,7 +63,7 @@ describe('git-push', () => {
     expect(await remote.file('dev/values.yaml')).toContain('image: 1.0');
   });
 
-  it('leaves alone what belongs to an environment of others', async () => {
+  it('rejects a change to files of another environment', async () => {
     const asked: unknown[] = [];
     const outbound = {
       ...openOutbound(),
@@ -85,7 +88,7 @@ describe('git-push', () => {
     expect(await remote.subjects()).toEqual(['Begin']);
   });
 
-  it('tells what it has left on the branch, also when a retry finds it there', async () => {
+  it('reports the pushed revision, also on a retry', async () => {
     const committed = await change('1.0');
     const left = [
       {
@@ -98,7 +101,7 @@ describe('git-push', () => {
     expect((await push()).left).toEqual(left);
   });
 
-  it('tells that nothing has changed when the branch had it before', async () => {
+  it('reports an unchanged revision if the branch was up to date', async () => {
     await change('none');
     expect((await push()).left).toEqual([
       {
@@ -117,7 +120,7 @@ describe('git-push', () => {
     ]);
   });
 
-  it('works in a task, with commits that are found by it', async () => {
+  it("works in a task and finds the task's commits", async () => {
     const task = { id: 'task', promotionId: 'promotion', freight: 'f1' };
     await change('1.0', { task });
     expect((await push({}, { task })).output).toMatchObject({
@@ -134,7 +137,7 @@ describe('git-push', () => {
         'Promotion-Freight: f1',
       ].join('\n'),
     );
-    // Done again by who took over, from an empty directory.
+    // Another worker retries from an empty directory.
     const workDir = remote.workDir('two');
     await change('1.0', { task, workDir });
     expect((await push({}, { task, workDir })).output).toMatchObject({
@@ -143,7 +146,7 @@ describe('git-push', () => {
     await expect(remote.server.pushes.read()).resolves.toHaveLength(1);
   });
 
-  it('pushes nothing when its worker does not hold the work any more', async () => {
+  it('pushes nothing after the worker lost its lease', async () => {
     await change('1.0');
     const asked: string[][] = [];
     const lost = push(
@@ -151,17 +154,17 @@ describe('git-push', () => {
       {
         beforeEffect: async () => {
           asked.push(await remote.subjects());
-          throw new Error('Somebody else has it.');
+          throw new Error('Lease lost.');
         },
       },
     );
-    await expect(lost).rejects.toThrow('Somebody else has it.');
+    await expect(lost).rejects.toThrow('Lease lost.');
     expect(asked).toEqual([['Begin']]);
     expect(await remote.subjects()).toEqual(['Begin']);
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
   });
 
-  it('does nothing when the commit is there already', async () => {
+  it('does nothing if the commit is already pushed', async () => {
     const committed = await change('1.0');
     await push();
     const again = await push();
@@ -174,7 +177,7 @@ describe('git-push', () => {
     await expect(remote.server.pushes.read()).resolves.toHaveLength(1);
   });
 
-  it('frees what a killed process has locked', async () => {
+  it('removes the locks of a killed process', async () => {
     await change('1.0');
     const git = join(remote.workDir(), '.git');
     await Promise.all(
@@ -197,7 +200,7 @@ describe('git-push', () => {
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
   });
 
-  it('asks for the change to be made anew when the branch has moved', async () => {
+  it('requests a restart from the clone when the branch has moved', async () => {
     await change('1.0');
     const hash = await remote.commit('Somebody else', { 'other.txt': '1' });
     expect(await push()).toMatchObject({
@@ -207,7 +210,7 @@ describe('git-push', () => {
       )} has moved to ${hash.slice(
         0,
         12,
-      )} since it was cloned. The steps run again, starting from the clone.`,
+      )} since it was cloned. Restarting from the clone step.`,
       redoFrom: 'promotion/git-clone',
     });
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
@@ -223,7 +226,7 @@ describe('git-push', () => {
     );
   });
 
-  it('goes on from the branch, for the steps after it', async () => {
+  it('leaves the clone at the branch head for later steps', async () => {
     await change('1.0');
     await remote.commit('Somebody else', { 'other.txt': '1' });
     await arrive('1.0');
@@ -239,7 +242,7 @@ describe('git-push', () => {
     ]);
   });
 
-  it('keeps what others have changed beside it meanwhile', async () => {
+  it('preserves concurrent changes', async () => {
     await change('1.0');
     await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 0.9\nreplicas: 3\n',
@@ -250,7 +253,7 @@ describe('git-push', () => {
     );
   });
 
-  it('makes the change also where there was none to make before the branch moved', async () => {
+  it('makes a change that became necessary after the branch moved', async () => {
     await change('none');
     await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 0.9\nreplicas: 1\n',
@@ -259,19 +262,19 @@ describe('git-push', () => {
     expect(await remote.file('dev/values.yaml')).toContain('image: none');
   });
 
-  it('has nothing to push when others have made the same change', async () => {
+  it('pushes nothing if the same change was made concurrently', async () => {
     await change('1.0');
     const commit = await remote.commit('Somebody else', {
       'dev/values.yaml': 'image: 1.0\nreplicas: 1\n',
     });
     expect(await arrive('1.0')).toMatchObject({
-      message: `Branch "main" has ${commit.slice(0, 12)} already.`,
+      message: `Branch "main" already has ${commit.slice(0, 12)}.`,
       output: { commit, pushed: false, attempts: 0 },
       left: [{ revision: commit, unchanged: true }],
     });
   });
 
-  it('pushes from a clone without history', async () => {
+  it('pushes from a shallow clone', async () => {
     const workDir = remote.workDir();
     await clone(workDir, { depth: 1 });
     await setValue(workDir, 'dev/values.yaml', 'image', '1.0');
@@ -287,7 +290,7 @@ describe('git-push', () => {
     ]);
   });
 
-  it('makes another branch, and adds to it', async () => {
+  it('creates another branch and rebases onto it', async () => {
     await change('1.0');
     expect((await push({ targetBranch: 'next' })).output).toMatchObject({
       branch: 'next',
@@ -309,16 +312,16 @@ describe('git-push', () => {
     expect(await remote.subjects()).toEqual(['Begin']);
   });
 
-  it('says so when the branch was removed in the meantime', async () => {
+  it('reports a deleted branch', async () => {
     await remote.commit('On next', {}, 'next');
     await clone(undefined, { branch: 'next' });
     await remote.served('update-ref', '-d', 'refs/heads/next');
     await expect(push()).rejects.toThrow(
-      `Branch "next" of ${repositoryName(remote.url)} was removed`,
+      `Branch "next" of ${repositoryName(remote.url)} was deleted`,
     );
   });
 
-  it('pushes what was never pushed when the clone had to be made again', async () => {
+  it('pushes an unpublished commit from a recreated clone', async () => {
     await change('1.0');
     await remote.commit('Somebody else', { 'other.txt': '1' });
     const workDir = remote.workDir('rebuilt');
@@ -339,7 +342,7 @@ describe('git-push', () => {
     });
   });
 
-  it('finds its commit again in a clone made as it was before, however much came after', async () => {
+  it('finds its commit from a clone recreated at the original base', async () => {
     const workDir = remote.workDir('rebuilt');
     const { output } = await clone(undefined, { depth: 1 });
     await setValue(remote.workDir(), 'dev/values.yaml', 'image', '1.0');
@@ -370,7 +373,7 @@ describe('git-push', () => {
     ]);
   });
 
-  it('finds its commit again when the clone had to be made again, however much came after', async () => {
+  it('finds its commit from a clone recreated at a later base', async () => {
     const committed = await change('1.0');
     await push();
     await remote.commit('Somebody else', {

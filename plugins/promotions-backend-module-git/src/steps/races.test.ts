@@ -6,7 +6,7 @@ import { Parts, pushInTheEnd, runStep, setValue } from '../__testUtils__/Flow';
 
 const VALUES = 'image: none\nreplicas: 1\n';
 
-describe('a push among others', () => {
+describe('concurrent pushes', () => {
   let remote: Remote;
   let onPush: (moment: 'before' | 'after') => Promise<void>;
 
@@ -47,7 +47,7 @@ describe('a push among others', () => {
   const push = (parts: Parts, config = {}) =>
     pushInTheEnd(config, parts, build);
 
-  /** Somebody pushes at the last moment, as often as is asked. */
+  /** Makes a concurrent push win the given number of times. */
   function somebodyIsFaster(times: number) {
     let left = times;
     onPush = async moment => {
@@ -58,7 +58,7 @@ describe('a push among others', () => {
     };
   }
 
-  it('is made anew and tried again when it loses a race', async () => {
+  it('restart and retry after losing a race', async () => {
     const parts = await prepare();
     somebodyIsFaster(2);
     const result = await push(parts);
@@ -71,11 +71,11 @@ describe('a push among others', () => {
     ]);
   });
 
-  it('is given up, not lost, after as many attempts as are allowed', async () => {
+  it('fail after maxAttempts, and can be retried', async () => {
     const parts = await prepare();
     somebodyIsFaster(2);
     await expect(push(parts, { maxAttempts: 2 })).rejects.toThrow(
-      'came first 2 times',
+      'lost to a concurrent push 2 times',
     );
     const again = await push(parts, { maxAttempts: 2 });
     expect(again.output).toMatchObject({ pushed: true });
@@ -87,10 +87,10 @@ describe('a push among others', () => {
     ]);
   });
 
-  it('is tried for as long as the step may take where nothing else is said', async () => {
+  it('have no attempt limit by default', async () => {
     const parts = await prepare();
     somebodyIsFaster(1);
-    // Others came first so often already.
+    // Simulates many lost races.
     const lastOutput = { commit: '', branch: 'main', pushed: false };
     const result = await push({
       ...parts,
@@ -99,7 +99,7 @@ describe('a push among others', () => {
     expect(result.output).toMatchObject({ pushed: true, attempts: 1_002 });
   });
 
-  it('to another branch is put on top of what came first', async () => {
+  it('to another branch are rebased', async () => {
     const parts = await prepare();
     await remote.commit('Begin next', {}, 'next');
     let left = 2;
@@ -118,7 +118,7 @@ describe('a push among others', () => {
     ]);
   });
 
-  it('gives up where a lock of the server stays', async () => {
+  it('give up on a stale server lock', async () => {
     const parts = await prepare();
     const lock = join(
       remote.server.repositories.directory('deploy'),
@@ -132,7 +132,7 @@ describe('a push among others', () => {
     );
   });
 
-  it('loses nothing when many push at once', async () => {
+  it('lose no commit', async () => {
     const all = await Promise.all(
       ['a', 'b', 'c', 'd', 'e', 'f'].map(target => prepare(target)),
     );
@@ -149,7 +149,7 @@ describe('a push among others', () => {
     await expect(remote.server.pushes.read()).resolves.toHaveLength(6);
   });
 
-  it('has succeeded when the server did its work and the answer was lost', async () => {
+  it('succeed if only the response was lost', async () => {
     const parts = await prepare();
     onPush = async moment => {
       if (moment === 'after') {
@@ -161,7 +161,7 @@ describe('a push among others', () => {
     await expect(remote.server.pushes.read()).resolves.toHaveLength(1);
   });
 
-  it('fails with the reason of the server when that refuses', async () => {
+  it("fail with the server's reason when rejected", async () => {
     const hooks = join(remote.server.repositories.root, '.hooks');
     await mkdir(hooks, { recursive: true });
     const hook = join(hooks, 'pre-receive');
@@ -170,13 +170,13 @@ describe('a push among others', () => {
     const parts = await prepare();
     await expect(runStep('git-push', {}, parts)).rejects.toMatchObject({
       message: expect.stringMatching(
-        /refused the push to branch "main".*main is protected/,
+        /rejected the push to branch "main".*main is protected/,
       ),
       terminal: true,
     });
   });
 
-  it('stops at once when it is aborted', async () => {
+  it('stop immediately when aborted', async () => {
     const parts = await prepare();
     const abort = new AbortController();
     let arrived = () => {};

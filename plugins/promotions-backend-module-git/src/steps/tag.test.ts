@@ -16,7 +16,7 @@ describe('git-tag', () => {
     runStep('git-tag', { tag: 'dev/1.0.0', ...config }, { workDir, ...parts });
   const head = () => remote.served('rev-parse', 'main');
 
-  it('puts a light tag on the newest commit', async () => {
+  it('creates a lightweight tag on the head commit', async () => {
     expect(await tag({})).toEqual({
       status: 'Succeeded',
       message: `Tagged ${(await head()).slice(0, 12)} as "dev/1.0.0".`,
@@ -30,7 +30,7 @@ describe('git-tag', () => {
     expect(await remote.served('rev-parse', 'dev/1.0.0')).toBe(await head());
   });
 
-  it('puts an annotated one where it has a message, the same each time', async () => {
+  it('creates a reproducible annotated tag if it has a message', async () => {
     await tag({ message: 'In dev' });
     expect(await remote.served('cat-file', '-p', 'dev/1.0.0')).toBe(
       [
@@ -49,19 +49,19 @@ describe('git-tag', () => {
   });
 
   it.each([undefined, 'In dev'])(
-    'does nothing where the tag is there already (message: %s)',
+    'does nothing if the tag exists (message: %s)',
     async message => {
       await tag({ message });
       expect(await tag({ message })).toMatchObject({
         status: 'Succeeded',
         output: { commit: await head(), pushed: false },
       });
-      // Nor where somebody else has put it there in another way.
+      // Also if the existing tag is of another type.
       expect(await tag({})).toMatchObject({ output: { pushed: false } });
     },
   );
 
-  it('tells a tag that was there from one that an earlier attempt has put there', async () => {
+  it('distinguishes an existing tag from one created by an earlier attempt', async () => {
     await remote.served('tag', 'dev/1.0.0', await head());
     const [first] = (await tag({})).left!;
     expect(first).toMatchObject({ revision: await head(), unchanged: true });
@@ -70,7 +70,7 @@ describe('git-tag', () => {
     }
   });
 
-  it('never moves one', async () => {
+  it('never moves a tag', async () => {
     const before = await head();
     await remote.served('tag', 'dev/1.0.0', before);
     const commit = await remote.commit('Two', {});
@@ -78,16 +78,13 @@ describe('git-tag', () => {
     await expect(tag({ path: 'two', commit })).rejects.toMatchObject({
       terminal: true,
       message: expect.stringContaining(
-        `is on ${before.slice(0, 12)} already, and not on ${commit.slice(
-          0,
-          12,
-        )}`,
+        `already points at ${before.slice(0, 12)}, not ${commit.slice(0, 12)}`,
       ),
     });
     expect(await remote.served('rev-parse', 'dev/1.0.0')).toBe(before);
   });
 
-  it('finds that another one was quicker', async () => {
+  it('succeeds if the tag is created concurrently', async () => {
     const commit = await head();
     const beforeEffect = async () => {
       await remote.served('tag', 'dev/1.0.0', commit);
@@ -97,27 +94,27 @@ describe('git-tag', () => {
     });
   });
 
-  it('pushes nothing once another one has taken over', async () => {
+  it('pushes nothing after the worker lost its lease', async () => {
     const beforeEffect = async () => {
-      throw new Error('It is the work of somebody else.');
+      throw new Error('Lease lost.');
     };
-    await expect(tag({}, { beforeEffect })).rejects.toThrow('somebody else');
+    await expect(tag({}, { beforeEffect })).rejects.toThrow('Lease lost');
     expect(await remote.served('tag')).toBe('');
   });
 
   it.each([
-    [{ tag: '-d' }, 'cannot be the name of a tag'],
-    [{ tag: 'a b' }, 'cannot be the name of a tag'],
-    [{ message: ' ' }, 'The message of the tag is empty'],
-    [{ commit: 'a'.repeat(40) }, 'has no commit'],
-  ])('refuses %j', async (config, message) => {
+    [{ tag: '-d' }, 'is not a valid tag name'],
+    [{ tag: 'a b' }, 'is not a valid tag name'],
+    [{ message: ' ' }, 'The tag message must not be empty'],
+    [{ commit: 'a'.repeat(40) }, 'not found in the clone'],
+  ])('rejects %j', async (config, message) => {
     await expect(tag(config)).rejects.toMatchObject({
       terminal: true,
       message: expect.stringContaining(message),
     });
   });
 
-  it('goes where a grant lets it', async () => {
+  it('requires a grant', async () => {
     const outbound = {
       ...openOutbound(),
       repository: async () => {

@@ -25,14 +25,15 @@ oid sha256:${'0'.repeat(64)}
 size 12345
 `;
 
-describe('what steps have not changed', () => {
+describe('git-commit with special files', () => {
   let remote: Remote;
   let workDir: string;
 
   beforeEach(async () => {
     remote = await Remote.start();
     workDir = remote.workDir();
-    // As they are stored by people whose git was set up in other ways.
+    // Stores files without conversion, like a differently configured git
+    // client.
     await mkdir(join(remote.person, '.git/info'), { recursive: true });
     await writeFile(
       join(remote.person, '.git/info/attributes'),
@@ -46,7 +47,7 @@ describe('what steps have not changed', () => {
   const commit = (parts = {}) =>
     runStep('git-commit', { message: 'Change' }, { workDir, ...parts });
 
-  it('stays as it is stored, whatever .gitattributes says', async () => {
+  it('preserves unchanged files, whatever .gitattributes says', async () => {
     const script = join(remote.person, 'run.sh');
     await writeFile(script, '#!/bin/sh\r\n');
     await chmod(script, 0o755);
@@ -74,7 +75,7 @@ describe('what steps have not changed', () => {
     expect(await remote.file('values.yaml')).toBe('image: 1.0\r\nreplicas: 1');
   });
 
-  it('is not told in plain text where it is kept encrypted', async () => {
+  it('rejects a file that would need encryption', async () => {
     await remote.commit('Begin to encrypt', { '.gitattributes': ATTRIBUTES });
     await clone();
     await writeFile(join(workDir, 'new.secret'), 'plain');
@@ -84,18 +85,18 @@ describe('what steps have not changed', () => {
     });
   });
 
-  it('is said to be left out by .gitignore', async () => {
+  it('warns about files excluded by .gitignore', async () => {
     await remote.commit('Ignore', { '.gitignore': '*.log\n' });
     await clone();
     await writeFile(join(workDir, 'a.log'), '');
     const logger = mockServices.logger.mock();
     expect((await commit({ logger })).output).toMatchObject({ changed: false });
     expect(logger.warn).toHaveBeenCalledWith(
-      'Not committed because .gitignore excludes it: "a.log".',
+      'Not committed, excluded by .gitignore: "a.log".',
     );
   });
 
-  it('is not looked for in a submodule, which is another repository', async () => {
+  it('rejects changes in a submodule', async () => {
     const hash = await remote.git('rev-parse', 'HEAD');
     await writeFile(
       join(remote.person, '.gitmodules'),
@@ -115,7 +116,7 @@ describe('what steps have not changed', () => {
       terminal: true,
     });
 
-    // Its files can be read where it is cloned into its place.
+    // A submodule can be cloned into its directory.
     await rm(join(workDir, 'charts/values.yaml'));
     await runStep(
       'git-clone',
@@ -126,7 +127,7 @@ describe('what steps have not changed', () => {
   });
 });
 
-it('a repository that names its objects by SHA-256 is as good as others', async () => {
+it('supports a SHA-256 repository', async () => {
   const remote = await Remote.start();
   try {
     const bare = remote.server.repositories.directory('deploy');

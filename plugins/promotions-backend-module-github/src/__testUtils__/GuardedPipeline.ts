@@ -18,7 +18,10 @@ const RELEASE_POLICY = {
 export type GuardedPipeline = Awaited<ReturnType<typeof startGuardedPipeline>>;
 
 interface Options {
-  /** What production owns of the repository. Defaults to the folder `prod`. */
+  /**
+   * The parts of the repository that production owns. Defaults to the directory
+   * `prod`.
+   */
   owns?: object[];
   /** Whether a policy requires one approval for production. Defaults to true. */
   approval?: boolean;

@@ -30,14 +30,13 @@ export const NOW = new Date('2026-01-02T03:04:05.000Z');
 const PROJECT = 'acme/shop/deploy';
 
 /**
- * A simulated GitLab below the path `/gitlab`, with one project in a subgroup.
- * Its repository is real and served by git. The README says what its answers
- * were written from.
+ * A simulated GitLab under the path `/gitlab`, with one project in a subgroup
+ * and a real git repository. The README lists the sources of its responses.
  */
 export class FakeGitlab implements SimulatedForge {
   requests = new FakeMergeRequests(this);
   ci = new FakeCi(this);
-  /** What it returns is answered instead. A body that is a text is sent as it is. */
+  /** Overrides a response. A string body is sent verbatim. */
   intercept: SimulatedForge['intercept'] = () => undefined;
   readonly #server = createServer((req, res) => {
     this.#handle(req, res).catch(error =>
@@ -87,7 +86,7 @@ export class FakeGitlab implements SimulatedForge {
     return { host, baseUrl, apiBaseUrl: `${baseUrl}/api/v4` };
   }
 
-  /** Of the page of the project. */
+  /** URL of the project page. */
   get url(): string {
     return `${this.integration.baseUrl}/${PROJECT}`;
   }
@@ -96,12 +95,12 @@ export class FakeGitlab implements SimulatedForge {
     return this.served.repositories.directory('deploy');
   }
 
-  /** Address of a file on a plain web server. */
+  /** URL of a file on a plain web server. */
   rawUrl(path: string): string {
     return `${this.served.baseUrl}/raw/deploy/main/${path}`;
   }
 
-  /** What the module makes of its integration. */
+  /** Creates the module's client for this integration. */
   client(): Gitlab {
     const config = new ConfigReader({
       integrations: { gitlab: [this.integration] },

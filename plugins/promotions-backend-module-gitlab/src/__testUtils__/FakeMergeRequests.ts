@@ -34,11 +34,11 @@ const filterSchema = listQuery
   .extend({ ...branches, state: z.enum(['opened', 'all']) })
   .partial({ source_branch: true });
 
-/** The merge requests of the simulated GitLab. What it merges, git merges. */
+/** The merge requests of the simulated GitLab. Merges use real git. */
 export class FakeMergeRequests {
   readonly all: Stored[] = [];
   readonly notes: Array<{ iid: number; body: string }> = [];
-  /** Those that GitLab would have run. */
+  /** The quick actions that GitLab would have run. */
   readonly quickActions: string[] = [];
   readonly project = {
     merge_method: 'merge',
@@ -50,7 +50,10 @@ export class FakeMergeRequests {
   mayMerge = true;
   /** Why a push rule or a hook rejects merges. */
   rejection?: string;
-  /** Laid over the answers about one request, for what is not simulated. */
+  /**
+   * Overrides fields of single merge request responses, for states that are not
+   * simulated.
+   */
   shown: Partial<GitlabRequest> = {};
 
   constructor(private readonly gitlab: FakeGitlab) {}

@@ -1,7 +1,10 @@
 import { Answer } from '@promotions/testkit/forges';
 import { z } from 'zod';
 
-/** What answers a request, by `<method> <path below the project>` with `:id` for one part. */
+/**
+ * Request handlers by `<method> <path in the project>`. `:id` matches one
+ * segment.
+ */
 export type Routes = Record<
   string,
   (params: unknown, id: string) => Answer | Promise<Answer>
@@ -14,7 +17,7 @@ export const refuse = (status: number, message: unknown): Answer => ({
   body: { message },
 });
 
-/** Strict, unlike GitLab, so that no parameter is misspelt. */
+/** Strict, unlike GitLab, to catch misspelled parameters. */
 export const listQuery = z.strictObject({
   page: z.coerce.number().default(1),
   per_page: z.coerce.number().max(100).default(20),

@@ -29,7 +29,7 @@ describe('Helm', () => {
     await expect(work.run()).rejects.toMatchObject({
       name: 'Error',
       message:
-        'Helm took longer than 3 seconds, and was stopped. Find out what takes so long, or ask an administrator to raise promotions.helm.timeout.',
+        'Helm timed out after 3 seconds. Check the chart, or ask an administrator to raise promotions.helm.timeout.',
     });
     expect(work.left()).toEqual([]);
   });

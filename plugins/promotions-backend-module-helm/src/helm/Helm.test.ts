@@ -9,7 +9,7 @@ describe('Helm', () => {
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
       message:
-        "Helm is not installed on the machine of the backend: there is no program 'no-such-helm'. Install Helm 3.16 or later there, or set its path in promotions.helm.command.",
+        "Helm is not installed on the backend host: 'no-such-helm' not found. Install Helm 3.16 or later, or set its path in promotions.helm.command.",
     });
     expect(work.left()).toEqual([]);
   });

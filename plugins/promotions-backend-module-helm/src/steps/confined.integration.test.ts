@@ -73,7 +73,7 @@ users: [{ name: it, user: { token: secret } }]
   it('no values by address', async () => {
     await expect(
       work.run({ valuesFiles: [`${address}/values.yaml`] }),
-    ).rejects.toThrow(`There is no file '${address}/values.yaml'`);
+    ).rejects.toThrow(`File '${address}/values not found.yaml'`);
     // Helm would take the part behind the comma for an address.
     const path = `a,${address}/values.yaml`;
     work.write(path, 'replicas: 5\n');

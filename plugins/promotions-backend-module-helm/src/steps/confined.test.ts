@@ -71,7 +71,7 @@ command: ${work.resolve('plugins/spy/run.sh')}
     work.link(`charts/app/${name}`, target());
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
-      message: `'charts/app/${name}' is a symbolic link, which is not followed. Put what it points to in its place.`,
+      message: `'charts/app/${name}' is a symbolic link, which is not followed. Replace it with its target.`,
     });
   });
 

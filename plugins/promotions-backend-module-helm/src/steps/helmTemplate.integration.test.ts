@@ -22,7 +22,7 @@ spec:
 `);
     expect(await work.run(config)).toEqual({
       status: 'Succeeded',
-      message: 'out/app.yaml is what charts/app renders to already.',
+      message: 'out/app.yaml is already up to date with charts/app.',
       output: { changed: false, files: [] },
     });
     expect(work.left()).toEqual([]);

@@ -244,7 +244,7 @@ describe('kubernetes-job', () => {
       const { replacement, ...step } = await evictedStep();
       await kubelet.exit(replacement, 1);
       expect((await step.says('failed')).message).toContain(
-        `${replacement.metadata.name} ended with the exit code 1.`,
+        `${replacement.metadata.name} exited with code 1.`,
       );
     });
 

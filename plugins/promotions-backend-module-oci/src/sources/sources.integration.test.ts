@@ -166,7 +166,7 @@ it.each(['semver', 'newest-build'])(
     });
     expect(await look()).toMatchObject({
       tags: [],
-      message: 'The tag 1.0.0 has no image for linux/arm64.',
+      message: 'Tag 1.0.0 has no image for linux/arm64.',
     });
     const { digest } = await repository.manifest('1.0.0', {
       manifests: [

@@ -67,7 +67,7 @@ describe('readTextFile', () => {
   it.each([
     ['folder', "'folder' is a folder"],
     ['nothing', "There is no file 'nothing'"],
-    ['a.txt/b', "There is no file 'a.txt/b'"],
+    ['a.txt/b', "File 'a not found.txt/b'"],
     ['large', 'files of up to 1048576 are read'],
     ['bytes', 'bytes is not text in UTF-8'],
   ])('does not read %s: %s', async (path, message) => {

@@ -32,7 +32,7 @@ describe('filesIn', () => {
     await expect(found()).rejects.toMatchObject({
       name: 'TerminalError',
       message:
-        "'many/a/link' is a symbolic link, which is not followed. Put what it points to in its place.",
+        "'many/a/link' is a symbolic link, which is not followed. Replace it with its target.",
     });
   });
 });
