@@ -16,6 +16,14 @@ import { checkYaml, loadDocumentedConfigSchema, YamlChecks } from './lib/yaml';
 /** Allowed languages of code blocks. Each is tested below. */
 const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 
+/** Languages that only these pages may use, because other tests check them. */
+const PAGE_LANGUAGES: Record<string, string | undefined> = {
+  'docs/getting-started.md': 'diff', // tests/installation
+  'docs/operations/install.md': 'diff', // tests/installation
+  'docs/integrations/rbac.md': 'csv', // rbac.test.ts
+  'CONTRIBUTING.md': 'mermaid', // a diagram, not code
+};
+
 const pages = readPages();
 const blocks = pages.flatMap(page => page.blocks);
 const blocksIn = (language: string) =>
@@ -26,7 +34,8 @@ const blocksIn = (language: string) =>
 describe('the documentation', () => {
   it('has code blocks only in tested languages', () => {
     const unknown = blocks.filter(
-      ({ language }) => !LANGUAGES.includes(language),
+      ({ page, language }) =>
+        ![...LANGUAGES, PAGE_LANGUAGES[page]].includes(language),
     );
 
     expect(unknown.map(nameOf)).toEqual([]);
@@ -125,7 +134,7 @@ describe('the documentation', () => {
       ([, block]) => !isRequest(block) && !isPackageCommands(block),
     );
     expect(new Set(others.map(([, { page }]) => page))).toEqual(
-      new Set(['docs/operations/install.md']),
+      new Set(['docs/getting-started.md', 'docs/operations/install.md']),
     );
   });
 

@@ -12,7 +12,7 @@ import { PackageSource } from './PackageSource';
 
 const NAME = 'promotions.git';
 
-/** What is committed of this repository, at an address from which it can be cloned. */
+/** Serves the committed state of this repository over HTTP. */
 export class GitSource implements PackageSource {
   private constructor(
     private readonly folder: string,
@@ -42,7 +42,7 @@ export class GitSource implements PackageSource {
     return new GitSource(root, server, backend);
   }
 
-  async offerTo(app: NewApp): Promise<void> {
+  async configure(app: NewApp): Promise<void> {
     const { port } = this.server.address() as AddressInfo;
     const [added] = blocksOf('docs/operations/install.md', 'From git', 'json');
     const { resolutions } = JSON.parse(

@@ -1,16 +1,16 @@
 import { blocksOf } from './manual';
 import { NewApp } from './NewApp';
 
-/** One of the places from which the manual installs the packages. */
+/** One of the manual's ways to install the packages. */
 export interface PackageSource {
-  /** Tells the Yarn of the app where they are. */
-  offerTo(app: NewApp): Promise<void>;
+  /** Points the app's Yarn at the packages. */
+  configure(app: NewApp): Promise<void>;
   stop?(): Promise<void>;
 }
 
 /** The files in `release`. */
 export const fileSource: PackageSource = {
-  async offerTo(app) {
+  async configure(app) {
     const [copy] = blocksOf(
       'docs/operations/install.md',
       'Without a registry',

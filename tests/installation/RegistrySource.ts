@@ -17,7 +17,7 @@ const CONFIG = {
   packages: { '**': { access: '$authenticated', publish: '$authenticated' } },
 };
 
-/** The files in `release`, in a Verdaccio that shows nothing without a token. */
+/** Publishes the files in `release` to a Verdaccio that requires a token. */
 export class RegistrySource implements PackageSource {
   #token = '';
 
@@ -30,7 +30,7 @@ export class RegistrySource implements PackageSource {
   static async serve(repository: string): Promise<RegistrySource> {
     const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'promotions-npm-'));
     fs.writeFileSync(path.join(cwd, 'config.yaml'), JSON.stringify(CONFIG));
-    // Fetches it, which may take longer than starting.
+    // Download it first, so that the download does not count towards the start timeout.
     execFileSync('npx', [...VERDACCIO, '--version'], { cwd });
     const [port] = await freePorts(1);
     const host = `127.0.0.1:${port}`;
@@ -50,7 +50,7 @@ export class RegistrySource implements PackageSource {
     return source;
   }
 
-  async offerTo(app: NewApp): Promise<void> {
+  async configure(app: NewApp): Promise<void> {
     const [, name, approve] = this.#commands();
     app.environment.NPM_TOKEN = this.#token;
     await app.shell(name);

@@ -1,15 +1,15 @@
-/** A Backstage app that somebody may have. */
+/** A kind of Backstage app to install the plugin in. */
 export interface AppKind {
   /** The version of `@backstage/create-app`. */
   createApp: string;
-  /** With this option it makes the frontend that is not its default. */
+  /** Selects the frontend system that is not the version's default. */
   frontendOption?: '--legacy' | '--next';
   oldFrontend: boolean;
-  /** A package that it does not need, and of which registries lose versions. */
+  /** An unneeded dependency to remove, because registries lack its version. */
   without?: string;
   /** Uses the newest versions in the registry, so its result can change without a commit. */
   isUpdated?: boolean;
-  /** It needs what the manual says of older releases. */
+  /** Needs the manual's extra step for releases before 1.55. */
   isOlder?: boolean;
   /** The day on which the app was created, which decides its Backstage packages. */
   day: string;
@@ -27,7 +27,7 @@ export const NO_LIMIT = '9999';
 const CURRENT = { createApp: '0.9.2', day: '2026-09-17' };
 const OLDEST = { createApp: '0.7.7', day: '2025-12-18', isOlder: true };
 
-/** The release that is developed with, and both ends of what is supported. */
+/** The release used in development, and the oldest and newest supported ones. */
 export const APPS = {
   current: { ...CURRENT, oldFrontend: false },
   'current-old-frontend': {

@@ -3,34 +3,34 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { NewApp } from './NewApp';
 
-/** The packages that the README adds, and the part of the app that has each. */
+/** The installed packages, and the workspace that depends on each. */
 const INSTALLED = {
   '@promotions/backstage-plugin-promotions': 'packages/app',
   '@promotions/backstage-plugin-promotions-backend': 'packages/backend',
 };
 
 /**
- * What the plugins share with the app has to be the same copy of a package: a
- * second one would have contexts and registries of its own.
+ * Checks that the app and the plugins resolve each peer dependency to the same
+ * copy. A second copy would have its own React contexts and registries.
  */
 export function expectSharedCopies(app: NewApp): void {
-  const wrong: string[] = [];
-  for (const [name, part] of Object.entries(INSTALLED)) {
-    const folderOf = (wanted: string, from: string) => {
-      const look = createRequire(path.join(from, 'package.json'));
-      const found = (look.resolve.paths(wanted) ?? [])
-        .map(folder => path.join(folder, wanted))
+  const unshared: string[] = [];
+  for (const [name, workspace] of Object.entries(INSTALLED)) {
+    const folderOf = (dependency: string, from: string) => {
+      const resolver = createRequire(path.join(from, 'package.json'));
+      const found = (resolver.resolve.paths(dependency) ?? [])
+        .map(folder => path.join(folder, dependency))
         .find(folder => fs.existsSync(folder));
       return found && fs.realpathSync(found);
     };
-    const home = path.join(app.folder, part);
+    const home = path.join(app.folder, workspace);
     const plugin = folderOf(name, home);
     if (!plugin) {
-      throw new Error(`${name} is not installed in ${part}.`);
+      throw new Error(`${name} is not installed in ${workspace}.`);
     }
     const manifest = path.join(plugin, 'package.json');
     const { peerDependencies } = JSON.parse(fs.readFileSync(manifest, 'utf8'));
-    wrong.push(
+    unshared.push(
       ...Object.keys(peerDependencies).filter(
         peer =>
           !folderOf(peer, plugin) ||
@@ -38,9 +38,9 @@ export function expectSharedCopies(app: NewApp): void {
       ),
     );
   }
-  if (wrong.length > 0) {
+  if (unshared.length > 0) {
     throw new Error(
-      `The app and the plugins do not share ${wrong.join(', ')}.`,
+      `The app and the plugins do not share ${unshared.join(', ')}.`,
     );
   }
 }

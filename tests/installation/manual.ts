@@ -1,7 +1,7 @@
 import { readPage } from '../docs/lib/pages';
 
 /**
- * The code blocks of one section of the documentation, as they are typed.
+ * Returns the code blocks of one section of a page.
  *
  * @param heading - without `#`
  */
@@ -20,11 +20,22 @@ export function blocksOf(
     (line, index) => index > start && /^#{1,3} /.test(line),
   );
   const found = blocks.filter(
-    ({ language: of, line }) =>
-      of === language && line > start && (next < 0 || line <= next),
+    ({ language: actual, line }) =>
+      actual === language && line > start && (next < 0 || line <= next),
   );
   if (found.length === 0) {
-    throw new Error(`'${heading}' of ${page} has no block of ${language}.`);
+    throw new Error(`'${heading}' of ${page} has no ${language} block.`);
   }
   return found.map(block => block.text);
+}
+
+/** Splits a `diff` block into the text before and after the change. */
+export function sidesOf(diff: string): { before: string; after: string } {
+  const without = (sign: string) =>
+    diff
+      .split('\n')
+      .filter(line => !line.startsWith(sign))
+      .map(line => line.slice(1))
+      .join('\n');
+  return { before: without('+'), after: without('-') };
 }

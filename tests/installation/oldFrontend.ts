@@ -5,10 +5,10 @@ const SECTION = 'Apps on the old frontend system';
 const FIRST_IMPORT = /^import /m;
 const OUR_IMPORT = /import \{[^}]*\} from '@promotions[^']*';/;
 
-/** A part of an example, and where it goes in the file of the app. */
+/** A part of an example, and its position in the app's file. */
 type Edit = { take: RegExp } & ({ before: RegExp } | { insteadOf: RegExp });
 
-/** Puts the page, the filter, the tab and the card where the manual puts them. */
+/** Adds the page, filter, tab and card as the manual describes. */
 export function addToOldFrontend(app: NewApp) {
   const [routes, entityPage] = blocksOf(
     'docs/operations/install.md',

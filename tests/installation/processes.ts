@@ -1,7 +1,7 @@
 import { ChildProcess, spawn, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 
-/** Ctrl-C does not reach a process group of its own, so it ends with this process. */
+/** Spawns a process group, and kills it on exit because Ctrl-C does not reach it. */
 export function spawnGroup(
   command: string,
   args: string[],
@@ -12,7 +12,7 @@ export function spawnGroup(
   return child;
 }
 
-/** Ends such a process, and all that it has started. */
+/** Kills a process from `spawnGroup` and its descendants. */
 export async function killGroup(child?: ChildProcess): Promise<void> {
   if (child?.pid && child.exitCode === null && child.signalCode === null) {
     const exited = once(child, 'exit');

@@ -1,6 +1,8 @@
 import {
   componentEntityV1alpha1Validator,
+  groupEntityV1alpha1Validator,
   KindValidator,
+  userEntityV1alpha1Validator,
 } from '@backstage/catalog-model';
 import { ConfigReader } from '@backstage/config';
 import { ConfigSchema, loadConfigSchema } from '@backstage/config-loader';
@@ -25,6 +27,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { checkClusterObject, isClusterObject } from './kubernetes';
 import { Block, ROOT } from './pages';
+import { checkConditionalPolicy } from './rbac';
 
 /** The schemas that YAML blocks are validated against. */
 export interface YamlChecks {
@@ -47,7 +50,9 @@ const CONFIGURED_PACKAGES = [
 /** Validators for the entity kinds in the documentation. */
 const entityValidators: Record<string, KindValidator | undefined> = {
   Component: componentEntityV1alpha1Validator,
+  Group: groupEntityV1alpha1Validator,
   Template: templateEntityV1beta3Validator,
+  User: userEntityV1alpha1Validator,
 };
 
 /** The keys that every Backstage configuration requires. */
@@ -91,6 +96,8 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     checkTemplate(block.text, checks.registry);
   } else if (isObject(value) && isClusterObject(value)) {
     checkClusterObject(value);
+  } else if (isObject(value) && 'roleEntityRef' in value) {
+    checkConditionalPolicy(value);
   } else if (isObject(value) && 'apiVersion' in value) {
     const validator = entityValidators[String(value.kind)];
     if (!(await validator?.check(value as never))) {

@@ -1,0 +1,75 @@
+import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { until } from '../e2e/Demo';
+
+/** Time for the backend to start and read its catalog. */
+const START_MS = 240_000;
+
+const FAILED_PHASES = ['Failed', 'Errored', 'Aborted'];
+
+/** The pipeline of Getting started, as one caller sees it through the API. */
+export class ExamplePipeline {
+  private constructor(readonly api: PromotionsClient, readonly id: string) {}
+
+  /** Waits until the backend has started and read the pipeline. */
+  static async open(url: string, token: string): Promise<ExamplePipeline> {
+    const api = new PromotionsClient({
+      discoveryApi: { getBaseUrl: async plugin => `${url}/api/${plugin}` },
+      fetchApi: {
+        fetch: (input, init) => {
+          const request = new Request(input, init);
+          request.headers.set('authorization', `Bearer ${token}`);
+          return fetch(request);
+        },
+      },
+    });
+    const id = await until(
+      'the pipeline',
+      async () => {
+        const { items } = await api.listPipelines({});
+        const [error] = items.flatMap(({ document }) => document.errors);
+        if (error) {
+          throw new Error(error.message);
+        }
+        return items[0]?.id;
+      },
+      START_MS,
+    );
+    return new ExamplePipeline(api, id);
+  }
+
+  /** @returns the ID of the freight */
+  async createVersion(tag: string): Promise<string> {
+    const { id } = await this.api.createFreight(this.id, {
+      artifacts: [
+        { kind: 'image', repository: 'ghcr.io/example/website', tag },
+      ],
+    });
+    return id;
+  }
+
+  /** Promotes the freight, and waits until the steps have succeeded. */
+  async promote(freight: string, stage: string): Promise<void> {
+    const { promotion } = await this.api.createPromotion(this.id, {
+      stage,
+      freight,
+    });
+    const { phase, message } = await until('the promotion to end', async () => {
+      const current = await this.api.getPromotion(promotion!.id);
+      return ['Succeeded', ...FAILED_PHASES].includes(current.phase) && current;
+    });
+    if (phase !== 'Succeeded') {
+      throw new Error(`${stage}: ${phase} ${message}`);
+    }
+  }
+
+  async isVerified(freight: string, stage: string): Promise<boolean> {
+    const { status } = await this.api.getFreight(this.id, freight);
+    return Boolean(status.verifiedIn[stage]);
+  }
+
+  async waitUntilVerified(freight: string, stage: string): Promise<void> {
+    await until(`${stage} to verify the version`, () =>
+      this.isVerified(freight, stage),
+    );
+  }
+}
