@@ -78,18 +78,31 @@ describeSqlite('a machine with a restricted token', databases => {
         },
       },
     });
-    const call = async (
+    const send = (
       who: keyof typeof MACHINES,
       method: 'get' | 'post' | 'put',
       path: string,
       body?: object,
-    ) => {
-      const answer = await request(backend.server)
+    ) =>
+      request(backend.server)
         [method](`/api/promotions${path}`)
         .set('Authorization', `Bearer ${tokenOf(who)}`)
         .send(body);
-      return answer.status;
-    };
+    const call = async (...args: Parameters<typeof send>) =>
+      (await send(...args)).status;
+    const errorsFor = async (who: keyof typeof MACHINES, stage: string) =>
+      [
+        await send(who, 'post', `/pipelines/${id}/promotions`, {
+          stage,
+          freight: 'any',
+        }),
+        await send(
+          who,
+          'put',
+          `/pipelines/${id}/stages/${stage}/conditions/Healthy`,
+          { status: 'True' },
+        ),
+      ].map(({ body }) => body.error.message.replace(stage, '<stage>'));
     const freight = {
       artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
     };
@@ -114,6 +127,13 @@ describeSqlite('a machine with a restricted token', databases => {
         monitor: [200, 403, 200, 403, 403],
         agent: [200, 403, 403, 403, 403],
       });
+
+      // The error names the missing permission, whether or not the stage exists.
+      const hint = expect.stringContaining('promotions.stage.read');
+      const hidden = await errorsFor('build', 'dev');
+      expect(hidden).toEqual([hint, hint]);
+      expect(await errorsFor('build', 'missing')).toEqual(hidden);
+      expect(await errorsFor('agent', 'missing')).not.toContainEqual(hint);
     } finally {
       await backend.stop();
     }

@@ -3,6 +3,7 @@ import {
   Pipeline,
   PipelineSummary,
   Stage,
+  stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   NamedStage,
@@ -88,7 +89,7 @@ export class VisiblePipeline {
       throw new InputError(
         `stage: the pipeline has no stage ${name}; it has ${
           names.join(', ') || 'none'
-        }.`,
+        }.${this.#permissionHint()}`,
       );
     }
     return stage;
@@ -98,7 +99,9 @@ export class VisiblePipeline {
   addressedStage(name: string): Stage {
     const stage = this.#find(name);
     if (!stage) {
-      throw new NotFoundError(`The pipeline has no stage ${name}.`);
+      throw new NotFoundError(
+        `The pipeline has no stage ${name}.${this.#permissionHint()}`,
+      );
     }
     return stage;
   }
@@ -142,6 +145,13 @@ export class VisiblePipeline {
       ...(await this.store.listStageNames(this.id)),
     ];
     return new Set(names.filter(name => !this.view.sees(name)));
+  }
+
+  /** Depends only on the caller's permissions, so it reveals no hidden stage. */
+  #permissionHint(): string {
+    return this.view.everything
+      ? ''
+      : ` Stages are hidden without the permission ${stageReadPermission.name}.`;
   }
 
   #find(name: string): Stage | undefined {
