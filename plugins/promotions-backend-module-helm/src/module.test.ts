@@ -9,7 +9,7 @@ async function start(helm: object) {
 }
 
 describe('the module', () => {
-  it('adds its step to the plugin', async () => {
+  it('registers its step', async () => {
     const [runner, ...others] = await start({ timeout: '1m30s' });
     expect(others).toEqual([]);
     expect(runner).toMatchObject({
@@ -18,7 +18,7 @@ describe('the module', () => {
     });
   });
 
-  it('ends the start where its configuration is wrong', async () => {
+  it('fails at startup with an invalid configuration', async () => {
     await expect(start({ command: './helm' })).rejects.toThrow(
       'promotions.helm.command',
     );

@@ -4,7 +4,7 @@ import { rollbackScenarios } from './__testUtils__/argocdScenarios/rollbacks';
 import { safeguardScenarios } from './__testUtils__/argocdScenarios/safeguards';
 import { ScenarioSuite } from './__testUtils__/argocdScenarios/ScenarioSuite';
 
-// The slowest start first.
+// Start the slowest first.
 const cases = [
   ...rollbackScenarios,
   ...safeguardScenarios,

@@ -32,7 +32,7 @@ const OURS = {
 };
 const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 
-// On the page, the cluster is called `main`.
+// The manual calls the cluster `main`.
 const [document, settings, annotated, role] = Array.from(
   readFileSync(
     join(__dirname, '../../../docs/integrations/argo-cd-and-flux.md'),
@@ -107,7 +107,7 @@ function stepOf(runner: StepRunner, config = {}) {
 describe('argocd-sync', () => {
   const step = () => stepOf(argoCdSync(plane.clusters));
 
-  it('waits for an operation that gets in first, and then syncs once', async () => {
+  it('waits for a concurrent operation, then syncs once', async () => {
     const app = await create('Application', 'shop', {
       spec: { syncPolicy: { syncOptions: ['A=b'] } },
     });
@@ -136,7 +136,7 @@ describe('argocd-sync', () => {
     });
   });
 
-  it('takes its sync back, and tells why one failed', async () => {
+  it('cancels its sync, and reports why a sync failed', async () => {
     const app = await create('Application', 'shop');
     const { run, withdraw } = step();
     await run();
@@ -166,7 +166,7 @@ describe('argocd-sync', () => {
     ['promotions.entityRef', null],
     ['promotions.stage', 'prod'],
     ['promotions.pipeline', 'other'],
-  ])('leaves an Application alone whose %s is %s', async (key, value) => {
+  ])('does not sync an Application whose %s is %s', async (key, value) => {
     const app = await create('Application', 'shop');
     await app.patch({ metadata: { annotations: { [key]: value } } });
     await expect(step().run()).rejects.toThrow(`annotate it with "${key}`);
@@ -281,7 +281,7 @@ describe('flux-reconcile', () => {
   const requestOf = async (object: { get(): Promise<Application> }) =>
     (await object.get()).metadata.annotations?.[REQUESTED_AT];
 
-  it('fetches a shared source first, and tells why the Kustomization failed', async () => {
+  it('fetches a shared source first, and reports why the Kustomization failed', async () => {
     const git = await create('GitRepository', 'all');
     await git.status(ready('True', 'Succeeded'));
     const shop = await create('Kustomization', 'shop', {
@@ -336,14 +336,14 @@ describe('flux-reconcile', () => {
       },
       /grant.*source: false/,
     ],
-  ])('refuses %j', async (object, why) => {
+  ])('rejects %j', async (object, why) => {
     await create('Kustomization', 'shop', object);
     await expect(step('Kustomization').run()).rejects.toThrow(why);
   });
 });
 
 describe('a watch', () => {
-  /** Reads an Application again only when it is told to. */
+  /** Rereads an Application only when notified of a change. */
   function watching(cluster = 'test') {
     const watches = new Watches(plane.clusters, mockServices.logger.mock());
     running.push(watches);
@@ -367,7 +367,7 @@ describe('a watch', () => {
     return { seen, read };
   }
 
-  it('serves many objects, but only to those with a grant', async () => {
+  it('serves many objects, but only to callers with a grant', async () => {
     const begun = jest.spyOn(plane.clusters, 'configured');
     const { seen, read } = watching();
     const names = Array.from({ length: 20 }, (_, index) => `app-${index}`);
@@ -389,7 +389,7 @@ describe('a watch', () => {
   it.each([
     ['the server ends it', { timeoutSeconds: 1 }, 1],
     ['its version is gone', { resourceVersion: '1' }, 2],
-  ])('goes on when %s', async (_, first, lists) => {
+  ])('resumes when %s', async (_, first, lists) => {
     const { watch } = Cluster.prototype;
     const list = jest.spyOn(Cluster.prototype, 'list');
     const opened = jest
@@ -405,7 +405,7 @@ describe('a watch', () => {
     expect(list).toHaveBeenCalledTimes(lists);
   });
 
-  it('makes do with the documented role in one namespace', async () => {
+  it('works with the documented role in one namespace', async () => {
     const apiVersion = 'rbac.authorization.k8s.io/v1';
     const {
       metadata: { name },
@@ -435,7 +435,7 @@ describe('a watch', () => {
   });
 });
 
-describe('a whole backend', () => {
+describe('a full backend', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
   let backend: KubernetesBackend;
 
@@ -585,15 +585,10 @@ describe('a whole backend', () => {
     await stopAll();
     await app.status(synced('0.9.0'));
     await plane.down();
-    // As if the next look were due.
+    // Makes the next probe due.
     await knex('probes').delete();
     await start({ database });
-    await becomes(
-      'prod',
-      'Healthy',
-      'Unknown',
-      'cannot reach the cluster test',
-    );
+    await becomes('prod', 'Healthy', 'Unknown', 'cannot reach cluster test');
     await plane.up();
     await becomes('prod', 'Drifted', 'True');
     await app.status(synced('1.0.0'));

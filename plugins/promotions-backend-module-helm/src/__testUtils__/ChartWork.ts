@@ -32,8 +32,8 @@ spec:
 };
 
 /**
- * A working directory with the chart `charts/app`, a file beside the directory
- * that nothing may reach, and a temporary folder of its own.
+ * Creates a working directory with the chart `charts/app`, a file outside it
+ * that must stay unreachable, and a separate temporary directory.
  */
 export function createChartWork() {
   const directory = createMockDirectory();
@@ -88,14 +88,14 @@ export function createChartWork() {
     write,
     chart,
     path,
-    /** A program that stands in for Helm; it is a script of the shell. */
+    /** Replaces Helm with a shell script. */
     script: (text: string) => {
       const file = directory.resolve('helm.sh');
       writeFileSync(file, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
       use({ command: file });
     },
     outsidePath: directory.resolve('outside.yaml'),
-    /** Runs it, and gives what it has rendered. */
+    /** Runs the step and returns the rendered manifests. */
     render: async (config: Record<string, unknown> = {}) => {
       await run(config);
       return readFileSync(path('out/app.yaml'), 'utf8');
@@ -110,13 +110,13 @@ export function createChartWork() {
     link: (name: string, target: string) => symlinkSync(target, path(name)),
     read: (name: string) => readFileSync(path(name), 'utf8'),
     exists: (name: string) => existsSync(path(name)),
-    /** What is left of what was made for Helm. */
+    /** Lists leftover temporary files. */
     left: () => readdirSync(directory.resolve('tmp')),
     resolve: (...parts: string[]) => directory.resolve(...parts),
   };
 }
 
-/** A logger that keeps what it is told. */
+/** A logger that records its messages. */
 export function createLog() {
   const lines: string[] = [];
   const keep = (line: string) => {

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 
 const BLOCK = 512;
 
-/** An archive, as `tar` makes it, of files with short names. */
+/** Builds a tar archive of files with short names. */
 export function tarOf(files: Record<string, string | Buffer>): Buffer {
   const entries = Object.entries(files).map(([name, content]) => {
     const bytes = Buffer.from(content);
@@ -25,7 +25,7 @@ function headerOf(name: string, size: number): Buffer {
   header.write(octal(0, 7), 116);
   header.write(octal(size, 11), 124);
   header.write(octal(0, 11), 136);
-  // The checksum is made as if it were blanks.
+  // The checksum is computed with this field set to spaces.
   header.write('        ', 148);
   header.write('0', 156);
   header.write('ustar\x0000', 257);

@@ -3,7 +3,7 @@ import { createChartWork } from '../__testUtils__/ChartWork';
 
 const work = createChartWork();
 
-// Does not end for hours, and takes no memory.
+// Runs for hours without using memory.
 const ENDLESS = `{{ range until 10000 }}{{ range until 10000 }}{{ range until 10000 }}{{ end }}{{ end }}{{ end }}`;
 
 describe('Helm', () => {
@@ -11,7 +11,7 @@ describe('Helm', () => {
     work.chart({ 'templates/x.yaml': ENDLESS });
     const controller = new AbortController();
     const running = work.run({}, { signal: controller.signal });
-    // From then on it renders, or is about to.
+    // Wait until Helm is rendering or about to.
     while (
       !work.left().some(name => existsSync(work.resolve('tmp', name, 'values')))
     ) {
@@ -23,7 +23,7 @@ describe('Helm', () => {
     expect(work.exists('out')).toBe(false);
   });
 
-  it('is killed when it takes too long, which may be tried again', async () => {
+  it('is killed on timeout, with a retryable error', async () => {
     work.chart({ 'templates/x.yaml': ENDLESS });
     work.use({ timeoutMs: 3_000 });
     await expect(work.run()).rejects.toMatchObject({
@@ -34,13 +34,15 @@ describe('Helm', () => {
     expect(work.left()).toEqual([]);
   });
 
-  it('is killed when it writes more than is read', async () => {
+  it('is killed when it exceeds the output limit', async () => {
     work.chart({
       'templates/x.yaml': 'kind: X\ndata: {{ repeat 17000000 "x" }}\n',
     });
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
-      message: expect.stringContaining('Helm wrote more than 16 MiB'),
+      message: expect.stringContaining(
+        'Helm output exceeds the limit of 16 MiB',
+      ),
     });
     expect(work.exists('out')).toBe(false);
   });

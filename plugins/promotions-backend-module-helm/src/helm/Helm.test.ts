@@ -4,7 +4,7 @@ import { createChartWork } from '../__testUtils__/ChartWork';
 const work = createChartWork();
 
 describe('Helm', () => {
-  it('says what to do where it is not there', async () => {
+  it('reports a missing executable', async () => {
     work.use({ command: 'no-such-helm' });
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
@@ -18,7 +18,7 @@ describe('Helm', () => {
     ['v3.15.4+gfa9efb0', 'which is too old. Install Helm 3.16 or later.'],
     ['v2.17.0+ga690bad', 'which is too old.'],
     ['git version 2.50.0', 'did not report a Helm version'],
-  ])('is not used when it says %s', async (version, message) => {
+  ])('is rejected if it reports %s', async (version, message) => {
     work.script(`echo '${version}'`);
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
@@ -27,7 +27,7 @@ describe('Helm', () => {
   });
 
   it.each(['v3.16.0', 'v3.20.1+gabc', 'v4.0.0', 'v10.0.0'])(
-    'is used when it says %s, and is asked that once',
+    'is accepted if it reports %s, and is checked once',
     async version => {
       const asked = work.resolve('asked');
       work.script(
@@ -39,7 +39,7 @@ describe('Helm', () => {
     },
   );
 
-  it('is asked again once it may have been mended', async () => {
+  it('is checked again after a failed version check', async () => {
     work.script('echo v3.1.0');
     await expect(work.run()).rejects.toThrow('too old');
     await writeFile(
@@ -49,7 +49,7 @@ describe('Helm', () => {
     expect(await work.run()).toMatchObject({ status: 'Succeeded' });
   });
 
-  it('is given what a document says as values of options, or behind them', async () => {
+  it('receives configured values only as option values or after --', async () => {
     const log = work.resolve('arguments');
     work.script(
       `case "$1" in version) echo v4.0.0;; *) printf '%s\\n' "$@" > ${log};; esac`,

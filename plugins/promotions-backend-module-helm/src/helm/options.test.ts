@@ -8,11 +8,11 @@ const read = (helm?: JsonObject) =>
   readHelmOptions(new ConfigReader({ promotions: { helm } }));
 
 describe('promotions.helm', () => {
-  it('may be left out', () => {
+  it('is optional', () => {
     expect(read()).toEqual({ command: 'helm', timeoutMs: 60_000 });
   });
 
-  it('says which Helm, and how long it may take', () => {
+  it('sets the command and the timeout', () => {
     expect(read({ command: '/opt/helm/helm', timeout: '2m' })).toEqual({
       command: '/opt/helm/helm',
       timeoutMs: 120_000,
@@ -34,7 +34,7 @@ describe('promotions.helm', () => {
     ['timeout', '500ms'],
     ['timeout', { hours: 2 }],
     ['timeout', [1]],
-  ])('ends the start where %s is %j', (key, value) => {
+  ])('is rejected if %s is %j', (key, value) => {
     expect(() => read({ [key]: value })).toThrow(
       `Invalid configuration: promotions.helm.${key}: must be`,
     );

@@ -5,7 +5,7 @@ import { archive, SUBCHART } from '../__testUtils__/tar';
 
 const work = createChartWork();
 
-describe('helm-template reaches nothing but the chart and its values', () => {
+describe('helm-template can access only the chart and its values', () => {
   const asked: string[] = [];
   let server: Server;
   let address: string;
@@ -26,11 +26,11 @@ describe('helm-template reaches nothing but the chart and its values', () => {
   afterEach(() => {
     jest.restoreAllMocks();
     if (asked.length > 0) {
-      throw new Error(`Helm has asked for ${asked.join(', ')}`);
+      throw new Error(`Helm requested ${asked.join(', ')}`);
     }
   });
 
-  it('no cluster, and nothing of the configuration of the machine', async () => {
+  it('no cluster and no host configuration', async () => {
     work.write(
       '../kubeconfig',
       `apiVersion: v1
@@ -60,7 +60,7 @@ users: [{ name: it, user: { token: secret } }]
     expect(rendered).toContain('namespace: default');
   });
 
-  it('no environment, and no names of hosts', async () => {
+  it('no environment variables and no DNS', async () => {
     work.chart({
       'templates/x.yaml':
         'kind: X\nhost: {{ getHostByName "localhost" | quote }}\n',
@@ -70,11 +70,11 @@ users: [{ name: it, user: { token: secret } }]
     await expect(work.run()).rejects.toThrow('function "env" not defined');
   });
 
-  it('no values by address', async () => {
+  it('no values files by URL', async () => {
     await expect(
       work.run({ valuesFiles: [`${address}/values.yaml`] }),
-    ).rejects.toThrow(`File '${address}/values not found.yaml'`);
-    // Helm would take the part behind the comma for an address.
+    ).rejects.toThrow(`File '${address}/values.yaml' not found`);
+    // Helm would treat the part after the comma as a URL.
     const path = `a,${address}/values.yaml`;
     work.write(path, 'replicas: 5\n');
     expect(await work.render({ valuesFiles: [path] })).toContain('replicas: 5');
@@ -89,14 +89,14 @@ users: [{ name: it, user: { token: secret } }]
     ['$dynamicRef', { $dynamicRef: 'ADDRESS/x.json' }],
     ['$schema', { $schema: 'ADDRESS/x.json' }],
   ])(
-    'no %s of a schema of the chart or of one within it',
+    'no external %s in the schema of a chart or subchart',
     async (_key, content) => {
       const text = schema(content).replace('ADDRESS', address);
       work.chart({ 'values.schema.json': text });
       await expect(work.run()).rejects.toMatchObject({
         name: 'TerminalError',
         message: expect.stringMatching(
-          /^charts\/app\/values.schema.json refers to '.*', and nothing outside the schema is read/,
+          /^charts\/app\/values.schema.json references '.*', but external references are not allowed/,
         ),
       });
       work.chart({
@@ -105,13 +105,13 @@ users: [{ name: it, user: { token: secret } }]
         'charts/sub/values.schema.json': text,
       });
       await expect(work.run()).rejects.toThrow(
-        'charts/app/charts/sub/values.schema.json refers to',
+        'charts/app/charts/sub/values.schema.json references',
       );
       await work.run({ skipSchemaValidation: true });
     },
   );
 
-  it('what a schema says of itself', async () => {
+  it('allows internal schema references', async () => {
     work.chart({
       'values.schema.json': schema({
         $schema: 'https://json-schema.org/draft/2020-12/schema',
@@ -129,8 +129,8 @@ users: [{ name: it, user: { token: secret } }]
     );
   });
 
-  describe('of archives', () => {
-    it('renders those without a schema', async () => {
+  describe('subchart archives', () => {
+    it('are rendered if they have no schema', async () => {
       work.chart({
         'charts/sub-1.0.0.tgz': archive(SUBCHART),
         'files/data.tgz': Buffer.from('whatever'),
@@ -138,7 +138,7 @@ users: [{ name: it, user: { token: secret } }]
       expect(await work.render()).toContain('kind: Sub');
     });
 
-    it('renders them without looking at schemas', async () => {
+    it('are rendered with skipSchemaValidation', async () => {
       work.chart({
         'charts/sub-1.0.0.tgz': archive({
           ...SUBCHART,

@@ -5,8 +5,8 @@ const work = createChartWork();
 
 afterEach(() => jest.restoreAllMocks());
 
-describe('helm-template reaches nothing but the chart and its values', () => {
-  it('no plugins of the machine', async () => {
+describe('helm-template can access only the chart and its values', () => {
+  it('no host plugins', async () => {
     const log = work.resolve('plugin.log');
     work.write(
       '../plugins/spy/plugin.yaml',
@@ -22,7 +22,7 @@ command: ${work.resolve('plugins/spy/run.sh')}
       ...process.env,
       HELM_PLUGINS: work.resolve('plugins'),
     });
-    // The environment is all that Helm could tell of, so it is looked at whole.
+    // Helm finds plugins through its environment, so check all of it.
     work.script(`case "$1" in version) echo v3.16.0;; *) env > ${log};; esac`);
     await work.run();
     const told = work.read('../plugin.log');
@@ -47,7 +47,7 @@ command: ${work.resolve('plugins/spy/run.sh')}
     ['/etc/hosts', 'absolute path'],
     ['link.yaml', "'link.yaml' is a symbolic link"],
     ['folder/outside.yaml', "'folder' is a symbolic link"],
-    ['.git/config', 'where git keeps its own files'],
+    ['.git/config', 'inside a .git directory'],
     ['', 'The path is empty'],
   ])('no path %s: %s', async (path, message) => {
     work.link('link.yaml', '../outside.yaml');
@@ -67,7 +67,7 @@ command: ${work.resolve('plugins/spy/run.sh')}
     ['templates/x.yaml', () => work.outsidePath],
     ['files', () => work.resolve('.')],
     ['copy.yaml', () => 'values.yaml'],
-  ])('no link in the chart: %s', async (name, target) => {
+  ])('no symlink in the chart: %s', async (name, target) => {
     work.link(`charts/app/${name}`, target());
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
@@ -75,27 +75,27 @@ command: ${work.resolve('plugins/spy/run.sh')}
     });
   });
 
-  describe('of archives', () => {
+  describe('subchart archives', () => {
     it.each([
       [
         'a schema',
         () => archive({ ...SUBCHART, 'sub/values.schema.json': '{}' }),
       ],
       [
-        'an archive',
+        'a nested archive',
         () =>
           archive({
             ...SUBCHART,
             'sub/charts/in-1.0.0.tgz': archive(SUBCHART),
           }),
       ],
-      ['what cannot be read', () => Buffer.from('no archive')],
-    ])('refuses those with %s', async (_what, content) => {
+      ['unreadable content', () => Buffer.from('no archive')],
+    ])('are rejected with %s', async (_what, content) => {
       work.chart({ 'charts/sub-1.0.0.tgz': content() });
       await expect(work.run()).rejects.toMatchObject({
         name: 'TerminalError',
         message: expect.stringMatching(
-          /^The archive charts\/app\/charts\/sub-1.0.0.tgz holds a values.schema.json, or may hold one/,
+          /^The archive charts\/app\/charts\/sub-1.0.0.tgz may contain a values.schema.json/,
         ),
       });
     });

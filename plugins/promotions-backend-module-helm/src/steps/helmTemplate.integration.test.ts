@@ -3,7 +3,7 @@ import { createChartWork, createLog } from '../__testUtils__/ChartWork';
 const work = createChartWork();
 
 describe('helm-template', () => {
-  it('renders a chart into a file, and leaves that alone the next time', async () => {
+  it('renders a chart into a file, idempotently', async () => {
     const config = { values: { image: { tag: '6.1.0' } }, namespace: 'prod' };
     expect(await work.run(config)).toEqual({
       status: 'Succeeded',
@@ -28,7 +28,7 @@ spec:
     expect(work.left()).toEqual([]);
   });
 
-  it('takes values of the chart, then of files in their order, then those of the step', async () => {
+  it('applies chart values, then values files in order, then step values', async () => {
     work.write('one.yaml', 'replicas: 2\nimage: { tag: two }\n');
     work.write('env, prod/two.yaml', 'replicas: 3\n');
     const valuesFiles = ['one.yaml', 'env, prod/two.yaml'];
@@ -51,7 +51,7 @@ spec:
     '{{ .Release.Name }}',
     'x, y=z',
     '--debug',
-  ])('hands on the value %j as it is', async value => {
+  ])('passes the value %j unchanged', async value => {
     work.chart({
       'templates/deployment.yaml': 'kind: X\ndata: {{ .Values.it | b64enc }}\n',
     });
@@ -60,7 +60,7 @@ spec:
     expect(Buffer.from(data, 'base64').toString()).toBe(value);
   });
 
-  it('tells the chart the versions that are given', async () => {
+  it('passes the Kubernetes and API versions to the chart', async () => {
     work.chart({
       'templates/deployment.yaml': `kind: X
 kube: {{ .Capabilities.KubeVersion.Version }}
@@ -76,7 +76,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     expect(await work.render()).toContain('has: false');
   });
 
-  it('puts out definitions, tests and hooks as is asked', async () => {
+  it('includes CRDs, tests and hooks as configured', async () => {
     const annotated = (hook: string) =>
       `kind: ${hook}\nmetadata: { annotations: { helm.sh/hook: ${hook} } }\n`;
     work.chart({
@@ -102,7 +102,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     expect(await kinds({ disableHooks: true })).toEqual(['Deployment']);
   });
 
-  it('renders a chart at the top, without what git keeps there', async () => {
+  it('renders a chart at the repository root without .git', async () => {
     work.write('Chart.yaml', 'apiVersion: v2\nname: top\nversion: 1.0.0\n');
     work.write('.git/config', 'secret');
     work.write(
@@ -112,7 +112,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     expect(await work.render({ path: '.' })).toContain('read: ""');
   });
 
-  it('passes on what Helm warns of', async () => {
+  it("logs Helm's warnings", async () => {
     work.chart({
       'Chart.yaml':
         'apiVersion: v2\nname: app\nversion: 1.0.0\ndeprecated: true\n',
@@ -120,7 +120,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     const { lines, logger } = createLog();
     await work.run({}, { logger });
     expect(lines).toEqual([
-      expect.stringMatching(/^Helm says: .*chart is deprecated/),
+      expect.stringMatching(/^Helm reported: .*chart is deprecated/),
     ]);
   });
 
@@ -136,7 +136,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
       /YAML parse error on app\/templates\/x.yaml: .* in this context$/,
     ],
     [
-      'values that the schema of the chart refuses',
+      "values that violate the chart's schema",
       {
         'values.schema.json':
           '{ "properties": { "replicas": { "type": "string" } } }',
@@ -144,19 +144,19 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
       /app: - at '\/replicas': got number, want string$/,
     ],
     [
-      'a chart that is none',
+      'an invalid chart',
       { 'Chart.yaml': 'name: app\n' },
       /could not render 'charts\/app': .*version is required/,
     ],
     [
-      'dependencies that are not there',
+      'missing dependencies',
       {
         'Chart.yaml':
           'apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies: [{ name: redis, version: 1.0.0, repository: https://charts.example.com }]\n',
       },
       /missing in charts\/ directory: redis$/,
     ],
-  ])('fails for good at %s', async (_what, files, message) => {
+  ])('fails terminally on %s', async (_what, files, message) => {
     work.chart(files);
     await expect(work.run()).rejects.toMatchObject({
       name: 'TerminalError',
@@ -166,7 +166,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     expect(work.left()).toEqual([]);
   });
 
-  it('calls files of values by their names', async () => {
+  it('uses the configured names of values files in errors', async () => {
     work.write('prod/values.yaml', 'a: b: c');
     const failure = work.run({ valuesFiles: ['prod/values.yaml'] });
     await expect(failure).rejects.toThrow('failed to parse prod/values.yaml: ');
@@ -176,7 +176,7 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
   it.each([
     ['cut', 'hunter2'.repeat(10)],
     ['joined', 'hunter2\n  hunter2\nhunter2'],
-  ])('takes secrets out before what Helm says is %s', async (_how, secret) => {
+  ])("redacts secrets before Helm's output is %s", async (_how, secret) => {
     work.chart({
       'templates/x.yaml': `{{ fail (printf "%s%s" (repeat 1900 "x") .Values.password) }}`,
     });
@@ -191,9 +191,9 @@ has: {{ .Capabilities.APIVersions.Has "example.com/v1/Thing" }}
     await expect(failure).rejects.not.toThrow('hunter2');
   });
 
-  it('does not write to a folder', async () => {
+  it('does not write to a directory', async () => {
     await expect(work.run({ outPath: 'charts' })).rejects.toThrow(
-      "'charts' is a folder, not a file",
+      "'charts' is a directory, not a file",
     );
   });
 });

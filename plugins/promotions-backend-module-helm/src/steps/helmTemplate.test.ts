@@ -4,17 +4,20 @@ const work = createChartWork();
 
 describe('helm-template', () => {
   it.each([
-    ['nothing', "There is no folder 'nothing'"],
-    ['outside', "There is no Chart.yaml in 'outside'"],
-    ['charts/app/Chart.yaml', "There is no folder 'charts/app/Chart.yaml'"],
+    ['nothing', "Directory 'nothing' not found"],
+    ['outside', "Chart.yaml not found in 'outside'"],
+    ['charts/app/Chart.yaml', "Directory 'charts/app/Chart.yaml' not found"],
   ])('does not find a chart at %s', async (path, message) => {
     work.write('outside/x', '');
     await expect(work.run({ path })).rejects.toThrow(message);
   });
 
   it.each([
-    ['charts/app/templates/out.yaml', "lies in 'templates' of the chart"],
-    ['charts/app/charts/out.yaml', "lies in 'charts' of the chart"],
+    [
+      'charts/app/templates/out.yaml',
+      "is inside the chart's 'templates' directory",
+    ],
+    ['charts/app/charts/out.yaml', "is inside the chart's 'charts' directory"],
   ])('does not write to %s: %s', async (outPath, message) => {
     await expect(work.run({ outPath })).rejects.toThrow(message);
   });
@@ -33,7 +36,7 @@ describe('helm-template', () => {
     { apiVersions: ['"v1"'] },
     { values: 'a: 1' },
     { postRenderer: './run' },
-  ])('does not take %j', config => {
+  ])('rejects %j', config => {
     expect(work.accepts({})).toBe(true);
     expect(work.accepts(config)).toBe(false);
   });

@@ -10,7 +10,7 @@ export type KubernetesBackend = Awaited<ReturnType<typeof startWithModule>>;
  * @throws Error with the errors of the document
  */
 export async function startWithModule(options: {
-  /** Discovery service that leads to the Kubernetes plugin. */
+  /** Discovery service that resolves the Kubernetes plugin. */
   discovery?: ServiceFactory;
   document: string;
   promotions?: object;

@@ -22,13 +22,13 @@ import { until } from './until';
  * plugin. There is no kubelet and no scheduler.
  */
 export class ControlPlane {
-  /** By the name of the cluster. The user `limited` has no rights. */
+  /** Tokens by cluster name. The user `limited` has no permissions. */
   readonly tokens = {
     test: randomUUID(),
     limited: randomUUID(),
     'wrong-token': randomUUID(),
   };
-  /** Leads to the Kubernetes plugin. */
+  /** Resolves the Kubernetes plugin. */
   readonly discovery = mockServices.discovery.mock({
     getBaseUrl: async plugin =>
       `http://localhost:${this.#pluginPort}/api/${plugin}`,
@@ -61,7 +61,7 @@ export class ControlPlane {
     return plane;
   }
 
-  /** Of the key `kubernetes`. */
+  /** The `kubernetes` configuration. */
   get config(): JsonObject {
     const clusters = Object.entries(this.tokens).map(([name, token]) => ({
       name,
@@ -78,7 +78,7 @@ export class ControlPlane {
     };
   }
 
-  /** Good for 127.0.0.1. */
+  /** Valid for 127.0.0.1. */
   get tls(): { key: Buffer; cert: Buffer } {
     return {
       key: readFileSync(this.#file('key')),
@@ -99,7 +99,7 @@ export class ControlPlane {
     return this.clusters.configured({ cluster: 'test', namespace });
   }
 
-  /** Creates one, with the service account that pods need. */
+  /** Creates a namespace with the default service account that pods need. */
   async namespace(name = `n-${randomUUID().slice(0, 8)}`): Promise<string> {
     await this.admin().create(
       { apiVersion: 'v1', plural: 'namespaces' },
@@ -149,7 +149,7 @@ export class ControlPlane {
     );
   }
 
-  /** Ends the API server without warning. */
+  /** Kills the API server. */
   async down(): Promise<void> {
     await this.#server?.stop();
   }

@@ -59,7 +59,7 @@ export class Kubelet {
     });
   }
 
-  /** Without any line, its log cannot be read. */
+  /** Starts a pod. Without log lines, reading its log fails. */
   async run(pod: Pod, ...lines: string[]): Promise<void> {
     const { name, namespace } = pod.metadata;
     await this.plane
@@ -82,7 +82,7 @@ export class Kubelet {
   }
 
   exit(pod: Pod, exitCode: number, more: object = {}): Promise<void> {
-    // Long ago, so that the controller's pause before a retry is over.
+    // In the past, so that the controller's retry backoff has elapsed.
     const finishedAt = '2020-01-01T00:00:00Z';
     return this.container(pod, exitCode ? 'Failed' : 'Succeeded', {
       terminated: { exitCode, finishedAt, ...more },

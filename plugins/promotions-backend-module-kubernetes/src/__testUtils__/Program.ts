@@ -27,14 +27,14 @@ export class Program {
       this.#output = (this.#output + text).slice(-3000);
     });
     this.#child.on('error', () => {
-      this.#output = 'This test needs it on the PATH.';
+      this.#output = 'This test requires it on the PATH.';
     });
     this.#closed = new Promise(resolve => this.#child.on('close', resolve));
   }
 
   assertRunning(): void {
     if (this.#child.exitCode !== null) {
-      throw new Error(`${this.command} does not run. ${this.#output}`);
+      throw new Error(`${this.command} is not running. ${this.#output}`);
     }
   }
 

@@ -5,7 +5,7 @@ import { until } from './until';
 
 const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 
-/** An object on a real API server, whose controller the test plays. */
+/** An object on a real API server, with a simulated controller. */
 export class SimulatedFlux {
   private constructor(
     private readonly cluster: Cluster,
@@ -44,7 +44,7 @@ export class SimulatedFlux {
     );
   }
 
-  /** Waits for a request, and answers it with the status. */
+  /** Waits for a request and responds with the status. */
   async handle(status: object): Promise<void> {
     const lastHandledReconcileAt = await until(() => this.request());
     await this.setStatus({ ...status, lastHandledReconcileAt });

@@ -2,11 +2,14 @@ import { APPLICATIONS } from '../argocd/application';
 import { FLUX_KINDS } from '../flux/objects';
 import { ControlPlane } from './ControlPlane';
 
-// Argo CD and Flux are simulated: tests write the statuses that they would.
+// Argo CD and Flux are simulated: tests write their statuses.
 
 export const NOON = '2026-01-10T12:00:00Z';
 
-/** With open schemas. As in the real ones, only those of Flux have `status` as a subresource. */
+/**
+ * Installs the CRDs with open schemas. As in the real ones, only Flux's have a
+ * `status` subresource.
+ */
 export async function installKinds(plane: ControlPlane) {
   const kinds = Object.entries({ Application: APPLICATIONS, ...FLUX_KINDS });
   for (const [name, kind] of kinds) {
@@ -18,7 +21,7 @@ export async function installKinds(plane: ControlPlane) {
   }
 }
 
-/** Of an Application after a sync. */
+/** Status of an Application after a sync. */
 export function synced(revision: string, health = 'Healthy') {
   return {
     sync: { status: 'Synced', revision },
@@ -32,8 +35,12 @@ export function synced(revision: string, health = 'Healthy') {
   };
 }
 
-/** Of an object of Flux in its first generation. */
-export function ready(status: string, reason: string, message = 'It says so.') {
+/** Status of a Flux object in its first generation. */
+export function ready(
+  status: string,
+  reason: string,
+  message = 'Example message.',
+) {
   return {
     observedGeneration: 1,
     conditions: [

@@ -29,7 +29,7 @@ const customProviders = createBackendModule({
     reg.registerInit({
       deps: { strategies: kubernetesAuthStrategyExtensionPoint },
       async init({ strategies }) {
-        // With the first custom one, the plugin drops its own.
+        // Adding a custom strategy disables the built-in ones.
         strategies.addAuthStrategy(
           'serviceAccount',
           new kubernetes.ServiceAccountStrategy(),
@@ -54,7 +54,7 @@ const customProviders = createBackendModule({
 
 const { values } = parseArgs({ strict: false });
 
-// As a backend does outside tests.
+// A production backend does the same.
 process.on('uncaughtException', error => console.error(error));
 
 const { server } = await startTestBackend({

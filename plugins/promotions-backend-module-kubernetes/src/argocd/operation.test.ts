@@ -84,7 +84,7 @@ describe('pruning', () => {
     });
   });
 
-  it('refuses to leave nothing or only a hook, unless that is allowed', async () => {
+  it('rejects pruning everything except hooks, unless that is allowed', async () => {
     const status = { resources: [{ requiresPruning: true }, { hook: true }] };
     const allowing = { syncPolicy: { automated: { allowEmpty: true } } };
     const move = (spec: object, config: object) =>
@@ -119,7 +119,7 @@ describe('a sync window', () => {
     ['policy', true],
     ['service', true],
   ])(
-    'sees a promotion by a %s as automated: %s',
+    'treats a promotion by a %s as automated: %s',
     async (trigger, automated) => {
       expect(
         await nextMove(app(), step({}, { promotion: { trigger } }), undefined),
@@ -127,7 +127,7 @@ describe('a sync window', () => {
     },
   );
 
-  it('is the reason for waiting, and does not keep an aborted sync', async () => {
+  it('is reported as the reason for waiting, and an aborted sync is removed', async () => {
     const message = 'Sync operation blocked by sync window';
     const operationState = { phase: 'Running', operation: own, message };
     const blocked = { ...app({}, { operationState }), operation: own };
@@ -206,7 +206,7 @@ describe('the promoted revision', () => {
     );
   });
 
-  it('can be stated, or not checked', async () => {
+  it('can be set explicitly or disabled', async () => {
     const move = (revision: string | false) =>
       nextMove(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
     expect(await move('1.2.0')).toEqual(fails('promoted revision 1.2.0'));

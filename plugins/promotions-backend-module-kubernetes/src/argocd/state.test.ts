@@ -54,7 +54,7 @@ describe('an Application', () => {
     ['is healthy', {}, {}, 'True Succeeded a'],
     ['has to be in sync', behind, { synced: true }, 'False Succeeded a'],
     [
-      'has the health of before its sync',
+      'has a health from before its sync',
       { reconciledAt: '2026-01-10T11:59:59Z' },
       {},
       'Unknown',
@@ -117,7 +117,7 @@ describe('an Application', () => {
     ).toMatchObject({ refreshAt: '2026-01-10T12:00:01.000Z' });
   });
 
-  it('tells why its source cannot be read, without the password', () => {
+  it('reports why its source cannot be read, without the password', () => {
     expect(
       read({
         conditions: [
@@ -164,7 +164,7 @@ describe('an update', () => {
     ],
   };
 
-  it('keeps what it does not name', () => {
+  it('preserves other images and sources', () => {
     expect(
       updatedSpec({ metadata, spec }, [
         { index: 0, images: ['r:5000/a:2'] },
@@ -179,7 +179,7 @@ describe('an update', () => {
     ]);
   });
 
-  it('is refused where it is unclear, impossible or not allowed', () => {
+  it('is rejected if it is ambiguous, invalid or not allowed', () => {
     expect(() =>
       updatedSpec({ metadata, spec }, [{ targetRevision: '2' }]),
     ).toThrow('index below 2');

@@ -42,7 +42,7 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     expect((await cluster.list(MAPS)).items).toHaveLength(101);
   });
 
-  it('hands on events while a watch is open, and ends with it', async () => {
+  it('streams events until the watch ends', async () => {
     const cluster = plane.admin(await plane.namespace());
     const { resourceVersion } = await cluster.list(MAPS);
     for await (const { type } of cluster.watch(MAPS, {
@@ -60,29 +60,32 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
   });
 
   it.each([
-    ['wrong-token', MAPS, 'a', /does not accept the credentials/],
+    ['wrong-token', MAPS, 'a', /rejected Backstage's credentials/],
     ['limited', MAPS, 'a', /cannot get resource "configmaps".*its own account/],
-    ['other', MAPS, 'a', /has no cluster other/],
+    ['other', MAPS, 'a', /Cluster other not found/],
     [
       'test',
       { apiVersion: 'example.com/v1', plural: 'things' },
       'a',
-      /does not know things of example.com/,
+      /does not serve things of example.com/,
     ],
-    ['test', { ...MAPS, plural: 'things' }, 'a', /does not know things of v1/],
-    ['test', MAPS, '..', /is not a name/],
-  ])('gives up at %s, %j, %s', async (cluster, kind, name, message) => {
-    await expect(
-      plane.clusters
-        .configured({ cluster, namespace: 'default' })
-        .get(kind, name),
-    ).rejects.toMatchObject({
-      terminal: true,
-      message: expect.stringMatching(message),
-    });
-  });
+    ['test', { ...MAPS, plural: 'things' }, 'a', /does not serve things of v1/],
+    ['test', MAPS, '..', /is not a valid Kubernetes name/],
+  ])(
+    'fails terminally for %s, %j, %s',
+    async (cluster, kind, name, message) => {
+      await expect(
+        plane.clusters
+          .configured({ cluster, namespace: 'default' })
+          .get(kind, name),
+      ).rejects.toMatchObject({
+        terminal: true,
+        message: expect.stringMatching(message),
+      });
+    },
+  );
 
-  it('is reached only by a grant, and changed only by who holds the work', async () => {
+  it('requires a grant, and a lease for changes', async () => {
     const place = { cluster: 'test', namespace: await plane.namespace() };
     const context = createMockStepContext({
       config: {},
@@ -97,7 +100,7 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     expect(await cluster.get(MAPS, 'a')).toBeUndefined();
   });
 
-  it('makes a step wait while it is gone, and old watches list again', async () => {
+  it('makes a step wait during an outage, and expires old watches', async () => {
     const cluster = plane.admin('default');
     const step = () =>
       patiently({ lastOutput: { kept: 1 } }, async () => {
@@ -108,7 +111,7 @@ describe("a cluster behind Backstage's Kubernetes plugin", () => {
     expect(await step()).toMatchObject({
       status: 'Running',
       output: { kept: 1 },
-      message: expect.stringContaining('cannot reach the cluster test'),
+      message: expect.stringContaining('cannot reach cluster test'),
     });
     await plane.up();
     expect(await step()).toEqual({ status: 'Succeeded' });

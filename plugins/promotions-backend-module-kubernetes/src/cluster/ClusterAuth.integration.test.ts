@@ -160,16 +160,18 @@ describe('with its own credential, Promotions', () => {
     ).rejects.toMatchObject(terminal(`HTTP 403.*renew it in \`${KEY}\``));
   });
 
-  it('reports an unknown cluster once, at the first request', async () => {
+  it('reports an unknown cluster once, on the first request', async () => {
     const { open, warnings } = withToken('gogle');
     await open('serviceAccount').get(PODS, 'a');
-    await expect(open('gogle').get(PODS, 'a')).rejects.toThrow('no cluster');
+    await expect(open('gogle').get(PODS, 'a')).rejects.toThrow(
+      "not found in Backstage's Kubernetes plugin",
+    );
     expect(warnings()).toEqual([
       expect.stringContaining(`Unknown cluster \`gogle\` in \`${KEY}\``),
     ]);
   });
 
-  it('reports an unknown cluster at the start', async () => {
+  it('reports an unknown cluster at startup', async () => {
     const logger = mockServices.rootLogger.mock();
     logger.child.mockReturnValue(logger);
     const credentials = [{ cluster: 'gogle', token: 'hunter22' }];
@@ -204,17 +206,17 @@ describe('without its own credential, Promotions', () => {
 
   it.each(CLIENT_SIDE)('fails at once with the provider %s', async name => {
     await expect(configure().open(name).get(PODS, 'a')).rejects.toMatchObject(
-      terminal(`\`${name}\` needs a signed-in user.*${KEY}`),
+      terminal(`\`${name}\` requires a signed-in user.*${KEY}`),
     );
     expect(received).toEqual([]);
   });
 
-  it('keeps its Backstage token from a kubectl proxy', async () => {
+  it('does not send its Backstage token to a kubectl proxy', async () => {
     await configure().open('localKubectlProxy').get(PODS, 'a');
     expect(authorizations()).toEqual(['']);
   });
 
-  it.each(CUSTOM)('refuses the custom provider %s', async name => {
+  it.each(CUSTOM)('rejects the custom provider %s', async name => {
     await expect(configure().open(name).get(PODS, 'a')).rejects.toMatchObject(
       terminal('promotions.kubernetes.customAuth'),
     );

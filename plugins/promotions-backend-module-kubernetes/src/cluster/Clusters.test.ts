@@ -3,7 +3,7 @@ import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node
 import { TestServer } from '@promotions/testkit/net';
 import { Clusters, PODS } from '.';
 
-it('sends reads, but no change, for a task that may only read the place', async () => {
+it('allows reads but no changes for a read-only task', async () => {
   const plugin = await TestServer.start(() => ({
     body: '{"items":[],"kind":"Pod","apiVersion":"v1","metadata":{"name":"a"}}',
   }));

@@ -23,7 +23,7 @@ describe('cluster credentials', () => {
     [{ cluster: 'prod-*', token: 'hunter22' }, 'without wildcards'],
     [{ cluster: 'eu', token: 'hunter22' }, 'repeats a cluster'],
     [{ cluster: 'us', tokn: 'hunter22' }, 'tokn'],
-  ])('refuses %j without showing the token', (entry, problem) => {
+  ])('rejects %j without showing the token', (entry, problem) => {
     const start = () => read({ cluster: 'eu', token: 'other' }, entry);
     expect(start).toThrow('promotions.kubernetes.credentials[1]');
     expect(start).toThrow(problem);

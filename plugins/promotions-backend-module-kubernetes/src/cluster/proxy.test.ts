@@ -15,7 +15,7 @@ const getFrom = (port: number) =>
     .configured({ cluster: 'eu' })
     .get(PODS, 'a');
 
-it('says that the Kubernetes plugin is missing', async () => {
+it('reports a missing Kubernetes plugin', async () => {
   const backend = await startBackend();
   await expect(getFrom(backend.server.port())).rejects.toMatchObject({
     terminal: true,
@@ -25,33 +25,30 @@ it('says that the Kubernetes plugin is missing', async () => {
 });
 
 it.each<[string, (response: ServerResponse) => void, RegExp]>([
-  ['a page', to => to.end('<p>private'), /200.*not from Kubernetes/],
-  ['a page of errors', to => to.writeHead(502).end('<p>private'), /502/],
+  ['an HTML page', to => to.end('<p>private'), /200.*not from Kubernetes/],
+  ['an error page', to => to.writeHead(502).end('<p>private'), /502/],
   ['a redirect', to => to.writeHead(302, { location: '/' }).end(), /302/],
   [
-    'half an answer',
+    'a truncated response',
     to => to.write('{"private', () => to.destroy()),
     /connection.*failed/,
   ],
-])(
-  'tries again after %s, and shows nothing of it',
-  async (_what, answer, message) => {
-    for (const listsClusters of [true, false]) {
-      const server = createServer(({ url }, response) =>
-        listsClusters && url?.endsWith('/clusters')
-          ? response.end('{"items":[]}')
-          : answer(response),
-      );
-      await once(server.listen(0, '127.0.0.1'), 'listening');
-      const error = await getFrom((server.address() as AddressInfo).port).catch(
-        thrown => thrown,
-      );
-      server.close().closeAllConnections();
-      expect(error).toMatchObject({
-        terminal: false,
-        message: expect.stringMatching(message),
-      });
-      expect(error.message).not.toContain('private');
-    }
-  },
-);
+])('retries after %s without quoting it', async (_what, answer, message) => {
+  for (const listsClusters of [true, false]) {
+    const server = createServer(({ url }, response) =>
+      listsClusters && url?.endsWith('/clusters')
+        ? response.end('{"items":[]}')
+        : answer(response),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const error = await getFrom((server.address() as AddressInfo).port).catch(
+      thrown => thrown,
+    );
+    server.close().closeAllConnections();
+    expect(error).toMatchObject({
+      terminal: false,
+      message: expect.stringMatching(message),
+    });
+    expect(error.message).not.toContain('private');
+  }
+});

@@ -84,7 +84,7 @@ describe('flux-reconcile after a push', () => {
       context.lastOutput = result.output;
       return result;
     };
-    /** Answers the step's next request, and runs it again. */
+    /** Handles the step's next request and runs the step again. */
     const after = async (object: SimulatedFlux, status: object) => {
       await run();
       await object.handle(status);

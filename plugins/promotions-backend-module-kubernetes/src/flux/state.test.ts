@@ -91,7 +91,7 @@ describe('a Kustomization', () => {
     ).toBe(expected);
   });
 
-  it('suspects the artifact that failed, whose commit is not told', () => {
+  it('reports the failed artifact as a suspect if its commit is unknown', () => {
     expect(
       read(
         'Kustomization',
@@ -147,7 +147,7 @@ describe('a HelmRelease', () => {
     },
   );
 
-  it('that was rolled back tells what failed, and why', () => {
+  it('that was rolled back reports what failed and why', () => {
     const conditions = [
       ...ready('False', 'RollbackSucceeded').conditions,
       {

@@ -51,7 +51,7 @@ describe.each([
   });
 });
 
-it('says how to stop waiting for a Suspended Application', async () => {
+it('explains how to stop waiting for a Suspended Application', async () => {
   const object = { metadata, status: synced('a', 'Suspended') };
   expect(await probe(argoCdCondition, { promoted }, object)).toMatchObject({
     status: 'Unknown',

@@ -24,7 +24,7 @@ afterAll(async () => {
   await plane?.stop();
 });
 
-/** In a namespace of its own. */
+/** Creates a step in its own namespace. */
 async function stepWith(more: object = {}) {
   const namespace = await plane.namespace();
   const config = jobConfig.parse({
@@ -79,7 +79,7 @@ async function stepWith(more: object = {}) {
 }
 
 describe('kubernetes-job', () => {
-  it('starts one Job, whoever crashes or tries at the same time', async () => {
+  it('starts one Job despite crashes and concurrent attempts', async () => {
     const step = await stepWith({ ttl: '1m', env: { TOKEN: 'hunter22' } });
     const [pod] = await Promise.all([step.start(), step.run()]);
     await kubelet.run(pod, 'ok');
@@ -94,7 +94,7 @@ describe('kubernetes-job', () => {
     ]);
   });
 
-  it('gives the pod text as text, the trace, and no token', async () => {
+  it('escapes variables, passes the trace, and mounts no token', async () => {
     const step = await stepWith({
       args: ['$(TOKEN)', 3],
       env: { A: '$$' },
@@ -199,7 +199,7 @@ describe('kubernetes-job', () => {
     expect(await step.run()).toMatchObject({
       status: 'Failed',
       terminal: true,
-      message: expect.stringContaining('Set `user` to an id'),
+      message: expect.stringContaining('Set `user` to an ID'),
     });
   });
 
@@ -213,7 +213,7 @@ describe('kubernetes-job', () => {
       await kubelet.evict(evicted);
       expect(await step.run()).toMatchObject({
         status: 'Running',
-        message: expect.stringContaining('waits for a replacement pod'),
+        message: expect.stringContaining('waiting for a replacement pod'),
       });
       await kubelet.exit(evicted, 143, { message: 'terminated' });
       const replacement = await kubelet.pending(step.context.config.namespace);
@@ -224,7 +224,7 @@ describe('kubernetes-job', () => {
     it('follows the replacement pod to its success', async () => {
       const { evicted, replacement, ...step } = await evictedStep();
       expect((await step.run()).message).toContain(
-        `${replacement.metadata.name} runs`,
+        `${replacement.metadata.name} is running`,
       );
       await kubelet.exit(replacement, 0, { message: '42' });
       expect(await step.says('succeeded')).toMatchObject({
@@ -269,7 +269,7 @@ describe('kubernetes-job', () => {
     });
   });
 
-  it('says that a volume cannot be mounted', async () => {
+  it('reports a volume that cannot be mounted', async () => {
     const step = await stepWith({
       volumes: [{ mountPath: '/cases', configMap: 'cases' }],
     });
@@ -290,7 +290,7 @@ describe('kubernetes-job', () => {
     expect((await step.run()).message).toContain('"cases" not found');
   });
 
-  it('copies each line of the log once, and keeps a Job that failed', async () => {
+  it('copies each log line once, and retains a failed Job', async () => {
     const step = await stepWith();
     const pod = await step.start();
     await kubelet.run(pod, 'same', 'same');
@@ -300,7 +300,7 @@ describe('kubernetes-job', () => {
     expect(await step.says('failed')).toMatchObject({
       status: 'Failed',
       terminal: true,
-      message: expect.stringContaining('exit code 137 (OOMKilled)'),
+      message: expect.stringContaining('exited with code 137 (OOMKilled)'),
     });
     expect(step.logger.info.mock.calls.flat().slice(1)).toEqual([
       'same',
@@ -312,22 +312,22 @@ describe('kubernetes-job', () => {
   });
 
   it.each([
-    [0, 'cannot be read'],
-    [1500, 'Only the last 1000'],
+    [0, 'Cannot read the log'],
+    [1500, 'only the last 1000'],
   ])(
-    'warns once, and goes on, with a log of %i lines',
+    'warns once and continues with a log of %i lines',
     async (count, warning) => {
       const step = await stepWith();
       await kubelet.run(await step.start(), ...Array(count).fill('line'));
       await step.run();
-      expect((await step.run()).message).toMatch(/runs\.$/);
+      expect((await step.run()).message).toMatch(/is running\.$/);
       expect(step.logger.warn.mock.calls).toEqual([
         [expect.stringContaining(warning)],
       ]);
     },
   );
 
-  it('leaves out a line that is cut off, and says so', async () => {
+  it('drops a truncated line and warns', async () => {
     const step = await stepWith();
     await kubelet.run(await step.start(), 'first', 'x'.repeat(2 ** 20));
     await step.run();
@@ -340,7 +340,7 @@ describe('kubernetes-job', () => {
   it.each([
     ['ImagePullBackOff', 'Running'],
     ['InvalidImageName', 'Failed'],
-  ])('says %s, and is %s', async (reason, status) => {
+  ])('reports %s and is %s', async (reason, status) => {
     const step = await stepWith();
     await kubelet.container(await step.start(), 'Pending', {
       waiting: { reason, message: 'no' },
@@ -351,7 +351,7 @@ describe('kubernetes-job', () => {
     });
   });
 
-  it('says that a pod finds no node', async () => {
+  it('reports an unschedulable pod', async () => {
     const step = await stepWith();
     await kubelet.status(await step.start(), {
       conditions: [
@@ -364,18 +364,18 @@ describe('kubernetes-job', () => {
       ],
     });
     expect((await step.run()).message).toContain(
-      'finds no node (Unschedulable: Insufficient cpu)',
+      'cannot be scheduled (Unschedulable: Insufficient cpu)',
     );
   });
 
-  it('says why the cluster refuses the pod', async () => {
+  it('reports why the cluster rejects the pod', async () => {
     const step = await stepWith({ serviceAccount: 'tester' });
     expect((await step.says('FailedCreate')).message).toContain(
       'serviceaccount "tester" not found',
     );
   });
 
-  it('does not start a Job again that somebody has deleted', async () => {
+  it('does not recreate a deleted Job', async () => {
     const step = await stepWith();
     await step.cluster.delete(JOBS, String((await step.run()).output?.job));
     await expect(step.run()).rejects.toThrow('was deleted before');
@@ -390,11 +390,11 @@ describe('kubernetes-job', () => {
     [{ tolerations: [{ key: 'gpu' }] }, 'to `tolerations`'],
     [{ podLabels: { app: 'web' } }, 'may not use app=web'],
     [{ podAnnotations: { team: 'a' } }, 'to `podAnnotations`'],
-    [{ podLabels: { team: 'hunter22' } }, 'Put it into `env`'],
-    [{ podAnnotations: { 'example.com/a': 'hunter22' } }, 'Put it into `env`'],
-    [{ nodeSelector: { pool: 'hunter22' } }, 'Put it into `env`'],
-    [{ args: ['--token=hunter22'] }, 'Put it into `env`'],
-    [{ cluster: 'wrong-token' }, 'does not accept the credentials'],
+    [{ podLabels: { team: 'hunter22' } }, 'Move it to `env`'],
+    [{ podAnnotations: { 'example.com/a': 'hunter22' } }, 'Move it to `env`'],
+    [{ nodeSelector: { pool: 'hunter22' } }, 'Move it to `env`'],
+    [{ args: ['--token=hunter22'] }, 'Move it to `env`'],
+    [{ cluster: 'wrong-token' }, "rejected Backstage's credentials"],
   ])('starts nothing with %j', async (config, message) => {
     const step = await stepWith(config);
     await expect(step.run()).rejects.toMatchObject({

@@ -8,11 +8,11 @@ export type Integration =
   | 'argocd-sync-and-condition'
   /** Argo CD's automated sync and an `argocd` condition. */
   | 'auto-sync'
-  /** A person syncs; an `argocd` condition reports. */
+  /** A user syncs; an `argocd` condition reports. */
   | 'condition'
-  /** A person syncs; Argo CD's notifications controller reports. */
+  /** A user syncs; Argo CD's notifications controller reports. */
   | 'notifications'
-  /** A person syncs; Promotions polls Argo CD's API. */
+  /** A user syncs; Promotions polls Argo CD's API. */
   | 'polling';
 
 export interface Scenario {

@@ -106,7 +106,7 @@ export class Shop {
     return id;
   }
 
-  /** Promotes a version as a person, and returns the id of the promotion. */
+  /** Promotes a version manually and returns the promotion ID. */
   async promote(version: string): Promise<string> {
     const { client, pipelineId } = this.backend;
     const { promotion } = await client.createPromotion(pipelineId, {

@@ -3,7 +3,7 @@ import { TYPO } from './chart';
 import { Scenario } from './Scenario';
 import { DEPLOYMENTS, Shop } from './Shop';
 
-/** Syncs as a person does in Argo CD, after the promotion has pushed its commit. */
+/** Syncs manually in Argo CD, after the promotion has pushed its commit. */
 async function syncByHand(shop: Shop, promotionId: string, dryRun = false) {
   await shop.stepsEnded(promotionId);
   const revision = await shop.remote.served('rev-parse', 'main');
@@ -50,7 +50,7 @@ export const safeguardScenarios: Scenario[] = [
   },
   {
     title:
-      'lets a person, but no policy, through a deny window with manualSync',
+      'allows a manual promotion, but not an automatic one, in a deny window with manualSync',
     integrations: ['argocd-sync'],
     policy: { autoPromotion: true },
     async run(shop) {
