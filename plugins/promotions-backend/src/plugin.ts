@@ -6,12 +6,12 @@ import { builtInConditionSources } from './sources';
 import { builtInSteps } from './steps';
 import { createCore } from './wiring/core';
 import { createDocuments } from './wiring/documents';
+import { createEngineListener, Parts } from './wiring/engineListener';
 import { runInBackground } from './wiring/runInBackground';
 import { serveApi } from './wiring/serveApi';
 import { serviceRefs } from './wiring/services';
 import { createWatching } from './wiring/watching';
 import { createWorkers } from './wiring/workers';
-import { connectEvents } from './wiring/connectEvents';
 
 /**
  * The backend of Promotions: stores the state of pipelines and runs their
@@ -22,7 +22,13 @@ import { connectEvents } from './wiring/connectEvents';
 export const promotionsPlugin = createBackendPlugin({
   pluginId: 'promotions',
   register(reg) {
-    const registry = createRegistry();
+    // Modules get the registry, and the engine its listener, before the parts
+    // that they call exist.
+    let parts: Parts | undefined;
+    const listener = createEngineListener(() => parts);
+    const registry = createRegistry(async matches =>
+      parts?.watcher.discoverWhere(matches),
+    );
     registry.addStepRunner(...builtInSteps);
     registry.addConditionSource(...builtInConditionSources);
     registry.addConditionSource(commitStatusSource(registry.forges));
@@ -31,12 +37,11 @@ export const promotionsPlugin = createBackendPlugin({
     reg.registerInit({
       deps: serviceRefs,
       async init(services) {
-        const core = await createCore(services, registry);
+        const core = await createCore(services, registry, listener);
         const workers = createWorkers(core);
         const watching = createWatching(core);
         const documents = createDocuments({ ...core, ...watching });
-        const parts = { ...core, ...workers, ...watching, ...documents };
-        connectEvents(parts);
+        parts = { ...core, ...workers, ...watching, ...documents };
         const api = await serveApi(parts);
         runInBackground({ ...parts, ...api });
       },

@@ -4,6 +4,7 @@ import {
   RELATION_PARENT_OF,
 } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
 import { ifInTime, inTime } from '../support/inTime';
 import type { CatalogPeopleOptions } from './people';
 
@@ -38,8 +39,7 @@ const BELOW = [RELATION_HAS_MEMBER, RELATION_PARENT_OF];
  * long who asks again, since what needs no people goes on meanwhile.
  */
 export class KnownPeople {
-  /** Oldest first. */
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new LRUCache<string, Entry>({ max: MAX_ENTRIES });
   readonly #loading = new Map<string, Promise<void>>();
   /** Of the last question, where it was not answered; milliseconds. */
   #failedAt: number | undefined;
@@ -114,27 +114,15 @@ export class KnownPeople {
           ),
       );
       refs.forEach((ref, index) => {
-        // Again at the end: what was asked for last goes last.
-        this.#entries.delete(ref);
         this.#entries.set(ref, { at, person: toPerson(items[index]) });
       });
       this.#failedAt = undefined;
-      this.#forgetOldest();
     } catch (error) {
       this.#failedAt = now().getTime();
       logger.warn(
         'The members of groups in approval gates could not be read from the catalog',
         error as Error,
       );
-    }
-  }
-
-  #forgetOldest() {
-    for (const ref of this.#entries.keys()) {
-      if (this.#entries.size <= MAX_ENTRIES) {
-        return;
-      }
-      this.#entries.delete(ref);
     }
   }
 }

@@ -13,8 +13,6 @@ import {
  * ones are registered like those of any module.
  */
 export interface Registry extends PromotionsExtensionPoint {
-  /** Says who looks for freight. Until then nothing is watched, and so nothing is woken. */
-  discoverBy(discover: PromotionsExtensionPoint['discoverNow']): void;
   readonly steps: ReadonlyMap<string, StepRunner>;
   readonly conditionSources: ReadonlyMap<string, ConditionSource>;
   readonly freightSources: ReadonlyMap<string, FreightSource>;
@@ -30,8 +28,9 @@ const NAME = /^[A-Za-z][\w.-]{0,99}$/;
  * an InputError, and a second one of a name a ConflictError that names both, so
  * that the backend does not start.
  */
-export function createRegistry(): Registry {
-  let discover: PromotionsExtensionPoint['discoverNow'];
+export function createRegistry(
+  discoverNow: Registry['discoverNow'] = async () => {},
+): Registry {
   const steps = new Map<string, StepRunner>();
   const conditionSources = new Map<string, ConditionSource>();
   const freightSources = new Map<string, FreightSource>();
@@ -49,10 +48,7 @@ export function createRegistry(): Registry {
     },
     addConditionSource: (...sources) =>
       add(conditionSources, 'condition sources', sources),
-    discoverBy: given => {
-      discover = given;
-    },
-    discoverNow: async matches => discover?.(matches),
+    discoverNow,
     addFreightSource: (...sources) =>
       add(freightSources, 'freight sources', sources),
     addForge: forge => {

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { createHash } from 'node:crypto';
 import {
   ClusterPlace,
@@ -70,7 +71,11 @@ const MAX_CACHED_STAGES = 50_000;
 /** The environments that administrators have declared. */
 export class Environments {
   /** Finding it takes longer than many a pass; stages seldom change. */
-  readonly #found = new Map<string, Membership | undefined>();
+  /** Bounded by `maxSize`, because `max` preallocates for every instance. */
+  readonly #found = new LRUCache<string, { membership?: Membership }>({
+    maxSize: MAX_CACHED_STAGES,
+    sizeCalculation: () => 1,
+  });
   /** Those of the configuration come first, whatever the positions. */
   readonly #strictestFirst: readonly Environment[];
 
@@ -122,13 +127,11 @@ export class Environments {
     const key = createHash('sha256')
       .update(JSON.stringify([stage, pipeline]))
       .digest('base64');
-    if (!this.#found.has(key)) {
-      if (this.#found.size >= MAX_CACHED_STAGES) {
-        this.#found.clear();
-      }
-      this.#found.set(key, this.#find(stage, pipeline));
-    }
-    return this.#found.get(key);
+    const found = this.#found.get(key) ?? {
+      membership: this.#find(stage, pipeline),
+    };
+    this.#found.set(key, found);
+    return found.membership;
   }
 
   #find(stage: Stage, pipeline: PipelineIdentity): Membership | undefined {

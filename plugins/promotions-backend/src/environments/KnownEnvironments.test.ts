@@ -4,13 +4,12 @@ import { KnownEnvironments } from './KnownEnvironments';
 const production = { name: 'production', position: 1 } as Environment;
 
 it('has steps wait while the database is away, and nobody else', async () => {
-  const known = new KnownEnvironments(() => []);
   const list = jest
     .fn<Promise<Environment[]>, []>()
     .mockRejectedValueOnce(new Error('Connection terminated'))
     .mockRejectedValueOnce(new Error('Connection terminated'))
     .mockResolvedValue([production]);
-  known.connect(list);
+  const known = new KnownEnvironments(() => [], list);
   await expect(known.current()).rejects.toThrow('Connection terminated');
   expect((await known.whenRead()).all).toEqual([production]);
   expect(list).toHaveBeenCalledTimes(3);

@@ -9,27 +9,19 @@ const AGE_MS = 5_000;
 const PATIENCE_MS = 300_000;
 const RETRY_MS = 500;
 
-type List = () => Promise<Environment[]>;
-
 /**
  * The environments of the configuration and of the database. As long as nothing
  * changes, they are the same object.
  */
 export class KnownEnvironments {
   #known = new Environments([]);
-  #list: List = async () => [];
   #read?: { at: number; done: Promise<void> };
 
   constructor(
     private readonly configured: () => readonly Environment[],
+    private readonly listStored: () => Promise<Environment[]>,
     private readonly ageMs = AGE_MS,
   ) {}
-
-  /** Where those of the database are, once there is one. */
-  connect(list: List) {
-    this.#list = list;
-    this.forget();
-  }
 
   /** What is asked at the same time is read once. */
   readonly current = async (): Promise<Environments> => {
@@ -79,6 +71,6 @@ export class KnownEnvironments {
   }
 
   async #refresh(): Promise<void> {
-    this.from(await this.#list());
+    this.from(await this.listStored());
   }
 }

@@ -3,42 +3,45 @@ import { EventsService } from '@backstage/plugin-events-node';
 import { PromotionsConfig } from '../config';
 import { PipelineAccess } from '../engine/changePipeline';
 import { Registry } from '../engine/registry';
-import { Outbounds } from '../outbound';
 import { Database } from '../store/database';
 import { ReportStore } from '../store/forges/ReportStore';
 import { WaitingStore } from '../store/forges/WaitingStore';
 import { Watcher } from '../watch/Watcher';
 import { DeploymentReporter } from './DeploymentReporter';
 import { ForgeWebhooks } from './ForgeWebhooks';
+import { ReportOptions } from './ReportRound';
 import { WatchedRepositories } from './WatchedRepositories';
+
+/** Returns undefined if no grant enables deployments. */
+export function createDeploymentReporter(
+  grants: PromotionsConfig['grants'],
+  {
+    database,
+    ...options
+  }: Omit<ReportOptions, 'store'> & { database: Database },
+): DeploymentReporter | undefined {
+  return grants.some(grant => grant.repositories.some(one => one.deployments))
+    ? new DeploymentReporter({
+        ...options,
+        store: new ReportStore(database, options.now),
+      })
+    : undefined;
+}
 
 /** What the backend does by itself with the forges that modules have added. */
 export function createForges(options: {
   access: PipelineAccess;
   database: Database;
   registry: Registry;
-  outbounds: Outbounds;
   watcher: Watcher;
-  grants: PromotionsConfig['grants'];
-  uiBaseUrl: string;
+  reporter?: DeploymentReporter;
   logger: LoggerService;
 }) {
-  const { database, registry, watcher, grants, access } = options;
+  const { database, registry, watcher, reporter } = options;
   const { forges } = registry;
-  const { now } = access;
   const repositories = new WatchedRepositories(registry);
   const waiting = new WaitingStore(database);
   const webhooks = new ForgeWebhooks({ ...options, repositories, waiting });
-  const reporter = grants.some(grant =>
-    grant.repositories.some(one => one.deployments),
-  )
-    ? new DeploymentReporter({
-        ...options,
-        forges,
-        now,
-        store: new ReportStore(database, now),
-      })
-    : undefined;
   const following: Pick<Watcher, 'watch' | 'forget'> = {
     watch: (id, pipeline, ...rest) => {
       watcher.watch(id, pipeline, ...rest);
@@ -50,8 +53,6 @@ export function createForges(options: {
     },
   };
   return {
-    /** Absent where no grant asks for deployments. */
-    reporter,
     /** The watcher, noting on the way which webhooks concern a pipeline. */
     watcher: forges.some(forge => forge.webhooks) ? following : watcher,
     async start(events: EventsService) {

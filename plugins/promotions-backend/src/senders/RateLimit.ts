@@ -1,3 +1,5 @@
+import { LRUCache } from 'lru-cache';
+
 /** How much one key may take. */
 export interface RateLimitOptions {
   /** How many are given back a second. */
@@ -13,7 +15,9 @@ const MAX_KEYS = 10_000;
 /** A token bucket a key, in the memory of this process. */
 export class RateLimit {
   readonly #options: RateLimitOptions;
-  readonly #buckets = new Map<string, { left: number; at: number }>();
+  readonly #buckets = new LRUCache<string, { left: number; at: number }>({
+    max: MAX_KEYS,
+  });
 
   constructor(options: RateLimitOptions) {
     this.#options = options;
@@ -31,19 +35,13 @@ export class RateLimit {
     if (left < 1) {
       return Math.max(1, Math.ceil((1 - left) / perSecond));
     }
-    // Put at the end, so that the first is the one that rested longest.
-    this.#buckets.delete(key);
     this.#buckets.set(key, { left: left - 1, at });
-    if (this.#buckets.size > MAX_KEYS) {
-      const [oldest] = this.#buckets.keys();
-      this.#buckets.delete(oldest);
-    }
     return 0;
   }
 
   #left(key: string, at: number): number {
     const { perSecond, burst } = this.#options;
-    const bucket = this.#buckets.get(key);
+    const bucket = this.#buckets.peek(key);
     if (!bucket) {
       return burst;
     }

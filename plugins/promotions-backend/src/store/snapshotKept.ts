@@ -1,5 +1,6 @@
 import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { LRUCache } from 'lru-cache';
 import { toSummary } from './pipelines';
 import { readTogether } from './readTogether';
 import { toLocks } from './locks';
@@ -24,7 +25,6 @@ interface Kept {
   /** What the snapshot was read at. */
   version: string;
   snapshot: StoredSnapshot;
-  facts: number;
 }
 
 /**
@@ -42,9 +42,8 @@ interface Kept {
  * @internal
  */
 export class KeptSnapshots {
-  /** Of pipelines by their ids; who was looked at last comes last. */
-  readonly #kept = new Map<string, Kept>();
-  #facts = 0;
+  /** By pipeline id. */
+  readonly #kept = new LRUCache<string, Kept>({ maxSize: MAX_FACTS });
 
   /**
    * What is kept, where one statement tells that it is as it was; else there is
@@ -85,7 +84,7 @@ export class KeptSnapshots {
       return { ...known, ...(await readChanging(tx, known, options)) };
     }
     const snapshot = await readSnapshot(tx, row, options);
-    this.#forget(id);
+    this.#kept.delete(id);
     // Of a larger one it depends on events which freight is in it; and who
     // changes a policy passes over what is archived.
     if (snapshot.isWhole && snapshot.summary.state !== 'Archived') {
@@ -102,8 +101,6 @@ export class KeptSnapshots {
     if (known?.version !== versionOf(row, options)) {
       return undefined;
     }
-    this.#kept.delete(row.id);
-    this.#kept.set(row.id, known);
     return {
       ...known.snapshot,
       summary: toSummary(row),
@@ -115,20 +112,8 @@ export class KeptSnapshots {
     // Who would change what others are shown, fails.
     const lists = Object.values(snapshot).filter(Array.isArray);
     lists.forEach(list => Object.freeze(list));
-    const facts = factsOf(snapshot, lists);
-    this.#kept.set(id, { version, snapshot, facts });
-    this.#facts += facts;
-    for (const oldest of this.#kept.keys()) {
-      if (this.#facts <= MAX_FACTS) {
-        break;
-      }
-      this.#forget(oldest);
-    }
-  }
-
-  #forget(id: string) {
-    this.#facts -= this.#kept.get(id)?.facts ?? 0;
-    this.#kept.delete(id);
+    const size = Math.max(1, factsOf(snapshot, lists));
+    this.#kept.set(id, { version, snapshot }, { size });
   }
 }
 

@@ -7,7 +7,6 @@ import {
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { ConfigReader } from '@backstage/config';
 import { readConfig } from '../config';
-import { KnownEnvironments } from '../environments/KnownEnvironments';
 import { downTo } from './__testUtils__/migrations';
 import { migrationsDirectory } from './migrate';
 
@@ -36,7 +35,7 @@ describeEachDatabase('the migration of task authorizations', databases => {
   it('lets the tasks of reported deployments write until they are edited', async () => {
     const setup = await createTestEngine(await databases.createEmpty(), {
       pipeline: announcing('as released'),
-      environments: new KnownEnvironments(() => environments),
+      environments: () => environments,
     });
     const { id, knex, store, engine, clock } = setup;
     await downTo(knex, '20261228000002_task_authorizations.js');

@@ -4,6 +4,7 @@ import {
   CommitHistory,
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
+import { LRUCache } from 'lru-cache';
 import { Outbounds, stagesOf } from '../outbound';
 import { Store } from '../store/Store';
 import { inTime } from '../support/inTime';
@@ -33,7 +34,7 @@ type Answers = Record<string, string[]>;
  * they are only kept in memory, and each replica finds out for itself.
  */
 export class Histories {
-  readonly #answers = new Map<string, Answers>();
+  readonly #answers = new LRUCache<string, Answers>({ max: MOST_PIPELINES });
   readonly #asking = new Map<string, AbortController>();
 
   constructor(private readonly options: HistoriesOptions) {}
@@ -118,15 +119,10 @@ export class Histories {
 
   #remember(pipelineId: string, commit: string, held: string[]) {
     const before = Object.entries(this.#answers.get(pipelineId) ?? {});
-    this.#answers.delete(pipelineId);
     this.#answers.set(
       pipelineId,
       Object.fromEntries([...before.slice(1 - MOST_COMMITS), [commit, held]]),
     );
-    const [oldest] = this.#answers.keys();
-    if (this.#answers.size > MOST_PIPELINES) {
-      this.#answers.delete(oldest);
-    }
   }
 }
 

@@ -7,6 +7,7 @@ import {
   DeployedSource,
   SeenDeployment,
 } from '@promotions/backstage-plugin-promotions-node';
+import { LRUCache } from 'lru-cache';
 import { EventSender } from '../engine/callers';
 import {
   PipelineAccess,
@@ -38,7 +39,9 @@ const SENDER_GRACE_MS = 10 * 60_000;
 
 /** Matches the revisions that a controller reports with a stage's promotions. */
 export class RevisionMatcher {
-  readonly #cache = new Map<string, { value: unknown; expires: number }>();
+  readonly #cache = new LRUCache<string, { value: unknown; expires: number }>({
+    max: MAX_CACHED,
+  });
 
   constructor(
     private readonly options: {
@@ -178,10 +181,6 @@ export class RevisionMatcher {
     this.#cache.delete(key);
     if (value !== undefined) {
       this.#cache.set(key, { value, expires: now + ttlMs });
-    }
-    if (this.#cache.size > MAX_CACHED) {
-      const [oldest] = this.#cache.keys();
-      this.#cache.delete(oldest);
     }
     return value;
   }

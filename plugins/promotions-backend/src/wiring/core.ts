@@ -12,11 +12,11 @@ import {
 import { bindStoredApprovals } from '../engine/bindStoredApprovals';
 import { PipelineAccess } from '../engine/changePipeline';
 import { KnownEnvironments } from '../environments/KnownEnvironments';
-import { EngineEvents } from '../engine/EngineEvents';
 import { readHealth, unaskedFor } from '../engine/health';
-import { createEngine } from '../engine/createEngine';
+import { createEngine, EngineHooks } from '../engine/createEngine';
 import { createRegistry } from '../engine/registry';
 import { Fleet } from '../fleet/scope';
+import { createDeploymentReporter } from '../forges/createForges';
 import { createOutbounds } from '../outbound';
 import { loggedLookup } from '../outbound/lookup';
 import { createQueue } from '../queue/createQueue';
@@ -28,10 +28,14 @@ import { Telemetry } from '../telemetry';
 import { Histories } from '../watch/Histories';
 import { Services } from './services';
 
+/** Callbacks through which the engine notifies the rest of the backend. */
+export type EngineListener = EngineHooks & Pick<PipelineAccess, 'written'>;
+
 /** The engine, with the configuration, store and queue that all parts share. */
 export async function createCore(
   services: Services,
   registry: ReturnType<typeof createRegistry>,
+  listener: EngineListener,
 ) {
   const { auth, catalog } = services;
   const logger = withCauses(services.logger);
@@ -55,15 +59,17 @@ export async function createCore(
     pollIntervalMs: config.queue.pollMs,
     scanIntervalMs: config.limits.poll,
   });
-  const known = new KnownEnvironments(() => config.environments);
+  const known = new KnownEnvironments(
+    () => config.environments,
+    () => store.listEnvironments(),
+  );
   const environments = known.current;
-  const store = await Store.create({
+  const store: Store = await Store.create({
     database: services.database,
     environments,
     enqueue: queue.enqueue,
     limits: config.limits,
   });
-  known.connect(() => store.listEnvironments());
   const fleet = new Fleet(store.database, known).keepUp(services);
   warnOfUnknownEnvironments(config, await environments()).forEach(text =>
     logger.warn(text),
@@ -83,7 +89,15 @@ export async function createCore(
     lookup: loggedLookup(logger),
   });
 
-  const events = new EngineEvents();
+  const uiBaseUrl = services.config.getString('app.baseUrl');
+  const reporter = createDeploymentReporter(config.grants, {
+    database: store.database,
+    forges: registry.forges,
+    outbounds,
+    uiBaseUrl,
+    now,
+    logger,
+  });
   const histories = new Histories({
     store,
     known: () => registry.commitHistories,
@@ -113,18 +127,18 @@ export async function createCore(
       now,
       maxAgeMs: config.people.refreshIntervalMs,
     }),
-    written: (...args) => events.written(...args),
+    forges: reporter,
+    written: listener.written,
     histories: pipelineId => histories.answersFor(pipelineId),
   };
   await bindStoredApprovals(access, logger);
-  const engine = createEngine(access, events, {
+  const engine = createEngine(access, listener, {
     intake: config.events.intake,
     logger,
   });
   registry.addStepRunner(
     ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),
   );
-  const uiBaseUrl = services.config.getString('app.baseUrl');
   return {
     services,
     registry,
@@ -139,7 +153,7 @@ export async function createCore(
     health,
     integrations,
     outbounds,
-    events,
+    reporter,
     histories,
     comparer,
     access,

@@ -9,7 +9,7 @@ import { Core } from './core';
 /** What learns of the world outside: events, probes, subscriptions and forges. */
 export function createWatching(parts: Core) {
   const { services, registry, config, logger, now, telemetry, queue } = parts;
-  const { store, outbounds, access, engine, uiBaseUrl } = parts;
+  const { store, outbounds, access, engine } = parts;
   const matcher = createRevisionMatcher(access, parts.histories);
   const receiver = new EventReceiver({
     engine,
@@ -39,14 +39,14 @@ export function createWatching(parts: Core) {
     discoveryIntervalMs: config.discovery.intervalMs,
     concurrency: config.limits.probes,
   });
-  registry.discoverBy(matches => watcher.discoverWhere(matches));
   const forges = createForges({
-    ...{ access, registry, outbounds, watcher, logger },
+    access,
+    registry,
+    watcher,
+    logger,
+    reporter: parts.reporter,
     database: store.database,
-    grants: config.grants,
-    uiBaseUrl,
   });
-  access.forges = forges.reporter;
   const watched = new WatchedPipelines(store, forges.watcher, id =>
     queue.wake({ kind: 'pipeline', id }),
   );

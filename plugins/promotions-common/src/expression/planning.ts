@@ -1,4 +1,5 @@
 import { CelFunc, celEnv, CelResult, CelValue, plan } from '@bufbuild/cel';
+import { LRUCache } from 'lru-cache';
 import { oncePerBudget } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 import { givenFunction, meteredFunctions } from './functions';
@@ -30,7 +31,7 @@ export interface Planned {
 
 /** Plans that are kept; the one that was not used for longest goes first. */
 const PLANS = 500;
-const plans = new Map<string, Planned>();
+const plans = new LRUCache<string, Planned>({ max: PLANS });
 const environments = new Map<string, ReturnType<typeof celEnv>>();
 
 /**
@@ -68,15 +69,9 @@ export function planExpression(
   const key = `${signatures}\n${expression}`;
   return oncePerBudget(planExpression, key, () => {
     chargeParsing(expression);
-    let planned = plans.get(key);
-    if (planned) {
-      plans.delete(key);
-    } else {
-      planned = makePlan(expression, environment(signatures, functions));
-      if (plans.size >= PLANS) {
-        plans.delete(plans.keys().next().value ?? key);
-      }
-    }
+    const planned =
+      plans.get(key) ??
+      makePlan(expression, environment(signatures, functions));
     plans.set(key, planned);
     return planned;
   });

@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
 import { TimeWindow } from '../model';
 import { charge, oncePerBudget } from '../support/budget';
 import { toMillis } from '../time/instant';
@@ -10,7 +11,7 @@ import { RecurringWindow } from './RecurringWindow';
  * By what they say: many stages have the same. More than these are forgotten.
  */
 const MAX_RECURRING = 1000;
-const recurring = new Map<string, RecurringWindow>();
+const recurring = new LRUCache<string, RecurringWindow>({ max: MAX_RECURRING });
 
 /** @throws InputError where the window cannot be read */
 export function compileWindow(window: TimeWindow): CompiledWindow {
@@ -23,14 +24,8 @@ export function compileWindow(window: TimeWindow): CompiledWindow {
     // Charge the same whether or not the window is cached.
     charge(100, 'windows');
     readTimeZone(timeZone);
-    let found = recurring.get(key);
-    if (!found) {
-      found = new RecurringWindow(window);
-      if (recurring.size >= MAX_RECURRING) {
-        recurring.clear();
-      }
-      recurring.set(key, found);
-    }
+    const found = recurring.get(key) ?? new RecurringWindow(window);
+    recurring.set(key, found);
     return found;
   });
 }

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { TimeWindow } from '../model';
 import { DAY } from './clock';
 import { compileWindow } from './compile';
@@ -36,7 +37,7 @@ interface Answer {
  */
 const MAX_KEPT = 1000;
 const MAX_ANSWERS = 16;
-const kept = new Map<string, Answer[]>();
+const kept = new LRUCache<string, Answer[]>({ max: MAX_KEPT });
 
 /**
  * Whether one may go ahead by these windows, and when that changes.
@@ -80,9 +81,6 @@ export function evaluateWindows(options: {
   const changes = then === 'changes';
   const state = { open, nextChangeAt: changes ? until : null };
   const to = changes ? until : now + (until - now) / MONTHS;
-  if (kept.size >= MAX_KEPT) {
-    kept.clear();
-  }
   kept.set(key, [{ from: now, to, state }, ...answers].slice(0, MAX_ANSWERS));
   return state;
 }

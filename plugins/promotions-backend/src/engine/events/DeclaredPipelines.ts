@@ -3,6 +3,7 @@ import {
   IncomingDeployment,
 } from '@promotions/backstage-plugin-promotions-common';
 import { ReportedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LRUCache } from 'lru-cache';
 import { Environments, noEnvironments } from '../../environments/Environments';
 import { Store } from '../../store/Store';
 
@@ -34,7 +35,9 @@ const MOST_REMEMBERED = 2000;
  * any more when it was looked at.
  */
 export class DeclaredPipelines {
-  readonly #remembered = new Map<string, Remembered>();
+  readonly #remembered = new LRUCache<string, Remembered>({
+    max: MOST_REMEMBERED,
+  });
 
   constructor(
     private readonly store: Pick<Store, 'findDeclared' | 'readDeclared'>,
@@ -75,7 +78,6 @@ export class DeclaredPipelines {
       const remembered = this.#remembered.get(id);
       if (remembered?.declared === declared && remembered.among === among) {
         contents.set(id, remembered);
-        this.#remember(id, remembered);
       } else {
         unknown.set(id, entityRef);
       }
@@ -100,19 +102,9 @@ export class DeclaredPipelines {
         ),
       };
       contents.set(id, content);
-      this.#remember(id, content);
+      this.#remembered.set(id, content);
     }
     return contents;
-  }
-
-  /** At the end, so that the first is the one that was needed longest ago. */
-  #remember(id: string, content: Remembered) {
-    this.#remembered.delete(id);
-    this.#remembered.set(id, content);
-    if (this.#remembered.size > MOST_REMEMBERED) {
-      const [oldest] = this.#remembered.keys();
-      this.#remembered.delete(oldest);
-    }
   }
 }
 

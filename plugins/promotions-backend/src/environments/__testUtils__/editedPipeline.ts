@@ -5,7 +5,6 @@ import { createTestEngine, stageAfter } from '@promotions/testkit/engine';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
 import { readConfig } from '../../config';
 import { releaseActions } from '../../engine/__testUtils__/releaseActions';
-import { KnownEnvironments } from '../KnownEnvironments';
 
 export const dev = stageAfter('dev', []);
 export const staging = stageAfter('staging', ['dev']);
@@ -27,7 +26,7 @@ export async function editedPipeline(
   const setup = await createTestEngine(databases, {
     pipeline: pipeline({ stages }),
     policies: [...config.policies],
-    environments: new KnownEnvironments(() => config.environments ?? [], 0),
+    environments: () => config.environments ?? [],
   });
   const team = releaseActions(setup);
   return {
