@@ -9,7 +9,6 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import { ConfigReader } from '@backstage/config';
 import { readConfig } from '../config';
 import { bindStoredTasks } from '../engine/bindStoredTasks';
-import { KnownEnvironments } from '../environments/KnownEnvironments';
 import { downTo } from './__testUtils__/migrations';
 import { migrationsDirectory } from './migrate';
 
@@ -38,7 +37,7 @@ describeEachDatabase('the migration of task authorizations', databases => {
   async function upgrade(pipeline: ReturnType<typeof announcing>) {
     const setup = await createTestEngine(await databases.createEmpty(), {
       pipeline,
-      environments: new KnownEnvironments(() => environments),
+      environments: () => environments,
     });
     const { id, knex, store, engine, clock } = setup;
     await downTo(knex, '20261228000002_task_authorizations.js');
