@@ -46,7 +46,7 @@ async function openDialog(api: FakePromotionsApi) {
       name: 'Override rules: 6.6.0 to prod',
     }),
   );
-  // The form comes with the decision.
+  // The form renders once the decision has loaded.
   await dialog.findByRole('textbox', { name: /^Reason/ });
   return dialog;
 }
@@ -65,10 +65,10 @@ const pass = (dialog: Dialog) =>
 const passOnly = (dialog: Dialog) =>
   userEvent.click(dialog.getByRole('button', { name: 'Override' }));
 
-describe('breaking glass', () => {
-  it('has the page to itself, and gives the panel back', async () => {
+describe('BreakGlassDialog', () => {
+  it('hides the stage panel while open and restores it', async () => {
     const dialog = await openDialog(apiWith());
-    // Two that keep the focus would lie upon each other.
+    // Two focus traps would conflict.
     await waitFor(() => expect(screen.getAllByRole('dialog')).toHaveLength(1));
     await userEvent.click(dialog.getByRole('button', { name: 'Cancel' }));
     const panel = await screen.findByRole('dialog', { name: 'Stage prod' });
@@ -85,7 +85,7 @@ describe('breaking glass', () => {
     );
   });
 
-  it('warns, and chooses what stands in the way now', async () => {
+  it('shows a warning and preselects the blocking requirements', async () => {
     const dialog = await openDialog(apiWith());
     expect(dialog.getByText(/^You are about to ignore rules/)).toBeVisible();
     expect(
@@ -98,7 +98,7 @@ describe('breaking glass', () => {
     ).toBeVisible();
   });
 
-  it('leaves an approval to people unless nothing else is in the way', async () => {
+  it('preselects an approval only if nothing else blocks', async () => {
     const asked = frozenRequirements().map(one =>
       one.kind === 'approval' ? { ...one, status: 'Unmet' as const } : one,
     );
@@ -115,7 +115,7 @@ describe('breaking glass', () => {
     expect(await open.findByRole('checkbox', approval)).toBeChecked();
   });
 
-  it('promotes with what is chosen and one reason, in one call', async () => {
+  it('overrides and promotes in one request', async () => {
     const api = apiWith();
     const override = jest.spyOn(api, 'overrideGates');
     const create = jest.spyOn(api, 'createPromotion');
@@ -146,7 +146,7 @@ describe('breaking glass', () => {
     ).toBeInTheDocument();
   });
 
-  it('leaves to people what is not chosen, and lets it wait for them', async () => {
+  it('requests the promotion when unselected requirements are waiting', async () => {
     const asked = frozenRequirements().map(one =>
       one.kind === 'approval' ? makeApprovalRequirement() : one,
     );
@@ -166,7 +166,7 @@ describe('breaking glass', () => {
     ).toBeInTheDocument();
   });
 
-  it('helps a promotion that waits, whoever has asked for it', async () => {
+  it("unblocks another user's pending promotion", async () => {
     const api = apiWith();
     const dialog = await openDialog(api);
     await giveReason(dialog);
@@ -182,7 +182,7 @@ describe('breaking glass', () => {
     ).toBeInTheDocument();
   });
 
-  it('is about the version that waits, though a newer one is there', async () => {
+  it('targets the queued version even if a newer one exists', async () => {
     const api = apiWith(undefined, {
       queue: [makePromotion('prod', 'quiet-heron', { phase: 'Pending' })],
     });
@@ -200,7 +200,7 @@ describe('breaking glass', () => {
     ).toBeVisible();
   });
 
-  it('asks for a reason and at least one gate', async () => {
+  it('requires a reason and at least one gate', async () => {
     const api = apiWith();
     const override = jest.spyOn(api, 'createPromotion');
     const dialog = await openDialog(api);
@@ -215,7 +215,7 @@ describe('breaking glass', () => {
     expect(override).not.toHaveBeenCalled();
   });
 
-  it('takes an instant of one’s own that is still to come', async () => {
+  it('accepts only a future custom expiry', async () => {
     const api = apiWith(undefined, { permissions: permissions('override') });
     const override = jest.spyOn(api, 'overrideGates');
     const dialog = await openDialog(api);
@@ -239,7 +239,7 @@ describe('breaking glass', () => {
     );
   });
 
-  it('overrides nothing where that is not enough, and says what else is', async () => {
+  it('shows the remaining blockers when the overrides are not enough', async () => {
     const api = apiWith();
     const dialog = await openDialog(api);
     await giveReason(dialog);
@@ -264,7 +264,7 @@ describe('breaking glass', () => {
     expect(
       dialog.getByRole('checkbox', { name: /^Freeze year-end/ }),
     ).toBeChecked();
-    // Nobody had been asked; now it is known that people are.
+    // The refusal evaluated the approval gate for the first time.
     const approval = dialog.getByRole('checkbox', {
       name: /^Approval release.*bob has rejected it/,
     });
@@ -276,7 +276,7 @@ describe('breaking glass', () => {
     ).toBeInTheDocument();
   });
 
-  it('passes over and leaves the promotion to others', async () => {
+  it('only overrides when the user cannot promote', async () => {
     const api = apiWith(undefined, { permissions: permissions('override') });
     const override = jest.spyOn(api, 'overrideGates');
     const create = jest.spyOn(api, 'createPromotion');
@@ -306,7 +306,7 @@ describe('breaking glass', () => {
     expect(create).not.toHaveBeenCalled();
   });
 
-  it('says why it was refused', async () => {
+  it('shows the error when the request fails', async () => {
     const api = apiWith();
     jest
       .spyOn(api, 'createPromotion')
@@ -319,7 +319,7 @@ describe('breaking glass', () => {
     );
   });
 
-  it('cannot pass availability, and says so', async () => {
+  it('explains that availability requirements cannot be overridden', async () => {
     const api = apiWith();
     const dialog = await openDialog(api);
     await dialog.findByRole('checkbox', { name: /^Freeze year-end/ });
