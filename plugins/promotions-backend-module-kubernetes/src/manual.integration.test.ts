@@ -106,7 +106,7 @@ async function boundNamespace(
   return namespace;
 }
 
-/** A backend with a pipeline of the stage `staging`. */
+/** Starts a backend with a pipeline that has the stage `staging`. */
 async function start(stage: object) {
   const [credential] = ownAccount.promotions.kubernetes.credentials;
   const credentials = [{ ...credential, tokenFile }];
@@ -144,7 +144,7 @@ async function start(stage: object) {
 
 const verifiedBy = (...tasks: object[]) => start(stageWith({ tasks }));
 
-/** Waits until nothing is left of a Job. */
+/** Waits until a Job, its pods and its Secret are deleted. */
 const cleared = (namespace: string, name = '') =>
   until(async () => {
     const lists = await Promise.all(
@@ -287,7 +287,7 @@ describe('with a read-only shared account', () => {
 });
 
 describe('a Job is deleted with its pods and its Secret', () => {
-  it('when newer freight arrives, and when somebody aborts', async () => {
+  it('when newer freight arrives, and when a user aborts', async () => {
     const namespace = await boundNamespace('shop-abort');
     const shop = await verifiedBy(job(namespace));
     await shop.promote('1.0.0');
@@ -299,7 +299,7 @@ describe('a Job is deleted with its pods and its Secret', () => {
     expect(await cleared(namespace)).toBe(true);
   });
 
-  it('when its time is over', async () => {
+  it('on timeout', async () => {
     const namespace = await boundNamespace('shop-timeout');
     const shop = await verifiedBy({
       ...job(namespace),
@@ -311,8 +311,8 @@ describe('a Job is deleted with its pods and its Secret', () => {
   });
 });
 
-describe('what a pipeline may not reach', () => {
-  it('is refused when it runs, if it is known only then', async () => {
+describe('a namespace without access', () => {
+  it('is rejected at run time if it comes from an expression', async () => {
     const shop = await verifiedBy(
       job('${{ freight.version }}'),
       job('shop-${{ freight.version }}'),

@@ -6,8 +6,8 @@ import {
   stageWith,
 } from './__testUtils__/manual';
 
-describe('what a pipeline may not reach', () => {
-  it('is an error of its document', async () => {
+describe('a namespace or service account without access', () => {
+  it('is a document error', async () => {
     const tasks = [
       job('kube-system'),
       job('shop', { serviceAccount: 'admin' }),

@@ -22,7 +22,7 @@ async function commit(repository: string, subject: string, at: string) {
   return (await run('rev-parse', 'HEAD')).trim();
 }
 
-it('the example of the manual: a push becomes a version with its commits and a lead time', async () => {
+it("the manual's example: a push becomes a version with its commits and a lead time", async () => {
   const { items } = await world.call(
     '/pipelines?entityRef=component:default/shop',
   );
@@ -91,6 +91,6 @@ it('the example of the manual: a push becomes a version with its commits and a l
   const moved = await push('1.1.0', 'a'.repeat(40));
   expect(moved.id).not.toBe(second.id);
   const timeline = JSON.stringify(await world.call(`${pipeline}/timeline`));
-  expect(timeline).toContain('The tag 1.1.0 was moved');
+  expect(timeline).toContain('Tag 1.1.0 moved');
   expect(timeline).toContain('The commit aaaaaaaa could not be read');
 });

@@ -30,7 +30,7 @@ describe('a webhook', () => {
     expect(await send(headers, query)).toBe(status);
   });
 
-  it('has to be JSON', async () => {
+  it('must be JSON', async () => {
     expect(await send({ authorization: SECRET }, '', 'payload=1')).toBe(400);
   });
 });

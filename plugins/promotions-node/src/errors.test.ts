@@ -14,10 +14,10 @@ describe('isTerminal', () => {
       true,
     ],
     ['any other error', new Error('no'), false],
-    ['an object that says so', { terminal: true }, true],
-    ['an object that says something else', { terminal: 'yes' }, false],
-    ['causes in a circle', circular, false],
-    ['no error at all', undefined, false],
+    ['an object with terminal: true', { terminal: true }, true],
+    ['an object with another terminal value', { terminal: 'yes' }, false],
+    ['circular causes', circular, false],
+    ['undefined', undefined, false],
     ['text', 'terminal', false],
   ])('%s: %s', (_name, error, expected) => {
     expect(isTerminal(error)).toBe(expected);

@@ -4,7 +4,7 @@ import { ProgramCall, runProgram } from './programs';
 
 const directory = createMockDirectory();
 
-/** Runs JavaScript in a process of its own. */
+/** Runs JavaScript in a child process. */
 const run = (script: string, call: Partial<ProgramCall> = {}) =>
   runProgram({
     command: process.execPath,
@@ -36,7 +36,7 @@ async function gone(pid: number) {
 }
 
 describe('runProgram', () => {
-  it('gives what the program says, and with what it ended', async () => {
+  it('returns the output and the exit code', async () => {
     expect(
       await run(
         'process.stdin.pipe(process.stdout); console.error("no"); process.exitCode = 3',
@@ -45,7 +45,7 @@ describe('runProgram', () => {
     ).toEqual({ code: 3, stdout: 'hello', stderr: 'no\n' });
   });
 
-  it('hands on nothing of the environment', async () => {
+  it('does not inherit the environment', async () => {
     process.env.PROMOTIONS_SECRET = 'x';
     const { stdout } = await run(
       'console.log(Object.keys(process.env).join())',
@@ -57,7 +57,7 @@ describe('runProgram', () => {
     expect(stdout).toBe('GIVEN\n');
   });
 
-  it('says what is missing', async () => {
+  it('reports a missing program', async () => {
     await expect(run('', { command: 'no-such-program' })).rejects.toMatchObject(
       { name: 'TerminalError', message: 'It is missing.' },
     );
@@ -66,7 +66,7 @@ describe('runProgram', () => {
     );
   });
 
-  it('ends what says too much', async () => {
+  it('kills a program that exceeds the output limit', async () => {
     await expect(
       run('setInterval(() => console.log("x".repeat(500)), 1)'),
     ).rejects.toMatchObject({
@@ -75,7 +75,7 @@ describe('runProgram', () => {
     });
   });
 
-  it('kills it with all that it has started, once it is aborted', async () => {
+  it('kills the program and its children on abort', async () => {
     const pids = directory.resolve('pids');
     const controller = new AbortController();
     const running = run(
@@ -92,7 +92,7 @@ describe('runProgram', () => {
     await Promise.all(started.map(gone));
   });
 
-  it('starts nothing that is aborted already', async () => {
+  it('starts nothing if already aborted', async () => {
     const file = directory.resolve('started');
     await expect(
       run(`require('fs').writeFileSync(${JSON.stringify(file)}, '1')`, {

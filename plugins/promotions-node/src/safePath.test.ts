@@ -38,7 +38,7 @@ describe('safePath', () => {
 
   it.each([
     ['', 'The path is empty'],
-    ['a\0b', 'not a path'],
+    ['a\0b', 'empty or invalid'],
     ['/etc/passwd', 'absolute path'],
     ['..', "contains '..'"],
     ['../outside/secret', "contains '..'"],
@@ -50,9 +50,9 @@ describe('safePath', () => {
     ['dev/secret.yaml', "'dev/secret.yaml' is a symbolic link"],
     ['dangling', 'is a symbolic link'],
     ['dangling/new', 'is a symbolic link'],
-    ['repo/.git/config', 'git keeps its own files'],
-    ['.GIT/hooks/post-commit', 'git keeps its own files'],
-  ])('%j is refused: %s', async (path, message) => {
+    ['repo/.git/config', 'inside a .git directory'],
+    ['.GIT/hooks/post-commit', 'inside a .git directory'],
+  ])('%j is rejected: %s', async (path, message) => {
     const refused = safePath(workDir(), path);
     await expect(refused).rejects.toThrow(message);
     await expect(refused).rejects.toBeInstanceOf(TerminalError);

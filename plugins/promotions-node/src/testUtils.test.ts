@@ -26,7 +26,7 @@ const greet = createStepRunner({
 });
 
 describe('createMockStepContext', () => {
-  it('runs a step with what the test gives', async () => {
+  it('runs a step with the given overrides', async () => {
     const context = createMockStepContext<unknown>({
       config: { name: 'Ada' },
       alias: 'hello',
@@ -42,7 +42,7 @@ describe('createMockStepContext', () => {
     });
   });
 
-  it('grants nothing by itself', async () => {
+  it('grants nothing by default', async () => {
     const context = createMockStepContext<unknown>({ config: { name: 'Ada' } });
     await expect(greet.run(context)).rejects.toThrow(
       'No grant lets the pipeline reach https://example.com.',
@@ -52,7 +52,7 @@ describe('createMockStepContext', () => {
     ).rejects.toThrow('No grant');
   });
 
-  it('grants the repositories that are listed', async () => {
+  it('grants the listed repositories', async () => {
     const credentials = { username: 'ada', password: 'x' };
     const outbound = createMockOutbound({
       repositories: {
@@ -72,7 +72,7 @@ describe('createMockStepContext', () => {
 });
 
 describe('createMockTaskContext', () => {
-  it('is the context of a step of a task, of a promotion or of none', async () => {
+  it('creates a task context with or without a promotion', async () => {
     const context = createMockTaskContext<unknown>({
       config: {},
       alias: 'smoke',
@@ -91,7 +91,7 @@ describe('createMockTaskContext', () => {
 });
 
 describe('stepOwner', () => {
-  it('is the task of a step, else its promotion', () => {
+  it("returns the step's task, or else its promotion", () => {
     const config = {};
     const promotion = { id: 'p1', freight: ['f1', 'f2'] };
     expect(stepOwner(createMockStepContext({ config, promotion }))).toEqual({
@@ -117,7 +117,7 @@ describe('createMockSourceContext', () => {
     discover: async () => ({ artifacts: [] }),
   });
 
-  it('has the defaults of the schema, the cursor, and no grant', async () => {
+  it('applies schema defaults, passes the cursor, and grants nothing', async () => {
     const context = createMockSourceContext(source, { config: {}, cursor: 7 });
 
     expect(context).toMatchObject({ config: { tag: 'latest' }, cursor: 7 });
@@ -126,7 +126,7 @@ describe('createMockSourceContext', () => {
     ).rejects.toThrow('No grant');
   });
 
-  it('refuses what the schema refuses', () => {
+  it('rejects an invalid configuration', () => {
     expect(() =>
       createMockSourceContext(source, { config: { tga: 'next' } }),
     ).toThrow('tga');

@@ -10,7 +10,7 @@ describe('the working directory', () => {
   });
   afterEach(() => fs.rm(base, { recursive: true, force: true }));
 
-  it('is what the configuration says, or one of its own', () => {
+  it('is configurable and has a default', () => {
     const config = (value?: string) => ({
       getOptionalString: (key: string) =>
         key === 'promotions.workingDirectory' ? value : undefined,
@@ -21,18 +21,18 @@ describe('the working directory', () => {
     );
   });
 
-  it('is made for this user alone, also when it is there already', async () => {
+  it('is created private and idempotently', async () => {
     const directory = path.join(base, 'work');
     await ensurePrivateDirectory(directory);
     await ensurePrivateDirectory(directory);
     expect((await fs.stat(directory)).mode % 0o1000).toBe(0o700);
   });
 
-  it('is not a link that somebody has put there', async () => {
+  it('must not be a symlink', async () => {
     const directory = path.join(base, 'work');
     await fs.symlink(base, directory);
     await expect(ensurePrivateDirectory(directory)).rejects.toThrow(
-      'is a link',
+      'is a symlink',
     );
   });
 });

@@ -19,7 +19,7 @@ import scaffolderModulePromotions from '.';
 import { Scaffolder } from './__testUtils__/Scaffolder';
 import { pipelineDocument } from './pipeline/document';
 
-/** The template of the page, which is to work as it stands there. */
+/** Reads the README's template, which must work unchanged. */
 async function documentedTemplate(): Promise<Entity> {
   const page = await readFile(resolve(__dirname, '../README.md'), 'utf8');
   const [, block] = /```yaml\n(apiVersion: scaffolder[^]*?)```/.exec(page)!;
@@ -178,7 +178,7 @@ describe('templates and promotions', () => {
     await github?.stop();
   });
 
-  it('the scaffolder has the actions of the plugin and of the module, each once', async () => {
+  it('the scaffolder lists each action of the plugin and the module once', async () => {
     const actions = await scaffolder.actions();
 
     expect(actions.filter(id => id.startsWith('promotions:')).sort()).toEqual([
@@ -192,7 +192,7 @@ describe('templates and promotions', () => {
     ]);
   });
 
-  it('the template of the page brings a version into the stage, and waits for it', async () => {
+  it('the documented template promotes a version and waits for it', async () => {
     const task = await scaffolder.run('release', {
       component: SHOP,
       version: '1.4.2',
@@ -205,13 +205,13 @@ describe('templates and promotions', () => {
     );
   });
 
-  it('a promotion that waits for an approval is waited for, and approved by somebody else', async () => {
+  it('waits for a promotion that another user approves', async () => {
     await scaffolder.run('release', { component: SHOP, version: '1.4.2' });
 
     const impatient = await scaffolder.run('ask', { timeout: '1s' });
     const [patient, approving] = await Promise.all([
       scaffolder.run('ask', { timeout: '1m' }),
-      // Any sooner, and there may be nothing left to ask for.
+      // Approving earlier could leave nothing to request.
       scaffolder
         .untilLogged('Beginning step promotions:wait')
         .then(() => scaffolder.run('approve', {}, 'user:default/ben')),
@@ -227,7 +227,7 @@ describe('templates and promotions', () => {
     ]);
   });
 
-  it('a promotion that fails fails the template', async () => {
+  it('a failed promotion fails the template', async () => {
     await repo.commit({ 'deploy/dev/values.yaml': null });
 
     const task = await scaffolder.run('release', {
@@ -236,10 +236,10 @@ describe('templates and promotions', () => {
     });
 
     expect(task.status).toBe('failed');
-    expect(task.log).toMatch(/The promotion has ended as (Failed|Errored)\./);
+    expect(task.log).toMatch(/The promotion ended as (Failed|Errored)\./);
   });
 
-  it('the plugin accepts each kind of pipeline that can be asked for', async () => {
+  it('the plugin accepts every kind of generated pipeline', async () => {
     const task = await scaffolder.run('list', {});
 
     expect(task.output.items).toMatchObject([

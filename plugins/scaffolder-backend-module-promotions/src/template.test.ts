@@ -37,7 +37,7 @@ spec:
   lifecycle: production
 `;
 
-/** As the catalog has it. */
+/** Builds an entity as the catalog stores it. */
 function declared(
   name: string,
   path: string,
@@ -123,13 +123,13 @@ metadata:
     await github?.stop();
   });
 
-  it('is one that the catalog takes', async () => {
+  it('passes catalog validation', async () => {
     await expect(templateEntityV1beta3Validator.check(template)).resolves.toBe(
       true,
     );
   });
 
-  it('opens a pull request that changes what is needed, and nothing else', async () => {
+  it('opens a pull request with only the necessary changes', async () => {
     const task = await scaffolder.run(TEMPLATE, {
       component: SHOP,
       stages: [{ name: 'dev' }, { name: 'prod', approval: true }],
@@ -188,7 +188,7 @@ metadata:
     });
   });
 
-  it('keeps what people type as text, and changes its request when it is run again', async () => {
+  it('escapes user input, and updates its pull request on a rerun', async () => {
     const text = `It's "ours": \${{ 1 + 1 }} # {{ no }}\n- comment`;
     const asked = {
       component: SHOP,
@@ -225,7 +225,7 @@ metadata:
     });
   });
 
-  it('leaves the document of another component in the folder alone', async () => {
+  it("preserves another component's document in the same directory", async () => {
     const task = await scaffolder.run(TEMPLATE, {
       component: 'component:default/My_API.v2',
       stages: [{ name: 'dev' }],
@@ -238,7 +238,8 @@ metadata:
       'api/catalog-info.yaml',
       'api/my-api-v2.promotions.yaml',
     ]);
-    // It says that its source lies elsewhere, where `dir:` would lead.
+    // Its source location points elsewhere, so `dir:` would resolve
+    // incorrectly.
     expect(String(await repo.content('api/catalog-info.yaml', head))).toContain(
       'promotions/pipeline-ref: url:https://github.example.com/acme/shop/tree/main/api/my-api-v2.promotions.yaml',
     );
@@ -257,34 +258,37 @@ metadata:
       'component:default/done already has the annotation promotions/pipeline-ref: dir:.',
     ],
     [
-      'a component that comes from nowhere',
+      'a component outside a repository',
       { component: 'component:default/lost' },
       'lost is not declared in a repository that Backstage has an integration for.',
     ],
     [
-      'two stages of one name',
+      'duplicate stage names',
       { stages: [{ name: 'dev' }, { name: 'dev' }] },
       'spec.stages[1].name',
     ],
     [
-      'a file outside of the repository',
+      'a file outside the repository',
       { deployment: 'commit', file: '../../{stage}.yaml' },
       'Relative path is not allowed to refer to a directory outside its parent',
     ],
-  ])('asks for nothing with %s, and says why', async (_, values, message) => {
-    const task = await scaffolder.run(TEMPLATE, {
-      component: SHOP,
-      stages: [{ name: 'dev' }],
-      deployment: 'reported',
-      ...values,
-    });
+  ])(
+    'opens no pull request for %s, and reports why',
+    async (_, values, message) => {
+      const task = await scaffolder.run(TEMPLATE, {
+        component: SHOP,
+        stages: [{ name: 'dev' }],
+        deployment: 'reported',
+        ...values,
+      });
 
-    expect(task.status).toBe('failed');
-    expect(task.log).toContain(message);
-    expect(repo.pulls).toEqual([]);
-  });
+      expect(task.status).toBe('failed');
+      expect(task.log).toContain(message);
+      expect(repo.pulls).toEqual([]);
+    },
+  );
 
-  it('reads nothing with credentials of Backstage where those of people are required', async () => {
+  it("does not use Backstage's credentials if user credentials are required", async () => {
     await backend.stop();
     await start({ requireScmUserCredentials: true });
 
@@ -295,6 +299,6 @@ metadata:
     });
 
     expect(task.status).toBe('failed');
-    expect(task.log).toContain('Give their token.');
+    expect(task.log).toContain("Provide the user's token.");
   });
 });

@@ -49,7 +49,7 @@ function largeApi() {
 }
 
 describe('10,000 pipelines', () => {
-  it('take a request for each hundred, and one for each 500 versions of each', async () => {
+  it('take one request per 100 pipelines, and one per 500 versions of each', async () => {
     const { client, asked } = largeApi();
     const collator = await new PromotionsCollatorFactory(
       client,
@@ -64,7 +64,7 @@ describe('10,000 pipelines', () => {
     expect(asked).toEqual({ pipelines: 100, boards: PIPELINES + 100 });
   });
 
-  it('are read as fast as they are taken', async () => {
+  it('are read with backpressure', async () => {
     const { client, asked } = largeApi();
     const collator = await new PromotionsCollatorFactory(
       client,

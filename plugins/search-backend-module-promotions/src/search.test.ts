@@ -2,7 +2,7 @@ import { SearchBackend } from './__testUtils__/SearchBackend';
 
 const COMMIT = '4f2a9c81d07be3365a1f2f8f6f1f39f7a3b0c1d2';
 
-describe('the search', () => {
+describe('search', () => {
   let search: SearchBackend;
   const ids: Record<string, { pipeline: string; freight: string }> = {};
 
@@ -23,7 +23,7 @@ describe('the search', () => {
             name: 'source',
             repository: `https://git.example.com/${name}.git`,
             commit: COMMIT,
-            subject: 'Mend the login',
+            subject: 'Fix the login',
           },
         ],
       });
@@ -31,7 +31,7 @@ describe('the search', () => {
         stage: 'dev',
         freight: freight.id,
       });
-      // Until it has ended.
+      // Wait for the promotion to end.
       await client.getPromotionLog(promotion!.id, { wait: 20 });
       ids[name] = { pipeline: id, freight: freight.id };
     }
@@ -39,7 +39,7 @@ describe('the search', () => {
   });
   afterAll(() => search?.stop());
 
-  it('finds pipelines, stages and versions, and leads to them', async () => {
+  it('finds pipelines, stages and versions, and links to them', async () => {
     const { pipeline, freight } = ids.shop;
     const tab = `/catalog/default/component/shop/promotions?pipeline=${pipeline}`;
     const found = await search.find('shop');
@@ -98,9 +98,12 @@ describe('the search', () => {
     ],
     ['no stage', 'no-stage', [...shop, ...vault]],
     ['no pipeline', 'no-pipeline', []],
-  ])('shows no more to who may see %s', async (_, user, titles) => {
-    const found = await search.find('', `user:default/${user}`);
+  ])(
+    'filters the results for a user who may see %s',
+    async (_, user, titles) => {
+      const found = await search.find('', `user:default/${user}`);
 
-    expect(found.map(({ title }) => title).sort()).toEqual(titles.sort());
-  });
+      expect(found.map(({ title }) => title).sort()).toEqual(titles.sort());
+    },
+  );
 });

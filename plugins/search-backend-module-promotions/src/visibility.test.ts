@@ -10,8 +10,8 @@ import {
 
 const credentials = mockCredentials.user();
 
-describe('questions about documents among others', () => {
-  it('are answered in their order, and the others are asked as they are', async () => {
+describe('a batch with document and other permissions', () => {
+  it('is decided in order, and other requests pass through', async () => {
     const permissions = mockServices.permissions.mock({
       authorize: async requests =>
         requests.map(({ resourceRef }) => ({

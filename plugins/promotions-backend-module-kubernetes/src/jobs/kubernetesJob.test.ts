@@ -37,7 +37,7 @@ describe('kubernetes-job', () => {
     { memory: '1 GB' },
     { cluster: 'test ' },
     { env: { TRACEPARENT: 'x' } },
-  ])('refuses %j', config => {
+  ])('rejects %j', config => {
     expect(() => jobConfig.parse(valid)).not.toThrow();
     expect(() => jobConfig.parse({ ...valid, ...config })).toThrow(
       Object.keys(config)[0],
@@ -65,7 +65,7 @@ describe('kubernetes-job', () => {
     }
   });
 
-  it('names what is wrong in the configuration', () => {
+  it('names the invalid configuration key', () => {
     expect(() => allowing([{ cluster: 'test' }])).toThrow(
       'promotions.kubernetes.jobs[0].namespaces',
     );

@@ -48,7 +48,7 @@ const cases: Record<
       { ...none, replicas: 0, updatedReplicas: 0 },
       { replicas: 0 },
     ],
-    ['has just changed', 'Unknown.*last change', { observedGeneration: 1 }],
+    ['has just changed', 'Unknown.*latest change', { observedGeneration: 1 }],
     ['rolls out', 'Unknown.*1 of 3.*updated', rolling],
     ['stops its old pods', 'Unknown.*old pods', { replicas: 4 }],
     ['is paused', 'Unknown Paused', surged, { paused: true }],

@@ -20,7 +20,10 @@ export const challenge = (text: string): Answer => ({
   headers: { 'www-authenticate': text },
 });
 
-/** Simulates what the real server behind it cannot do, and passes on the rest. */
+/**
+ * A proxy in front of a real registry that simulates other registries' behavior
+ * and forwards the rest.
+ */
 export class Front {
   behind = '';
   asked: Asked[] = [];

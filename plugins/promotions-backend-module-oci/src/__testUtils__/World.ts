@@ -36,17 +36,21 @@ spec:
   origins: [{ name: app, subscriptions: [{ lend: {} }] }]
   stages: [{ name: dev }]`;
 
-/** A whole backend, a git server and, optionally, a real registry behind a front. */
+/**
+ * A full backend, a git server and, optionally, a real registry behind a proxy.
+ */
 export class World {
   readonly directory = createMockDirectory();
   readonly front = new Front();
-  /** No grant names it. */
+  /** A server that no grant covers. */
   readonly stranger = new Front();
   readonly storage = new Front();
   readonly git = new GitServer({ root: this.directory.resolve('git') });
   #registry?: RunningRegistry;
   #backend?: RunningBackend;
-  /** Lent by a pipeline, so that sources meet the real grants and the real fetch. */
+  /**
+   * Captured from a pipeline, so that sources use the real grants and fetch.
+   */
   #context?: SourceContext<unknown>;
 
   get api() {
@@ -72,7 +76,7 @@ export class World {
     await until(async () => this.#context && this.front.asked.length > 0);
   }
 
-  /** Needs `docker-registry`. */
+  /** Requires `docker-registry`. */
   async startRegistry() {
     const webhook = {
       name: 'promotions',
@@ -101,7 +105,7 @@ export class World {
     return new ImageRepository(`${this.#registry?.url}/v2/${path}`);
   }
 
-  /** Each call of the result is one look. */
+  /** Returns a function that polls once per call. */
   subscribe(uses: 'image' | 'chart', path: string, more: object = {}) {
     const create = uses === 'image' ? createImageSource : createChartSource;
     const source = create(new Registries(async () => undefined));
@@ -150,7 +154,7 @@ export class World {
           init: async ({ promotions }) =>
             promotions.addFreightSource({
               uses: 'lend',
-              description: 'Lends its context',
+              description: 'Captures its context',
               schema: z.object({}),
               discover: async context => {
                 this.#context = context;
@@ -176,7 +180,8 @@ export class World {
       documents: { shop, lender: LENDER },
       config: {
         promotions: {
-          // What is found, a webhook has asked for.
+          // Effectively disables polling, so that only webhooks trigger
+          // discovery.
           discovery: { interval: '1h' },
           oci: { webhookSecrets: ['the-secret-from-before', SECRET] },
           grants: [
@@ -198,9 +203,9 @@ export class World {
   }
 }
 
-/** For all tests of a file. */
+/** Creates a fixture shared by all tests of a file. */
 export function createWorld({ registry = true } = {}): World {
-  // Before that of the folder, which is removed after it.
+  // Register first, so that it runs before the mock directory is removed.
   const started: World[] = [];
   afterAll(() => started[0].stop());
   const world = new World();

@@ -38,7 +38,7 @@ it('gets a new password from a simulated AWS before the old one expires', async 
   expect(await login(`${HOST}.example`, signal)).toBeUndefined();
 });
 
-it('says which permission is missing', async () => {
+it('names the missing permission', async () => {
   const login = ecrLogin(config, async () =>
     Response.json({}, { status: 400 }),
   );

@@ -30,13 +30,13 @@ it.each([
   { select: 'lexical', constraint: '^1' },
   { allow: ['^v\\d+$'] },
   { platforms: ['arm64'] },
-])('an image with %j is refused', config => {
+])('an image with %j is rejected', config => {
   expect(
     imageConfig.safeParse({ repository: 'nginx', ...config }).success,
   ).toBe(false);
 });
 
-it('a classic repository needs the name of the chart', () => {
+it('a classic repository requires the chart name', () => {
   expect(() =>
     chartConfig.parse({ repository: 'https://charts.example/stable' }),
   ).toThrow('with `chart`');
@@ -64,7 +64,7 @@ it.each([
 });
 
 it.each(['0001-01-01T00:00:00Z', '1980-01-01T00:00:01Z', 'today'])(
-  '%s is no time of a build',
+  '%s is not a build time',
   created => {
     expect(provenanceOf({}, created).createdAt).toBeUndefined();
   },

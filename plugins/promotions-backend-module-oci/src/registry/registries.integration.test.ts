@@ -34,7 +34,7 @@ it.each([
   ['ECR', 1000, 'ORIGIN/v2/acme/app/tags/list?last='],
   ['Google', 10_000, ''],
   ['a registry without links', 1000, ''],
-])('reads 10,000 tags as %s pages them', async (_, size, link) => {
+])('reads 10,000 tags with the pagination of %s', async (_, size, link) => {
   const all = [...versions(9999), '2.0.0'];
   front.plays = ({ url: { pathname, searchParams: query } }) => {
     const from =
@@ -56,7 +56,7 @@ it.each([
   expect(front.asked.length).toBeLessThanOrEqual(10_000 / size + 4);
 });
 
-it('ends where a registry sends the same page again', async () => {
+it('stops if a registry repeats a page', async () => {
   front.plays = ({ url }) =>
     url.pathname.endsWith('/list') && {
       body: { tags: [...versions(999), '2.0.0'] },
@@ -64,14 +64,14 @@ it('ends where a registry sends the same page again', async () => {
   expect(await subscribe()()).toMatchObject(found);
 });
 
-it('computes the digest where a registry does not tell it', async () => {
+it('computes the digest if the registry does not return it', async () => {
   const expected = await subscribe()();
   front.plays = ({ method }) => method === 'HEAD' && {};
   expect(await subscribe()()).toEqual(expected);
 });
 
 it.each(['token', 'access_token'])(
-  'keeps a token until it is refused, sent as %s',
+  'caches a token until it is rejected, sent as %s',
   async key => {
     let valid = 'first';
     front.plays = ({ url, headers: { authorization } }) =>
@@ -97,12 +97,12 @@ it.each(['token', 'access_token'])(
       Array(4).fill({ service: 'a, b', scope: 'repository:acme/app:pull' }),
     );
     await expect(subscribe('public/app')()).rejects.toThrow(
-      'wants credentials',
+      'requires credentials',
     );
   },
 );
 
-it('gets a token for each scope where Azure wants one for tags and one for pulls', async () => {
+it('gets separate tokens for listing and pulling, as Azure requires', async () => {
   front.plays = ({ url, headers }) => {
     const scope = `repository:acme/app:${
       url.pathname.endsWith('/list') ? 'metadata_read' : 'pull'
@@ -127,10 +127,10 @@ it('signs in with a password, and follows blobs to storage without it', async ()
     undefined,
   ]);
   storage.plays = () => ({ body: { os: 'other' } });
-  await expect(subscribe()()).rejects.toThrow('does not have the digest');
+  await expect(subscribe()()).rejects.toThrow('does not match digest');
 });
 
-it('does not sign in where the storage asks for it', async () => {
+it('ignores an authentication challenge from the storage host', async () => {
   front.plays = ({ url }) =>
     url.pathname.includes('/blobs/') && {
       status: 307,
@@ -143,27 +143,27 @@ it('does not sign in where the storage asks for it', async () => {
   );
 });
 
-it('waits as long as a rate limit says', async () => {
+it('waits for the duration of a rate limit', async () => {
   const look = subscribe();
   front.plays = () => ({ status: 429, headers: { 'retry-after': '600' } });
-  await expect(look()).rejects.toThrow('limits the rate');
+  await expect(look()).rejects.toThrow('rate limit exceeded');
   front.reset();
   const now = Date.now();
   const clock = jest.spyOn(Date, 'now').mockReturnValue(now + 300_000);
-  await expect(look()).rejects.toThrow('limits the rate');
+  await expect(look()).rejects.toThrow('rate limit exceeded');
   expect(front.asked).toEqual([]);
   clock.mockReturnValue(now + 601_000);
   expect(await look()).toMatchObject(found);
 });
 
 it.each([
-  [200, 'answered with a web page'],
-  [401, 'refuses the credentials'],
-  [403, 'refuses the credentials'],
-  [404, 'no such repository'],
-  [502, 'status 502'],
+  [200, 'but received a web page'],
+  [401, 'rejected the credentials'],
+  [403, 'rejected the credentials'],
+  [404, 'Repository not found'],
+  [502, 'HTTP 502'],
 ])(
-  'says what HTML with status %d means, quotes nothing, and recovers',
+  'explains an HTML response with status %d without quoting it, and recovers',
   async (status, words) => {
     const look = subscribe();
     front.plays = () => ({ status, body: `<html>${BASIC}</html>` });

@@ -10,7 +10,7 @@ async function push(path: string, days: Record<string, number>) {
   }
 }
 
-it('takes the highest version at first, and then each higher one, in order', async () => {
+it('returns the highest version first, then each higher one in order', async () => {
   await push('acme/a', {
     '1.9.0': 1,
     '1.10.0': 3,
@@ -30,11 +30,11 @@ it('takes the highest version at first, and then each higher one, in order', asy
   await push('acme/a', { '1.11.0': 4, '1.12.0': 5, 'v1.13.0': 2 });
   expect(await look()).toMatchObject({
     artifacts: [{ tag: '1.12.0' }, { tag: 'v1.13.0', createdAt: day(5) }],
-    notes: [expect.stringContaining('At most 2')],
+    notes: [expect.stringContaining('the limit is 2 per poll')],
   });
 });
 
-it('goes on when a version that was too high is deleted', async () => {
+it('recovers when the highest version is deleted', async () => {
   const repository = world.repository('acme/deleted');
   const { digest } = await repository.image('99.0.0');
   const look = world.subscribe('image', 'acme/deleted');
@@ -54,7 +54,7 @@ it('selects by name or by time, and never a signature or an alias', async () => 
     [`sha256-${'a'.repeat(64)}.sig`]: 4,
   });
   expect((await world.subscribe('image', 'acme/b')()).message).toMatch(
-    /No tag counts.*like 1.2.3/,
+    /No tag matches.*like 1.2.3/,
   );
   expect(
     (await world.subscribe('image', 'acme/b', { select: 'lexical' })()).tags,
@@ -76,7 +76,7 @@ it('selects by name or by time, and never a signature or an alias', async () => 
   expect(front.asked).toHaveLength(2);
 });
 
-it('reads many builds over several looks, and keeps its progress when one fails', async () => {
+it('reads many builds over several polls, and keeps its progress when one fails', async () => {
   const { digest } = await world
     .repository('acme/many')
     .image('old', { created: day(1) });
@@ -94,15 +94,15 @@ it('reads many builds over several looks, and keeps its progress when one fails'
   });
   expect(await look()).toMatchObject({
     tags: [],
-    message: expect.stringMatching(/249 more.*502/),
+    message: expect.stringMatching(/249 tags left.*502/),
   });
   broken = 'nothing';
-  expect((await look()).message).toContain(' 49 more');
+  expect((await look()).message).toContain(' 49 tags left');
   expect((await look()).tags).toEqual(['z']);
 });
 
 it.each(['semver', 'newest-build'])(
-  'finds the fix of an image that is withheld, by %s',
+  'finds the fix for a blocked image, by %s',
   async select => {
     const path = `acme/withheld-${select}`;
     await push(path, { '1.0.0': 1 });
@@ -110,13 +110,13 @@ it.each(['semver', 'newest-build'])(
     await look();
     front.plays = ({ url }) =>
       url.pathname.endsWith('/1.0.0') && { status: 412 };
-    expect((await look()).message).toContain('withholds it');
+    expect((await look()).message).toContain('blocked by a policy');
     await push(path, { '1.0.1': 2 });
     expect((await look()).tags).toEqual(['1.0.1']);
   },
 );
 
-it('waits for a new build, however many old ones are withheld', async () => {
+it('waits for a new build, however many old ones are blocked', async () => {
   await push('acme/scanned', { new: 1 });
   const tags = Array.from({ length: 60 }, (_, n) => `old${n}`);
   let withheld = /\/(old\d+|new)$/;
@@ -133,12 +133,14 @@ it('waits for a new build, however many old ones are withheld', async () => {
   expect((await look()).tags).toEqual(['new']);
 });
 
-it('follows one tag, with the version that the image names', async () => {
+it('follows one tag and reads the version from the image', async () => {
   const look = world.subscribe('image', 'acme/c', {
     select: 'digest',
     tag: 'latest',
   });
-  expect((await look()).message).toContain('does not have the tag latest');
+  expect((await look()).message).toContain(
+    'Tag latest is missing from the registry',
+  );
   for (const version of ['1.0', '1.1']) {
     const { digest } = await world.repository('acme/c').image('latest', {
       annotations: { 'org.opencontainers.image.version': version },
@@ -181,7 +183,7 @@ it.each(['semver', 'newest-build'])(
   },
 );
 
-it('finds a chart in a registry, and tells when it is overwritten', async () => {
+it('finds a chart in a registry, and reports when it is overwritten', async () => {
   const repository = world.repository('acme/chart');
   const publish = async (content: string) =>
     repository.manifest('1.0.0_b7', {

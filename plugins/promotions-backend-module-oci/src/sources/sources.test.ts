@@ -3,7 +3,7 @@ import { BASIC, createWorld } from '../__testUtils__/World';
 const world = createWorld({ registry: false });
 const { front } = world;
 
-it('finds a chart in a classic repository, by its ETag when it is the same', async () => {
+it('finds a chart in a classic repository, and uses the ETag of an unchanged index', async () => {
   const body = `apiVersion: v1
 entries:
   redis:
@@ -33,7 +33,7 @@ entries:
   expect(front.asked[1].headers['if-none-match']).toBe('W/"1"');
   await expect(
     world.subscribe('chart', 'acme/charts', { chart: 'constructor' })(),
-  ).rejects.toThrow('has no chart constructor');
+  ).rejects.toThrow('Chart constructor not found');
   front.plays = () => ({ body: 'entries: &a { redis: [*a] }' });
-  await expect(look()).rejects.toThrow('answered with something else');
+  await expect(look()).rejects.toThrow('but received an unexpected response');
 });

@@ -42,7 +42,7 @@ it.each(
       },
     },
   }),
-)('a push to %s wakes who subscribes to it', (_, event) => {
+)('a push to %s triggers matching subscriptions', (_, event) => {
   expect(wakes(event, 'registry.example/acme/shop')).toBe(true);
   expect(wakes(event, 'registry.example/acme/workshop')).toBe(false);
 });
@@ -53,6 +53,6 @@ it.each([
   { action: 'ping' },
   { message: { data: '?' } },
   null,
-])('%j wakes nobody', event => {
+])('%j triggers nothing', event => {
   expect(pushedIn(event)).toEqual([]);
 });

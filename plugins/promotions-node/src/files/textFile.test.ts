@@ -20,27 +20,27 @@ beforeEach(() =>
 );
 
 describe('writeTextFile', () => {
-  it('writes what is new, and leaves what is so already', async () => {
+  it('reports whether the file is new, unchanged or replaced', async () => {
     expect(await writeTextFile(workDir, 'new/b.txt', 'text')).toBe('new');
     expect(await writeTextFile(workDir, 'new/b.txt', 'text')).toBe('same');
     expect(await writeTextFile(workDir, 'new/b.txt', 'next')).toBe('other');
     expect(read('work/new/b.txt')).toBe('next');
   });
 
-  it('keeps who may do what with a file, and leaves nothing beside it', async () => {
+  it('preserves the file mode and leaves no temporary file', async () => {
     chmodSync(directory.resolve('work/a.txt'), 0o755);
     await writeTextFile(workDir, 'a.txt', 'new');
     expect(statSync(directory.resolve('work/a.txt')).mode % 0o1000).toBe(0o755);
     expect(readdirSync(workDir)).toEqual(['a.txt', 'folder']);
   });
 
-  it('puts a file in the place of the old one, which others may still read', async () => {
+  it('replaces the file atomically', async () => {
     const before = statSync(directory.resolve('work/a.txt')).ino;
     await writeTextFile(workDir, 'a.txt', 'new');
     expect(statSync(directory.resolve('work/a.txt')).ino).not.toBe(before);
   });
 
-  it('takes what a crash has left in its way, and follows no link there', async () => {
+  it('removes a leftover temporary file without following a symlink', async () => {
     symlinkSync(
       directory.resolve('outside/b.txt'),
       directory.resolve('work/.a.txt.promotions'),
@@ -52,8 +52,8 @@ describe('writeTextFile', () => {
   });
 
   it.each([
-    ['folder', "'folder' is a folder, not a file"],
-    ['a.txt/b', "'a.txt/b' lies below a file"],
+    ['folder', "'folder' is a directory, not a file"],
+    ['a.txt/b', "A parent of 'a.txt/b' is a file"],
     ['../outside/b.txt', "contains '..'"],
   ])('does not write %s: %s', async (path, message) => {
     await expect(writeTextFile(workDir, path, 'x')).rejects.toMatchObject({
@@ -65,11 +65,11 @@ describe('writeTextFile', () => {
 
 describe('readTextFile', () => {
   it.each([
-    ['folder', "'folder' is a folder"],
-    ['nothing', "There is no file 'nothing'"],
-    ['a.txt/b', "File 'a not found.txt/b'"],
-    ['large', 'files of up to 1048576 are read'],
-    ['bytes', 'bytes is not text in UTF-8'],
+    ['folder', "'folder' is a directory"],
+    ['nothing', "File 'nothing' not found"],
+    ['a.txt/b', "File 'a.txt/b' not found"],
+    ['large', 'exceeds the limit of 1048576'],
+    ['bytes', 'bytes is not valid UTF-8 text'],
   ])('does not read %s: %s', async (path, message) => {
     directory.addContent({
       work: { large: 'x'.repeat(1024 * 1024 + 1), bytes: Buffer.from([0xff]) },

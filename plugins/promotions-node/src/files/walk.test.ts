@@ -13,21 +13,19 @@ describe('filesIn', () => {
     });
   });
 
-  it('gives all files by their names, without what git keeps', async () => {
+  it('lists all files sorted by name, excluding .git', async () => {
     expect(await found()).toEqual(['a/c.txt', 'b.txt']);
   });
 
-  it('gives only so many, and so much', async () => {
+  it('enforces the file and size limits', async () => {
     expect(await found({ files: 2, bytes: 4 })).toHaveLength(2);
     await expect(found({ files: 1, bytes: 4 })).rejects.toThrow(
-      "'many' has more than 1 files",
+      "'many' exceeds the limit of 1 files",
     );
-    await expect(found({ files: 2, bytes: 3 })).rejects.toThrow(
-      'more than 3 bytes',
-    );
+    await expect(found({ files: 2, bytes: 3 })).rejects.toThrow('or 3 bytes');
   });
 
-  it('follows no links, not even within the folder', async () => {
+  it('rejects symlinks, even within the directory', async () => {
     symlinkSync('b.txt', directory.resolve('many/a/link'));
     await expect(found()).rejects.toMatchObject({
       name: 'TerminalError',

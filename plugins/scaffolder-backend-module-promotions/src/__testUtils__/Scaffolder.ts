@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 export interface Task {
   status: string;
-  /** What the steps wrote, and what was wrong. */
+  /** Step output and errors. */
   log: string;
   output: {
     links?: Array<{ title: string; url?: string }>;
@@ -12,7 +12,7 @@ export interface Task {
   };
 }
 
-/** The scaffolder of a running backend, as its pages use it. */
+/** A client for the scaffolder API of a running backend. */
 export class Scaffolder {
   readonly #url: string;
 
@@ -20,7 +20,7 @@ export class Scaffolder {
     this.#url = `${baseUrl}/api/scaffolder`;
   }
 
-  /** Runs a template to its end, as a person. */
+  /** Runs a template to completion as a user. */
   async run(
     template: string,
     values: object,
@@ -45,7 +45,7 @@ export class Scaffolder {
     }
   }
 
-  /** Until a task that still runs has written that. */
+  /** Waits until a running task has logged the text. */
   async untilLogged(text: string, user = 'user:default/ada'): Promise<void> {
     for (;;) {
       const { tasks } = await this.#call(user, '/v2/tasks?status=processing');

@@ -24,7 +24,7 @@ async function described(description: string): Promise<string | undefined> {
   return pipelines?.[0].description;
 }
 
-describe('text that people type', () => {
+describe('user input', () => {
   it.each([
     'yes',
     '1.10',
@@ -38,11 +38,11 @@ describe('text that people type', () => {
     '---\n...',
     ' ',
     'x '.repeat(200),
-  ])('%j stays text', async text => {
+  ])('%j is preserved', async text => {
     expect(await described(text)).toBe(text);
   });
 
-  it('stays text, whatever it is', async () => {
+  it('is preserved for any string', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.string({ unit: 'grapheme', minLength: 1 }),
@@ -55,24 +55,24 @@ describe('text that people type', () => {
   });
 });
 
-describe('what cannot be a pipeline', () => {
+describe('an invalid request', () => {
   it.each([
     ['Dev', 'spec.stages[0].name'],
     ['', 'spec.stages[0].name'],
     ['a\nb', 'spec.stages[0].name'],
-  ])('is refused: a stage %j', async (name, place) => {
+  ])('is rejected: a stage named %j', async (name, place) => {
     await expect(
       pipelineDocument({ stages: [{ name }], deployment: 'commit' }, about),
     ).rejects.toThrow(place);
   });
 
-  it('is refused: one file for several stages', () => {
+  it('is rejected: one file for several stages', () => {
     const request = {
       stages: [{ name: 'dev' }, { name: 'prod', approval: true }],
       deployment: 'commit' as const,
     };
     expect(() => deploymentFiles({ ...request, file: 'values.yaml' })).toThrow(
-      'Put {stage} into the name',
+      'Add {stage} to the file path',
     );
     expect(deploymentFiles({ ...request, file: '{stage}.yaml' })).toEqual([
       'dev.yaml',

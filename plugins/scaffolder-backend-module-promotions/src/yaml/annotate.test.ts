@@ -8,10 +8,10 @@ const entity = (name: string, namespace = 'default'): Entity => ({
 });
 const annotation = { name: 'promotions/pipeline-ref', value: 'dir:.' };
 
-describe('an annotation is added to the text of a file', () => {
+describe('annotate adds the annotation', () => {
   it.each<[string, string, string]>([
     [
-      'after the last annotation, with comments, quotes and layout kept',
+      'after the last annotation, preserving comments, quotes and layout',
       `# Shop
 kind:   Component
 metadata:
@@ -41,7 +41,7 @@ metadata:
 `,
     ],
     [
-      'after the name, where there are none',
+      'after the name if there are no annotations',
       `kind: Component
 metadata:
   name: shop # the name
@@ -56,7 +56,7 @@ metadata:
   tags: [a]`,
     ],
     [
-      'at the end of a file without a last line break',
+      'to a file without a trailing newline',
       'kind: Component\nmetadata:\n  name: shop',
       'kind: Component\nmetadata:\n  name: shop\n  annotations:\n    promotions/pipeline-ref: dir:.\n',
     ],
@@ -66,7 +66,7 @@ metadata:
       'kind: Component\nmetadata:\n  annotations: # none yet\n    promotions/pipeline-ref: dir:.\n  name: shop\n',
     ],
     [
-      'within braces',
+      'to a flow map',
       'kind: Component\nmetadata: { name: shop, annotations: { a: b } }\n',
       'kind: Component\nmetadata: { name: shop, annotations: {"promotions/pipeline-ref":"dir:.",  a: b } }\n',
     ],
@@ -76,12 +76,12 @@ metadata:
       '{"kind":"Component","metadata":{"annotations":{"promotions/pipeline-ref":"dir:."}, "name":"shop"}}',
     ],
     [
-      'with the line breaks of the file',
+      "with the file's line endings",
       'kind: Component\r\nmetadata:\r\n  name: shop\r\n',
       'kind: Component\r\nmetadata:\r\n  name: shop\r\n  annotations:\r\n    promotions/pipeline-ref: dir:.\r\n',
     ],
     [
-      'to the one that is meant, of several',
+      'to the matching entity among several',
       `kind: API
 metadata: { name: shop }
 ---
@@ -117,22 +117,22 @@ metadata:
 
   it.each<[string, string, string]>([
     [
-      'which has it',
+      'that already has it',
       'kind: Component\nmetadata: { name: shop, annotations: { promotions/pipeline-ref: x } }',
       'component:default/shop already has the annotation promotions/pipeline-ref: x',
     ],
     [
-      'which is not there',
+      'that is missing',
       'kind: Component\nmetadata: { name: other }',
       'The file does not declare component:default/shop.',
     ],
-    ['which is no YAML', 'kind: [', 'The file is not YAML'],
+    ['in invalid YAML', 'kind: [', 'The file is not valid YAML'],
     [
-      'whose annotations are those of another one',
+      'whose annotations are a YAML alias',
       'kind: Component\nx: &x { a: b }\nmetadata:\n  name: shop\n  annotations: *x\n',
-      'Add the annotation to component:default/shop yourself: promotions/pipeline-ref: dir:.',
+      'Add the annotation to component:default/shop manually: promotions/pipeline-ref: dir:.',
     ],
-  ])('but not to one %s', (_, text, message) => {
+  ])('but not to an entity %s', (_, text, message) => {
     expect(() => annotate(text, entity('shop'), annotation)).toThrow(message);
   });
 });

@@ -21,7 +21,9 @@ export interface Found {
   location: string;
 }
 
-/** The search with a catalog, permissions and promotions, all of them real. */
+/**
+ * A backend with the real search, catalog, permission and promotions plugins.
+ */
 export class SearchBackend {
   private constructor(
     private readonly backend: RunningBackend,
@@ -29,7 +31,7 @@ export class SearchBackend {
     private readonly directory: string,
   ) {}
 
-  /** @param stages - names of those of the pipeline of each component */
+  /** @param stages - stage names by component name */
   static async start(stages: Record<string, string[]>): Promise<SearchBackend> {
     const documents = await TestServer.start(({ path }) => {
       const name = path.slice(1, -'.yaml'.length);
@@ -115,7 +117,7 @@ export class SearchBackend {
     return results.map(({ document }: { document: Found }) => document);
   }
 
-  /** The catalog takes a moment to read its files. */
+  /** Waits until the catalog has processed its files. */
   async #untilRead(pipelines: number): Promise<void> {
     for (;;) {
       await this.backend.runTask('read-documents');

@@ -6,8 +6,8 @@ import {
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 
 /**
- * Tokens for other plugins say which plugin acts for the person, as those of a
- * real backend do. Without that, the permission plugin answers less.
+ * Plugin tokens name the acting plugin, as in a real backend. Without an actor,
+ * the permission plugin restricts its responses.
  */
 export const actingAuth = createServiceFactory({
   service: coreServices.auth,

@@ -25,7 +25,7 @@ import {
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
-/** Each person may see a little less, each by another permission. */
+/** Each user is restricted by a different permission. */
 const people: Record<string, (permission: Permission) => PolicyDecision> = {
   'user:default/all': () => ALLOW,
   'user:default/entities': permission =>
