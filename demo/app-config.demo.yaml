@@ -1,20 +1,20 @@
-# What the demo adds to app-config.yaml: its components, what their pipelines
-# may reach, who reports deployments, and what is promoted by itself.
+# The demo's additions to app-config.yaml: components, grants, event senders,
+# environments, policies and templates.
 backend:
   reading:
     allow:
       - host: localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}
         paths: [/raw/]
 
-# The simulated GitHub is the git server by its second name. As `localhost`, it
-# would take over the catalog's raw files and the links of all components.
+# The simulated GitHub is the git server, addressed as 127.0.0.1. As `localhost`,
+# the integration would also claim the catalog's raw files and component links.
 integrations:
   github:
     - host: 127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}
       apiBaseUrl: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/api/v3
 
 catalog:
-  # Short, so that a component appears soon when the repositories come later.
+  # Short, so that components appear soon if the git server starts late.
   processingInterval: { seconds: 15 }
   locations:
     - type: file
@@ -63,7 +63,7 @@ promotions:
           allowLoopback: true
         - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/receipts-deploy.git
           allowLoopback: true
-          # The module needs a token; the simulation takes any.
+          # The module requires a token; the simulation accepts any.
           credentials: { username: x-access-token, password: not-a-real-token }
       hosts:
         - host: localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
@@ -73,8 +73,8 @@ promotions:
       secrets:
         - ${PROMOTIONS_DEMO_SENDER_SECRET}
       entities: { kind: Component }
-  # A stage belongs to the environment whose folders it writes to, whatever it
-  # is called.
+  # A stage belongs to the environment whose directories it writes to,
+  # regardless of its name.
   environments:
     - name: development
       title: Development

@@ -1,9 +1,9 @@
 // npm start: installs, builds and starts the demo.
 //
-// - `--fresh`: deletes the demo's data first
-// - `PROMOTIONS_PORT`: port of the app and the API. Defaults to 7007.
-// - `PROMOTIONS_HOST`: listen address. Defaults to 127.0.0.1.
-// - `PROMOTIONS_DATA`: data directory. Defaults to .demo.
+//   --fresh           deletes the demo's data first
+//   PROMOTIONS_PORT   port of the app and the API. Defaults to 7007.
+//   PROMOTIONS_HOST   listen address. Defaults to 127.0.0.1.
+//   PROMOTIONS_DATA   data directory. Defaults to .demo.
 import { rmSync } from 'node:fs';
 import { ensureAppBundle } from './lib/appBundle.mjs';
 import { ensureInstalled } from './lib/install.mjs';

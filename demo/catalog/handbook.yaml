@@ -1,4 +1,4 @@
-# A component without a pipeline, as most catalogs have many.
+# A component without a pipeline.
 apiVersion: backstage.io/v1alpha1
 kind: Component
 metadata:

@@ -1,4 +1,4 @@
-# The people of the demo. `demo.users` in app-config.yaml offers them on the sign-in page.
+# The demo's users and groups. `demo.users` in app-config.yaml lists the users on the sign-in page.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata:

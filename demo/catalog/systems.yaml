@@ -1,4 +1,4 @@
-# What the pages about the fleet filter and group by.
+# Systems that the fleet pages filter and group by.
 ---
 apiVersion: backstage.io/v1alpha1
 kind: Domain

@@ -262,7 +262,7 @@ export async function until<T>(
     }
     if (Date.now() > end) {
       throw new Error(
-        `Timed out after ${timeoutMs / 1000} s waiting for ${what}`,
+        `Timed out after ${timeoutMs / 1000} s waiting for: ${what}`,
         last ? { cause: last } : undefined,
       );
     }

@@ -1,14 +1,14 @@
 import { Locator, Page } from 'playwright-core';
 import { until } from './Demo';
 
-/** How somebody works the controls of a page. */
+/** An input device that operates the controls of a page. */
 export interface Input {
-  /** A button, link, tab, option, checkbox or switch. */
+  /** Activates a button, link, tab, option, checkbox or switch. */
   press(control: Locator): Promise<void>;
   /** Replaces the text of the field. */
   type(field: Locator, text: string): Promise<void>;
   close(dialog: Locator): Promise<void>;
-  /** Fails if the last action has left the person nowhere on the page. */
+  /** Fails if the last action lost the keyboard focus. */
   expectPlace(): Promise<void>;
 }
 
@@ -27,27 +27,27 @@ class Mouse implements Input {
     await dialog.getByRole('button', { name: 'Close', exact: true }).click();
   }
 
-  /** A pointer stays where it is. */
+  /** A mouse does not depend on focus. */
   async expectPlace() {}
 }
 
-/** More keys than anybody would press to get to one control. */
+/** More key presses than any user would accept to reach a control. */
 const MOST_KEYS = 80;
 
-/** Nothing but keys: no script moves the focus, and no pointer. */
+/** Uses only key presses: no mouse, and no scripted focus changes. */
 class Keyboard implements Input {
   #last?: { visit: string; control: Locator };
 
   constructor(private readonly page: Page) {}
 
   async press(control: Locator) {
-    await this.#reach(control);
+    await this.#moveFocusTo(control);
     const isBox = (await control.getAttribute('type')) === 'checkbox';
     await this.page.keyboard.press(isBox ? 'Space' : 'Enter');
   }
 
   async type(field: Locator, text: string) {
-    await this.#reach(field);
+    await this.#moveFocusTo(field);
     await this.page.keyboard.press('ControlOrMeta+A');
     await this.page.keyboard.type(text);
   }
@@ -58,10 +58,10 @@ class Keyboard implements Input {
   }
 
   async expectPlace() {
-    // A page that is new begins without a focus.
-    if (this.#last?.visit === (await this.#visit())) {
+    // A newly loaded page starts without focus.
+    if (this.#last?.visit === (await this.#pageLoadId())) {
       await until(
-        `anything to have the focus after ${this.#last.control}`,
+        `an element to have focus after ${this.#last.control}`,
         () =>
           this.page.evaluate(() => document.activeElement !== document.body),
         10_000,
@@ -69,32 +69,37 @@ class Keyboard implements Input {
     }
   }
 
-  async #reach(control: Locator) {
+  async #moveFocusTo(control: Locator) {
     await control.waitFor();
     await this.expectPlace();
     const element = (await control.elementHandle())!;
     for (let keys = 0; keys < MOST_KEYS; keys++) {
       const key = await element.evaluate(keyTowards);
       if (!key) {
-        this.#last = { visit: await this.#visit(), control };
+        this.#last = { visit: await this.#pageLoadId(), control };
         return;
       }
       await this.page.keyboard.press(key);
     }
-    throw new Error(`${MOST_KEYS} keys do not lead to ${control}.`);
+    throw new Error(
+      `${control} is not reachable within ${MOST_KEYS} key presses.`,
+    );
   }
 
-  #visit(): Promise<string> {
+  #pageLoadId(): Promise<string> {
     return this.page.evaluate(
       () => `${performance.timeOrigin} ${window.location.pathname}`,
     );
   }
 }
 
-/** Runs in the page: the next key on the way, or none once it is reached. */
+/**
+ * Runs in the page. Returns the next key that moves focus towards the goal, or
+ * undefined once it has focus.
+ */
 function keyTowards(goal: Element): string | undefined {
   if (!goal.isConnected) {
-    throw new Error('The control went away while the focus was on its way.');
+    throw new Error('The control was removed before it received focus.');
   }
   const focused = document.activeElement ?? document.body;
   const within = focused.getAttribute('aria-activedescendant');

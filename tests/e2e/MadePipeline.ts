@@ -2,22 +2,27 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { Demo, until } from './Demo';
 import { withClone } from './git';
 
-/** No pipeline takes versions from it, so that commits there release nothing. */
+/**
+ * No pipeline subscribes to this repository, so commits to it create no
+ * freight.
+ */
 const REPOSITORY = 'newsletter';
 
-/** Calls the API, and throws what it refuses. */
+/** Calls the API and throws on an error status. */
 export async function accepted<T>(
   demo: Demo,
   ...call: Parameters<Demo['api']>
 ): Promise<T> {
   const { status, body } = await demo.api(...call);
   if (status >= 400) {
-    throw new Error(`${call[1]} answered ${status}: ${body?.error?.message}`);
+    throw new Error(
+      `${call[1]} responded with HTTP ${status}: ${body?.error?.message}`,
+    );
   }
   return body;
 }
 
-/** A stage of a document, whose promotions succeed at once. */
+/** A stage document whose promotions succeed immediately. */
 export function stageAfter(before: string[], name: string, more: object = {}) {
   const sources = before.length > 0 ? { stages: before } : { direct: true };
   return {
@@ -28,7 +33,10 @@ export function stageAfter(before: string[], name: string, more: object = {}) {
   };
 }
 
-/** A further component of the demo, which nothing else changes. */
+/**
+ * An additional demo component with its own pipeline, isolated from other
+ * scenarios.
+ */
 export class MadePipeline {
   private constructor(
     private readonly demo: Demo,
@@ -36,7 +44,7 @@ export class MadePipeline {
     readonly id: string,
   ) {}
 
-  /** Pushes it to git and registers it in the catalog, as its owners would. */
+  /** Pushes the component to git and registers it in the catalog. */
   static async create(
     demo: Demo,
     name: string,
@@ -49,7 +57,9 @@ export class MadePipeline {
       { plugin: 'catalog' },
     );
     if (known.status !== 404) {
-      throw new Error(`The demo has a component ${name}. Choose another name.`);
+      throw new Error(
+        `Component ${name} already exists in the demo. Choose another name.`,
+      );
     }
     const raw = `${demo.gitUrl}/raw/${REPOSITORY}/main`;
     const entity = {
@@ -87,7 +97,7 @@ export class MadePipeline {
     return new MadePipeline(demo, name, id);
   }
 
-  /** Gives the id of the freight. */
+  /** Creates freight and returns its ID. */
   addVersion(version: string, ...more: object[]): Promise<string> {
     return this.addVersionOf('app', version, ...more);
   }
@@ -107,7 +117,7 @@ export class MadePipeline {
     return id;
   }
 
-  /** Gives the id of the promotion, which waits if it has to. */
+  /** Requests a promotion, which may have to wait, and returns its ID. */
   async promote(
     freight: string,
     stage: string,
@@ -122,7 +132,7 @@ export class MadePipeline {
     return promotion.id;
   }
 
-  /** Promotes, and waits until what follows the steps is in that state. */
+  /** Promotes, and waits until the stage run reaches the given state. */
   async ship(
     freight: string,
     stage: string,

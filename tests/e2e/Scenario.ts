@@ -4,23 +4,23 @@ import { InputName } from './Input';
 
 export interface ScenarioContext {
   demo: Demo;
-  /** Opens a browser for somebody and signs in. */
+  /** Opens a browser session and signs the user in. */
   person: (...args: Parameters<Browser['person']>) => Promise<Person>;
 }
 
-/** One thing that people do, from what they see first to what comes of it. */
+/** An end-to-end user journey. */
 export interface Scenario {
   name: string;
   run(context: ScenarioContext): Promise<void>;
 }
 
-/** A scenario that does not say how its people work the controls. */
+/** A scenario that is independent of the input device. */
 export interface Story {
   name: string;
   run(context: ScenarioContext & { input: InputName }): Promise<void>;
 }
 
-/** The stories by mouse, and then once more by keyboard alone. */
+/** Runs the stories with the mouse, and then again with only the keyboard. */
 export function byEitherInput(...stories: Story[]): Scenario[] {
   return (['mouse', 'keyboard'] as const).flatMap(input =>
     stories.map(({ name, run }) => ({

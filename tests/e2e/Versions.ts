@@ -6,14 +6,20 @@ import {
 import { Demo, until } from './Demo';
 import { expectTrue } from './expect';
 
-/** Brings a component to where a story begins, whatever ran before it. */
+/**
+ * Puts a component into the state that a story needs, regardless of earlier
+ * scenarios.
+ */
 export class Versions {
   constructor(
     private readonly demo: Demo,
     private readonly component: string,
   ) {}
 
-  /** The newest version, or a new one if that has been to the stage. */
+  /**
+   * Returns the newest version, or releases a new one if it was already
+   * promoted to the stage.
+   */
   async newTo(stage: string): Promise<FreightWithStatus> {
     const newest = await this.#newest();
     const story = await this.demo.timeline(this.component, {
@@ -28,7 +34,10 @@ export class Versions {
     return this.#newest(newest.id);
   }
 
-  /** Promotes it to one stage after the other, where no policy does. */
+  /**
+   * Takes the version through the stages in order, promoting manually where no
+   * policy does.
+   */
   async bring({ id }: { id: string }, ...stages: string[]): Promise<void> {
     for (const stage of stages) {
       const { current, autoPromotion } = await this.stage(stage);
@@ -39,7 +48,7 @@ export class Versions {
     }
   }
 
-  /** The stage, once it runs the version and has verified it. */
+  /** Waits until the stage runs the version and has verified it. */
   verified({ id }: { id: string }, name: string): Promise<BoardStage> {
     return until(
       `${this.component} is verified in ${name}`,
@@ -58,7 +67,7 @@ export class Versions {
     return this.demo.stage(this.component, name);
   }
 
-  /** Calls a route of the pipeline as a release manager; it has to work. */
+  /** Posts to a pipeline route as a release manager, and expects success. */
   async post<T>(route: string, body?: object): Promise<T> {
     const { id } = await this.demo.pipeline(this.component);
     const answer = await this.demo.api('rita', `/pipelines/${id}/${route}`, {

@@ -3,7 +3,10 @@ import { MadePipeline, stageAfter } from './MadePipeline';
 
 const ORIGINS = ['app', 'chart'];
 
-/** A component whose app and chart go together, once a release manager approves. */
+/**
+ * A component whose app and chart are promoted together after a release manager
+ * approves.
+ */
 export async function appAndChart(demo: Demo, name: string) {
   const stages = ['europe', 'asia'].map(region => {
     const stage = stageAfter([], region);

@@ -10,7 +10,7 @@ export function expectMatch(text: string | null, pattern: RegExp): void {
   assert.match(text ?? '', pattern);
 }
 
-/** For text that a later answer may still complete. */
+/** Polls, for text that a later response may still complete. */
 export async function untilMatch(
   element: Locator,
   pattern: RegExp,

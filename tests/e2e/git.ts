@@ -7,7 +7,7 @@ import { Demo } from './Demo';
 
 const run = promisify(execFile);
 
-/** Runs git in the folder, as an author with a name. */
+/** Runs git in the directory with a test identity. */
 async function git(cwd: string, ...args: string[]): Promise<string> {
   const { stdout } = await run(
     'git',
@@ -17,7 +17,7 @@ async function git(cwd: string, ...args: string[]): Promise<string> {
   return stdout.trim();
 }
 
-/** A fresh clone of one of the demo's repositories; gone afterwards. */
+/** Runs `work` in a temporary clone of a demo repository. */
 export async function withClone<T>(
   demo: Demo,
   repository: string,
@@ -46,7 +46,7 @@ export async function withClone<T>(
   }
 }
 
-/** Commits on the branch that a promotion made. */
+/** The commits that a promotion added to the branch. */
 export async function commitsOf(
   demo: Demo,
   repository: string,
@@ -58,7 +58,10 @@ export async function commitsOf(
   });
 }
 
-/** Pushes that changed the branch to one of the commits, as the server noted. */
+/**
+ * Counts the pushes in the server's log that moved the branch to one of the
+ * commits.
+ */
 export async function pushesOf(
   demo: Demo,
   repository: string,
@@ -80,14 +83,20 @@ export async function pushesOf(
     ).length;
 }
 
-/** Notes the messages of what is pushed, and waits for as long as it exists. */
+/**
+ * A hook that records the pushed commit messages, and blocks until its own file
+ * is deleted.
+ */
 const holdingHook = (repository: string) => `#!/bin/sh
 [ "$PROMOTIONS_REPOSITORY" = '${repository}' ] || exit 0
 while read -r old new ref; do git log -1 --format=%B "$new" >> "$0.held"; done
 while [ -e "$0" ]; do sleep 0.1; done
 `;
 
-/** Meanwhile the repository receives pushes, and neither applies nor answers them. */
+/**
+ * While `work` runs, pushes to the repository are received but neither applied
+ * nor answered.
+ */
 export async function holdingPushes<T>(
   demo: Demo,
   repository: string,

@@ -9,13 +9,13 @@ import { openStore, write } from '@promotions/testkit/fixtures';
 import { Demo } from './Demo';
 import { MadePipeline, stageAfter } from './MadePipeline';
 
-/** Versions are spread over less than the age at which they are archived. */
+/** Versions are spread over a period shorter than the archiving age. */
 const PAST_MS = 60 * 24 * 60 * 60 * 1000;
 const TESTS = ['test-a', 'test-b', 'test-c'];
 
 /**
- * Adds a component with that many stages and versions to the demo: development,
- * some test stages, and production in many regions. Two versions are under way.
+ * Adds a component with the given number of stages and versions: dev, a few
+ * test stages, and many production regions. Two versions are in flight.
  */
 export async function makeLarge(
   demo: Demo,
@@ -65,9 +65,12 @@ function oldVersions(count: number): Freight[] {
   });
 }
 
-/** In one write, where the API would plan all stages anew for each version. */
+/**
+ * Inserts the freight in one write, because the API would replan all stages for
+ * each version.
+ */
 async function store(demo: Demo, id: string, freightCreated: Freight[]) {
-  // SQLite is for one process at a time.
+  // SQLite supports only one process at a time.
   await demo.kill('backend', 'SIGTERM');
   const knex = knexFactory({
     client: 'better-sqlite3',

@@ -6,12 +6,15 @@ import { accepted, MadePipeline, stageAfter } from './MadePipeline';
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
-/** How many hours ago each version was committed. The last does not say. */
+/** Age of each version's commit in hours. The last has no commit time. */
 const COMMITTED = [50, 30, 20, 9, 2, undefined];
 
 let made: Promise<void> | undefined;
 
-/** A component that deployed every other week of last quarter, and went back once. */
+/**
+ * Creates a component that deployed every other week last quarter, with one
+ * rollback.
+ */
 export function deliverLastQuarter(demo: Demo): Promise<void> {
   made ??= deliver(demo);
   return made;
@@ -46,7 +49,9 @@ async function deliver(demo: Demo): Promise<void> {
   await moveToLastQuarter(demo, promotions);
 }
 
-/** The clock of the backend cannot be set, so what it has recorded is dated back. */
+/**
+ * The backend's clock cannot be set, so the stored deployments are backdated.
+ */
 async function moveToLastQuarter(demo: Demo, promotions: string[]) {
   const now = new Date();
   const month = now.getUTCMonth();

@@ -1,8 +1,8 @@
 /*
- * Drives the demo in a real browser, as people would.
+ * Runs the end-to-end scenarios against the demo in a real browser.
  *
- *   yarn e2e            all scenarios
- *   yarn e2e diamond    those whose name has that word
+ * - `yarn e2e`: all scenarios
+ * - `yarn e2e diamond`: the scenarios whose name contains that word
  */
 import fs from 'node:fs/promises';
 import path from 'node:path';
@@ -67,7 +67,7 @@ async function runOne(
     }
     return false;
   } finally {
-    // Pages that stay open go on asking, and slow down all that follows.
+    // Open pages keep polling, which slows down later scenarios.
     await Promise.all(people.map(person => person.leave()));
   }
 }

@@ -1,6 +1,4 @@
-/*
- * Takes the pictures of the README from the running demo: yarn screenshots
- */
+/* Takes the README's screenshots from the running demo: yarn screenshots */
 import path from 'node:path';
 import { releaseFleet } from '@promotions/demo';
 import { Browser, Person } from './Browser';
@@ -75,7 +73,7 @@ async function main() {
   }
 }
 
-/** Until there is something to look at. */
+/** Creates the data that the screenshots show. */
 async function prepare(demo: Demo) {
   for (const component of ['podinfo', 'checkout']) {
     await until(
@@ -107,7 +105,7 @@ async function prepare(demo: Demo) {
   );
 }
 
-/** Somebody has asked for production, and one of two has approved it. */
+/** Requests a promotion to production, with one of two approvals. */
 async function requestBilling(demo: Demo) {
   const freight: any = await until(
     'billing is verified in staging',
@@ -131,7 +129,7 @@ async function requestBilling(demo: Demo) {
   });
 }
 
-/** Production has two targets, and the smoke test of one of them fails. */
+/** Promotes to production, where the smoke test fails in one of two targets. */
 async function promoteSearch(demo: Demo) {
   const freight: any = await until(
     'search is verified in staging',
@@ -153,7 +151,7 @@ async function promoteSearch(demo: Demo) {
   );
 }
 
-/** The page of that promotion, with a log open. */
+/** Opens the page of that promotion, with a step log expanded. */
 async function openRunOfSearch(demo: Demo, { page }: Person) {
   const { current } = await demo.stage('search', 'prod');
   await page.goto(`${demo.url}/promotions/runs/${current[0].promotionId}`);
@@ -165,7 +163,7 @@ async function openRunOfSearch(demo: Demo, { page }: Person) {
   await page.waitForTimeout(1500);
 }
 
-/** The first version runs in staging, a newer one may follow. */
+/** Leaves the first version in staging, with a newer one ready to follow. */
 async function promotePodinfo(demo: Demo) {
   const { pipeline, freight } = await demo.board('podinfo');
   await demo.api('rita', `/pipelines/${pipeline.id}/promotions`, {

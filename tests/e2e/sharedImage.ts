@@ -2,8 +2,9 @@ import { Demo } from './Demo';
 import { MadePipeline, stageAfter } from './MadePipeline';
 
 /**
- * Two components that run the tag 2.0 of an image in `live`. The first has had
- * it for two versions, after 1.0.0 without it; the second from the start.
+ * Creates two components that run tag 2.0 of an image in `live`. The first has
+ * it in its last two versions but not in 1.0.0; the second has no version
+ * without it.
  */
 export async function shareImage(
   demo: Demo,
@@ -28,7 +29,7 @@ export async function shareImage(
 
 let shown: Promise<unknown> | undefined;
 
-/** The address of a search that finds an image in two components. */
+/** Returns the path of a search that finds an image in two components. */
 export async function foundImage(demo: Demo): Promise<string> {
   await (shown ??= shareImage(demo, 'ghcr.io/acme/agent', [
     'discounts',

@@ -1,13 +1,15 @@
 /*
- * Lets things go wrong around two replicas of the backend, at every point of
- * their work, and checks what must hold whatever happens.
+ * Injects faults into two backend replicas at every point of their work, and
+ * checks the invariants.
  *
- *   yarn test:faults                  all faults at all points
- *   yarn test:faults --short          the milestones, in a few minutes
- *   yarn test:faults --only <words>   cases whose name has the words (repeatable)
- *   yarn test:faults --from <n>       the n-th case and those after it
- *   yarn test:faults --list           names of all cases
- *   yarn test:faults --lanes 1        how many pairs of replicas run side by side
+ * Usage: `yarn test:faults [options]`. Runs all faults at all points by
+ * default.
+ *
+ * - `--short`: only the milestones, in a few minutes
+ * - `--only <words>`: cases whose name contains the words (repeatable)
+ * - `--from <n>`: start at the n-th case
+ * - `--list`: print the names of all cases
+ * - `--lanes <n>`: number of replica pairs that run in parallel
  */
 import fs from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
@@ -26,16 +28,18 @@ import { shutdownCases } from './scenarios/shutdown';
 const results = path.resolve(__dirname, '../../.test-results/faults');
 
 /**
- * Short, so that nobody waits long for a take-over, but longer than a busy
- * machine lets a heartbeat wait.
+ * Short for fast takeovers, but longer than a heartbeat's delay on a busy
+ * machine.
  */
 const LEASE_MS = 5_000;
-/** Of faults that meet with many at once, those that are tried in short. */
+/** The concurrent-load cases that `--short` includes. */
 const SHORT =
   /^PostgreSQL killed|^connection of one.*silent|by 10 min|^SIGTERM 300/;
 
 const PIPELINES = { short: 4, whole: 8 };
-/** A case waits for about half of its time, so two lanes keep one core busy. */
+/**
+ * A case waits for about half of its time, so two clusters keep one core busy.
+ */
 const LANES = Math.min(8, 2 * availableParallelism());
 
 const { values: options } = parseArgs({
@@ -48,20 +52,20 @@ const { values: options } = parseArgs({
   },
 });
 
-const lanes: Lane[] = [];
+const clusters: Lane[] = [];
 
 async function main(): Promise<boolean> {
   await fs.rm(results, { recursive: true, force: true });
   await fs.mkdir(results, { recursive: true });
   const report = new Report();
   try {
-    lanes.push(
+    clusters.push(
       ...(await Promise.all(
         Array.from({ length: Number(options.lanes) }, (_, n) => startLane(n)),
       )),
     );
-    const points = await listPoints(lanes[0]);
-    console.log(`${points.length} points in the work of a promotion`);
+    const points = await listPoints(clusters[0]);
+    console.log(`${points.length} fault points in a promotion`);
     const cases = casesOf(points)
       .slice(Number(options.from) - 1)
       .filter(
@@ -72,9 +76,9 @@ async function main(): Promise<boolean> {
       console.log(`${cases.length} passed, 0 failed`);
       return true;
     }
-    await Promise.all(lanes.map((_, n) => work(n, cases, report)));
+    await Promise.all(clusters.map((_, n) => work(n, cases, report)));
   } finally {
-    await Promise.all(lanes.map(lane => lane.stop()));
+    await Promise.all(clusters.map(lane => lane.stop()));
   }
   return report.print();
 }
@@ -97,27 +101,28 @@ function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
     // These need other settings. Grouping them saves restarts.
     ...jobCases,
     ...shutdownCases.filter(({ name }) => whole || SHORT.test(name)),
-    // Last, as they leave records from the future in their lanes.
+    // Last, because they leave records with future timestamps.
     ...clockCases.filter(({ name }) => whole || SHORT.test(name)),
   ];
 }
 
-/** Takes one case after the other from those that are left. */
+/** Runs cases from the shared queue on one cluster. */
 async function work(n: number, cases: Case[], report: Report): Promise<void> {
   for (let next = cases.shift(); next; next = cases.shift()) {
     const { name, run } = next;
-    const lane = lanes[n];
+    const lane = clusters[n];
     if (!(await report.case(name, () => run(lane, report)))) {
-      console.log(`    What was done: ${await lane.explain(name)}`);
-      // What a failed case has left behind would fail those after it.
+      console.log(`    Trace: ${await lane.explain(name)}`);
+      // Replace the cluster, because a failed case's leftovers would fail later
+      // cases.
       await lane.stop();
-      lanes[n] = await startLane(n);
+      clusters[n] = await startLane(n);
     }
   }
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-  // What was begun is taken away at the end of the process.
+  // Exit handlers clean up what was started.
   process.on(signal, () => process.exit(1));
 }
 

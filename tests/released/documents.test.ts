@@ -10,12 +10,12 @@ import { readReleased, releases } from './lib/stored';
 
 jest.setTimeout(120_000);
 
-describe.each(releases())('what people wrote for %s', release => {
+describe.each(releases())('documents written for %s', release => {
   const { pipelines, configurations }: Documents = JSON.parse(
     readReleased(release, 'documents.json'),
   );
 
-  it('is understood as the same pipelines', async () => {
+  it('parse to the same pipelines', async () => {
     const registry = await documentedRegistry();
 
     const changed = pipelines.flatMap(({ name, text, pipeline }) =>
@@ -26,7 +26,7 @@ describe.each(releases())('what people wrote for %s', release => {
     expect(changed).toEqual([]);
   });
 
-  it('configures the backend', async () => {
+  it('are valid configuration', async () => {
     const schema = await loadDocumentedConfigSchema();
 
     expect(configurations.length).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ describe('the project', () => {
     now = await readSurface();
   }, 120_000);
 
-  it.each(releases())('offers all that %s offered', release => {
+  it.each(releases())('is backward compatible with %s', release => {
     const then = JSON.parse(readReleased(release, 'surface.json'));
 
     expect(missing(then, now)).toEqual([]);
@@ -16,7 +16,7 @@ describe('the project', () => {
 });
 
 describe.each(releases())('the surface of %s', release => {
-  it('has no entry point that makes no promise', () => {
+  it('excludes the unstable entry points', () => {
     const { exports }: Surface = JSON.parse(
       readReleased(release, 'surface.json'),
     );

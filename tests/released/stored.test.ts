@@ -2,11 +2,11 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { lost } from './lib/lost';
 import { openStored, readStored, releases } from './lib/stored';
 
-describe.each(releases())('what %s stored', release => {
+describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
   describeEachDatabase('today', databases => {
-    it('is all there, and the API says the same of it', async () => {
+    it('is complete, and the API returns the same responses', async () => {
       const api = await openStored(await databases.createEmpty(), stored);
 
       const missing: string[] = [];

@@ -69,7 +69,7 @@ describe('a pipeline in the real catalog', () => {
     expect(response.status).toBe(200);
   };
 
-  it('redeploys no rejected version and can go back after a move and a rename', async () => {
+  it('keeps rejections and allows a rollback after a move and a rename', async () => {
     const { client } = backend;
     await until(async () => (await pipelines()).length === 1);
     const [{ id, entityRef }] = await pipelines();

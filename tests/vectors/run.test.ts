@@ -5,7 +5,7 @@ import path from 'node:path';
 
 const ROOT = path.resolve(__dirname, '../..');
 
-/** The runner as `yarn vectors DIR` starts it. */
+/** Starts the runner as `yarn vectors DIR` does. */
 function runVectors(
   folder: string,
 ): Promise<{ code: number; lines: string[] }> {
@@ -29,7 +29,7 @@ function runVectors(
   });
 }
 
-describe('the runner of vectors', () => {
+describe('the vector runner', () => {
   let folder: string;
 
   beforeEach(async () => {
@@ -43,7 +43,7 @@ describe('the runner of vectors', () => {
     await fs.writeFile(target, content);
   };
 
-  it('passes nothing over: what it does not know, cannot read or finds otherwise fails', async () => {
+  it('fails on unknown keys, unreadable files and mismatches', async () => {
     await write(
       'phase.yaml',
       `suite: phase
@@ -82,7 +82,7 @@ cases:
         /^FAILED deep\/down\/durations\.yaml: no stage of a document: .*"gate"/,
       ),
       expect.stringMatching(
-        /^FAILED other\.yaml: There is no suite 'other'; there are approvals, availability, /,
+        /^FAILED other\.yaml: Unknown suite 'other'\. Available suites: approvals, availability, /,
       ),
       'FAILED phase.yaml: wrong: phase is "Pending", not "Succeeded"',
       expect.stringMatching(/^FAILED phase\.yaml: new input: .*"sum"/),
@@ -96,13 +96,13 @@ cases:
     expect(code).toBe(1);
   }, 60_000);
 
-  it('fails where there is nothing to run', async () => {
+  it('fails when there are no cases', async () => {
     const { code, lines } = await runVectors(folder);
     expect(code).toBe(1);
     expect(lines.at(-1)).toBe('0 passed, 0 failed');
   }, 60_000);
 
-  it('ends with 0 when all cases pass', async () => {
+  it('exits with 0 when all cases pass', async () => {
     await write(
       'phase.yaml',
       'suite: phase\ncases: [{ name: none, input: {}, expect: { phase: Succeeded } }]\n',

@@ -1,9 +1,9 @@
 /*
- * Runs every vector file below a folder through the engine's own functions:
- * one line for a failing case, `N passed, N failed` as the last. Exits with 1
- * when a case failed, a file cannot be read or a suite is unknown.
+ * Runs all vector files in a directory against the engine's functions. Prints
+ * one line per failing case, and `N passed, N failed` last. Exits with 1 if a
+ * case fails, a file is unreadable or a suite is unknown.
  *
- *   yarn vectors [DIR]
+ * Usage: `yarn vectors [DIR]`
  */
 import path from 'node:path';
 import { readVectorFiles, VectorFile } from './lib/files';
@@ -22,7 +22,10 @@ async function runFile(file: VectorFile): Promise<Count> {
   const suite = suites.get(file.suite);
   if (!suite) {
     const known = [...suites.keys()].sort().join(', ');
-    report(file.path, `There is no suite '${file.suite}'; there are ${known}.`);
+    report(
+      file.path,
+      `Unknown suite '${file.suite}'. Available suites: ${known}.`,
+    );
     return { passed: 0, failed: Math.max(1, file.cases.length) };
   }
   const count = { passed: 0, failed: 0 };
@@ -45,7 +48,7 @@ function describeError(error: unknown): string[] {
   return [error instanceof Error ? error.message : String(error)];
 }
 
-/** Always one line. */
+/** Prints a failure on a single line. */
 function report(where: string, what: string) {
   process.stdout.write(`FAILED ${where}: ${what.replace(/\s*\n\s*/g, ' ')}\n`);
 }
@@ -54,7 +57,7 @@ async function main(): Promise<void> {
   const folder = path.resolve(process.argv[2] ?? __dirname);
   const files = readVectorFiles(folder);
   if (files.length === 0) {
-    report(folder, 'There are no vector files.');
+    report(folder, 'No vector files found.');
     process.exitCode = 1;
   }
   let passed = 0;

@@ -6,11 +6,11 @@ import { visit } from '../screens/visit';
 
 export const accessible: Scenario[] = [
   {
-    name: 'every screen passes axe in light and dark, fits 360 px, and is still with reduced motion',
+    name: 'every screen passes axe in light and dark, fits 360 px, and honors reduced motion',
     async run(context) {
       const faults = await visit(
         context,
-        screens.filter(({ isCostly }) => !isCostly),
+        screens.filter(({ isSlow }) => !isSlow),
         ({ page }, _screen, scheme) => faultsOf(page, scheme),
       );
       expectTrue(faults.length === 0, faults.join('\n'));

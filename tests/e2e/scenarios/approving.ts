@@ -6,7 +6,7 @@ import { Story } from '../Scenario';
 import { Versions } from '../Versions';
 
 export const approving: Story = {
-  name: 'a production that two release managers approve is frozen, let through by an administrator, and each step is told',
+  name: 'a frozen production needs two approvals and an override, and records each step',
   async run({ demo, person, input }) {
     const billing = new Versions(demo, 'billing');
     const freight = await billing.newTo('prod');
@@ -19,7 +19,8 @@ export const approving: Story = {
     await billing.verified(freight, 'staging');
     const { id } = await demo.pipeline('billing');
 
-    // An owner asks for it. It is kept, and says whom it waits for.
+    // An owner requests the promotion. It stays pending and shows the missing
+    // approvals.
     await ada.openPromotions('billing');
     await ada.press(ada.button(`Request ${version} for prod`));
     const request = ada.page.getByRole('dialog');
@@ -27,7 +28,7 @@ export const approving: Story = {
     await ada.press(request.getByRole('button', { name: 'Request' }));
     await ada.stage('prod').getByText('waits for 2 more approvals').waitFor();
 
-    // She cannot approve it herself, nor can who is not asked.
+    // Neither the requester nor other non-approvers can approve it.
     for (const someone of ['ada', 'ben', 'sam', 'guest']) {
       const refused = await demo.api(someone, `/pipelines/${id}/approvals`, {
         body: {
@@ -40,8 +41,8 @@ export const approving: Story = {
       expectEqual(refused.status, 403, `status for ${someone}`);
     }
 
-    // Release managers are told, wherever in Backstage they are.
-    // One that arrives while the page is open is shown twice.
+    // Release managers are notified. Wait for the notification first, because
+    // one that arrives while the page is open is shown twice.
     await linkSentTo(demo, 'rita', freight.id);
     await rita.open('/notifications');
     await rita.page.getByText(`${version} needs approval for prod.`).waitFor();
@@ -49,7 +50,7 @@ export const approving: Story = {
       .getByText(`Requested by ada: Invoices need ${version}.`)
       .waitFor();
 
-    // One release manager approves it on the page of the stage.
+    // One release manager approves it in the stage panel.
     await rita.openPromotions('billing');
     await rita.openStage('prod', 'Approvals');
     const approve = `Approve ${version} for prod (release)`;
@@ -57,7 +58,8 @@ export const approving: Story = {
     await rita.page.getByText('1 of 2 approved').waitFor();
     await ada.stage('prod').getByText('waits for 1 more approval').waitFor();
 
-    // Production is frozen: the page says so, and it still waits.
+    // Production is frozen. The page shows the freeze, and the promotion keeps
+    // waiting.
     await sam.open('/promotions/freezes');
     await sam.press(sam.button('New freeze'));
     const freeze = sam.page.getByRole('dialog');
@@ -83,7 +85,8 @@ export const approving: Story = {
       'the freeze',
     );
 
-    // The calendar says no too. Both are passed in one go, with one reason.
+    // The change calendar blocks it too. One override with one reason covers
+    // both.
     await demo.setChanges('billing', false);
     await sam.openPromotions('billing');
     await sam.openStage('prod', 'Why');
@@ -99,7 +102,8 @@ export const approving: Story = {
     await glass.waitFor({ state: 'detached' });
     await ada.stage('prod').getByText('2 rules overridden').waitFor();
 
-    // The other one follows the link. That was the last thing missing.
+    // The second release manager follows the link and gives the last missing
+    // approval.
     await rolf.open(await linkSentTo(demo, 'rolf', freight.id));
     await rolf.press(rolf.button(approve));
     await rolf.page.getByText(`You approved ${version} for prod.`).waitFor();
@@ -107,14 +111,14 @@ export const approving: Story = {
     await demo.setChanges('billing', true);
     await ada.stage('prod').getByText(version).first().waitFor();
 
-    // What was decided at the start is on the page of the promotion.
+    // The promotion's page shows the decision that started it.
     const { promotionId } = prod.current[0];
     await ada.open(`/promotions/runs/${promotionId}`);
     await ada.page.getByText(urgency(version)).first().waitFor();
     await tellsItAll(demo, freight.id, closing);
     await showsItAll(ada, version, closing);
 
-    // The freeze still stands for everything else.
+    // The freeze still applies to everything else.
     await sam.open('/promotions/freezes');
     await sam.press(sam.button(`End the freeze ${closing}`));
     await sam.press(sam.button('End the freeze'));
@@ -127,7 +131,7 @@ export const approving: Story = {
       .first()
       .waitFor();
 
-    // The calendar keeps the freeze, and the release that passed it.
+    // The calendar still shows the freeze and the release that overrode it.
     const day = prod.current[0].since.slice(0, 10);
     await ada.open(
       `/promotions/calendar?entityRef=component:billing&timeZone=UTC&day=${day}`,
@@ -143,13 +147,13 @@ export const approving: Story = {
   },
 };
 
-/** Where the notification of the request leads, once it has arrived. */
+/** Waits for the approval notification and returns its link. */
 function linkSentTo(
   demo: Demo,
   user: string,
   freight: string,
 ): Promise<string> {
-  return until(`${user} is told of the request`, async () => {
+  return until(`${user} is notified of the request`, async () => {
     const { body } = await demo.api(user, '/?topic=approval-wanted', {
       plugin: 'notifications',
     });
@@ -173,7 +177,10 @@ function statusesOf(decision: any): Record<string, string> {
   );
 }
 
-/** The timeline has every step, by whom, and the decision as it was. */
+/**
+ * Checks that the timeline has every step with its actor, and the recorded
+ * decision.
+ */
 async function tellsItAll(demo: Demo, freight: string, closing: string) {
   const entries = await demo.timeline('billing', { stage: 'prod', freight });
   const told = entries.reverse();
@@ -204,14 +211,17 @@ async function tellsItAll(demo: Demo, freight: string, closing: string) {
       .sort()
       .join(),
     'user:default/rita,user:default/rolf',
-    'who approved',
+    'the approvers',
   );
   expectEqual(of('change-calendar').status, 'Overridden', 'the calendar');
   expectMatch(of('change-calendar').message, /tax office/);
   expectEqual(of('payments-database').status, 'Met', 'the lock');
 }
 
-/** The page of the stage has every step, and why it was let through. */
+/**
+ * Checks that the stage's history shows every step, and why the promotion was
+ * allowed.
+ */
 async function showsItAll(person: Person, version: string, closing: string) {
   await person.openPromotions('billing');
   await person.openStage('prod', 'History');
@@ -240,7 +250,7 @@ async function showsItAll(person: Person, version: string, closing: string) {
     ],
     [`The promotion of ${version} to prod started.`, 'Promotions'],
   ];
-  // The catalog says the names of people, a moment later.
+  // Display names load from the catalog asynchronously.
   for (const [what, who] of steps) {
     await entries
       .filter({ hasText: what })
@@ -270,10 +280,10 @@ async function showsItAll(person: Person, version: string, closing: string) {
   await untilMatch(started, /Approval release[^]*2 of 2 approved/);
   await untilMatch(started, /Rita Release approved/);
   await untilMatch(started, /Rolf Release approved/);
-  // All of that fits a telephone, with every tab in sight.
+  // The panel fits a phone, with every tab visible.
   const { width, height } = person.page.viewportSize()!;
   await person.page.setViewportSize({ width: 380, height });
-  await until('the panel has followed the window', async () => {
+  await until('the panel has been resized', async () => {
     const cut = await person.page
       .getByRole('dialog', { name: 'Stage prod' })
       .evaluate(element => [
@@ -282,7 +292,7 @@ async function showsItAll(person: Person, version: string, closing: string) {
           Math.max(0, tab.getBoundingClientRect().right - window.innerWidth),
         ),
       ]);
-    expectEqual(Math.max(...cut), 0, 'what is cut off at 380 px');
+    expectEqual(Math.max(...cut), 0, 'overflow at 380 px');
     return true;
   });
   await person.page.setViewportSize({ width, height });

@@ -4,7 +4,7 @@ import { Scenario } from '../Scenario';
 import { shareImage } from '../sharedImage';
 
 export const badImage: Scenario = {
-  name: 'an SRE takes a bad image out everywhere',
+  name: 'an SRE rolls back and rejects a bad image everywhere',
   async run({ demo, person }) {
     await shareImage(demo, 'ghcr.io/acme/proxy', ['edge-eu', 'edge-us']);
     const rita = await person('rita');
@@ -43,7 +43,7 @@ export const badImage: Scenario = {
     expectEqual(
       await page.getByText('Ran in live').count(),
       2,
-      'what has left',
+      'former stages',
     );
   },
 };

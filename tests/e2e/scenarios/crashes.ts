@@ -5,7 +5,7 @@ import { Scenario } from '../Scenario';
 
 const STEPS = ['git-clone', 'yaml-update', 'git-commit', 'git-push'];
 
-/** What the API tells of a promotion. */
+/** The fields of a promotion that these scenarios read. */
 interface Run {
   id: string;
   phase: string;
@@ -13,8 +13,8 @@ interface Run {
 }
 
 /**
- * Lets a new version appear, which a policy promotes to dev, and comes back as
- * soon as the promotion is where it is wanted.
+ * Releases a version, which a policy promotes to dev, and returns as soon as
+ * the promotion matches `predicate`.
  */
 async function promoteUntil(
   demo: Demo,
@@ -49,7 +49,7 @@ function stateOf(run: Run, uses: string): string | undefined {
   return run.steps.find(step => step.uses === uses)?.state;
 }
 
-/** The promotion ends well; one commit is on the branch, by one push. */
+/** Expects the promotion to succeed with exactly one commit and one push. */
 async function expectOneEffect(demo: Demo, promotionId: string, when: string) {
   const ended = await until('the promotion has ended', async () => {
     const { body } = await demo.api('rita', `/promotions/${promotionId}`);
@@ -66,7 +66,7 @@ async function expectOneEffect(demo: Demo, promotionId: string, when: string) {
 }
 
 const atStep = (uses: string): Scenario => ({
-  name: `kill -9 of the backend at ${uses}: the promotion goes on, with one commit and one push`,
+  name: `kill -9 of the backend at ${uses}: the promotion resumes, with one commit and one push`,
   run: async ({ demo }) => {
     const { id } = await promoteUntil(
       demo,

@@ -5,7 +5,7 @@ import { Scenario } from '../Scenario';
 
 export const diamond: Scenario[] = [
   {
-    name: 'the diamond refuses production until the second staging is mended',
+    name: 'the diamond blocks production until the second staging is healthy',
     async run({ demo, person }) {
       const rita = await person('rita');
       await rita.openPromotions('checkout');

@@ -5,7 +5,7 @@ import { Scenario } from '../Scenario';
 
 export const documents: Scenario[] = [
   {
-    name: 'a broken document is shown with all its errors, and the last good one stays in force',
+    name: 'a broken document is shown with all its errors, and the last valid one stays in effect',
     async run({ demo, person }) {
       const rita = await person('rita');
       const before = await demo.board('ledger');
@@ -36,14 +36,14 @@ export const documents: Scenario[] = [
       expectEqual(
         during.stages.map((s: any) => s.name),
         before.stages.map((s: any) => s.name),
-        'stages in force',
+        'stages in effect',
       );
       await withClone(demo, 'ledger', async clone => {
         await clone.write('promotions.yaml', good);
-        await clone.git('commit', '-qam', 'Mend the pipeline');
+        await clone.git('commit', '-qam', 'Fix the pipeline');
         await clone.git('push', '-q');
       });
-      await until('the document is good again', async () => {
+      await until('the document is valid again', async () => {
         const pipeline = await demo.pipeline('ledger');
         return pipeline.document.state === 'Good';
       });

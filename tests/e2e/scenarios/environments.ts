@@ -7,7 +7,7 @@ const FILE = 'promotions.yaml';
 
 export const environments: Scenario[] = [
   {
-    name: 'who renames a stage, or hides where it writes, cannot release to production',
+    name: "renaming a stage or hiding its paths does not bypass production's protection",
     async run({ demo, person }) {
       const { id } = await demo.pipeline('podinfo');
       const ada = await person('ada');
@@ -16,7 +16,7 @@ export const environments: Scenario[] = [
       const prod = (await demo.stage('podinfo', 'prod')).current[0]?.freight;
       const renamed = good.replace('- name: prod\n', '- name: live\n');
 
-      // The very same steps, under another name.
+      // The same steps under another stage name.
       await change(demo, renamed);
       const live = await until('the stage is renamed', () =>
         demo.stage('podinfo', 'live'),
@@ -35,7 +35,7 @@ export const environments: Scenario[] = [
         /environment Production\. Its owners are release-managers and sre\./,
       );
 
-      // A folder that nobody can tell before the promotion.
+      // A path that is known only at promotion time.
       await change(
         demo,
         renamed.replace(
@@ -63,7 +63,11 @@ export const environments: Scenario[] = [
       );
       await withClone(demo, 'podinfo-deploy', async clone => {
         const log = await clone.git('log', '--format=%B');
-        expectEqual(log.includes(body.promotion.id), false, 'a commit of hers');
+        expectEqual(
+          log.includes(body.promotion.id),
+          false,
+          'a commit of the promotion',
+        );
       });
 
       await change(demo, good);
@@ -75,7 +79,10 @@ export const environments: Scenario[] = [
   },
 ];
 
-/** Freight that production does not have, and that only its rules keep out. */
+/**
+ * Returns freight that is not in production, and that only the environment's
+ * rules block.
+ */
 async function verifiedInStaging(demo: Demo, id: string): Promise<string> {
   const newest = async (stage: string) => {
     const { freight } = await demo.board('podinfo');

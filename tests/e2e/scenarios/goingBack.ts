@@ -53,7 +53,7 @@ export const goingBack: Story = {
 };
 
 export const losingHealth: Scenario = {
-  name: 'a production that loses its health offers the last good version',
+  name: 'an unhealthy production offers a rollback to the last good version',
   async run({ demo, person }) {
     const [, before] = await verifiedInProd(demo, 2);
     await demo.setHealth('podinfo', 'prod', false);
@@ -74,7 +74,7 @@ export const losingHealth: Scenario = {
 };
 
 export const suspect: Scenario = {
-  name: 'a version that is rolled back in staging is a suspect in production',
+  name: 'a version that was rolled back in staging is not suggested for production',
   async run({ demo, person }) {
     const pipeline = await MadePipeline.create(demo, 'loyalty', [
       stageAfter([], 'staging'),
@@ -117,7 +117,10 @@ export const suspect: Scenario = {
   },
 };
 
-/** At least so many versions that production has verified, newest first. */
+/**
+ * Ensures that production has verified at least `count` versions, and returns
+ * them newest first.
+ */
 async function verifiedInProd(demo: Demo, least: number): Promise<Freight[]> {
   const podinfo = new Versions(demo, 'podinfo');
   for (;;) {

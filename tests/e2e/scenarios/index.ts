@@ -19,7 +19,7 @@ import { tasks } from './tasks';
 import { templates } from './templates';
 import { together } from './together';
 
-/** In the order in which they run; each leaves the demo fit for the next. */
+/** In execution order. Each scenario leaves the demo usable for the next. */
 export const scenarios: Scenario[] = [
   ...promoting,
   ...diamond,
@@ -29,7 +29,7 @@ export const scenarios: Scenario[] = [
   ...byEitherInput(approving),
   ...tasks,
   registry,
-  // The version that the one lets through is there for the other to fail with.
+  // The second story reuses the version that the first one unblocks.
   ...byEitherInput(refused, goingBack),
   losingHealth,
   suspect,
@@ -37,11 +37,11 @@ export const scenarios: Scenario[] = [
   ...documents,
   metrics,
   ...accessible,
-  // The document of newsletter has no errors from then on.
+  // From here on, newsletter's document is valid.
   ...byEitherInput(lastMonth),
   ...templates,
   together,
   ...crashes,
-  // The backend serves another app from then on.
+  // From here on, the backend serves a different app.
   ...legacy,
 ];

@@ -8,7 +8,7 @@ import { Versions } from '../Versions';
 const COMPONENT = 'newsletter';
 const WANTED = '3.7.1';
 const DAY = 24 * 60 * 60 * 1000;
-/** More than the tab loads. */
+/** More versions than the tab loads. */
 const LATER = 55;
 
 const DOCUMENT = `apiVersion: promotions/v1alpha1
@@ -29,7 +29,7 @@ spec:
 `;
 
 export const lastMonth: Story = {
-  name: 'a version of last month is found, and tells where it went',
+  name: 'a version from last month can be found, with its promotion history',
   async run({ demo, person }) {
     await makeHistory(demo);
     const guest = await person('guest');
@@ -39,7 +39,7 @@ export const lastMonth: Story = {
     const releases = history.getByRole('link', { name: `${WANTED} to` });
     await history.getByRole('listitem').first().waitFor();
     await page.getByText(`50 of ${LATER + 1}`).waitFor();
-    expectEqual(await releases.count(), 0, 'its releases among the loaded');
+    expectEqual(await releases.count(), 0, 'its releases on the first page');
 
     const search = (name: string) => page.getByRole('searchbox', { name });
     await guest.type(search('Search versions'), WANTED);
@@ -60,7 +60,7 @@ export const lastMonth: Story = {
   },
 };
 
-/** A version that came as far as staging, and many that came after it. */
+/** Creates a version that reached staging, followed by many newer ones. */
 async function makeHistory(demo: Demo): Promise<void> {
   const board = (): Promise<Board> => demo.board(COMPONENT);
   if ((await board()).freightTotal > LATER) {
@@ -69,7 +69,7 @@ async function makeHistory(demo: Demo): Promise<void> {
   const versions = new Versions(demo, COMPONENT);
   await withClone(demo, COMPONENT, async clone => {
     await clone.write('promotions.yaml', DOCUMENT);
-    await clone.git('commit', '-qam', 'Mend the pipeline');
+    await clone.git('commit', '-qam', 'Fix the pipeline');
     await clone.git('push', '-q');
   });
   await versions.post('refresh');
@@ -90,7 +90,8 @@ async function makeHistory(demo: Demo): Promise<void> {
   for (let minor = 0; minor < LATER; minor++) {
     later.push(await build(`4.${minor}.0`, (LATER - minor) / 2));
   }
-  // These fill the first page of the history, which loads what it names.
+  // These fill the first page of the history, which loads the freight that it
+  // mentions.
   for (const freight of later.slice(-4)) {
     await versions.bring(freight, 'dev', 'staging', 'prod');
   }

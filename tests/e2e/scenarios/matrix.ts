@@ -5,7 +5,7 @@ import { expectMatch, expectTrue, untilMatch } from '../expect';
 import { Scenario } from '../Scenario';
 
 export const matrix: Scenario = {
-  name: 'a platform engineer filters the matrix, saves the view, exports it, and opens a stage by keys',
+  name: 'a platform engineer filters the matrix, saves the view, exports it, and opens a stage by keyboard',
   async run({ demo, person }) {
     await until(
       'podinfo runs in dev',
@@ -14,7 +14,8 @@ export const matrix: Scenario = {
     await releaseFleet(demo.url);
     const pia = await person('pia');
     const { page } = pia;
-    // An open menu hides the rows from roles, long before they are gone.
+    // An open menu hides the rows from role queries before they are actually
+    // removed.
     const link = (name: string) =>
       page
         .locator('[role=grid]')

@@ -5,7 +5,9 @@ import { expectEqual, expectMatch, expectTrue } from '../expect';
 import { Scenario } from '../Scenario';
 import { Versions } from '../Versions';
 
-/** Opens the dialog; what it gives confirms it, and reads the notice. */
+/**
+ * Opens the dialog. Returns a function that confirms it and reads the notice.
+ */
 async function readyToPromote(someone: Person) {
   await someone.openPromotions('podinfo');
   await someone.press(someone.promoteButton('staging'));
@@ -18,7 +20,8 @@ async function readyToPromote(someone: Person) {
     .getByRole('status')
     .getByText(/(being|already) promoted to staging/);
   return async () => {
-    // It goes when the release ends, so it is looked for from before the click.
+    // The notice disappears when the release ends, so start waiting before the
+    // click.
     const [text] = await Promise.all([
       notice.first().textContent(),
       confirm.click(),
@@ -29,7 +32,7 @@ async function readyToPromote(someone: Person) {
 
 export const people: Scenario[] = [
   {
-    name: 'a guest looks at everything and can press nothing',
+    name: 'a guest can view everything but change nothing',
     async run({ demo, person }) {
       const guest = await person('guest');
       await guest.openPromotions('podinfo');
@@ -71,7 +74,7 @@ export const people: Scenario[] = [
     },
   },
   {
-    name: 'two people press Promote at the same moment, and a third too late: one promotion, and all see it',
+    name: 'two users promote at once and a third too late: there is one promotion, and all see it',
     async run({ demo, person }) {
       const before = await until('podinfo has freight', async () => {
         const board = await demo.board('podinfo');
@@ -98,12 +101,12 @@ export const people: Scenario[] = [
       expectMatch(await rolf(), /was already promoted to staging/);
       expectTrue(
         told.every(text => text?.includes(freightVersion(freight))),
-        `both are told of ${freightVersion(freight)}: ${told}`,
+        `both notices name ${freightVersion(freight)}: ${told}`,
       );
       expectEqual(
         told.filter(text => text?.includes('already')).length,
         1,
-        'people who came second',
+        'duplicate requests',
       );
       const { id } = await demo.pipeline('podinfo');
       const { body } = await demo.api(

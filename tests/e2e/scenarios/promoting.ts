@@ -8,7 +8,7 @@ import { Versions } from '../Versions';
 
 export const promoting: Scenario[] = [
   ...byEitherInput({
-    name: 'a version goes to production by the button, and its commit is in git',
+    name: 'a version is promoted to production from the page, and its commit is in git',
     async run({ demo, person }) {
       const podinfo = new Versions(demo, 'podinfo');
       const freight = await podinfo.newTo('staging');
@@ -52,7 +52,7 @@ export const promoting: Scenario[] = [
     },
   }),
   {
-    name: 'a new version appears by itself, goes to dev, and is refused further on with the reason',
+    name: 'a new version is discovered, reaches dev, and is blocked from prod with a reason',
     async run({ demo, person }) {
       const rita = await person('rita');
       await rita.openPromotions('podinfo');
@@ -94,7 +94,7 @@ export const promoting: Scenario[] = [
     },
   },
   {
-    name: 'a control-flow stage lets through what has soaked',
+    name: 'a control-flow stage passes freight that has soaked',
     async run({ demo }) {
       await until(
         'ledger has passed its gate',

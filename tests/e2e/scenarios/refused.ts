@@ -5,7 +5,7 @@ import { Story } from '../Scenario';
 import { Versions } from '../Versions';
 
 export const refused: Story = {
-  name: 'production says why it refuses a version, and both causes are mended',
+  name: 'production explains why a version is blocked, and both causes are fixed',
   async run({ demo, person }) {
     const podinfo = new Versions(demo, 'podinfo');
     const freight = await podinfo.newTo('staging');
@@ -29,7 +29,7 @@ export const refused: Story = {
     const panel = rita.page.getByRole('dialog', { name: 'Stage prod' });
     await panel.getByText(reason).waitFor();
 
-    // One cause is mended where it is told.
+    // The first cause can be fixed in the panel.
     await rita.press(
       panel.getByRole('button', {
         name: `Withdraw the rejection of ${version} for prod`,
@@ -37,7 +37,7 @@ export const refused: Story = {
     );
     await panel.getByText(reason).waitFor({ state: 'detached' });
 
-    // The other names the stage that has to have the version first.
+    // The second names the stage that must verify the version first.
     await panel
       .getByRole('listitem')
       .filter({ hasText: /Verified in earlier stages.*staging/ })

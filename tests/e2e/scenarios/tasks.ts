@@ -6,7 +6,7 @@ import { Scenario } from '../Scenario';
 
 export const tasks: Scenario[] = [
   {
-    name: 'production is promoted target by target, its verification fails, is run again, and a task after it only warns',
+    name: 'production is promoted target by target, a failed verification is rerun, and a non-blocking task only warns',
     async run({ demo, person }) {
       const freight: any = await until(
         'search is verified in staging',
@@ -33,15 +33,19 @@ export const tasks: Scenario[] = [
         120_000,
       );
       expectEqual(failed.run.verification, 'Failed', 'the verification');
-      expectEqual(failed.run.promotionTasks, 'Deprecated', 'what comes after');
+      expectEqual(
+        failed.run.promotionTasks,
+        'Deprecated',
+        'the promotion tasks',
+      );
       await rita
         .stage('prod')
         .getByText('Verification failed')
         .first()
         .waitFor();
-      expectEqual(await told(demo), [], 'what the chat was told');
+      expectEqual(await told(demo), [], 'the chat messages');
 
-      // The page of the promotion: its steps once a target, then its tasks.
+      // The promotion's page lists the steps per target, then the tasks.
       const { page } = rita;
       await page.goto(
         `${demo.url}/promotions/runs/${failed.current[0].promotionId}`,
@@ -66,7 +70,7 @@ export const tasks: Scenario[] = [
         .first()
         .waitFor();
 
-      // Nothing is deployed again: only the verification is run again.
+      // Only the verification is rerun; nothing is redeployed.
       await demo.setSmokeTests('search', 'us', true);
       await page.getByRole('button', { name: 'Verify again' }).click();
       await run.getByText('Round 2').first().waitFor();
@@ -82,9 +86,13 @@ export const tasks: Scenario[] = [
       expectEqual(
         verified.targets.map(({ state }: any) => state?.phase),
         ['Succeeded', 'Succeeded'],
-        'what its targets have reported',
+        'the phases of its targets',
       );
-      expectEqual(verified.run.promotionTasks, 'Warning', 'what comes after');
+      expectEqual(
+        verified.run.promotionTasks,
+        'Warning',
+        'the promotion tasks',
+      );
       expectEqual(
         verified.current[0].promotionId,
         failed.current[0].promotionId,
@@ -96,7 +104,7 @@ export const tasks: Scenario[] = [
       await run.getByText('Round 1').click();
       await run.getByText('failed', { exact: true }).first().waitFor();
 
-      // Once the chat answers, that task alone is run again.
+      // Once the chat is available, only that task is rerun.
       await fetch(`${demo.clusterUrl}/admin/chat`, {
         method: 'POST',
         headers: { 'Content-Type': 'application/json' },
@@ -105,13 +113,13 @@ export const tasks: Scenario[] = [
       await run
         .getByRole('button', { name: 'Run promotion tasks again' })
         .click();
-      await until('the chat was told', async () => {
+      await until('the announcement has been sent', async () => {
         const stage = await demo.stage('search', 'prod');
         return stage.run?.promotionTasks === 'Succeeded';
       });
-      expectTrue((await told(demo)).length === 1, 'the chat was told once');
+      expectTrue((await told(demo)).length === 1, 'exactly one announcement');
 
-      // Who, what, when: all of it is in the timeline.
+      // Every event is in the timeline.
       const entries = await demo.timeline('search', { stage: 'prod' });
       const kinds = entries.map(({ kind }: any) => kind);
       for (const kind of [
@@ -126,7 +134,7 @@ export const tasks: Scenario[] = [
     },
   },
   {
-    name: 'what fails in production goes back on its own to what was verified there, and stays held',
+    name: 'a failed version in production is rolled back automatically, and the stage stays on hold',
     async run({ demo, person }) {
       const before = await demo.stage('search', 'prod');
       const good = before.current[0].freight;
@@ -147,17 +155,21 @@ export const tasks: Scenario[] = [
       await rita.openPromotions('search');
       await rita.promote('prod', 'The next one.');
       const back: any = await until(
-        'prod goes back',
+        'prod is rolled back',
         async () => {
           const stage = await demo.stage('search', 'prod');
-          // It may have ended between two looks.
+          // It may have finished between two polls.
           const promotion = stage.promotion ?? stage.lastPromotion;
           return promotion?.rollbackOf === bad.id && promotion;
         },
         120_000,
       );
       await demo.setSmokeTests('search', 'eu', true);
-      expectEqual(back.requestedBy, 'policy:search-heals-itself', 'who asked');
+      expectEqual(
+        back.requestedBy,
+        'policy:search-heals-itself',
+        'the requester',
+      );
       await until(
         'prod is verified again',
         async () => {
@@ -167,7 +179,7 @@ export const tasks: Scenario[] = [
         120_000,
       );
 
-      // The stage says what happened, and so does the promotion.
+      // Both the stage and the promotion explain the rollback.
       const card = rita.stage('prod');
       await card.getByText('Rolled back', { exact: true }).waitFor();
       await rita.page.goto(`${demo.url}/promotions/runs/${back.id}`);
@@ -189,12 +201,16 @@ export const tasks: Scenario[] = [
       });
       const entries = await demo.timeline('search', { stage: 'prod' });
       const held = entries.find(({ kind }: any) => kind === 'hold.set');
-      expectEqual(held?.actor, 'policy:search-heals-itself', 'who holds it');
+      expectEqual(
+        held?.actor,
+        'policy:search-heals-itself',
+        'the actor of the hold',
+      );
     },
   },
 ];
 
-/** What the page of the simulated cluster says was announced. */
+/** The announcements shown on the simulated cluster's page. */
 async function told(demo: Demo): Promise<string[]> {
   const text = await (await fetch(demo.clusterUrl)).text();
   return text.match(/search v?[\d.]+ is in production/g) ?? [];

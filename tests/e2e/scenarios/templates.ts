@@ -4,7 +4,7 @@ import { Demo, until } from '../Demo';
 import { expectEqual } from '../expect';
 import { Scenario } from '../Scenario';
 
-/** Of the sixteen components, those whose names fall into the first tenth. */
+/** The components, out of sixteen, whose names hash into the first 10%. */
 const TENTH = ['Inventory', 'Refunds', 'Storefront'];
 
 export const templates: Scenario[] = [
@@ -93,10 +93,12 @@ async function choose(person: Person, select: Locator, name: string) {
   await person.press(person.page.getByRole('option', { name }));
 }
 
-/** Without waiting for the catalog's own round. */
+/**
+ * Refreshes the entity instead of waiting for the catalog's processing loop.
+ */
 function untilHandbookIsMarked(demo: Demo, isMarked: boolean) {
   const plugin = 'catalog';
-  return until('the catalog knows of the assignment', async () => {
+  return until('the catalog reflects the assignment', async () => {
     await demo.api('pia', '/refresh', {
       plugin,
       body: { entityRef: 'component:default/handbook' },

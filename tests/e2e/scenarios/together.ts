@@ -5,7 +5,7 @@ import { Scenario } from '../Scenario';
 import { Versions } from '../Versions';
 
 export const together: Scenario = {
-  name: 'an app and its chart are requested as one, and go when both are approved',
+  name: 'an app and its chart are requested together, and promoted once both are approved',
   async run({ demo, person }) {
     const { app, chart } = await appAndChart(demo, 'packing');
     const running = async () =>

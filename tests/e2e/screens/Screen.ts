@@ -2,23 +2,23 @@ import { Page, Route } from 'playwright-core';
 import { UserName } from '../Browser';
 import { Demo } from '../Demo';
 
-/** A page, panel or dialog in one state, and the way there. */
+/** A page, panel or dialog in one state, and how to reach it. */
 export interface Screen {
   name: string;
-  /** Default: rita. */
+  /** Defaults to rita. */
   user?: UserName;
-  /** A function first brings about what is to be seen. */
+  /** A function sets up the required data and returns the path. */
   path: string | ((demo: Demo) => Promise<string>);
-  /** Answers in place of the plugin's API, for states that the demo is never in. */
-  answer?(route: Route): unknown;
-  /** What the person does there. It changes nothing for other screens. */
+  /** Mocks the plugin's API, for states that the demo never reaches. */
+  mockApi?(route: Route): unknown;
+  /** Interactions after navigation. They must not affect other screens. */
   act?(page: Page): Promise<void>;
-  /** Selector of something that only this state shows. */
+  /** Selector of an element that only this state shows. */
   ready: string;
-  /** Its placeholders stay. */
+  /** Do not wait for the skeletons to disappear. */
   isLoading?: boolean;
-  /** Takes too long for the tests: there are only pictures of it. */
-  isCostly?: boolean;
+  /** Too slow for the tests, so only used for screenshots. */
+  isSlow?: boolean;
 }
 
 export const DIALOG = '[role=dialog]';
@@ -29,7 +29,7 @@ export const entityPage = (component: string) =>
 export const tabOf = (component: string) =>
   `${entityPage(component)}/promotions`;
 
-/** Presses these buttons, one after the other. */
+/** Presses these buttons in order. */
 export function press(...names: Array<string | RegExp>) {
   return async (page: Page) => {
     for (const name of names) {

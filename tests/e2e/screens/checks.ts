@@ -4,10 +4,10 @@ import { Page } from 'playwright-core';
 import { DIALOG } from './Screen';
 import { resize, Scheme, WIDTHS } from './visit';
 
-/** In the page, once it has been put there. */
+/** A global of the page, once it has been injected. */
 declare const axe: typeof Axe;
 
-/** What is around the pages and the cards belongs to Backstage. */
+/** The plugin's part of the page. The rest belongs to Backstage. */
 function ours(page: Page) {
   const title = page.url().includes('/group/')
     ? 'Delivery metrics'
@@ -16,15 +16,15 @@ function ours(page: Page) {
   return page.locator(`main, ${card}, ${DIALOG}`).last();
 }
 
-/** What keeps somebody from using the screen that is open. */
+/** Returns the accessibility problems of the open screen. */
 export async function faultsOf(page: Page, scheme: Scheme): Promise<string[]> {
   const faults = await violations(page);
-  // These do not depend on colours.
+  // These checks do not depend on the color scheme.
   if (scheme === 'light') {
     faults.push(...(await motion(page)));
     await resize(page, WIDTHS.phone);
     faults.push(...(await overflow(page)));
-    // Only here is a menu short of room.
+    // Menus only run out of space at this width.
     if (await page.locator('.bui-MenuPopover').count()) {
       faults.push(...(await violations(page)));
     }
@@ -41,7 +41,7 @@ async function violations(page: Page): Promise<string[]> {
   return ours(page).evaluate(async root => {
     const found = await axe.run(root, {
       resultTypes: ['violations'],
-      // Who speaks to the computer says what is written on a button.
+      // Voice control users say a button's visible label.
       rules: { 'label-content-name-mismatch': { enabled: true } },
     });
     return found.violations.flatMap(({ id, nodes }) =>
@@ -53,7 +53,7 @@ async function violations(page: Page): Promise<string[]> {
   });
 }
 
-/** What moves or would slide, though the browser asks for reduced motion. */
+/** Finds elements that animate despite prefers-reduced-motion. */
 function motion(page: Page): Promise<string[]> {
   return ours(page).evaluate(root =>
     [root, ...root.querySelectorAll('*')]
@@ -71,7 +71,10 @@ function motion(page: Page): Promise<string[]> {
   );
 }
 
-/** On a phone only the row of versions is meant to be scrolled sideways. */
+/**
+ * Finds horizontal overflow. On a phone, only the version list may scroll
+ * sideways.
+ */
 function overflow(page: Page): Promise<string[]> {
   return ours(page).evaluate(root => {
     const scrolling = [...root.querySelectorAll('*')].filter(

@@ -14,7 +14,7 @@ const billing = everyday(tabOf('billing'));
 const panel = (view: string) =>
   everyday(`${tabOf('billing')}?stage=prod&view=${view}`);
 
-/** The card and the tab of a component, with its panels and dialogs. */
+/** A component's card and tab, with their panels and dialogs. */
 export const entityScreens: Screen[] = [
   {
     name: 'card',

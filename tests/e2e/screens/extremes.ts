@@ -5,7 +5,7 @@ const STAGE = '[data-stage]';
 const tab = ({ component }: { component: string }) => tabOf(component);
 const card = ({ component }: { component: string }) => entityPage(component);
 
-/** More, and longer, than a page is likely to be drawn for. */
+/** Stress cases: very long names, and many stages and versions. */
 export const extremeScreens: Screen[] = [
   { name: 'long names tab', path: longNames(tab), ready: STAGE },
   {
@@ -59,7 +59,7 @@ export const extremeScreens: Screen[] = [
     name: '5000 versions',
     path: manyVersions(tab),
     ready: 'text=/of 5,?000/',
-    isCostly: true,
+    isSlow: true,
   },
   {
     name: '5000 versions search',
@@ -67,6 +67,6 @@ export const extremeScreens: Screen[] = [
     act: page =>
       page.getByRole('searchbox', { name: 'Search versions' }).fill('1.0.0'),
     ready: '[role=option]:has-text("1.0.0")',
-    isCostly: true,
+    isSlow: true,
   },
 ];

@@ -34,7 +34,7 @@ export const identityScreens: Screen[] = [
   {
     name: 'unconfirmed pipeline',
     path: tabOf('podinfo'),
-    answer: unconfirmed,
+    mockApi: unconfirmed,
     ready: 'text=Confirm as new',
   },
 ];

@@ -7,7 +7,7 @@ import { Screen } from './Screen';
 import { setScreens } from './sets';
 import { stateScreens } from './states';
 
-/** All that people can see: for the pictures, and for the test of accessibility. */
+/** All screens, for screenshots and the accessibility test. */
 export const screens: Screen[] = [
   ...stateScreens,
   ...entityScreens,

@@ -182,19 +182,19 @@ export const rollbackScreens: Screen[] = [
   {
     name: 'rollback failures',
     path: rolledBack(TAB),
-    answer: failures,
+    mockApi: failures,
     ready: 'text=Restore 1.0.0',
   },
   ...['prod', 'eu'].map(stage => ({
     name: `rollback panel ${stage}`,
     path: rolledBack(`${TAB}?stage=${stage}&view=now`),
-    answer: failures,
+    mockApi: failures,
     ready: `${DIALOG} >> text=of 1.1.0 failed`,
   })),
   {
     name: 'rollback evidence',
     path: rolledBack(({ rollback }) => `/promotions/runs/${rollback}`),
-    answer: automatic,
+    mockApi: automatic,
     ready: 'text=Unhealthy since',
   },
 ];

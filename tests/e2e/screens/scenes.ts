@@ -1,10 +1,13 @@
-/* What has to have happened for screens to show something, in a fresh or a used demo. */
+/* Data that screens need. Each scene works in a fresh or a used demo. */
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { makeLarge } from '../largePipeline';
 import { Demo, until } from '../Demo';
 import { accepted, MadePipeline, stageAfter } from '../MadePipeline';
 
-/** Gives paths of screens; the first that is asked for brings the scene about. */
+/**
+ * Returns a factory of screen paths. The scene is set up once, when the first
+ * path is resolved.
+ */
 export function scene<T>(make: (demo: Demo) => Promise<T>) {
   let made: Promise<T> | undefined;
   return (path: string | ((made: T) => string)) => async (demo: Demo) => {
@@ -35,7 +38,7 @@ async function releaseTo(demo: Demo, component: string, stage: string) {
   return verifiedAfter(before);
 }
 
-/** Podinfo may go to staging; billing waits for approvals, and is frozen. */
+/** podinfo is ready for staging; billing awaits approvals and is frozen. */
 export const everyday = scene(async demo => {
   const [freight] = await Promise.all([
     releaseTo(demo, 'billing', 'staging'),
@@ -68,7 +71,9 @@ export const everyday = scene(async demo => {
   return { waiting: promotion.id, succeeded: String(current[0].promotionId) };
 });
 
-/** A stage in each state of a release. All names end with `tail`. */
+/**
+ * A pipeline with a stage in each release state. All names end with `suffix`.
+ */
 async function makeEventful(demo: Demo, tail: string) {
   const [component, dev, load, canary, prod, partners, banks] = [
     'delivery',
@@ -80,7 +85,7 @@ async function makeEventful(demo: Demo, tail: string) {
     'banks',
   ].map(name => name + tail);
   const wait = { id: 'warm-up', uses: 'wait', with: { duration: '1h' } };
-  // The cluster has smoke tests for ledger, whose pipeline runs none.
+  // Uses the smoke tests of ledger, whose own pipeline runs none.
   const smoke = {
     id: 'smoke',
     name: `Smoke test${tail}`,
@@ -110,7 +115,7 @@ async function makeEventful(demo: Demo, tail: string) {
   ]);
   const good = await pipeline.addVersion(`1.0.0${tail}`);
   await pipeline.ship(good, dev);
-  // Smoke tests fail while nothing runs, as in a demo that has just started.
+  // Smoke tests fail until something is deployed, as in a freshly started demo.
   await until('ledger runs in dev', async () => {
     const { freight }: Board = await demo.board('ledger');
     return freight.some(({ status }) => status.verifiedIn.dev);
@@ -137,7 +142,7 @@ export const longNames = scene(demo =>
   makeEventful(demo, '-southeastasiaregulatedcustomersdisasterrecovery-blue'),
 );
 
-/** Stages in a row that is wider than any window, and no version yet. */
+/** A row of stages wider than any window, without versions. */
 export const unused = scene(demo =>
   MadePipeline.create(
     demo,

@@ -4,13 +4,13 @@ import { DIALOG, press, Screen, tabOf } from './Screen';
 
 const TAB = tabOf('warehouse');
 
-/** The set waits for europe, and could be requested for asia. */
+/** The set is pending for europe, and can be requested for asia. */
 const waiting = scene(async demo => {
   const { pipeline, app, chart } = await appAndChart(demo, 'warehouse');
   await pipeline.promote(app, 'europe', [chart]);
 });
 
-/** Versions of several origins that go together. */
+/** Versions of several origins that are promoted together. */
 export const setScreens: Screen[] = [
   { name: 'set tab', path: waiting(TAB), ready: '[data-stage]' },
   {

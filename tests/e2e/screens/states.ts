@@ -11,23 +11,23 @@ const refuse =
 const STATES: Array<Omit<Screen, 'path'>> = [
   {
     name: 'loading',
-    answer: () => undefined,
+    mockApi: () => undefined,
     ready: 'main [role=status]:has-text("Loading")',
     isLoading: true,
   },
   {
     name: 'error',
-    answer: refuse(500, 'Error', 'The database does not answer.'),
+    mockApi: refuse(500, 'Error', 'The database does not answer.'),
     ready: 'text=Something went wrong',
   },
   {
     name: 'forbidden',
-    answer: refuse(403, 'NotAllowedError', 'Not allowed.'),
+    mockApi: refuse(403, 'NotAllowedError', 'Not allowed.'),
     ready: 'text=You may not see this',
   },
 ];
 
-/** A page while the backend is silent, fails and refuses. */
+/** A page in its loading, error and forbidden states. */
 function statesOf(page: string, path: string): Screen[] {
   return STATES.map(state => ({
     ...state,
@@ -40,7 +40,7 @@ function empty(page: string, path: string, text: string): Screen {
   return {
     name: `${page} empty`,
     path,
-    answer: route =>
+    mockApi: route =>
       route.request().url().endsWith('/fleet/choices')
         ? route.continue()
         : route.fulfill({ json: { items: [] } }),
@@ -48,7 +48,7 @@ function empty(page: string, path: string, text: string): Screen {
   };
 }
 
-/** Pages with nothing to show. */
+/** Pages without data. */
 export const stateScreens: Screen[] = [
   ...statesOf('tab', tabOf('podinfo')),
   ...statesOf('card', entityPage('podinfo')),
@@ -59,8 +59,8 @@ export const stateScreens: Screen[] = [
     const path = page === 'pipelines' ? '/promotions' : `/promotions/${page}`;
     return [
       empty(page, path, `No ${page}`),
-      // They are made of the same parts as those of the inbox.
-      ...statesOf(page, path).map(screen => ({ ...screen, isCostly: true })),
+      // These use the same components as the inbox.
+      ...statesOf(page, path).map(screen => ({ ...screen, isSlow: true })),
     ];
   }),
 ];

@@ -1,8 +1,8 @@
 /*
- * Takes pictures of the screens, light and dark and in three widths.
+ * Takes screenshots of the screens, in light and dark and at three widths.
  *
- *   yarn screenshots:all           all of them
- *   yarn screenshots:all dialog    those whose name has that word
+ * - `yarn screenshots:all`: all screens
+ * - `yarn screenshots:all dialog`: the screens whose name contains that word
  */
 import path from 'node:path';
 import { screens } from '.';
@@ -31,7 +31,7 @@ async function main(): Promise<string[]> {
   );
   if (chosen.length === 0) {
     const names = screens.map(({ name }) => name).join(', ');
-    return [`No screen has such a name. There are: ${names}.`];
+    return [`No screen matches. Available screens: ${names}.`];
   }
   const { ensureAppBundle } = await importScript('scripts/lib/appBundle.mjs');
   ensureAppBundle();
@@ -41,7 +41,7 @@ async function main(): Promise<string[]> {
     const person = browser.person.bind(browser);
     const faults = await visit({ demo, person }, chosen, take);
     await browser.close();
-    console.log(`The pictures are in ${results}.`);
+    console.log(`Screenshots are in ${results}.`);
     return faults;
   } finally {
     await demo.stop();

@@ -11,8 +11,8 @@ export const WIDTHS = { desk: 1440, tablet: 768, phone: 360 };
 const API = '**/api/promotions/**';
 
 /**
- * Opens each screen wide, in light and in dark, for `look`. Gives the faults that it
- * finds, and the screens that could not be reached.
+ * Opens each screen at desktop width, in light and dark, and calls `inspect`.
+ * Returns the problems it finds, including screens that could not be reached.
  */
 export async function visit(
   { demo, person }: ScenarioContext,
@@ -25,7 +25,7 @@ export async function visit(
 ): Promise<string[]> {
   const people = new Map<UserName, Person>();
   const faults: string[] = [];
-  // Backstage draws the app anew for another theme, which closes dialogs.
+  // Backstage remounts the app when the theme changes, which closes dialogs.
   const rounds = SCHEMES.flatMap(scheme =>
     screens.map(screen => ({ scheme, screen })),
   );
@@ -42,13 +42,13 @@ export async function visit(
         screen,
       );
       const found = (await look(viewer, screen, scheme)) ?? [];
-      // What was looked at was this screen to the end.
+      // Check that the screen was still shown at the end of the inspection.
       await page.locator(screen.ready).first().waitFor();
       faults.push(...found.map(fault => `${name}, ${scheme}: ${fault}`));
     } catch (error) {
       faults.push(`${name}, ${scheme}: ${error}`);
     }
-    // No page is there, so that nothing of this screen is left for the next.
+    // Go to an empty route, so that no state carries over to the next screen.
     await navigate(page, '/nowhere');
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   }
@@ -58,8 +58,8 @@ export async function visit(
 
 async function open(page: Page, path: string, screen: Screen) {
   await resize(page, WIDTHS.desk);
-  if (screen.answer) {
-    await page.route(API, screen.answer);
+  if (screen.mockApi) {
+    await page.route(API, screen.mockApi);
   }
   await navigate(page, path);
   await screen.act?.(page);
@@ -74,7 +74,10 @@ async function open(page: Page, path: string, screen: Screen) {
   await settle(page);
 }
 
-/** Within the app, which takes longer to start than a screen to be checked. */
+/**
+ * Navigates client-side, because loading the app takes longer than checking a
+ * screen.
+ */
 async function navigate(page: Page, path: string) {
   await page.evaluate(to => {
     window.history.pushState(null, '', to);
@@ -95,7 +98,7 @@ async function recolor(page: Page, colorScheme: Scheme) {
     .waitFor({ state: 'attached' });
 }
 
-/** What is fading in has another contrast, and what slides another place. */
+/** Finishes animations, which would distort contrast and position checks. */
 async function settle(page: Page) {
   await page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) {

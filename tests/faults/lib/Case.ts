@@ -1,10 +1,10 @@
 import type { Lane } from './Lane';
 import type { Report } from './Report';
 
-/** One thing that may go wrong, and what is checked after it. */
+/** A fault to inject, and the checks that follow it. */
 export interface Case {
-  /** As it is printed, and asked for with `--only`. */
+  /** Printed in the report, and matched by `--only`. */
   name: string;
-  /** Tells what does not hold. */
+  /** Returns the violated invariants. */
   run(lane: Lane, report: Report): Promise<string[]>;
 }

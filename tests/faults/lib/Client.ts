@@ -2,7 +2,6 @@ import { createHmac } from 'node:crypto';
 import { SENDER } from './config';
 import { InVainError, sleep } from './until';
 
-/** What a call is answered. */
 export interface Answer {
   status: number;
   body: any;
@@ -14,7 +13,7 @@ interface Call {
   headers?: Record<string, string>;
 }
 
-/** A deployment event without what is the same for all. */
+/** A deployment event without the fields that all events share. */
 export interface Event {
   id: string;
   pipeline: string;
@@ -26,7 +25,9 @@ export interface Event {
 }
 
 const EVENTS = '/promotions/events/deployments';
-/** A paused replica accepts connections and never answers, so fail over early. */
+/**
+ * A paused replica accepts connections but never responds, so fail over early.
+ */
 const FIRST_TIMEOUT_MS = 2_000;
 const TIMEOUT_MS = 10_000;
 const PATIENCE_MS = 60_000;
@@ -45,7 +46,7 @@ export class Client {
     private readonly secret: string,
   ) {}
 
-  /** Calls until there is an answer that is no failure of the server. */
+  /** Retries until it gets a response that is not a failure of one replica. */
   async call(route: string, call: Call = {}): Promise<Answer> {
     const end = performance.now() + PATIENCE_MS;
     let last: unknown;
@@ -66,18 +67,20 @@ export class Client {
       await sleep(PAUSE_MS);
     }
     throw new InVainError(
-      `${call.method ?? 'GET'} ${route} had no answer for ${
+      `${call.method ?? 'GET'} ${route} got no response within ${
         PATIENCE_MS / 1000
       } s`,
       { cause: last },
     );
   }
 
-  /** As `call`; anything but success is an error. */
+  /** Like `call`, but returns the body and throws on an error status. */
   async ask(route: string, call: Call = {}): Promise<any> {
     const { status, body } = await this.call(`/promotions${route}`, call);
     if (status >= 400) {
-      throw new Error(`${route} answered ${status}: ${JSON.stringify(body)}`);
+      throw new Error(
+        `${route} responded with HTTP ${status}: ${JSON.stringify(body)}`,
+      );
     }
     return body;
   }
@@ -88,7 +91,9 @@ export class Client {
     const { status, body } = await this.call(EVENTS, call);
     if (status !== 202) {
       throw new Error(
-        `The event ${event.id} was answered ${status}: ${JSON.stringify(body)}`,
+        `Event ${event.id} was rejected with HTTP ${status}: ${JSON.stringify(
+          body,
+        )}`,
       );
     }
   }
@@ -139,8 +144,8 @@ export class Client {
 }
 
 /**
- * What the other replica may answer otherwise: this one is in trouble, has not
- * got so far yet (nothing of Backstage has said 404), or its clock is wrong.
+ * Whether the other replica might respond differently: this one is failing, is
+ * still starting (a 404 that is not from Backstage), or has a skewed clock.
  */
 function isOfThatReplicaAlone({ status, body }: Answer): boolean {
   const message = String(body?.error?.message);

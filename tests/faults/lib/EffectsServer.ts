@@ -12,9 +12,9 @@ import { sleep } from './until';
 
 /** One request that reached the server. */
 export interface Effect {
-  /** Of the monotonic clock. */
+  /** Monotonic time of arrival. */
   at: number;
-  /** When it was answered, or the client had gone. */
+  /** When the response was sent or the client disconnected. */
   endedAt?: number;
   /** Its `Idempotency-Key`. */
   key: string;
@@ -25,24 +25,24 @@ export interface Effect {
   traceparent?: string;
 }
 
-/** So long every answer takes. */
+/** Default response delay. */
 const ANSWER_MS = 10;
 
 /**
- * The outside world: takes `POST /effects/<pipeline>/<version>/<name>`, notes
- * each request before anything else, and serves the documents of the pipelines
- * at `GET /documents/<name>.json`.
+ * Stands in for external systems. Records each
+ * `POST /effects/<pipeline>/<version>/<name>` before responding, and serves the
+ * pipeline documents at `GET /documents/<name>.json`.
  */
 export class EffectsServer {
   readonly effects: Effect[] = [];
   readonly documents = new Map<string, string>();
-  /** Milliseconds that answers to effects of this name take, or to `documents`. */
+  /** Response delays in milliseconds, by effect name or `documents`. */
   readonly delays = new Map<string, number>();
   readonly #server: Server;
 
   private constructor() {
     this.#server = createServer((request, response) => {
-      this.#answer(request, response).catch(() => response.destroy());
+      this.#handle(request, response).catch(() => response.destroy());
     });
   }
 
@@ -62,7 +62,7 @@ export class EffectsServer {
     this.#server.closeAllConnections();
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse) {
+  async #handle(request: IncomingMessage, response: ServerResponse) {
     const [, kind, ...rest] = (request.url ?? '').split('/');
     if (kind === 'documents') {
       await sleep(this.delays.get('documents') ?? 0);
@@ -70,7 +70,7 @@ export class EffectsServer {
       response.writeHead(text ? 200 : 404).end(text);
       return;
     }
-    // An effect is one once all of it has come.
+    // An effect counts only once the whole request has arrived.
     request.resume();
     await once(request, 'end');
     const [pipeline, version, name] = rest;

@@ -1,7 +1,7 @@
 import { ChildProcess, spawn } from 'node:child_process';
 import path from 'node:path';
 
-/** Sees to it that nothing of the suite is left behind, however it ends. */
+/** Cleans up the suite's processes and directories, however the suite exits. */
 export class Guard {
   readonly #child: ChildProcess;
 
@@ -10,12 +10,14 @@ export class Guard {
       detached: true,
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     });
-    // It ends when nobody talks to it any more.
+    // The child exits when the IPC channel closes.
     this.#child.unref();
     this.#child.channel?.unref();
   }
 
-  /** The folder has to go, and the process that works in it now. */
+  /**
+   * Registers a directory for cleanup, with the process that currently uses it.
+   */
   takesAway(folder: string, pid?: number) {
     this.#child.send({ folder, pid });
   }

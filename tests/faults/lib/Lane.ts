@@ -18,10 +18,10 @@ import { LaneRun } from './LaneRun';
 import { readLog, seed } from './repository';
 import { until } from './until';
 
-/** The PostgreSQL server that the tests of the store use too. */
+/** The test kit's PostgreSQL server. */
 export interface PostgresServer {
   address: { host: string; port: number; user: string; password: string };
-  /** Where all of it lies. */
+  /** Directory with all of its files. */
   directory: string;
   child?: { pid?: number };
   start(): Promise<PostgresServer['address']>;
@@ -31,17 +31,16 @@ export interface PostgresServer {
 
 const POSTGRES = require.resolve('@promotions/testkit/postgres');
 
-/** How a lane is set up. */
 export interface LaneOptions {
   name: string;
-  /** How many pipelines there are. */
+  /** Number of pipelines. */
   pipelines: number;
   leaseMs: number;
-  /** Where its logs go. */
+  /** Directory for logs. */
   results: string;
 }
 
-/** Settings of a case that differ from those of its lane. */
+/** Settings of a case that differ from those of its cluster. */
 export interface Overrides {
   leaseMs?: number;
   /** Clock error of each replica. */
@@ -61,9 +60,9 @@ const JOB_TIMEOUT_SECONDS = 6;
 const guard = new Guard();
 
 /**
- * Two replicas of a backend with all that is around them: a database with a
- * cable to each of them, a git server, and an outside world that notes what is
- * done to it. Several lanes run side by side and know nothing of each other.
+ * Two backend replicas and their dependencies: a database behind one proxy per
+ * replica, a git server, and a server that records effects. Several clusters
+ * run in parallel, isolated from each other.
  */
 export class Lane {
   readonly pipelines: string[] = [];
@@ -73,7 +72,7 @@ export class Lane {
   #client?: Client;
   #overrides: Overrides = {};
   #runs = 0;
-  #turn = 0;
+  #pipelineIndex = 0;
 
   private constructor(
     readonly options: LaneOptions,
@@ -83,7 +82,7 @@ export class Lane {
     readonly git: GitServer,
     readonly replicas: Replica[],
     readonly cables: Proxy[],
-    /** For looking only, past the cables. */
+    /** A direct connection for assertions, which bypasses the proxies. */
     readonly database: Knex,
   ) {}
 
@@ -94,7 +93,7 @@ export class Lane {
     guard.takesAway(directory);
     const { PostgresServer } = await import(POSTGRES);
     const postgres: PostgresServer = new PostgresServer({
-      // What was committed outlives the server, which is killed.
+      // Commits must survive when the server is killed.
       synchronous_commit: 'on',
     });
     const address = await postgres.start();
@@ -143,7 +142,9 @@ export class Lane {
     await fs.rm(this.directory, { recursive: true, force: true });
   }
 
-  /** The client of the current run, which remembers the replica that answers. */
+  /**
+   * The client of the current run, which sticks to the replica that responds.
+   */
   client(): Client {
     return (this.#client ??= this.clientOf(...this.replicas));
   }
@@ -169,7 +170,7 @@ export class Lane {
     await Promise.all(this.replicas.map(replica => replica.ready()));
   }
 
-  /** Begins a run: from here on all that is done is traced. */
+  /** Starts a run. Everything that follows is traced. */
   async arm(armed: Omit<Armed, 'directory'> = {}): Promise<LaneRun> {
     this.#runs += 1;
     // Each run starts at the first replica, which the scenarios disturb.
@@ -186,7 +187,10 @@ export class Lane {
     return this.#run;
   }
 
-  /** Leaves the trace of the last run where people find it. */
+  /**
+   * Writes the trace of the last run to the results directory, and returns its
+   * path.
+   */
   async explain(name: string): Promise<string> {
     const file = path.join(
       this.options.results,
@@ -196,27 +200,27 @@ export class Lane {
     return file;
   }
 
-  /** They take turns. */
+  /** Returns the pipelines round-robin. */
   nextPipeline(): string {
-    this.#turn += 1;
-    return this.pipelines[this.#turn % this.pipelines.length];
+    this.#pipelineIndex += 1;
+    return this.pipelines[this.#pipelineIndex % this.pipelines.length];
   }
 
-  /** Ends the database, as a crash does unless told otherwise, and starts it again. */
+  /** Restarts the database. The default signal simulates a crash. */
   async restartDatabase(signal: NodeJS.Signals = 'SIGQUIT'): Promise<void> {
     await this.postgres.stop(signal);
     await this.postgres.start();
     guard.takesAway(this.postgres.directory, this.postgres.child?.pid);
   }
 
-  /** Removes all that the replicas work on, as a disk that is lost does. */
+  /** Deletes the replicas' working directories, to simulate a lost disk. */
   async wipe(): Promise<void> {
     for (const { options } of this.replicas) {
       await fs.rm(options.workDir, { recursive: true, force: true });
     }
   }
 
-  /** What git has on the branch that all pipelines push to. */
+  /** The git log of the branch that all pipelines push to. */
   gitLog(format: string): Promise<string[]> {
     return readLog(this.git.repositories.directory(REPOSITORY), format);
   }
@@ -255,7 +259,8 @@ export class Lane {
       );
     }
     await this.#configure();
-    // One makes the tables, both of a new database at once would be another test.
+    // Let one replica create the tables. Concurrent migrations are not under
+    // test here.
     this.replicas[0].start();
     await this.replicas[0].ready();
     // pg-boss's API accepts no less than 10 seconds.

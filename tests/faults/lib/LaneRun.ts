@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { TraceLine } from '../replica/Points';
 import { until } from './until';
 
-/** What is traced from one arming to the next. */
+/** The trace of one run, from one call of `arm` to the next. */
 export class LaneRun {
   constructor(
     /** Names of the replicas. */
@@ -11,7 +11,7 @@ export class LaneRun {
     private readonly directory: string,
   ) {}
 
-  /** What was done in it, by both, in the order in which it was done. */
+  /** The operations of both replicas, in chronological order. */
   async trace(): Promise<TraceLine[]> {
     const texts = await Promise.all(
       this.replicas.map(name =>
@@ -26,7 +26,7 @@ export class LaneRun {
       .sort((one, other) => one.at - other.at);
   }
 
-  /** Writes it into a file that people can read. */
+  /** Writes the trace to a human-readable file. */
   async describe(file: string): Promise<void> {
     const trace = await this.trace();
     const start = trace[0]?.at ?? 0;
@@ -41,7 +41,7 @@ export class LaneRun {
     await fs.writeFile(file, `${lines.join('\n')}\n`);
   }
 
-  /** Resolves with where the fault came, once it has. */
+  /** Waits for the fault to fire, and returns its trace line. */
   async fired(timeoutMs: number): Promise<TraceLine> {
     await until(
       'the point to be reached',
@@ -71,7 +71,7 @@ export class LaneRun {
       );
   }
 
-  /** Lets go on what stands still. */
+  /** Resumes the replica that is blocked at its fault point. */
   async release(): Promise<void> {
     await fs.writeFile(path.join(this.directory, 'go'), '');
   }

@@ -2,14 +2,15 @@ import { once } from 'node:events';
 import { AddressInfo, connect, createServer, Server, Socket } from 'node:net';
 
 /**
- * Stands between one replica and its database:
- * - `open`: passes everything on
- * - `closed`: takes no connection, and has broken those there were
- * - `silent`: keeps all connections, and passes nothing on
+ * - `open`: forwards all traffic
+ * - `closed`: drops existing connections and refuses new ones
+ * - `silent`: keeps connections open but forwards nothing
  */
 export type ProxyState = 'open' | 'closed' | 'silent';
 
-/** A connection between a replica and its database that can be cut. */
+/**
+ * A TCP proxy between a replica and its database that simulates network faults.
+ */
 export class Proxy {
   readonly #server: Server;
   readonly #pairs = new Set<[Socket, Socket]>();

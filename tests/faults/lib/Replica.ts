@@ -8,24 +8,23 @@ import { until } from './until';
 const root = path.resolve(__dirname, '../../..');
 const PATIENCE_MS = 90_000;
 
-/** How a replica is set up. */
 export interface ReplicaOptions {
   name: string;
   port: number;
-  /** Files of its configuration, made by the suite. */
+  /** Path of its generated configuration file. */
   config: string;
   workDir: string;
   logFile: string;
   effectsHost: string;
 }
 
-/** One process of the backend, and its successors after it was killed. */
+/** One backend process, which can be killed and restarted. */
 export class Replica {
   #child?: ChildProcess;
   #isReady = false;
   #armed?: Armed;
   #isArmed = false;
-  /** By how many milliseconds its clock is wrong, from its next start on. */
+  /** Clock skew in milliseconds. Takes effect at the next start. */
   clockOffsetMs = 0;
 
   constructor(readonly options: ReplicaOptions) {}
@@ -70,7 +69,7 @@ export class Replica {
           FAULTS_REPLICA: name,
           FAULTS_EFFECTS_HOST: effectsHost,
           FAULTS_CLOCK_OFFSET: String(this.clockOffsetMs),
-          // Whoever takes the place of one that was killed is traced too.
+          // A replacement for a killed process is traced too.
           ...(this.#armed && { FAULTS_ARMED: JSON.stringify(this.#armed) }),
         },
         stdio: ['ignore', log, log, 'ipc'],
@@ -86,7 +85,7 @@ export class Replica {
         this.#isArmed = true;
       }
     });
-    // What is sent to one that has just gone.
+    // Ignore messages that are sent to a process that just exited.
     child.on('error', () => {});
   }
 
@@ -99,14 +98,14 @@ export class Replica {
     if (!this.isAlive) {
       const log = fs.readFileSync(this.options.logFile, 'utf8').split('\n');
       throw new Error(
-        `Replica ${this.name} ended at its start. Its log ends with:\n${log
+        `Replica ${this.name} exited during startup. End of its log:\\n${log
           .slice(-30)
           .join('\n')}`,
       );
     }
   }
 
-  /** Tells it what is to happen at which point; resolves once it knows. */
+  /** Sets the fault to inject, and waits for the replica to acknowledge it. */
   async arm(armed: Armed | undefined): Promise<void> {
     this.#armed = armed;
     if (!this.isReady) {
@@ -130,7 +129,7 @@ export class Replica {
     this.#child?.kill(signal);
   }
 
-  /** Ends it; a stopped one too. */
+  /** Kills the process, even if it is paused. */
   async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#child;
     if (!child || !this.isAlive) {
@@ -138,7 +137,7 @@ export class Replica {
     }
     child.kill(signal);
     await until(
-      `replica ${this.name} to end on ${signal}`,
+      `replica ${this.name} to exit on ${signal}`,
       () => !this.isAlive,
       PATIENCE_MS,
     );

@@ -1,21 +1,24 @@
-/** Names of what must hold whatever happens; printed with how often each was checked. */
+/**
+ * The invariants that must hold after any fault. The report shows how often
+ * each was checked.
+ */
 export const INVARIANTS = {
   lost: 'no promotion is lost',
-  ended: 'every stage run ends as it should',
-  twice: 'nothing is run by two at once',
-  again: 'no completed step has its effect again',
+  ended: 'every stage run reaches its expected state',
+  twice: 'no step runs on two replicas at once',
+  again: 'no completed step repeats its effect',
   key: 'a repeated effect has the same key',
   git: 'each promotion moves the branch once',
   event: 'no event is lost, and each counts once',
-  timeline: 'the timeline has no gaps and nothing twice',
-  quiet: 'in the end nothing waits, and nobody holds anything',
-  reading: 'documents are read by the first reading after a stop',
-  looking: 'conditions are looked up soon after a stop',
+  timeline: 'the timeline has no gaps or duplicates',
+  quiet: 'no pending work or leases remain',
+  reading: 'documents are read by the first refresh after a shutdown',
+  looking: 'conditions are polled soon after a shutdown',
 } as const;
 
 export type Invariant = keyof typeof INVARIANTS;
 
-/** What a case has found out. */
+/** Collects and prints the results of all cases. */
 export class Report {
   readonly #faults = new Map<string, number>();
   readonly #checks = new Map<Invariant, number>();
@@ -23,12 +26,14 @@ export class Report {
   readonly #failures: string[] = [];
   readonly #notReached: string[] = [];
 
-  /** A fault has happened. */
+  /** Counts an injected fault. */
   injected(fault: string, count = 1) {
     this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + count);
   }
 
-  /** A point that came up before, and does not any more. */
+  /**
+   * Records a fault point that was discovered earlier but not reached again.
+   */
   notReached(name: string) {
     this.#notReached.push(name);
   }
@@ -37,7 +42,7 @@ export class Report {
     this.#checks.set(invariant, (this.#checks.get(invariant) ?? 0) + count);
   }
 
-  /** One case is over. */
+  /** Runs one case and records its result. */
   async case(name: string, run: () => Promise<string[]>): Promise<boolean> {
     const start = performance.now();
     let problems: string[];
@@ -55,11 +60,11 @@ export class Report {
     this.#failures.push(name);
     console.log(`✗ ${name} (${seconds} s)`);
     problems.forEach(problem => console.log(`    ${problem}`));
-    console.log(`    Again: yarn test:faults --only ${JSON.stringify(name)}`);
+    console.log(`    Rerun: yarn test:faults --only ${JSON.stringify(name)}`);
     return false;
   }
 
-  /** Prints all, with `N passed, M failed` as the last line. */
+  /** Prints the summary, with `N passed, M failed` as the last line. */
   print(): boolean {
     console.log('\nFaults injected');
     for (const [fault, count] of [...this.#faults].sort()) {
@@ -71,7 +76,7 @@ export class Report {
       console.log(`  ${String(count).padStart(6)}  ${text}`);
     }
     if (this.#notReached.length > 0) {
-      console.log('Points that did not come up again');
+      console.log('Fault points that were not reached again');
       this.#notReached.forEach(name => console.log(`  ${name}`));
     }
     if (this.#failures.length > 0) {

@@ -1,4 +1,3 @@
-/** What the configuration of a replica depends on. */
 export interface ConfigOptions {
   port: number;
   database: { host: string; port: number; user: string; password: string };
@@ -9,13 +8,16 @@ export interface ConfigOptions {
   token: string;
   senderSecret: string;
   leaseMs: number;
-  /** How often documents are read by themselves; left out: never. */
+  /**
+   * Document refresh interval. Defaults to a day, which disables it for the
+   * test.
+   */
   refreshMs?: number;
 }
 
 export const SENDER = 'cluster';
 
-/** As an administrator of a Backstage with two replicas would write it. */
+/** A production-like app configuration for one of two replicas. */
 export function replicaConfig(options: ConfigOptions): object {
   const { port, effectsHost } = options;
   const baseUrl = `http://127.0.0.1:${port}`;
@@ -38,7 +40,7 @@ export function replicaConfig(options: ConfigOptions): object {
         connection: {
           ...options.database,
           database: 'postgres',
-          // What a process holds that stands still is not held for ever.
+          // Release the locks of a paused process eventually.
           idle_in_transaction_session_timeout: 15_000,
         },
         pluginDivisionMode: 'schema',

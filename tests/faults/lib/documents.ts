@@ -1,13 +1,13 @@
-/** Names of the effects by HTTP, in the order in which they come. */
+/** Names of the HTTP effects, in execution order. */
 export const EFFECTS = {
-  /** Of the steps of the promotion to `dev`. */
+  /** Steps of the promotion to `dev`. */
   dev: ['announce', 'slow'],
   verification: ['smoke', 'load'],
   promotionTasks: ['report'],
   prod: ['release'],
 };
 
-/** Two stages with all that a promotion goes through. */
+/** A two-stage pipeline that exercises every phase of a promotion. */
 export function pipelineDocument(options: {
   name: string;
   effectsHost: string;

@@ -8,9 +8,9 @@ import type { Happened } from './invariants';
 const REQUEST = 'http: ';
 
 /**
- * Effects whose requests were on their way out when their process was stopped:
- * between its last look at the lease and the request it cannot know that it is.
- * The request comes late, and the key tells that it is not a new one.
+ * Effects whose request was about to be sent when the process was paused. A
+ * process cannot detect a pause between its last lease check and the request,
+ * so the request arrives late; its idempotency key marks it as a duplicate.
  */
 export function caughtOnTheWay(trace: TraceLine[]): Set<string> {
   const pause = trace.find(({ fault }) => fault === 'pause');
@@ -32,16 +32,16 @@ export function caughtOnTheWay(trace: TraceLine[]): Set<string> {
   );
 }
 
-/** What was written about a step, when and by whom. */
+/** A database write of a step's state. */
 interface StepRecord {
-  /** When the database's answer arrived. */
+  /** When the database's response arrived. */
   at: number;
   sentAt: number;
   replica: string;
   state: string;
 }
 
-/** What the outside world says: from its own log, beside what was recorded. */
+/** Compares the effects server's log with the recorded step states. */
 export function checkEffects(
   lane: Lane,
   report: Report,
@@ -63,7 +63,7 @@ export function checkEffects(
     const problems: string[] = [];
     if (keys.size !== 1) {
       problems.push(
-        `effect ${name}: ${effects.length} requests with ${keys.size} keys, not one key`,
+        `effect ${name}: ${effects.length} requests with ${keys.size} keys, expected one key`,
       );
     }
     if (late.has(name)) {
@@ -80,7 +80,7 @@ export function checkEffects(
           )
           .map(({ state }) => ({ at, sentAt, replica, state })),
       )
-      // That it was made may be traced after who took it has begun.
+      // A step's creation may be traced after another replica has started it.
       .filter(({ state }) => state !== 'Pending');
     return [
       ...problems,
@@ -96,8 +96,8 @@ export function checkEffects(
 }
 
 /**
- * When the step was completed by a process that was killed before it heard
- * that it had written so: the database knows.
+ * Completion time of a step whose process was killed before the database
+ * confirmed the write, so that the trace has no record of it.
  */
 function untold(
   stored: StoredSteps,
@@ -121,14 +121,14 @@ function notAgain(
   return late.length === 0
     ? []
     : [
-        `effect ${name}: done ${late.length} times again after its step had been completed`,
+        `effect ${name}: repeated ${late.length} times after its step completed`,
       ];
 }
 
-/** States of steps by the keys of their effects. */
+/** Step states by idempotency key. */
 export type StoredSteps = Map<string, string>;
 
-/** As they are in the database in the end. */
+/** Reads the final step states from the database. */
 export async function readStoredSteps({
   database,
 }: Lane): Promise<StoredSteps> {
@@ -141,7 +141,9 @@ export async function readStoredSteps({
   );
 }
 
-/** Who has an effect is who wrote last that the step is under way. */
+/**
+ * Only the replica that last marked the step as running may cause its effect.
+ */
 function notTwice(
   name: string,
   effects: Effect[],
@@ -149,17 +151,18 @@ function notTwice(
 ): string[] {
   const problems: string[] = [];
   for (const effect of effects) {
-    // A silent connection can deliver the answer to an old write after a takeover.
+    // A silent connection can deliver the response to an old write after a
+    // takeover.
     const holder = records
       .filter(({ at }) => at < effect.at)
       .sort((one, other) => one.sentAt - other.sentAt)
       .at(-1);
     if (holder?.replica !== effect.replica || holder.state !== 'Running') {
       problems.push(
-        `effect ${name}: had by ${effect.replica}, while ${
+        `effect ${name}: caused by ${effect.replica} while ${
           holder
-            ? `${holder.replica} had it ${holder.state}`
-            : 'nobody had begun'
+            ? `${holder.replica} had the step ${holder.state}`
+            : 'no replica had started the step'
         }`,
       );
     }
@@ -171,7 +174,9 @@ function notTwice(
       next.at < (effect.endedAt ?? Infinity) &&
       next.replica !== effect.replica
     ) {
-      problems.push(`effect ${name}: asked for by both at the same time`);
+      problems.push(
+        `effect ${name}: requested by both replicas at the same time`,
+      );
     }
   });
   return problems;

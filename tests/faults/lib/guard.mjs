@@ -1,11 +1,10 @@
 /*
- * Takes away what is left of the process that started it, when that has gone,
- * however it went: each message names a folder,
- * and the process that works in it.
+ * Cleans up after the parent process, however it exits. Each message registers
+ * a directory and the process that uses it.
  */
 import fs from 'node:fs';
 
-/** The process that works in each folder. */
+/** Process ID by directory. */
 const folders = new Map();
 
 process.on('message', ({ folder, pid }) => folders.set(folder, pid));
@@ -17,10 +16,10 @@ process.on('disconnect', () => {
         process.kill(pid, 'SIGQUIT');
       }
     } catch {
-      // It has ended already.
+      // The process has already exited.
     }
   }
-  // Who is about to end may still write.
+  // Exiting processes may still be writing.
   setTimeout(() => {
     for (const folder of folders.keys()) {
       fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
@@ -28,7 +27,7 @@ process.on('disconnect', () => {
   }, 1_000);
 });
 
-// What is meant for who started it is not meant for this one.
+// Ignore signals that are meant for the parent, such as Ctrl-C.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => {});
 }

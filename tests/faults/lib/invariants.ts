@@ -6,14 +6,17 @@ import { Lane } from './Lane';
 import { checkQuiet } from './quiet';
 import { Report } from './Report';
 
-/** What the check of a journey has to know of what happened to it. */
+/** What the checks need to know about a run. */
 export interface Happened {
   trace: TraceLine[];
-  /** The timeline is in the order of clocks, one of which was wrong. */
+  /** A replica had a skewed clock, so the timeline may be out of order. */
   wrongClock?: boolean;
 }
 
-/** Everything that must hold once the journeys have ended; what does not is told. */
+/**
+ * Checks all invariants after the journeys have ended, and returns the
+ * violations.
+ */
 export async function checkAll(
   lane: Lane,
   report: Report,
@@ -56,7 +59,7 @@ async function checkJourney(
           own
             .map((each: any) => `${each.phase} (${each.message ?? ''})`)
             .join(', ') || 'none'
-        }, not one that Succeeded`,
+        }, expected exactly one Succeeded`,
       );
     }
     promotions.push(...own);
@@ -66,7 +69,9 @@ async function checkJourney(
     report.checked('ended');
     const states = runs.items.map((each: any) => each.state).join(', ');
     if (states !== 'Succeeded') {
-      problems.push(`runs in ${stage}: ${states || 'none'}, not Succeeded`);
+      problems.push(
+        `runs in ${stage}: ${states || 'none'}, expected Succeeded`,
+      );
     }
   }
   return [
@@ -85,7 +90,7 @@ async function checkJourney(
   ];
 }
 
-/** Newest first, so that they are turned round. */
+/** Oldest first. */
 async function timelineOf(lane: Lane, journey: Journey): Promise<any[]> {
   const { items } = await lane
     .client()
@@ -112,7 +117,9 @@ async function checkTimeline(
     }
     if (found.join(', ') !== kinds.join(', ')) {
       problems.push(
-        `timeline of ${what}: ${found.join(', ')}; not ${kinds.join(', ')}`,
+        `timeline of ${what}: ${found.join(', ')}; expected ${kinds.join(
+          ', ',
+        )}`,
       );
     }
   };
@@ -139,7 +146,10 @@ async function checkTimeline(
   return problems;
 }
 
-/** From the table itself, since accepting is not all that counts. */
+/**
+ * Reads the tables directly, because an accepted event must also have been
+ * applied.
+ */
 async function checkEvent(
   lane: Lane,
   report: Report,
@@ -158,18 +168,18 @@ async function checkEvent(
   const problems: string[] = [];
   if (rows.length !== 1 || row.event !== null || row.settled_at === null) {
     problems.push(
-      `the event is ${
-        row ? `not settled, ${JSON.stringify(row)}` : 'not there'
-      }`,
+      `the event is ${row ? `not settled, ${JSON.stringify(row)}` : 'missing'}`,
     );
   }
   if (states.length !== 1 || states[0].revision !== version) {
-    problems.push(`the event made ${JSON.stringify(states)} of the target`);
+    problems.push(
+      `unexpected target state after the event: ${JSON.stringify(states)}`,
+    );
   }
   return problems;
 }
 
-/** The branch, and the server's own log of what moved it. */
+/** Checks the branch and the git server's push log. */
 async function checkGit(
   lane: Lane,
   report: Report,
@@ -191,7 +201,7 @@ async function checkGit(
       return own.length === 1 && moves.length === 1
         ? []
         : [
-            `${own.length} commits on the branch in ${moves.length} pushes, not 1`,
+            `${own.length} commits on the branch in ${moves.length} pushes, expected 1`,
           ];
     });
 }

@@ -1,23 +1,23 @@
 import { Lane } from './Lane';
 import { until } from './until';
 
-/** A version on its way through a pipeline. */
+/** One version's progress through a pipeline. */
 export interface Journey {
   /** Name of the pipeline. */
   pipeline: string;
   pipelineId: string;
   version: string;
   freight: string;
-  /** Id of the event that tells that it has been deployed. */
+  /** ID of its deployment event. */
   event: string;
 }
 
-/** Longer than any lease and any wait of the suite. */
+/** Longer than any lease or delay in the suite. */
 const PATIENCE_MS = 120_000;
 
 let made = 0;
 
-/** What a person does: names a version, and promotes it to `dev`. */
+/** Creates a version and promotes it to `dev`, as a user would. */
 export async function begin(lane: Lane, pipeline: string): Promise<Journey> {
   made += 1;
   const version = `1.${made}.0`;
@@ -44,7 +44,7 @@ export async function begin(lane: Lane, pipeline: string): Promise<Journey> {
   return journey;
 }
 
-/** Waits until the steps in a stage have ended; gives the phase. */
+/** Waits for the promotion to a stage to finish, and returns its phase. */
 export async function promoted(
   lane: Lane,
   journey: Journey,
@@ -67,7 +67,7 @@ export async function promoted(
   return ended.phase;
 }
 
-/** What the cluster does: tells that it runs the version. */
+/** Sends the deployment event, as the cluster would. */
 export async function deployed(lane: Lane, journey: Journey): Promise<void> {
   await lane.client().send(deployment(journey));
 }
@@ -83,7 +83,7 @@ export function deployment({ event, pipelineId, version }: Journey) {
   };
 }
 
-/** Waits until the run of a stage has ended; gives its state. */
+/** Waits for the stage run to finish, and returns its state. */
 export async function runEnded(
   lane: Lane,
   journey: Journey,
@@ -104,14 +104,14 @@ export async function runEnded(
   return ended.state;
 }
 
-/** The whole way: through both stages. */
+/** Takes a new version through both stages. */
 export async function travel(lane: Lane, pipeline: string): Promise<Journey> {
   const journey = await begin(lane, pipeline);
   await finish(lane, journey);
   return journey;
 }
 
-/** The rest of the way of what has begun. */
+/** Takes a started journey to its end. */
 export async function finish(lane: Lane, journey: Journey): Promise<void> {
   await promoted(lane, journey, 'dev');
   await deployed(lane, journey);

@@ -4,14 +4,16 @@ import { until } from './until';
 
 const PATIENCE_MS = 60_000;
 
-/** Waits until nothing is to be done any more; what stays is told. */
+/**
+ * Waits until no work is pending, and returns what remains after the timeout.
+ */
 export async function checkQuiet(
   lane: Lane,
   report: Report,
 ): Promise<string[]> {
   let left: string[] = [];
   await until(
-    'everything to be quiet',
+    'all pending work to finish',
     async () => {
       left = await whatIsLeft(lane);
       return left.length === 0;
@@ -25,31 +27,31 @@ export async function checkQuiet(
 async function whatIsLeft({ database }: Lane): Promise<string[]> {
   const counts: Array<[string, string]> = [
     [
-      'promotions that somebody holds',
+      'leased promotions',
       'select count(*) from promotions where lease_worker is not null or lease_until is not null',
     ],
     [
-      'promotions that have not ended',
+      'unfinished promotions',
       "select count(*) from promotions where phase in ('Pending', 'Running')",
     ],
     [
-      'tasks that somebody holds',
+      'leased tasks',
       'select count(*) from tasks where lease_worker is not null or lease_until is not null',
     ],
     [
-      'tasks that have not ended',
+      'unfinished tasks',
       "select count(*) from tasks where state in ('Pending', 'Progressing')",
     ],
     [
-      'pipelines that are due',
+      'due pipelines',
       'select count(*) from pipelines where wake_at is not null',
     ],
-    ['messages that were not sent', 'select count(*) from outbox'],
+    ['unsent messages', 'select count(*) from outbox'],
     [
-      'events that were not looked at',
+      'unprocessed events',
       'select count(*) from deployment_events where event is not null',
     ],
-    ['locks that are held', 'select count(*) from held_locks'],
+    ['held locks', 'select count(*) from held_locks'],
   ];
   const left: string[] = [];
   for (const [what, sql] of counts) {

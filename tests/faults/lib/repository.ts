@@ -7,7 +7,7 @@ const run = promisify(execFile);
 
 const AUTHOR = ['-c', 'user.name=Seed', '-c', 'user.email=seed@example.com'];
 
-/** Gives a new repository a branch with one file for each pipeline. */
+/** Creates the main branch with one file per pipeline. */
 export async function seed(
   bare: string,
   folder: string,
@@ -25,7 +25,7 @@ export async function seed(
   await git('push', '--quiet', bare, 'HEAD:refs/heads/main');
 }
 
-/** All commits of the branch, newest first, in a format of git. */
+/** Returns all commits of the branch, newest first, in a `git log` format. */
 export async function readLog(bare: string, format: string): Promise<string[]> {
   const { stdout } = await run(
     'git',

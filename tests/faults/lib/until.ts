@@ -1,13 +1,12 @@
-/** Waited for in vain. */
 export class InVainError extends Error {
-  override name = 'InVainError';
+  override name = 'TimeoutError';
 }
 
 const MIN_POLL_MS = 60;
 /** Long waits back off, because each poll may cost a replica CPU time. */
 const MAX_POLL_MS = 300;
 
-/** Asks again until the answer is truthy. */
+/** Polls until the result is truthy, and returns it. */
 export async function until<T>(
   what: string,
   ask: () => T | Promise<T | undefined | null | false>,
@@ -27,7 +26,7 @@ export async function until<T>(
     const elapsed = performance.now() - start;
     if (elapsed > timeoutMs) {
       throw new InVainError(
-        `Waited ${timeoutMs / 1000} s in vain for ${what}`,
+        `Timed out after ${timeoutMs / 1000} s waiting for ${what}`,
         failure ? { cause: failure } : undefined,
       );
     }

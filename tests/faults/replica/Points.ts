@@ -3,47 +3,52 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 /**
- * What happens to the process at a point:
- * - `kill`: it kills itself with SIGKILL
- * - `pause`: it stops itself with SIGSTOP, until somebody lets it go on
- * - `cut`: its connection to the database breaks
- * - `hold`: it stands still while the database is restarted
- * - `wipe`: it stands still while the working directories are removed
+ * The fault to inject at a point:
+ * - `kill`: the process kills itself with SIGKILL
+ * - `pause`: it stops itself with SIGSTOP until it gets SIGCONT
+ * - `cut`: its database connection is closed
+ * - `hold`: it blocks while the database is restarted
+ * - `wipe`: it blocks while the working directories are deleted
  */
 export type PointFault = 'kill' | 'pause' | 'cut' | 'hold' | 'wipe';
 
-/** When, measured at what it does: a statement, a request, a command. */
+/**
+ * Timing relative to an operation: an SQL statement, HTTP request or git
+ * command.
+ */
 export type Moment = 'before' | 'during' | 'after';
 
-/** One place in the work of a process, found again by its name. */
+/**
+ * A reproducible point in a process's work at which a fault can be injected.
+ */
 export interface Point {
-  /** What is done there. */
+  /** Identifies the operation. */
   label: string;
-  /** 1 for the first time that it is done in a run. */
+  /** 1 for the first occurrence in a run. */
   occurrence: number;
   moment: Moment;
 }
 
-/** What both processes are told before a run. */
+/** The fault plan that both replicas receive before a run. */
 export interface Armed {
-  /** Folder of this run, shared by the processes. */
+  /** Directory of this run, shared by the replicas. */
   directory: string;
-  /** None in a run that only lists the points. */
+  /** Undefined in a run that only discovers the points. */
   fault?: PointFault;
   point?: Point;
 }
 
-/** What was written about one step. */
+/** A write of one step's state. */
 export interface StepWrite {
-  /** Id of the promotion or task. */
+  /** ID of the promotion or task. */
   work: string;
   step: string;
   state: string;
 }
 
-/** One line of the trace of a process. */
+/** One line of a process's trace. */
 export interface TraceLine extends Point {
-  /** Milliseconds of a clock that all processes of the machine share. */
+  /** Milliseconds on the machine-wide monotonic clock. */
   at: number;
   replica: string;
   pid: number;
@@ -51,11 +56,11 @@ export interface TraceLine extends Point {
   steps?: StepWrite[];
   /** When the statement that wrote them was sent, on the same clock as `at`. */
   sentAt?: number;
-  /** The fault that came here. */
+  /** The fault that was injected here. */
   fault?: PointFault;
 }
 
-/** The monotonic clock, which no shift of the time of day moves. */
+/** The monotonic clock, which simulated clock skew does not affect. */
 export function monotonic(): number {
   return Number(process.hrtime.bigint() / 1_000n) / 1_000;
 }
@@ -63,8 +68,8 @@ export function monotonic(): number {
 const HELD_POLL_MS = 5;
 
 /**
- * The points of this process. What has been armed happens at one of them, in
- * whichever of the processes comes there first.
+ * Traces the fault points of this process. The armed fault fires in whichever
+ * replica reaches its point first.
  */
 export class Points {
   #armed?: Armed;
@@ -88,22 +93,26 @@ export class Points {
     }
   }
 
-  /** How often the label has come up in this run, in all processes together. */
+  /**
+   * Counts an occurrence of the label, and returns the total across all
+   * replicas.
+   */
   count(label: string): number {
     if (!this.#armed) {
       return 0;
     }
     const name = createHash('sha1').update(label).digest('hex');
     const file = path.join(this.#armed.directory, `count-${name}`);
-    // Appending is atomic, so that the size tells how many there were.
+    // Appends are atomic, so the file size is the count.
     fs.appendFileSync(file, '.');
     return fs.statSync(file).size;
   }
 
   /**
-   * The process is at a point.
+   * Records that the process reached a point, and injects the fault if it is
+   * armed for it.
    *
-   * @param cut - breaks the connection that the point is about
+   * @param cut - closes the connection that the operation uses
    * @returns whether the connection was cut
    */
   reach(
@@ -146,7 +155,7 @@ export class Points {
       fs.closeSync(fs.openSync(path.join(directory, 'fired'), 'wx'));
       return true;
     } catch {
-      // Another process was here before.
+      // Another process reached the point first.
       return false;
     }
   }
@@ -164,7 +173,7 @@ export class Points {
   }
 }
 
-/** Nothing else of the process goes on meanwhile. */
+/** Blocks the whole process until the file exists. */
 function waitForFile(file: string) {
   const cell = new Int32Array(new SharedArrayBuffer(4));
   while (!fs.existsSync(file)) {

@@ -1,20 +1,23 @@
 import { monotonic, Points, StepWrite } from './Points';
 import { labelOfAll, readStatements, Statement } from './statements';
 
-/** What matters of an answer. */
+/** The used part of a query result. */
 export type Answer = { rowCount?: number | null } | undefined;
 
-/** What is known of one connection to the database. */
+/** The tracked state of one database connection. */
 export interface Connection {
-  /** Whose tables it works on. */
+  /** Its current search path. */
   schema?: string;
-  /** What the transaction has written; undefined outside of one. */
+  /** Writes of the open transaction; undefined outside a transaction. */
   written?: Statement[];
 }
 
-/** The schema of the plugin that is put to the test. */
+/** The schema of the plugin under test. */
 const SCHEMA = 'promotions';
-/** Of what a commit has written, the first of these that there is names it. */
+/**
+ * A commit is labeled after the statements that match the first applicable
+ * predicate.
+ */
 const NAMING: Array<(statement: Statement) => boolean> = [
   ({ table }) => table === 'timeline',
   ({ table, verb }) => /_steps$/.test(table) && verb !== 'delete',
@@ -22,7 +25,7 @@ const NAMING: Array<(statement: Statement) => boolean> = [
   () => true,
 ];
 
-/** One statement on its way to the database and back. */
+/** Traces one query from sending to result. */
 export class Visit {
   readonly #sentAt = monotonic();
   #point?: { label: string; occurrence: number };
@@ -35,7 +38,7 @@ export class Visit {
     private readonly cut: () => void,
   ) {}
 
-  /** @returns whether the connection broke before it was sent */
+  /** @returns whether the connection was cut before the query was sent */
   before(text: string, values: unknown[]): boolean {
     const { connection, points } = this;
     const schema = /^set search_path to "(\w+)"/i.exec(text)?.[1];
@@ -62,7 +65,7 @@ export class Visit {
     return false;
   }
 
-  /** @returns whether the connection broke before its answer came */
+  /** @returns whether the connection was cut before the result arrived */
   after(answer: Answer): boolean {
     const { connection, points } = this;
     if (this.#point) {

@@ -1,4 +1,4 @@
-/** Lets the clock of this process be wrong by so many milliseconds. */
+/** Skews this process's clock by the given number of milliseconds. */
 function shiftClock(offsetMs: number) {
   const RealDate = Date;
   const now = () => RealDate.now() + offsetMs;

@@ -7,9 +7,9 @@ type Callback = (error: Error | null, answer?: Answer) => void;
 const BROKEN = 'Connection terminated unexpectedly';
 
 /**
- * Makes points of all that the plugin writes: each statement of a transaction,
- * its commit, and what is written without one. What has written no row, such as
- * a look for work where there is none, is no point.
+ * Adds fault points to the plugin's writes: each statement in a transaction,
+ * each commit, and each write outside a transaction. Statements that affect no
+ * rows, such as polling an empty queue, are not points.
  */
 export function hookDatabase(points: Points) {
   const connections = new WeakMap<object, Connection>();
@@ -49,7 +49,7 @@ function textAndValues(args: unknown[]): [string | undefined, unknown[]] {
     : [undefined, []];
 }
 
-/** As a cable that is pulled out does; the server finds out by itself. */
+/** Destroys the socket without notifying the server, like a network failure. */
 function pullOut(client: Client) {
   (
     client as unknown as { connection: { stream: { destroy(): void } } }

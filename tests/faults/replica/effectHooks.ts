@@ -2,12 +2,12 @@ import childProcess, { ChildProcess } from 'node:child_process';
 import http, { ClientRequest, IncomingMessage } from 'node:http';
 import { Points } from './Points';
 
-/** The header by which the server of the effects knows who asks. */
+/** Identifies the calling replica to the effects server. */
 export const REPLICA_HEADER = 'x-fault-replica';
 
 /**
- * Makes points of the requests that change something at the given server:
- * before each is sent, when the server has it, and when it has answered.
+ * Adds fault points to mutating requests to the given host: before sending,
+ * once the server has received the request, and after the response.
  */
 export function hookRequests(points: Points, replica: string, host: string) {
   const original = http.request as (...args: unknown[]) => ClientRequest;
@@ -28,7 +28,7 @@ export function hookRequests(points: Points, replica: string, host: string) {
       points.reach({ label, occurrence, moment });
     reach('before');
     const sent = original.apply(http, args);
-    // The server says so as soon as it has noted the request.
+    // The server sends HTTP 102 as soon as it has recorded the request.
     sent.once('information', () => reach('during'));
     sent.prependOnceListener('response', (answer: IncomingMessage) => {
       answer.prependOnceListener('end', () => reach('after'));
@@ -37,7 +37,7 @@ export function hookRequests(points: Points, replica: string, host: string) {
   } as typeof http.request;
 }
 
-/** Makes points of the commands of git. */
+/** Adds fault points to git commands. */
 export class GitHook {
   readonly #pushing = new Map<ChildProcess, number>();
 
@@ -58,7 +58,7 @@ export class GitHook {
     }) as typeof childProcess.spawn;
   }
 
-  /** The server has carried out a push, and has not told so yet. */
+  /** Called when the server has applied a push but not yet responded. */
   pushArrived() {
     for (const occurrence of this.#pushing.values()) {
       this.points.reach({ label: 'git: push', occurrence, moment: 'during' });
@@ -82,7 +82,7 @@ export class GitHook {
   }
 }
 
-/** What git is told to do; options of its own come before that. */
+/** The git subcommand, which follows the global options. */
 function commandOf(parameters: unknown[]): string {
   for (let n = 0; n < parameters.length; n++) {
     const parameter = String(parameters[n]);

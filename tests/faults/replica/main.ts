@@ -1,10 +1,9 @@
 /*
- * One replica: a Backstage backend with the plugin, started by the fault
- * suite with a configuration of its own. What is hooked in around the plugin
- * lets a fault happen at an exact point of its work; the plugin is as it is
- * shipped.
+ * One replica: a Backstage backend with the unmodified plugin, started by the
+ * fault suite. Hooks in the database driver, HTTP and git inject faults at
+ * exact points of its work.
  */
-// Before anything that may keep the clock.
+// Must be imported before any module that captures `Date`.
 import './clock';
 import { createBackend } from '@backstage/backend-defaults';
 import { quickRootLogger } from '@promotions/testkit/logger';
@@ -27,12 +26,12 @@ hookDatabase(points);
 hookRequests(points, replica, effectsHost);
 git.install();
 
-/** What the suite tells a replica. */
+/** IPC messages from the suite. */
 export type ToReplica =
   | { kind: 'arm'; armed?: Armed }
   | { kind: 'pushArrived' };
 
-/** What a replica tells the suite. */
+/** IPC messages to the suite. */
 export type FromReplica = { kind: 'ready' } | { kind: 'armed' };
 
 function tell(message: FromReplica) {
@@ -47,7 +46,7 @@ process.on('message', (message: ToReplica) => {
     git.pushArrived();
   }
 });
-// The suite has gone, however it went.
+// Exit when the suite's process is gone.
 process.on('disconnect', () => process.exit(1));
 
 async function start() {

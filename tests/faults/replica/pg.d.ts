@@ -1,4 +1,4 @@
-/** As much of the driver as is hooked into. */
+/** The part of the driver that is hooked. */
 declare module 'pg' {
   export class Client {
     query(...args: unknown[]): unknown;

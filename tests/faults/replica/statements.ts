@@ -1,22 +1,24 @@
-/** What a statement writes, as far as its text and its values tell. */
+/** The write that a statement performs, parsed from its SQL and bindings. */
 export interface Statement {
   verb: 'insert' | 'update' | 'delete';
   table: string;
-  /** Each row that is inserted; of an update what is set, and what it asks for. */
+  /** The inserted rows, or the SET and WHERE values of an update. */
   rows: Array<Record<string, unknown>>;
 }
 
-/** Tables that say nothing about pipelines. */
+/** Tables that hold no pipeline data. */
 const FOREIGN = /^(knex_|backstage_backend_|promotions_queue)/;
 
-/** Rows for lists are derived on a timer, so no run would find them again. */
+/** Fleet rows are derived on a timer, so their writes are not reproducible. */
 const DERIVED = /\bfleet_(rows|facets)\b/;
 
-/** What is added together, by one statement that begins with `with added_0`. */
+/**
+ * Matches the inserts of a batched statement, which starts with `with added_0`.
+ */
 const ADDED =
   /added_\d+ as \((insert into .+?)\)(?=, added_\d+ as \(insert| select 1$)/gs;
 
-/** None for what writes nothing. */
+/** Returns an empty list for a statement that writes nothing. */
 export function readStatements(
   text: string,
   values: readonly unknown[],
@@ -96,10 +98,10 @@ function bare(name: string): string {
   return name.trim().replaceAll('"', '');
 }
 
-/** Values that tell one statement from another of the same kind. */
+/** Columns that distinguish statements on the same table. */
 const TELLING = ['kind', 'step_id', 'phase', 'state'];
 
-/** A name that is the same each time that the same is done. */
+/** A label that is stable across runs. */
 function labelOf({ verb, table, rows }: Statement): string {
   const told = rows.map(row =>
     TELLING.flatMap(column => {
@@ -111,7 +113,7 @@ function labelOf({ verb, table, rows }: Statement): string {
   return `${verb} ${table}${details && ` (${details})`}`;
 }
 
-/** One name for what is written together. */
+/** One label for a group of statements. */
 export function labelOfAll(written: Statement[]): string {
   return [...new Set(written.map(labelOf))].sort().join(' + ');
 }

@@ -7,7 +7,7 @@ import { LaneRun } from '../lib/LaneRun';
 import { Report } from '../lib/Report';
 import { sleep, until } from '../lib/until';
 
-/** What happens at a point, as it is printed. */
+/** Display names of the faults. */
 export const FAULT_NAMES: Record<PointFault, string> = {
   kill: 'SIGKILL',
   pause: 'SIGSTOP until taken over, then SIGCONT',
@@ -16,12 +16,12 @@ export const FAULT_NAMES: Record<PointFault, string> = {
   wipe: 'working directories removed',
 };
 
-/** Longer than it takes a worker that was overtaken to do something wrong. */
+/** Long enough for a worker that lost its lease to misbehave. */
 const AFTERMATH_MS = 700;
-/** A point that comes up only now and then is waited for so often. */
+/** Some points are not reached in every run. */
 const TRIES = 3;
 
-/** Lets a version travel and lists all points that it comes by. */
+/** Runs journeys without faults, and returns all points that they reach. */
 export async function listPoints(lane: Lane): Promise<Point[]> {
   const found = new Map<string, Point>();
   for (const pipeline of lane.pipelines.slice(0, 2)) {
@@ -37,7 +37,7 @@ export async function listPoints(lane: Lane): Promise<Point[]> {
     }
     await lane.arm();
   }
-  // Scheduled jobs pass by at their own times, and have cases of their own.
+  // Scheduled jobs run on their own timers, and have their own cases.
   return [...found.values()].filter(({ label }) => !/running_jobs/.test(label));
 }
 
@@ -45,7 +45,7 @@ function keyOf({ label, occurrence, moment }: Point): string {
   return `${moment} ${label} #${occurrence}`;
 }
 
-/** One case: this happens at that point, once. */
+/** A case that injects the fault once at the point. */
 export function caseAt(fault: PointFault, point: Point): Case {
   const name = `${fault} ${keyOf(point)}`;
   return {
@@ -65,7 +65,7 @@ export function caseAt(fault: PointFault, point: Point): Case {
   };
 }
 
-/** Undefined: the point did not come up. */
+/** Returns undefined if the point was not reached. */
 async function tryOnce(
   lane: Lane,
   report: Report,
@@ -114,7 +114,7 @@ async function tryOnce(
   return problems;
 }
 
-/** What goes on around the process while it is at its point. */
+/** Performs the suite's part of the fault while the process is at its point. */
 async function atPoint(
   lane: Lane,
   run: LaneRun,
@@ -145,21 +145,21 @@ const isHttp = starts('http: ');
 const isGit = starts('git: ');
 const isPush = starts('git: push');
 const isStatement = starts('statement: ');
-/** It is in the database for good, or may be. */
+/** A write that is, or may be, committed. */
 const isWritten = (point: Point) =>
   !isStatement(point) && !isHttp(point) && !isGit(point);
 const isAfter = ({ moment }: Point) => moment === 'after';
 
-/** What comes by now and then, and is the same each time. */
+/** Periodic writes, whose later occurrences add no coverage. */
 const isRepeated = ({ label, occurrence }: Point) =>
   occurrence > 2 &&
   /outbox|step_logs|update (pipelines|promotions|tasks)/.test(label);
 
-/** Steps that are like those before them. */
+/** Steps that are equivalent to earlier ones. */
 const ALIKE = /\b(set|commit|slow|load|facts)\b (Running|Succeeded)/;
 const ALIKE_EFFECT = /^http: (slow|load|release|report)/;
 
-/** One of each kind. */
+/** One point of each kind. */
 const isMilestone = (point: Point) =>
   point.occurrence === 1 &&
   !/step_logs|^write: update/.test(point.label) &&
@@ -167,7 +167,7 @@ const isMilestone = (point: Point) =>
   !ALIKE_EFFECT.test(point.label) &&
   (isHttp(point) || isPush(point) || (isWritten(point) && isAfter(point)));
 
-/** Which faults are tried at which points. */
+/** Selects the faults to inject at each point. */
 export function faultsAt(points: Point[], whole: boolean): Case[] {
   const fit = points.filter(point => !isRepeated(point));
   const at = (fault: PointFault, which: (point: Point) => boolean) =>
@@ -179,7 +179,7 @@ export function faultsAt(points: Point[], whole: boolean): Case[] {
       point.moment !== 'before';
     return [
       ...at('kill', isMilestone),
-      // A worker that comes back late, with its effects under way.
+      // A worker that resumes late, with effects in flight.
       ...at('pause', late),
       ...at(
         'cut',

@@ -7,12 +7,12 @@ const MIDDLE_MS = 500;
 
 function wrongBy(minutes: number): Case {
   return {
-    name: `clock of one replica wrong by ${minutes} min, and the other is killed`,
+    name: `clock of one replica skewed by ${minutes} min, and the other is killed`,
     run: (lane, report) =>
       crowd(lane, report, {
         overrides: { clockOffsetsMs: [0, minutes * MINUTE] },
         meanwhile: async () => {
-          report.injected('clock of one replica wrong');
+          report.injected('clock of one replica skewed');
           await sleep(MIDDLE_MS);
           await lane.replicas[0].end('SIGKILL');
           report.injected('SIGKILL');
@@ -22,5 +22,5 @@ function wrongBy(minutes: number): Case {
   };
 }
 
-/** A clock that is wrong must not take work away from who holds it. */
+/** A replica with a skewed clock must not steal a valid lease. */
 export const clockCases: Case[] = [1, -1, 10, -10].map(wrongBy);

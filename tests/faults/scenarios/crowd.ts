@@ -5,23 +5,23 @@ import { Report } from '../lib/Report';
 import { sleep } from '../lib/until';
 import type { TraceLine } from '../replica/Points';
 
-/** Longer than it takes a worker that was overtaken to do something wrong. */
+/** Long enough for a worker that lost its lease to misbehave. */
 const AFTERMATH_MS = 700;
 
 /**
- * Versions on their way through many pipelines at once, and something that
- * happens while they are.
+ * Runs journeys through many pipelines concurrently, and injects a fault
+ * meanwhile.
  */
 export async function crowd(
   lane: Lane,
   report: Report,
   options: {
-    /** How many; default: all pipelines of the lane. */
+    /** Number of journeys. Defaults to one per pipeline. */
     size?: number;
     overrides?: Overrides;
-    /** Looks at what was done for more than always holds. */
+    /** Additional checks of the trace. */
     also?: (trace: TraceLine[]) => string[];
-    /** Happens when they have begun. */
+    /** Called once the journeys have started. */
     meanwhile: (journeys: Journey[]) => Promise<void>;
   },
 ): Promise<string[]> {

@@ -3,12 +3,12 @@ import { ProxyState } from '../lib/Proxy';
 import { sleep } from '../lib/until';
 import { crowd } from './crowd';
 
-/** While this passes, about half of the steps of a crowd are done. */
+/** About half of the concurrent steps have finished after this time. */
 const MIDDLE_MS = 600;
 
 function restarted(name: string, signal: NodeJS.Signals): Case {
   return {
-    name: `PostgreSQL ${name} and started again under a crowd`,
+    name: `PostgreSQL ${name} and restarted under load`,
     run: (lane, report) =>
       crowd(lane, report, {
         meanwhile: async () => {
@@ -47,10 +47,10 @@ function cable(
   };
 }
 
-/** The database goes, or the way to it. */
+/** Database restarts and network faults. */
 export const databaseCases: Case[] = [
   restarted('killed', 'SIGQUIT'),
-  restarted('ended in order', 'SIGINT'),
+  restarted('shut down cleanly', 'SIGINT'),
   cable('connection of one replica broken', 'closed', [0], 0.1),
   cable('connection of one replica broken', 'closed', [0], 1.5),
   cable('connections of both replicas broken', 'closed', [0, 1], 1.5),

@@ -7,7 +7,7 @@ import { until } from '../lib/until';
 
 const TIMES = 100;
 
-/** The same event so often by each replica, all at once. */
+/** Sends the same event many times to both replicas at once. */
 function flood(lane: Lane, event: ReturnType<typeof deployment>) {
   return Promise.allSettled(
     lane.replicas.flatMap(replica => {
@@ -34,13 +34,12 @@ async function sameEvent(
     lane.replicas[0].start();
   }
   const answers = await sending;
-  report.injected('the same event sent again', TIMES - 1);
+  report.injected('duplicate event', TIMES - 1);
   const refused = answers.filter(
     answer => answer.status === 'fulfilled' && answer.value.status !== 202,
   );
   const problems: string[] = refused.map(
-    answer =>
-      `an event that was sent before was answered ${JSON.stringify(answer)}`,
+    answer => `a duplicate event got the response ${JSON.stringify(answer)}`,
   );
   await finish(lane, journey);
   problems.push(
@@ -49,7 +48,7 @@ async function sameEvent(
   return problems;
 }
 
-/** Nobody has told of this version before: the event itself makes freight. */
+/** The version is unknown, so the event itself creates the freight. */
 async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
   await lane.revive();
   const pipeline = lane.nextPipeline();
@@ -67,7 +66,7 @@ async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
     event: `${pipeline}-${version}`,
   });
   await flood(lane, event);
-  report.injected('the same event sent again', TIMES - 1);
+  report.injected('duplicate event', TIMES - 1);
   const found = await until('the freight of the event', async () => {
     const { items: freight } = await client.ask(
       `/pipelines/${pipelineId}/freight?limit=100`,
@@ -86,21 +85,23 @@ async function unknownVersion(lane: Lane, report: Report): Promise<string[]> {
   report.checked('event');
   return found.length === 1 && created.length === 1
     ? []
-    : [`it made ${found.length} freight, told ${created.length} times`];
+    : [
+        `the event created ${found.length} freight, with ${created.length} timeline entries`,
+      ];
 }
 
-/** Senders that say everything many times. */
+/** Duplicate deliveries of events. */
 export const eventCases: Case[] = [
   {
-    name: `the same event ${TIMES} times by both`,
+    name: `the same event ${TIMES} times to both replicas`,
     run: (lane, report) => sameEvent(lane, report, false),
   },
   {
-    name: `the same event ${TIMES} times by both, one of which is killed`,
+    name: `the same event ${TIMES} times to both replicas, one of which is killed`,
     run: (lane, report) => sameEvent(lane, report, true),
   },
   {
-    name: `the same event of an unknown version ${TIMES} times by both`,
+    name: `the same event of an unknown version ${TIMES} times to both replicas`,
     run: unknownVersion,
   },
 ];

@@ -2,19 +2,22 @@ import { Case } from '../lib/Case';
 import { Lane } from '../lib/Lane';
 import { sleep, until } from '../lib/until';
 
-/** As administrators have it, but for their patience. */
+/** Like a production setting, but shorter. */
 const REFRESH_MS = 5_000;
 const OVERRIDES = { refreshMs: REFRESH_MS };
 /** A scheduler that waited for the timeout of the job would take ten minutes. */
 const PATIENCE_MS = 60_000;
-/** So long each answer takes, so that any moment is in the middle. */
+/** Slow responses, so that a read is in progress at any moment. */
 const SLOW_MS = 2_000;
 const MOST_MS = 3_000;
 
 const TYPE = 'Reachable';
 const SIGNALS: NodeJS.Signals[] = ['SIGTERM', 'SIGKILL'];
 
-/** Whatever ends what runs again and again, its first run after the start works. */
+/**
+ * After a shutdown interrupts a periodic job, its first run after the restart
+ * succeeds.
+ */
 export const jobCases: Case[] = SIGNALS.flatMap(signal => [
   {
     name: `${signal} while documents are read`,
@@ -31,7 +34,7 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
     },
   },
   {
-    name: `${signal} while a condition is looked up`,
+    name: `${signal} while a condition is polled`,
     async run(lane, report) {
       const { documents, host } = lane.effects;
       const pipeline = lane.nextPipeline();
@@ -62,7 +65,7 @@ export const jobCases: Case[] = SIGNALS.flatMap(signal => [
   },
 ]);
 
-/** Ends both replicas while they wait for an answer. */
+/** Stops both replicas while they wait for a response. */
 async function endAll(lane: Lane, signal: NodeJS.Signals): Promise<void> {
   const { delays } = lane.effects;
   delays.set('documents', SLOW_MS);
@@ -74,7 +77,10 @@ async function endAll(lane: Lane, signal: NodeJS.Signals): Promise<void> {
   }
 }
 
-/** Changes the document of a pipeline; the answer waits until it is read. */
+/**
+ * Changes a pipeline's document. Returns a function that waits until the change
+ * was read.
+ */
 function change(lane: Lane, pipeline: string, by: (spec: any) => void) {
   const { documents } = lane.effects;
   const file = `${pipeline}.json`;

@@ -4,17 +4,20 @@ import { monotonic } from '../replica/Points';
 import { sleep } from '../lib/until';
 import { crowd } from './crowd';
 
-/** So long that nobody would wait for its end. */
+/** So long that the case would fail if it had to wait for a lease to expire. */
 const LEASE_MS = 120_000;
-/** Time to begin with what was handed over, on a machine that is busy. */
+/** Allowed delay before released work resumes, generous for a busy machine. */
 const AT_ONCE_MS = 45_000;
 const MOMENTS_MS = [50, 300, 700];
 
-/** Ended in order, it hands over what it holds, and nobody waits for a lease. */
+/**
+ * On a graceful shutdown, a replica releases its leases, so the other need not
+ * wait for them to expire.
+ */
 export const shutdownCases: Case[] = MOMENTS_MS.map(moment => ({
-  name: `SIGTERM ${moment} ms into a crowd`,
+  name: `SIGTERM ${moment} ms into concurrent promotions`,
   async run(lane, report) {
-    // Steps are under way at any time.
+    // Keep steps running at all times.
     lane.effects.delays.set('slow', 800);
     const [ending] = lane.replicas;
     let endedAt = Infinity;
@@ -35,7 +38,7 @@ export const shutdownCases: Case[] = MOMENTS_MS.map(moment => ({
   },
 }));
 
-/** Work that was held by who ended, and was not gone on with at once. */
+/** Finds work of the stopped replica that was not resumed promptly. */
 function waitedFor(
   trace: TraceLine[],
   ended: string,
@@ -53,9 +56,9 @@ function waitedFor(
         waited > AT_ONCE_MS
       ) {
         problems.push(
-          `${step} of ${work} was gone on with ${(waited / 1000).toFixed(
+          `${step} of ${work} resumed ${(waited / 1000).toFixed(
             1,
-          )} s after its worker had ended: it was not handed over`,
+          )} s after its worker stopped: the lease was not released`,
         );
       }
       last.set(work, line);

@@ -7,13 +7,13 @@ import {
   valuesOf,
 } from './schema';
 
-/** A schema of a release, and that of today. */
+/** A schema of a release and its current counterpart. */
 export interface Compared {
   then: Schema;
   now: Schema;
   /**
-   * `taken` is what others write: it must be accepted as before. `given` is
-   * what others read: it must be there as before.
+   * `taken` is input, which must still be accepted. `given` is output, which
+   * must still be present.
    */
   side: 'taken' | 'given';
 }
@@ -22,26 +22,28 @@ const UPPER = /^(max|exclusiveMax)/;
 const LOWER = /^(min|exclusiveMin)/;
 
 /**
- * Finds what those miss who wrote a program or a document for the release.
- * More may be taken and more may be given: new fields that may be left out,
- * wider limits, new values.
+ * Finds changes that break programs or documents written for the release.
+ * Additions are compatible: optional fields, wider limits and new values.
  */
 export class Breaks {
-  /** Pairs that are being compared, for types may hold themselves, or match. */
-  readonly #fine = new Set<string>();
+  /**
+   * Pairs that are compatible or being compared, which ends recursion in
+   * recursive types.
+   */
+  readonly #compatible = new Set<string>();
 
   constructor(
     private readonly resolveThen: Resolve,
     private readonly resolveNow: Resolve,
   ) {}
 
-  /** Each in a few words that begin with what is missing. */
+  /** Returns one short message per breaking change, starting with its path. */
   find(compared: Compared, place = ''): string[] {
     const key = JSON.stringify(compared);
-    if (this.#fine.has(key)) {
+    if (this.#compatible.has(key)) {
       return [];
     }
-    this.#fine.add(key);
+    this.#compatible.add(key);
     const found = this.#findResolved(
       {
         ...compared,
@@ -51,7 +53,7 @@ export class Breaks {
       place,
     );
     if (found.length > 0) {
-      this.#fine.delete(key);
+      this.#compatible.delete(key);
     }
     return found;
   }
@@ -62,7 +64,7 @@ export class Breaks {
       return [];
     }
     if (optionsOf(then) || optionsOf(now)) {
-      return this.#ofOptions(compared, place);
+      return this.#compareUnions(compared, place);
     }
     const otherType = ofTypes(compared, place);
     if (otherType.length > 0) {
@@ -70,14 +72,14 @@ export class Breaks {
     }
     return [
       ...(compared.side === 'taken' ? ofValues(then, now, place) : []),
-      ...this.#ofProperties(compared, place),
-      ...this.#ofParts(compared, place),
-      ...this.#ofCalls(compared, place),
+      ...this.#compareProperties(compared, place),
+      ...this.#compareChildren(compared, place),
+      ...this.#compareSignatures(compared, place),
     ];
   }
 
-  /** Each form that there was must have one today that goes on with it. */
-  #ofOptions({ then, now, side }: Compared, place: string): string[] {
+  /** Each old union member needs a compatible current member. */
+  #compareUnions({ then, now, side }: Compared, place: string): string[] {
     const today = optionsOf(now) ?? [now];
     const isNull = (schema: Schema) => typesOf(schema).includes('null');
     const before = optionsOf(then) ?? [then];
@@ -95,7 +97,7 @@ export class Breaks {
     ];
   }
 
-  /** Whether types and tags, such as a `kind`, are the same. */
+  /** Whether the types and discriminators, such as `kind`, match. */
   #areAlike(option: Schema, other: Schema): boolean {
     const then = resolved(option, this.resolveThen);
     const now = resolved(other, this.resolveNow);
@@ -108,7 +110,7 @@ export class Breaks {
     );
   }
 
-  #ofProperties({ then, now, side }: Compared, place: string): string[] {
+  #compareProperties({ then, now, side }: Compared, place: string): string[] {
     const before = then.properties ?? {};
     const today = now.properties ?? {};
     const at = (name: string) => (place ? `${place}.${name}` : name);
@@ -123,7 +125,7 @@ export class Breaks {
             { then: schema, now: now.additionalProperties, side },
             at(name),
           )
-        : [`${at(name)} is gone`];
+        : [`${at(name)} was removed`];
     });
     const changed =
       side === 'taken'
@@ -133,13 +135,13 @@ export class Breaks {
         : Object.keys(before)
             .filter(name => isRequired(then, name) && !isRequired(now, name))
             .filter(name => Object.hasOwn(today, name))
-            .map(name => `${at(name)} may be left out`);
+            .map(name => `${at(name)} is now optional`);
     return then.properties || then.type === 'object'
       ? [...found, ...changed]
       : found;
   }
 
-  #ofParts({ then, now, side }: Compared, place: string): string[] {
+  #compareChildren({ then, now, side }: Compared, place: string): string[] {
     const others = [then.additionalProperties, now.additionalProperties];
     const closed =
       side === 'taken' && others[0] !== false && others[1] === false;
@@ -150,7 +152,7 @@ export class Breaks {
       ...(typeof others[0] === 'object' && typeof others[1] === 'object'
         ? this.find({ then: others[0], now: others[1], side }, `${place}.*`)
         : []),
-      ...(closed ? [`${place} may have no other fields`] : []),
+      ...(closed ? [`${place} no longer allows unknown fields`] : []),
       ...(then.of ?? []).flatMap((part, index) =>
         now.of?.[index]
           ? this.find({ then: part, now: now.of[index], side }, place)
@@ -159,16 +161,18 @@ export class Breaks {
     ];
   }
 
-  /** What a function takes is written by those who call it. */
-  #ofCalls({ then, now, side }: Compared, place: string): string[] {
+  /** Parameters are contravariant, so they are compared from the other side. */
+  #compareSignatures({ then, now, side }: Compared, place: string): string[] {
     if (!then.call || !now.call) {
-      return then.call && typesOf(now).length > 0 ? [`${place}() is gone`] : [];
+      return then.call && typesOf(now).length > 0
+        ? [`${place}() was removed`]
+        : [];
     }
     const { takes, gives } = now.call;
     const other = side === 'given' ? 'taken' : 'given';
     return [
       ...(side === 'given' && now.call.wants > then.call.wants
-        ? [`${place}() wants more arguments`]
+        ? [`${place}() requires more arguments`]
         : []),
       ...then.call.takes.flatMap((schema, index) =>
         takes[index]
@@ -215,7 +219,7 @@ function ofValues(then: Schema, now: Schema, place: string): string[] {
   ];
 }
 
-/** The same with blanks around it takes more. */
+/** A pattern that only adds surrounding whitespace is compatible. */
 function ofPatterns(
   then: string | undefined,
   now: string,
@@ -225,5 +229,5 @@ function ofPatterns(
     pattern.replace(/^\^(?:\\s\*\(\?:(.*)\)\\s\*|(.*))\$$/, '$1$2');
   return then !== undefined && inner(then) === inner(now)
     ? []
-    : [`${place} must look like ${now}`];
+    : [`${place} must match ${now}`];
 }

@@ -2,23 +2,23 @@ import ts from 'typescript';
 import { inferred } from './inferred';
 import { Schema } from './schema';
 
-/** What a package exports, each as far as a schema can tell it. */
+/** A package's exports, each described as far as a schema can express it. */
 export type Exports = Record<string, { value: boolean; schema: Schema }>;
 
-/** Their arguments say nothing by themselves. */
+/** Utility types, whose arguments cannot be compared on their own. */
 const DERIVED = /^(Pick|Omit|Exclude|Extract|Partial|Required|ReturnType)$/;
 const LIST = /^(Readonly)?(Array|Set)$/;
 const TYPE_PARAMETER = /^T([A-Z]|$)/;
-/** Types that are made of a schema, which a constant is. */
+/** Types that are inferred from a schema constant. */
 const INFERRED = /^(Fields|z\.infer)$/;
 
 class TypeReader {
-  /** Types of the project that type parameters stand for. */
+  /** Constraints of type parameters that are types of this project. */
   readonly #bounds = new Map<string, ts.TypeNode>();
 
   constructor(
     private readonly source: ts.SourceFile,
-    /** The package that each name is of. */
+    /** The package that declares each name. */
     private readonly places: ReadonlyMap<string, string>,
     private readonly constants: ReadonlyMap<string, ts.TypeNode>,
   ) {}
@@ -164,10 +164,10 @@ class TypeReader {
 }
 
 /**
- * Reads the report that API Extractor makes of a package.
+ * Reads a package's API Extractor report.
  *
- * @param packages - names of packages whose types may be imported, and under
- *   which name references find them
+ * @param packages - maps the packages that types may be imported from to their
+ * keys in references
  */
 export function readExports(
   report: string,
@@ -230,6 +230,6 @@ function ofLiteral(text: string): Schema {
   if (!/^['`]/.test(text)) {
     return { const: JSON.parse(text) };
   }
-  // Sentences for people may be written anew.
+  // Human-readable text may be reworded.
   return /\s/.test(text) ? { type: 'string' } : { const: text.slice(1, -1) };
 }

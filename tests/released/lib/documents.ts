@@ -9,15 +9,15 @@ import { Registry } from '@promotions/backstage-plugin-promotions-backend/intern
 import { readPages, ROOT } from '../../docs/lib/pages';
 import { asDocument } from '../../docs/lib/yaml';
 
-/** What people had written for a release. */
+/** The documents that were valid for a release. */
 export interface Documents {
-  /** Documents, and what the release understood them as. */
+  /** Pipeline documents, and how the release parsed them. */
   pipelines: Array<{ name: string; text: string; pipeline: Pipeline }>;
   /** Blocks of `app-config.yaml`. */
   configurations: Array<{ name: string; text: string }>;
 }
 
-/** Those of the documentation and of the demo, as they are now. */
+/** Reads the current documents from the documentation and the demo. */
 export function readDocuments(registry: Registry): Documents {
   const blocks = readPages()
     .flatMap(page => page.blocks)

@@ -1,6 +1,8 @@
 const LONGEST = 300;
 
-/** As JSON that shows in a diff what has changed: long values are split. */
+/**
+ * Serializes to diff-friendly JSON: only long values are split across lines.
+ */
 export function inLines(value: unknown, indent = ''): string {
   const text = JSON.stringify(value);
   if (text.length <= LONGEST || typeof value !== 'object' || value === null) {

@@ -1,7 +1,7 @@
 import ts from 'typescript';
 import { Schema } from './schema';
 
-/** Reads a type that is written out. */
+/** Reads an explicitly written type. */
 type ReadType = (node: ts.TypeNode) => Schema;
 
 const SIMPLE: Record<string, Schema> = {
@@ -13,7 +13,7 @@ const SIMPLE: Record<string, Schema> = {
   ZodBoolean: { type: 'boolean' },
 };
 
-/** What a type that is made of a schema of zod is like. */
+/** Converts a Zod schema's type to the schema of its inferred type. */
 export function inferred(node: ts.TypeNode, ofType: ReadType): Schema {
   const read = (inner: ts.TypeNode) => inferred(inner, ofType);
   if (ts.isTypeLiteralNode(node)) {
@@ -66,7 +66,7 @@ function ofFields(fields: ts.PropertySignature[], read: ReadType): Schema {
   };
 }
 
-/** Without what it is imported with, as in `z.ZodString`. */
+/** The unqualified name: `ZodString` for `z.ZodString`. */
 function nameOf(node: ts.TypeNode): string {
   if (!ts.isTypeReferenceNode(node)) {
     return '';

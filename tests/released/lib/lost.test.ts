@@ -4,16 +4,11 @@ const title = 'Billing';
 
 it.each([
   ['is the same', { title }, { title }, []],
-  ['says more', { title }, { title, owner: 'ada' }, []],
+  ['has more fields', { title }, { title, owner: 'ada' }, []],
   ['lacks a field', { title }, {}, ['title: "Billing" became nothing']],
+  ['drops a null', { title: null }, {}, ['title: null became nothing']],
   [
-    'says no longer that there is none',
-    { title: null },
-    {},
-    ['title: null became nothing'],
-  ],
-  [
-    'says something else',
+    'has a different value',
     { a: { b: 1 } },
     { a: { b: 2 } },
     ['a.b: 1 became 2'],
@@ -42,6 +37,6 @@ it.each([
     { stages: ['dev', 'prod'] },
     ['stages: 1 items became 2'],
   ],
-])('an answer that %s', (_what, then, now, expected) => {
+])('a response that %s', (_what, then, now, expected) => {
   expect(lost(then, now)).toEqual(expected);
 });

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 
 /**
- * What an answer no longer says, each with its place. It may say more: fields
- * may be added, and items to lists whose items have an id.
+ * Lists the data that a response has lost, with paths. New fields are allowed,
+ * and so are new items in lists whose items have an ID.
  */
 export function lost(then: unknown, now: unknown, place = ''): string[] {
   if (Array.isArray(then) && Array.isArray(now)) {

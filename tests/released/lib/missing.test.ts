@@ -9,7 +9,7 @@ const object = (properties: Record<string, Schema>, required?: string[]) => ({
   properties,
   required,
 });
-/** One of two forms, which `kind` tells apart. */
+/** A union of two objects, discriminated by `kind`. */
 const forms = (first: Record<string, Schema>): Schema => ({
   oneOf: [
     object({ kind: { const: 'x' }, ...first }),
@@ -23,59 +23,59 @@ const oneOf = (...values: string[]): Schema => ({
 
 type Case = [what: string, then: Schema, now: Schema, found: string[]];
 
-describe('what others write, and now has', () => {
+describe('an input schema that now has', () => {
   it.each<Case>([
     [
-      'no other fields',
+      'no unknown fields',
       object({ a: object({}) }),
       object({ a: { ...object({}), additionalProperties: false } }),
-      ['a may have no other fields'],
+      ['a no longer allows unknown fields'],
     ],
     ['a new field', object({ a: text }), object({ a: text, b: text }), []],
     [
-      'a field that need not be there',
+      'a field that became optional',
       object({ a: text }, ['a']),
       object({ a: text }),
       [],
     ],
     ['another value', oneOf('x'), oneOf('x', 'y'), []],
-    ['any text', oneOf('x'), text, []],
+    ['any string', oneOf('x'), text, []],
     [
       'a wider limit',
       { type: 'string', maxLength: 9 },
       { type: 'string', maxLength: 10 },
       [],
     ],
-    ['numbers with a point', { type: 'integer' }, { type: 'number' }, []],
-    ['another form', text, { anyOf: [object({ a: text }), text] }, []],
-    ['a field less', object({ a: text }), object({}), ['a is gone']],
+    ['decimal numbers', { type: 'integer' }, { type: 'number' }, []],
+    ['another union member', text, { anyOf: [object({ a: text }), text] }, []],
+    ['a removed field', object({ a: text }), object({}), ['a was removed']],
     [
-      'a new field that must be there',
+      'a new required field',
       object({ a: text }),
       object({ a: text, b: text }, ['b']),
       ['b is required'],
     ],
     [
-      'a field that must be there now',
+      'a field that became required',
       object({ a: text }),
       object({ a: text }, ['a']),
       ['a is required'],
     ],
     [
-      'a value less',
+      'a removed value',
       object({ a: oneOf('x', 'y') }),
       object({ a: oneOf('x') }),
       ['a may no longer be "y"'],
     ],
-    ['some texts alone', text, oneOf('x', 'y'), [' may only be x, y']],
+    ['only some strings', text, oneOf('x', 'y'), [' may only be x, y']],
     [
-      'less text',
+      'a new maximum length',
       object({ a: text }),
       object({ a: { ...text, maxLength: 9 } }),
       ['a has a maxLength of 9'],
     ],
     [
-      'more items',
+      'a new minimum of items',
       { type: 'array', items: text },
       { type: 'array', items: text, minItems: 1 },
       [' has a minItems of 1'],
@@ -84,10 +84,10 @@ describe('what others write, and now has', () => {
       'another pattern',
       object({ a: text }),
       object({ a: { ...text, pattern: '^a' } }),
-      ['a must look like ^a'],
+      ['a must match ^a'],
     ],
     [
-      'blanks around it',
+      'surrounding whitespace in its pattern',
       object({ a: { ...text, pattern: '^a$' } }),
       object({ a: { ...text, pattern: '^\\s*(?:a)\\s*$' } }),
       [],
@@ -105,21 +105,26 @@ describe('what others write, and now has', () => {
       ['a was null and is string'],
     ],
     [
-      'a form less',
+      'a removed union member',
       { anyOf: [text, object({ a: text })] },
       text,
       [' was object and is string'],
     ],
   ])('%s', (_what, then, now, found) => {
     expect(missingSchemas({ it: then }, { it: now }, 'taken')).toEqual(
-      found.map(what => `The it no longer takes the same: ${what}`),
+      found.map(what => `The it has incompatible input: ${what}`),
     );
   });
 });
 
-describe('what others read, and now has', () => {
+describe('an output schema that now has', () => {
   it.each<Case>([
-    ['a field less of one form', forms({ a: text }), forms({}), ['a is gone']],
+    [
+      'a removed field in one union member',
+      forms({ a: text }),
+      forms({}),
+      ['a was removed'],
+    ],
     [
       'a new field',
       object({ a: text }),
@@ -127,25 +132,25 @@ describe('what others read, and now has', () => {
       [],
     ],
     [
-      'a field that is always there',
+      'a field that became required',
       object({ a: text }),
       object({ a: text }, ['a']),
       [],
     ],
     ['another value', oneOf('x'), oneOf('x', 'y'), []],
-    ['less text', text, { ...text, maxLength: 9 }, []],
-    ['a field less', object({ a: text }), object({}), ['a is gone']],
+    ['a new maximum length', text, { ...text, maxLength: 9 }, []],
+    ['a removed field', object({ a: text }), object({}), ['a was removed']],
     [
-      'a field less of items',
+      'a removed field in its items',
       { type: 'array', items: object({ a: text }) },
       { type: 'array', items: object({}) },
-      ['[].a is gone'],
+      ['[].a was removed'],
     ],
     [
-      'a field that may be missing',
+      'a field that became optional',
       object({ a: text }, ['a']),
       object({ a: text }),
-      ['a may be left out'],
+      ['a is now optional'],
     ],
     [
       'null',
@@ -161,12 +166,12 @@ describe('what others read, and now has', () => {
     ],
   ])('%s', (_what, then, now, found) => {
     expect(missingSchemas({ it: then }, { it: now }, 'given')).toEqual(
-      found.map(what => `The it no longer gives the same: ${what}`),
+      found.map(what => `The it has incompatible output: ${what}`),
     );
   });
 });
 
-describe('a call', () => {
+describe('a route', () => {
   const api = (
     fields: Record<string, Schema>,
     more: Partial<OpenApi['paths'][string][string]> = {},
@@ -194,7 +199,7 @@ describe('a call', () => {
             items: { $ref: '#/components/schemas/Pipeline' },
           },
         }),
-        // It holds itself.
+        // A recursive type.
         Pipeline: object({
           ...fields,
           parent: { $ref: '#/components/schemas/Pipeline' },
@@ -205,27 +210,27 @@ describe('a call', () => {
   const limit = { name: 'limit', in: 'query', required: true, schema: text };
 
   it.each([
-    ['stays', api({ title: text }), []],
-    ['goes', { ...api({}), paths: {} }, ['There is no GET /pipelines']],
+    ['is unchanged', api({ title: text }), []],
+    ['is removed', { ...api({}), paths: {} }, ['GET /pipelines was removed']],
     [
-      'answers less',
+      'returns fewer fields',
       api({}),
-      ['GET /pipelines no longer answers the same: items[].title is gone'],
+      ['GET /pipelines has incompatible output: items[].title was removed'],
     ],
     [
-      'wants a parameter',
+      'requires a parameter',
       api({ title: text }, { parameters: [limit] }),
-      ['GET /pipelines no longer takes the same: query limit is required'],
+      ['GET /pipelines has incompatible input: query limit is required'],
     ],
     [
-      'wants a body',
+      'requires a body',
       api(
         { title: text },
         {
           requestBody: { required: true, content: {} },
         },
       ),
-      ['GET /pipelines wants a body'],
+      ['GET /pipelines requires a body'],
     ],
   ])('%s', (_what, now, found) => {
     expect(missingCalls(api({ title: text }), now)).toEqual(found);
@@ -245,7 +250,7 @@ describe('a package', () => {
       [],
     ],
     [
-      'has a type parameter where a type was',
+      'replaces a type with a type parameter',
       'export type A = { a: string }; export function f(a: A): A;',
       'export type A = { a: string }; export function f<S extends A>(a: S): S;',
       [],
@@ -257,7 +262,7 @@ describe('a package', () => {
       ['common does not export A'],
     ],
     [
-      'exports a type where a value was',
+      'replaces a value with a type',
       'export class A {}',
       'export interface A {}',
       ['common does not export A'],
@@ -269,13 +274,13 @@ describe('a package', () => {
       [],
     ],
     [
-      'has a type with a field less',
+      'has a type with a removed field',
       'export interface A { a: string }',
       'export interface A {}',
-      ['common no longer exports the same: A.a is gone'],
+      ['common has an incompatible export: A.a was removed'],
     ],
     [
-      'has a type that is made of a schema, and says the same',
+      'infers an equivalent type from a schema',
       `export type A = { a: string; b?: number; c: Record<string, B>; d: 'x' | 'y' };
        export interface B { e: string[] | null }`,
       `export const a: {
@@ -290,13 +295,13 @@ describe('a package', () => {
       [],
     ],
     [
-      'has a type that is made of a schema, and says less',
+      'infers an incompatible type from a schema',
       'export type A = { a: string; b: { c: string } };',
       `export const a: { b: z.ZodObject<{ c: z.ZodNumber }, z.core.$strip> };
        export type A = Fields<typeof a>;`,
       [
-        'common no longer exports the same: A.a is gone',
-        'common no longer exports the same: A.b.c was string and is number',
+        'common has an incompatible export: A.a was removed',
+        'common has an incompatible export: A.b.c was string and is number',
       ],
     ],
     [
@@ -306,34 +311,36 @@ describe('a package', () => {
       [],
     ],
     [
-      'has a function that wants a new field',
+      'has a function that requires a new field',
       'export function f(o: A): void; export interface A { a: string }',
       'export function f(o: A): void; export interface A { a: string; b: string }',
-      ['common no longer exports the same: f(1).b is required'],
+      ['common has an incompatible export: f(1).b is required'],
     ],
     [
-      'has a function that wants another argument',
+      'has a function that requires another argument',
       'export function f(): void;',
       'export function f(more: string): void;',
-      ['common no longer exports the same: f() wants more arguments'],
+      ['common has an incompatible export: f() requires more arguments'],
     ],
     [
-      'has a method that promises less',
+      'has a method with a weaker return type',
       'export class A { f(): Promise<{ a: string }>; }',
       'export class A { f(): Promise<{ a?: string }>; }',
-      ['common no longer exports the same: A.f().a may be left out'],
+      ['common has an incompatible export: A.f().a is now optional'],
     ],
     [
-      'has another text on its pages',
+      'rewords a translation',
       `export const promotionsTranslationRef: Ref<'p', { a: 'Runs' }>;`,
       `export const promotionsTranslationRef: Ref<'p', { a: 'Promotions' }>;`,
       [],
     ],
     [
-      'has a text less on its pages',
+      'removes a translation key',
       `export const promotionsTranslationRef: Ref<'p', { a: 'Runs' }>;`,
       `export const promotionsTranslationRef: Ref<'p', {}>;`,
-      ['common no longer exports the same: promotionsTranslationRef.a is gone'],
+      [
+        'common has an incompatible export: promotionsTranslationRef.a was removed',
+      ],
     ],
   ])('%s', (_what, then, now, found) => {
     expect(missingExports(exporting(then), exporting(now))).toEqual(found);

@@ -3,7 +3,7 @@ import { Exports } from './declarations';
 import { pointingInto, Schema } from './schema';
 import { ApiContent, ApiOperation, OpenApi, Surface } from './surface';
 
-/** What a release offered and the project no longer does, a sentence each. */
+/** Lists the breaking changes since a release, one message each. */
 export function missing(then: Surface, now: Surface): string[] {
   return [
     ...missingCalls(then.api, now.api),
@@ -13,7 +13,7 @@ export function missing(then: Surface, now: Surface): string[] {
     ...Object.entries(then.names).flatMap(([kind, names]) =>
       names
         .filter(name => !now.names[kind]?.includes(name))
-        .map(name => `There is no ${kind} ${name}`),
+        .map(name => `The ${kind} ${name} was removed`),
     ),
   ];
 }
@@ -26,7 +26,7 @@ export function missingCalls(then: OpenApi, now: OpenApi): string[] {
       const today = now.paths[path]?.[method];
       return today
         ? ofOperation(operation, today, breaks).map(what => `${call} ${what}`)
-        : [`There is no ${call}`];
+        : [`${call} was removed`];
     }),
   );
 }
@@ -43,24 +43,24 @@ function ofOperation(
   };
   const body = { then: then.requestBody, now: now.requestBody };
   return [
-    ...breaks.find(asked).map(what => `no longer takes the same: ${what}`),
-    ...(body.now?.required && !body.then ? ['wants a body'] : []),
+    ...breaks.find(asked).map(what => `has incompatible input: ${what}`),
+    ...(body.now?.required && !body.then ? ['requires a body'] : []),
     ...(body.then
       ? ofContent(body.then.content, body.now?.content, 'taken', breaks).map(
-          what => `no longer takes the same: ${what}`,
+          what => `has incompatible input: ${what}`,
         )
       : []),
     ...Object.entries(then.responses)
       .flatMap(([status, { content = {} }]) =>
         now.responses[status]
           ? ofContent(content, now.responses[status].content, 'given', breaks)
-          : [`${status} is gone`],
+          : [`${status} was removed`],
       )
-      .map(what => `no longer answers the same: ${what}`),
+      .map(what => `has incompatible output: ${what}`),
   ];
 }
 
-/** As one object, in which those of the query and of headers have fields. */
+/** Combines the query and header parameters into one object schema. */
 function parametersOf({ parameters }: ApiOperation): Schema {
   const named = parameters.map(
     ({ name, in: place, schema }): [string, Schema] => [
@@ -86,7 +86,7 @@ function ofContent(
   return Object.entries(then).flatMap(([kind, { schema }]) =>
     now[kind]
       ? breaks.find({ then: schema, now: now[kind].schema, side })
-      : [`${kind} is gone`],
+      : [`${kind} was removed`],
   );
 }
 
@@ -97,13 +97,13 @@ export function missingSchemas(
 ): string[] {
   return Object.entries(then).flatMap(([name, schema]) => {
     if (!now[name]) {
-      return [`There is no ${name}`];
+      return [`The ${name} was removed`];
     }
     const breaks = new Breaks(pointingInto(schema), pointingInto(now[name]));
-    const told = side === 'taken' ? 'takes' : 'gives';
+    const told = side === 'taken' ? 'input' : 'output';
     return breaks
       .find({ then: schema, now: now[name], side })
-      .map(what => `The ${name} no longer ${told} the same: ${what}`);
+      .map(what => `The ${name} has incompatible ${told}: ${what}`);
   });
 }
 
@@ -122,16 +122,16 @@ export function missingExports(
       const [given, taken] = (['given', 'taken'] as const).map(side =>
         breaks.find({ then: schema, now: today.schema, side }, exported),
       );
-      // Who uses a type may write it, read it or both: what counts is what
-      // neither can go on with. The functions that it is used in tell the rest.
+      // A type may be used as input, output or both, so only changes that break
+      // both count. The rest is caught through the functions that use it.
       return (value ? given : given.filter(what => taken.includes(what))).map(
-        what => `${name} no longer exports the same: ${what}`,
+        what => `${name} has an incompatible export: ${what}`,
       );
     }),
   );
 }
 
-/** Texts of the pages may change, even those of one word; their keys may not. */
+/** Translations may change, even single words; their keys may not. */
 function withoutTexts(packages: Record<string, Exports>) {
   return JSON.parse(JSON.stringify(packages), (name, value) =>
     name === 'promotionsTranslationRef'

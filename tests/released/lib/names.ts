@@ -20,7 +20,7 @@ const VARIABLE = /\b(PROMOTIONS_\w+)'?(?: \?\? |, )'?([.\d][\w.]*)/g;
 const FLAG = /^\/\/ {3}(--\w+)/gm;
 const COMMAND = /^ {2}([a-z-]+) <component>/gm;
 
-/** What programs and people call by its name alone, by what it is. */
+/** Public names that have no schema, by category. */
 export function readNames(): Record<string, string[]> {
   return {
     annotation: [PIPELINE_REF_ANNOTATION],
@@ -47,7 +47,7 @@ export function readNames(): Record<string, string[]> {
   };
 }
 
-/** What the groups of the pattern match in the files, each once. */
+/** The distinct matches of the pattern's groups in the files. */
 function found(pattern: RegExp, ...files: string[]): string[] {
   const matches = fs
     .globSync(files, { cwd: ROOT })

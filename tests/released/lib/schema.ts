@@ -1,6 +1,6 @@
 /**
- * A part of JSON Schema, with what types of TypeScript need besides. What it
- * does not speak of is not compared.
+ * A subset of JSON Schema, extended for TypeScript types. Anything it cannot
+ * express is not compared.
  */
 export interface Schema {
   $ref?: string;
@@ -15,19 +15,19 @@ export interface Schema {
   oneOf?: Schema[];
   allOf?: Schema[];
   pattern?: string;
-  /** Of a function or method. */
+  /** Signature of a function or method. */
   call?: { takes: Schema[]; wants: number; gives: Schema };
-  /** What a generic type is about, such as a promise. */
+  /** Type arguments of a generic type, such as a promise. */
   of?: Schema[];
-  /** Nothing is known of it. */
+  /** An unknown type, which is not compared. */
   opaque?: true;
   [limit: string]: unknown;
 }
 
-/** Where references of a schema point to. */
+/** Resolves a `$ref`. */
 export type Resolve = (ref: string) => Schema;
 
-/** For references such as `#/components/schemas/Freight`. */
+/** Creates a resolver for references such as `#/components/schemas/Freight`. */
 export const pointingInto =
   (root: object): Resolve =>
   ref =>
@@ -40,10 +40,7 @@ export const pointingInto =
         root,
       ) ?? {};
 
-/**
- * The schema that a reference stands for, and one schema for parts that hold
- * together.
- */
+/** Resolves `$ref` and merges `allOf` into one schema. */
 export function resolved(schema: Schema, resolve: Resolve): Schema {
   const { $ref, allOf, ...own } = schema;
   const parts = [...(allOf ?? []), ...($ref ? [resolve($ref)] : [])];
@@ -62,7 +59,7 @@ export function resolved(schema: Schema, resolve: Resolve): Schema {
     );
 }
 
-/** The types that a value may have; none where the schema does not say. */
+/** The allowed types, or an empty list if the schema does not specify any. */
 export function typesOf({ type, ...schema }: Schema): string[] {
   if (type !== undefined) {
     return [type].flat();
@@ -72,7 +69,7 @@ export function typesOf({ type, ...schema }: Schema): string[] {
   ];
 }
 
-/** The values that alone are possible. */
+/** The allowed values, if the schema restricts them. */
 export function valuesOf(schema: Schema): unknown[] | undefined {
   return 'const' in schema ? [schema.const] : schema.enum;
 }

@@ -10,15 +10,15 @@ import { migrationsDirectory } from '@promotions/backstage-plugin-promotions-bac
 const FOLDER = path.resolve(__dirname, '..');
 const CODE_FOLDERS = ['lib', 'record'];
 
-/** The data of a release, and its API's answers about that data. */
+/** The data of a release, and its API's responses for that data. */
 export interface Stored {
   /** File names of the release's migrations, in order. */
   migrations: string[];
-  /** Time of the answers. */
+  /** Time at which the responses were recorded. */
   now: string;
   /** Rows by table, in the order in which the tables were created. */
   rows: Record<string, Array<Record<string, unknown>>>;
-  /** Answers, without the fields that are computed for each request. */
+  /** Responses, without the fields that are computed for each request. */
   said: Array<{ path: string; answer: unknown }>;
 }
 

@@ -19,17 +19,20 @@ import { Exports, readExports } from './declarations';
 import { readNames } from './names';
 import { Schema } from './schema';
 
-/** All that programs, documents and configurations can rely on. */
+/**
+ * The public surface: everything that programs, documents and configurations
+ * can rely on.
+ */
 export interface Surface {
   /** The OpenAPI document. */
   api: OpenApi;
-  /** What people write, by what it is. */
+  /** Input schemas by name. */
   taken: Record<string, Schema>;
-  /** What steps give to later ones. */
+  /** Output schemas of steps and actions by name. */
   given: Record<string, Schema>;
   /** Exports of packages. */
   exports: Record<string, Exports>;
-  /** What is called by its name alone, by what it is. */
+  /** Public names that have no schema, by category. */
   names: Record<string, string[]>;
 }
 
@@ -51,14 +54,14 @@ export interface ApiOperation {
 
 export type ApiContent = Record<string, { schema: Schema }>;
 
-/** What the project offers today. */
+/** Reads the current public surface. */
 export async function readSurface(): Promise<Surface> {
   const { steps, conditionSources, freightSources } =
     await documentedRegistry();
   const registered = actionsRegistryServiceMock({
     logger: mockServices.rootLogger(),
   });
-  // They are looked at, and never called.
+  // The actions are only listed, never called.
   registerActions(registered, {
     authorizer: { for: () => undefined },
   } as unknown as ActionSources);
@@ -123,7 +126,8 @@ async function configurations(): Promise<Record<string, Schema>> {
     schemas
       .filter(({ packageName }) => OWN_CONFIGURATION.test(packageName))
       .map(({ packageName, value }) => [
-        // Of the demo, it is that of its app, whichever package declares it.
+        // The demo's schema is recorded as `app`, whichever package declares
+        // it.
         `configuration of ${packageName.replace('demo-sign-in', 'app')}`,
         value,
       ]),
@@ -140,7 +144,7 @@ function exportsOfPackages(): Record<string, Exports> {
       const [, entry] = /report-(\w+)\.api/.exec(file) ?? [];
       return { text, name: entry ? `${name}/${entry}` : name };
     });
-  // References point to them, in which a slash would part names.
+  // The keys are used in JSON pointers, so they must not contain slashes.
   const keys = Object.fromEntries(
     reports.map(({ name }) => [
       name,
@@ -155,7 +159,7 @@ function exportsOfPackages(): Record<string, Exports> {
   );
 }
 
-/** Calls with the answers that they give when all is well. */
+/** The routes with only their success responses. */
 function readApi(): OpenApi {
   const { paths, components } = openApiDocument() as unknown as OpenApi;
   for (const operation of Object.values(paths).flatMap(Object.values)) {
@@ -168,12 +172,13 @@ function readApi(): OpenApi {
   return { paths, components: { schemas: components.schemas } };
 }
 
-/** Sentences for people may be written anew. */
+/** Human-readable text may be reworded. */
 const PROSE = /^(description|summary|examples|title|tags|operationId)$/;
 
 function withoutProse<T>(value: T): T {
   return JSON.parse(JSON.stringify(value), (key, inner) =>
-    // A property that is called like that has a schema.
+    // A schema property with one of these names has an object as its value, and
+    // is kept.
     PROSE.test(key) && (typeof inner === 'string' || Array.isArray(inner))
       ? undefined
       : inner,

@@ -15,8 +15,8 @@ import {
 const FOREIGN_TABLE = /^(sqlite|knex|backstage)_/;
 
 /**
- * Combines the data of a demo with the scenario, in memory, and records the rows
- * and the API's answers.
+ * Combines a demo's data with the scenario in memory, and records the rows and
+ * the API's responses.
  */
 export async function recordStored(
   demoDatabase: string,

@@ -1,18 +1,16 @@
 import { z } from 'zod';
 import { differences } from './differences';
 
-/**
- * How the cases of one suite are put to the engine.
- */
+/** Runs the cases of one vector suite against the engine. */
 export interface Suite {
-  /** What is wrong with the engine's answer to a case; nothing when it passes. */
+  /** Returns the mismatches of a case, or an empty list if it passes. */
   check(input: unknown, expected: unknown): Promise<string[]>;
 }
 
 /**
- * Makes a suite of what its cases may say and of a function that asks the
- * engine. A key that the schemas do not know fails the case. Of the answer
- * only what a case expects is compared.
+ * Defines a suite from the schemas of its cases and a function that calls the
+ * engine. Unknown keys fail the case. Only the fields that a case expects are
+ * compared.
  */
 export function defineSuite<
   TInput extends z.ZodType,

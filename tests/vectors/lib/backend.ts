@@ -52,16 +52,16 @@ const unaudited: AuditorService = {
 };
 
 /**
- * The engine on a store of its own, behind the route of deployment events,
- * with one pipeline in which policies promote to every stage.
+ * The engine with its own store and the deployment events route. It has one
+ * pipeline, with automatic promotion to every stage.
  */
 export interface TestBackend {
   access: PipelineAccess;
   pipelineId: string;
   setNow(instant: string): void;
   /**
-   * Sends a signed event at that instant, and lets what follows from it happen;
-   * answers with the status of HTTP.
+   * Sends a signed event at the given time, reconciles, and returns the HTTP
+   * status.
    */
   send(event: Record<string, unknown>, at: string): Promise<number>;
   close(): Promise<void>;
@@ -70,9 +70,9 @@ export interface TestBackend {
 export async function openBackend(options: {
   pipeline: Pipeline;
   freight: FreightWithStatus[];
-  /** Stage to the id of the freight that it runs. */
+  /** Maps each stage to the ID of its current freight. */
   current: Record<string, string>;
-  /** Since when. */
+  /** When the current freight entered its stage. */
   since: string;
 }): Promise<TestBackend> {
   const knex = (await createSqlite(true)).connect();
@@ -119,7 +119,7 @@ export async function openBackend(options: {
   };
 }
 
-/** Writes what had happened before the case. */
+/** Stores the initial state of the case. */
 async function fill(
   store: Store,
   pipelineId: string,
@@ -171,7 +171,10 @@ async function fill(
   );
 }
 
-/** The store, with the longest earlier stays that a case tells of. */
+/**
+ * Wraps the store so that snapshots have the `longestSoakMs` values of the
+ * case.
+ */
 function withSoak(store: Store, freight: FreightWithStatus[]): Store {
   const told = new Map(
     freight.map(({ id, status }) => [id, status.verifiedIn]),
@@ -199,7 +202,7 @@ function withSoak(store: Store, freight: FreightWithStatus[]): Store {
   });
 }
 
-/** The route of deployment events, as the backend serves it. */
+/** Serves the real deployment events route. */
 async function serve(engine: Engine, access: PipelineAccess) {
   const { now } = access;
   const matcher = createRevisionMatcher(access);

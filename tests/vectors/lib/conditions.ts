@@ -2,10 +2,10 @@ import { Condition } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { instant } from './values';
 
-/** YAML takes an unquoted True for a boolean. */
+/** YAML parses an unquoted True as a boolean. */
 export const statusSchema = z.union([z.string(), z.boolean()]).transform(truth);
 
-/** What a case says of one condition. */
+/** A condition in a case. */
 export const conditionSchema = z.strictObject({
   status: statusSchema,
   target: z.string().optional(),
@@ -36,7 +36,9 @@ function byType<TCondition extends { type: string }>(all: TCondition[]) {
   return Object.fromEntries(all.map(({ type, ...one }) => [type, one]));
 }
 
-/** `stage: { type: … }`, or a list in which each says what it is about. */
+/**
+ * Either `stage: { type: … }`, or a list of conditions with `stage` and `type`.
+ */
 export const conditionsSchema = z.union([
   z.array(conditionSchema.extend({ stage: z.string(), type: z.string() })),
   z.record(
@@ -51,7 +53,7 @@ export const conditionsSchema = z.union([
   ),
 ]);
 
-/** What has not said when it changed has done so now. */
+/** Missing timestamps default to `now`. */
 export function readCondition(
   given: z.output<typeof conditionSchema>,
   about: { stage: string; type: string },

@@ -1,6 +1,6 @@
 /**
- * Where an answer is not as expected. Maps need to have only what is expected
- * of them; everything else is compared as it is.
+ * Lists the differences from the expected value. Objects may have additional
+ * keys; all other values must be equal.
  */
 export function differences(
   expected: unknown,
@@ -22,7 +22,7 @@ function isMap(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The same for what is alike, in whatever order keys were written. */
+/** Canonical JSON with sorted keys. */
 function shown(value: unknown): string {
   return (
     JSON.stringify(value, (_key, item: unknown) =>

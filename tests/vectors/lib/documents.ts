@@ -5,14 +5,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** A part of a pipeline document, as a case has it. */
+/** A fragment of a pipeline document in a case. */
 export type DocumentPart = Record<string, unknown>;
 
 /**
- * The pipeline of what a case has, a whole document or its `spec`, with the
- * defaults of a document.
+ * Parses a whole document or its `spec`, and applies the defaults.
  *
- * @throws Error where it would not be a good document
+ * @throws Error if the document is invalid
  */
 export function readPipeline(
   spec: DocumentPart,
@@ -38,14 +37,14 @@ export function readPipeline(
   return normalizePipeline(document.data);
 }
 
-/** Reads well, and is never asked. */
+/** A valid expression that is never evaluated. */
 const STAND_IN = 'true';
 
 /**
- * The same, of a document that would be refused for an expression of a gate:
- * a case may be about what the engine says of one that cannot be evaluated.
+ * Like `readPipeline`, but allows invalid gate expressions, so that a case can
+ * test how the engine reports them.
  *
- * @throws Error where it would not be a good document otherwise
+ * @throws Error if the document is otherwise invalid
  */
 export function readPipelineWithAnyExpression(given: DocumentPart): Pipeline {
   const held: Array<{ stage: number; gate: number; expression: string }> = [];
@@ -94,9 +93,10 @@ function partsOf(given: unknown): DocumentPart[] {
 }
 
 /**
- * A stage that a case has without its pipeline.
+ * Parses a stage that a case gives without its pipeline.
  *
- * @param origins - Those that the case mentions; none: `default`.
+ * @param origins - the origins that the case mentions. Defaults to `default` if
+ * empty.
  */
 export function readStage(stage: DocumentPart, origins: string[]): Stage {
   return readPipeline({

@@ -15,17 +15,17 @@ const fileSchema = z.strictObject({
   cases: z.array(z.unknown()),
 });
 
-/** One case of a file; `problem` when it cannot be read. */
+/** One case of a file. `problem` is set if it is invalid. */
 export type VectorCase =
   | { name: string; input: unknown; expect: unknown; problem?: undefined }
   | { name: string; problem: string };
 
-/** A file of cases; `problem` when it cannot be read. */
+/** A file of cases. `problem` is set if it is invalid. */
 export type VectorFile =
   | { path: string; suite: string; cases: VectorCase[]; problem?: undefined }
   | { path: string; problem: string };
 
-/** All vector files below a folder, in the order of their paths. */
+/** Reads all vector files in a directory recursively, sorted by path. */
 export function readVectorFiles(folder: string): VectorFile[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('.yaml') || file.endsWith('.yml'))

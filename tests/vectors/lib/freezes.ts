@@ -4,7 +4,7 @@ import { readStage } from './documents';
 
 const windowDocument = z.record(z.string(), z.unknown());
 
-/** A freeze that is meant for the stage: one window, or `windows`. */
+/** A freeze of the stage, with one inline window or a list of `windows`. */
 export const freezeSchema = z.looseObject({
   name: z.string(),
   reason: z.string().default('No reason was given.'),

@@ -5,9 +5,9 @@ import {
 import { z } from 'zod';
 import { byName, duration, instant, version } from './values';
 
-/** Where freight of a pipeline without origins comes from. */
+/** The implicit origin of a pipeline that declares none. */
 export const DEFAULT_ORIGIN = 'default';
-/** Who does what a case does not say of whom. */
+/** The actor for cases that name none. */
 const SOMEBODY = 'user:default/somebody';
 
 const rejectionKeys = {
@@ -28,7 +28,7 @@ const rejection = z
     (stages ?? [stage]).map(name => ({ ...why, stage: name })),
   );
 
-/** By stage, as freight is cleared. */
+/** Rejections keyed by stage. */
 const rejectionsByStage = byName(z.strictObject(rejectionKeys)).transform(all =>
   Object.entries(all).map(([stage, why]) => ({ ...why, stage })),
 );
@@ -65,7 +65,10 @@ const status = z.strictObject({
   rejected: rejected.optional(),
 });
 
-/** A map of stages, in which `true` or an instant will do, or their names. */
+/**
+ * A map by stage whose values may be abbreviated to `true` or a timestamp, or a
+ * list of stage names.
+ */
 function byStage<TValue extends z.ZodType>(value: TValue, when: string) {
   return z.preprocess(
     given =>
@@ -84,7 +87,7 @@ function byStage<TValue extends z.ZodType>(value: TValue, when: string) {
   );
 }
 
-/** Freight as a case has it. */
+/** Freight in a case. */
 export const freightSchema = z.strictObject({
   id: z.string().optional(),
   origin: z.string().optional(),
@@ -98,7 +101,7 @@ export const freightSchema = z.strictObject({
 
 type FreightCase = z.output<typeof freightSchema>;
 
-/** The freight of a case; what it leaves out happened at `now`. */
+/** Converts the freight of a case. Missing timestamps default to `now`. */
 export function readFreight(
   given: FreightCase,
   now: string,

@@ -3,7 +3,7 @@ import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine'
 import { z } from 'zod';
 import { instant } from './values';
 
-/** A lock that is held: by somebody else, unless it says by whom. */
+/** A held lock. By default, another pipeline holds it. */
 export const lockSchema = z.union([
   z.string().transform(lock => ({ lock })),
   z
@@ -22,7 +22,7 @@ export const lockSchema = z.union([
     })
     .refine(
       ({ lock, name }) => (lock ?? name) !== undefined,
-      'does not say which lock it is',
+      'needs `lock` or `name`',
     )
     .transform(({ lock, name, holder, heldBy, ...rest }) => ({
       ...rest,
@@ -31,7 +31,7 @@ export const lockSchema = z.union([
     })),
 ]);
 
-/** A list, or a map of locks to who holds them. */
+/** A list, or a map from lock to owner. */
 export const locksSchema = z.preprocess(
   given =>
     typeof given === 'object' && given !== null && !Array.isArray(given)
@@ -55,8 +55,9 @@ type LockCase = z.output<typeof lockSchema> & {
 };
 
 /**
- * Locks, and the promotions that hold them. What names freight of this
- * pipeline is held by its promotion; all else by one of another pipeline.
+ * Converts the locks and the promotions that hold them. A lock that names
+ * freight of this pipeline is held by that freight's promotion; any other by
+ * another pipeline.
  */
 export function readLocks(
   given: LockCase[],

@@ -12,15 +12,20 @@ import { z } from 'zod';
 import { readPipeline } from './documents';
 import { instant } from './values';
 
-/** Longer than any case asks about, of an override that does not say. */
+/** Default duration of an override, longer than any case needs. */
 const LONG_MS = 24 * 60 * 60 * 1000;
 
 const gateDocument = z.record(z.string(), z.unknown());
 
-/** What passes over a gate: of the gate as it is, unless it says `was`. */
+/**
+ * An override. It applies to the gate's current definition unless `was` is set.
+ */
 export const overrideSchema = z
   .strictObject({
-    /** One gate; `gates`: several; `freeze`: one of an administrator. */
+    /**
+     * One gate. Use `gates` for several, or `freeze` for an administrator's
+     * freeze.
+     */
     gate: z.string().optional(),
     gates: z.array(z.string()).optional(),
     freeze: z.string().optional(),
@@ -31,12 +36,12 @@ export const overrideSchema = z
     stage: z.string().optional(),
     freight: z.string().optional(),
     fingerprint: z.string().optional(),
-    /** The gate as it was, as in a document. */
+    /** The gate's earlier definition, in document syntax. */
     was: gateDocument.optional(),
   })
   .refine(
     ({ gate, gates, freeze }) => (gate ?? gates ?? freeze) !== undefined,
-    'does not say what it passes over',
+    'needs `gate`, `gates` or `freeze`',
   );
 
 export function readOverrides(

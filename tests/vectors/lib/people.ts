@@ -3,9 +3,9 @@ import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/
 import { z } from 'zod';
 import { instant } from './values';
 
-/** People of a case: groups with their members, and who owns the entity. */
+/** The groups of a case with their members, and the entity's owner. */
 export const peopleSchema = {
-  /** Group to users and groups. */
+  /** Maps a group to its users and groups. */
   members: z
     .record(
       z.string(),
@@ -26,7 +26,9 @@ export const peopleSchema = {
     .transform(owner => [owner ?? []].flat()),
 };
 
-/** What somebody said about a gate; taken back, as if it had not been said. */
+/**
+ * A user's decision on a gate. `withdraw` cancels the user's earlier decision.
+ */
 export const saidSchema = z.strictObject({
   by: z.string(),
   decision: z
@@ -46,8 +48,8 @@ export const saidSchema = z.strictObject({
 type Said = z.output<typeof saidSchema>;
 
 /**
- * Full entity ref of what a case calls by a short name: a group where it says
- * who is in it, else a user.
+ * Expands a short name to an entity ref: a group if the case lists its members,
+ * otherwise a user.
  */
 function fullRef(text: string, groups: ReadonlySet<string>): string {
   const [, kind, namespace = 'default', name] =
@@ -56,7 +58,7 @@ function fullRef(text: string, groups: ReadonlySet<string>): string {
   return `${kind ?? (groups.has(short) ? 'group' : 'user')}:${short}`;
 }
 
-/** Gives full entity refs to whom a case names. */
+/** Returns a function that expands the names in a case to entity refs. */
 export function refReader(members: Record<string, string[]>) {
   const groups = new Set(
     Object.keys(members).map(name =>
@@ -66,7 +68,7 @@ export function refReader(members: Record<string, string[]>) {
   return (text: string) => (text === 'owner' ? text : fullRef(text, groups));
 }
 
-/** The people of a case, as the catalog would have them. */
+/** Converts the people of a case to a catalog directory. */
 export function readPeople(given: {
   members: Record<string, string[]>;
   owner: string[];
@@ -85,9 +87,8 @@ export function readPeople(given: {
 }
 
 /**
- * What is kept of what was said about one gate, one after the other: the
- * latest of each person, and nothing of who has taken it back. What has no
- * instant was said now.
+ * Reduces the decisions on one gate to the latest of each user, without
+ * withdrawn ones. Missing timestamps default to `now`.
  */
 export function readApprovals(
   said: readonly Said[],
@@ -115,7 +116,7 @@ export function readApprovals(
   return [...kept.values()];
 }
 
-/** A part of a document, with the full names of those whom gates ask. */
+/** Expands the approver names in a document fragment to entity refs. */
 export function withFullRefs(
   given: unknown,
   ref: (text: string) => string,

@@ -1,7 +1,7 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** A snapshot of a pipeline in which nothing has happened, but what is given. */
+/** An empty pipeline snapshot with the given overrides. */
 export function snapshotOf(
   pipeline: Pipeline,
   given: Partial<PipelineSnapshot> = {},
@@ -35,7 +35,7 @@ export function snapshotOf(
   };
 }
 
-/** A pipeline of stages that a case has by themselves. */
+/** Wraps standalone stages in a pipeline. */
 export function pipelineOf(stages: Pipeline['stages']): Pipeline {
   const origins = new Set(
     stages.flatMap(({ freight }) => freight.map(({ origin }) => origin)),

@@ -24,15 +24,15 @@ import { DEFAULT_NOW, duration } from './values';
 
 const taskPhase = z.enum(['verification', 'promotionTasks']);
 
-/** One thing that happens to a stage; the engine looks after each of them. */
+/** One event in a stage. The engine reconciles after each. */
 export const happening = z.union([
-  /** A task of the present round comes to something. */
+  /** A task of the current round changes state. */
   z.strictObject({
     task: z.string(),
     state: taskState,
     message: z.string().optional(),
   }),
-  /** A target reports what the stage runs. */
+  /** A target reports a deployment of the current freight. */
   z.strictObject({
     target: z.string(),
     phase: z.enum(['Started', 'Succeeded', 'Failed']),
@@ -41,11 +41,11 @@ export const happening = z.union([
   z.strictObject({ after: duration }),
   /** Newer freight enters the stage. */
   z.strictObject({ freight: z.string() }),
-  /** Somebody runs a phase again. */
+  /** A user reruns a phase. */
   z.strictObject({ rerun: taskPhase }),
-  /** Somebody ends the run. */
+  /** A user aborts the run. */
   z.strictObject({ abort: z.string() }),
-  /** The document says something else about its tasks. */
+  /** The document's tasks change. */
   z.strictObject({ declare: z.record(z.string(), z.unknown()) }),
 ]);
 
@@ -54,15 +54,15 @@ export type Happening = z.output<typeof happening>;
 const ACTOR = 'user:default/vectors';
 
 /**
- * One stage, and what follows once freight is in it: each look of the engine
- * is one pass over all that is known.
+ * Simulates a stage run after freight has entered the stage, with one
+ * reconciliation pass per event.
  */
 export class StageRunStory {
   #snapshot: PipelineSnapshot;
   #now = new Date(DEFAULT_NOW);
   #ids = 0;
   #wakeAt: string | null = null;
-  /** What somebody asked for, and was refused. */
+  /** Reasons for which user requests were rejected. */
   readonly refused: string[] = [];
 
   constructor(
@@ -78,7 +78,7 @@ export class StageRunStory {
       freightCreated: [freight],
     });
     this.#enter(freight.id);
-    this.#look();
+    this.#reconcile();
   }
 
   happen(what: Happening) {
@@ -86,10 +86,10 @@ export class StageRunStory {
     if (changes) {
       this.#snapshot = this.#apply(this.#snapshot, changes);
     }
-    this.#look();
+    this.#reconcile();
   }
 
-  /** Of the freight that the case began with. */
+  /** The result for the case's initial freight. */
   answer(): Record<string, unknown> {
     const run = this.#snapshot.runs.find(({ freight }) => freight === 'f1')!;
     const { deploy, verification, promotionTasks } = run;
@@ -122,7 +122,7 @@ export class StageRunStory {
           isUnfinished(rest),
       );
       if (!task) {
-        throw new Error(`No task ${what.task} is under way.`);
+        throw new Error(`Task ${what.task} is not running.`);
       }
       return {
         tasksUpdated: [
@@ -187,7 +187,7 @@ export class StageRunStory {
     return undefined;
   }
 
-  /** The run of what the stage runs. */
+  /** The run of the stage's current freight. */
   #run(): StageRun {
     const { runs, current } = this.#snapshot;
     return runs.find(run => current.some(entry => isRunOf(run, entry)))!;
@@ -207,7 +207,7 @@ export class StageRunStory {
     });
   }
 
-  #look() {
+  #reconcile() {
     const pass = planPass({
       snapshot: this.#snapshot,
       now: this.#now,

@@ -8,10 +8,10 @@ import { z } from 'zod';
 
 type Behaviour = (config: Record<string, unknown>) => StepResult;
 
-/** The kind of a step that does something else at each attempt. */
+/** The step kind whose behavior differs per attempt. */
 export const IN_TURN = 'in-turn';
 
-/** What a step of a case does when it is asked. */
+/** The behavior of each step kind. */
 const behaviours: Record<string, Behaviour> = {
   tell: config => ({ status: 'Succeeded', output: config }),
   succeed: () => ({ status: 'Succeeded' }),
@@ -30,9 +30,9 @@ const behaviours: Record<string, Behaviour> = {
 };
 
 /**
- * The kinds of steps that cases name, each of which notes that it ran.
+ * The step kinds that cases can use. Each records that it ran.
  *
- * @param note - Gets the id of the step, and tells which attempt it is.
+ * @param recordAttempt - receives the step ID and returns the attempt number
  */
 export function stepRunners(
   note: (step: string) => number,

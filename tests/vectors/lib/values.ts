@@ -1,18 +1,18 @@
 import { parseDuration } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 
-/** What the suites' cases have in common. */
+/** Value schemas that all suites share. */
 
-/** The instant that a case without `now` is about. */
+/** The time of a case without `now`. */
 export const DEFAULT_NOW = '2026-01-10T12:00:00.000Z';
 
-/** ISO 8601 to ISO 8601 in UTC with milliseconds. */
+/** Normalizes an ISO 8601 timestamp to UTC with milliseconds. */
 export const instant = z
   .string()
-  .refine(text => !Number.isNaN(Date.parse(text)), 'is not an instant')
+  .refine(text => !Number.isNaN(Date.parse(text)), 'is not a timestamp')
   .transform(text => new Date(text).toISOString());
 
-/** A duration in either style to milliseconds. */
+/** Parses a duration such as `1h30m` or `PT1H30M` to milliseconds. */
 export const duration = z.string().transform((text, context) => {
   try {
     return parseDuration(text);
@@ -22,12 +22,12 @@ export const duration = z.string().transform((text, context) => {
   }
 });
 
-/** A version that YAML may have taken for a number. */
+/** A version, which YAML may have parsed as a number. */
 export const version = z
   .union([z.string(), z.number()])
   .transform(value => String(value));
 
-/** A map with a value for each name; nothing stands for an empty one. */
+/** A map by name. A null value stands for an empty object. */
 export function byName<TValue extends z.ZodType>(value: TValue) {
   return z.record(
     z.string(),

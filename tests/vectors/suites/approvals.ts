@@ -20,7 +20,7 @@ const STAGE = 'stage';
 export const approvals = defineSuite({
   input: z.strictObject({
     now: instant.default(DEFAULT_NOW),
-    /** The gate, as in a document. */
+    /** The gate in document syntax. */
     approval: z
       .record(z.string(), z.unknown())
       .transform(({ name: _name, approval, ...rest }) => ({

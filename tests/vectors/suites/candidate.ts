@@ -34,7 +34,7 @@ const promotionSchema = z.strictObject({
 const holdSchema = z.strictObject({
   stage: z.string().optional(),
   origin: z.string().optional(),
-  /** What the person promoted instead; nothing follows from it. */
+  /** The freight that the user promoted instead. Informational only. */
   freight: z.string().optional(),
   by: z.string().optional(),
   at: instant.optional(),
@@ -44,7 +44,7 @@ const holdSchema = z.strictObject({
 export const candidate = defineSuite({
   input: z.strictObject({
     now: instant.default(DEFAULT_NOW),
-    /** A stage of a document, `autoPromotion` and `current`. */
+    /** A stage in document syntax, plus `autoPromotion` and `current`. */
     stage: z.looseObject({
       name: z.string(),
       autoPromotion: z.boolean().default(false),
@@ -56,7 +56,7 @@ export const candidate = defineSuite({
   }),
   expect: z.strictObject({
     promote: z.string().nullable().optional(),
-    /** What is promoted, of all origins. */
+    /** The promoted freight of all origins. */
     all: z.array(z.string()).optional(),
     reason: z
       .enum(['policy', 'current', 'failed', 'hold', 'inFlight', 'none'])
@@ -106,7 +106,10 @@ export const candidate = defineSuite({
   },
 });
 
-/** What other stages run, as the freight's own status has it; the last to enter counts. */
+/**
+ * The current freight of other stages, from each freight's status. The last to
+ * enter wins.
+ */
 function runningElsewhere(freight: FreightWithStatus[]): CurrentFreight[] {
   return freight
     .flatMap(({ id, origin, status }) =>
@@ -120,7 +123,7 @@ function runningElsewhere(freight: FreightWithStatus[]): CurrentFreight[] {
     .sort((a, b) => Date.parse(a.since) - Date.parse(b.since));
 }
 
-/** Of promotions that say nothing about time, the later one in the list is the newer. */
+/** Promotions without timestamps are ordered as in the list, oldest first. */
 function readPromotion(
   given: z.output<typeof promotionSchema>,
   index: number,
@@ -154,7 +157,7 @@ function readPromotion(
   };
 }
 
-/** A hold that names no origin is about all of them. */
+/** A hold without an origin applies to all origins. */
 function readHolds(
   given: z.output<typeof holdSchema>,
   stage: string,

@@ -16,7 +16,7 @@ const GATE = 'asked';
 const STAGE = 'stage';
 
 const comparison = z.strictObject({
-  /** Of the one stage meant, whatever its name. */
+  /** Ignored, because a case has only one stage. */
   stage: z.string().optional(),
   condition: z.string(),
   equals: statusSchema.optional(),
@@ -27,7 +27,7 @@ const comparison = z.strictObject({
   sameFreight: z.boolean().default(false),
 });
 
-/** `{ condition: type, … }`, `{ type, … }`, or the gate as in a document. */
+/** `{ condition: type, … }`, `{ type, … }`, or the gate in document syntax. */
 const promoteIf = z.preprocess(given => {
   const { condition, ...rest } = partOf(given);
   const gate: DocumentPart =

@@ -30,14 +30,14 @@ const requirementStatus = z.enum([
   'NotEvaluated',
 ]);
 
-const approvalSchema = saidSchema.extend({
-  /** Left out: all approval gates of the stage. */
+const gateApprovalSchema = saidSchema.extend({
+  /** Defaults to all approval gates of the stage. */
   gate: z.string().optional(),
   stage: z.string().optional(),
   freight: z.string().optional(),
 });
 
-/** A reference, or what has one. */
+/** An entity ref, or an object that contains one. */
 const actorSchema = z.union([
   z.string(),
   z
@@ -54,14 +54,14 @@ const actorSchema = z.union([
 export const decision = defineSuite({
   input: z.strictObject({
     now: instant.default(DEFAULT_NOW),
-    /** What a document has in its `spec`. */
+    /** The `spec` of a pipeline document. */
     pipeline: z.record(z.string(), z.unknown()),
     stage: z.string(),
     freight: freightSchema.default({}),
     conditions: conditionsSchema.default({}),
-    approvals: z.array(approvalSchema).default([]),
+    approvals: z.array(gateApprovalSchema).default([]),
     overrides: z.array(overrideSchema).default([]),
-    /** Of administrators, meant for the stage. */
+    /** Administrators' freezes that apply to the stage. */
     freezes: z.array(freezeSchema).default([]),
     locks: locksSchema.default([]),
     actor: actorSchema.nullish(),
@@ -119,9 +119,9 @@ export const decision = defineSuite({
   },
 });
 
-/** Gate by gate, in the order in which they were said. */
+/** Groups the decisions by gate, preserving their order. */
 function approvalsOf(
-  input: { now: string; approvals: Array<z.output<typeof approvalSchema>> },
+  input: { now: string; approvals: Array<z.output<typeof gateApprovalSchema>> },
   stage: Stage,
   freight: string,
   ref: (text: string) => string,

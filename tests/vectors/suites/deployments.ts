@@ -31,7 +31,7 @@ const byStage = (all: Moved[]) =>
 export const deployments = defineSuite({
   input: z.strictObject({
     now: instant.optional(),
-    /** What a document has in its `spec`. */
+    /** The `spec` of a pipeline document. */
     pipeline: z.record(z.string(), z.unknown()),
     freight: z.array(freightSchema).default([]),
     current: z.record(z.string(), z.string()).default({}),
@@ -71,7 +71,10 @@ export const deployments = defineSuite({
   },
 });
 
-/** What follows from the event, and would not have happened without it. */
+/**
+ * Sends the event and returns its effects, excluding those that would have
+ * happened without it.
+ */
 async function answer(
   backend: TestBackend,
   event: EventCase & { at: string },
@@ -82,7 +85,7 @@ async function answer(
   const anyway = planPass({
     snapshot: known,
     now: new Date(now),
-    newId: () => 'not kept',
+    newId: () => 'discarded',
   }).snapshot.promotions;
 
   const status = await backend.send(event, now);
@@ -112,7 +115,7 @@ function moved({ stage, freight }: { stage: string; freight: string[] }) {
   return JSON.stringify([stage, freight]);
 }
 
-/** Events that say nothing about time come a second after each other. */
+/** Events without a timestamp are spaced one second apart. */
 function timed(
   seen: EventCase[],
   event: EventCase,

@@ -10,7 +10,7 @@ import { phase } from './phase';
 import { steps } from './steps';
 import { windows } from './windows';
 
-/** Every suite by the name that vector files call it. */
+/** The suites, by the name that vector files use. */
 export const suites: ReadonlyMap<string, Suite> = new Map(
   Object.entries({
     approvals,

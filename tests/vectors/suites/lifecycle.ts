@@ -10,12 +10,12 @@ import { defineSuite } from '../lib/Suite';
 import { task, taskState } from '../lib/tasks';
 import { instant } from '../lib/values';
 
-/** The phases of a run as they stand. */
+/** The current state of a run's phases. */
 const phasesInput = z.strictObject({
   phases: z.record(z.string(), z.array(task)),
 });
 
-/** A stage that freight enters, and what happens there then. */
+/** A stage that freight enters, and the events that follow. */
 const storyInput = z.strictObject({
   stage: z.looseObject({ name: z.string() }),
   happens: z.array(happening).default([]),
@@ -28,12 +28,12 @@ export const lifecycle = defineSuite({
       .enum(['Progressing', 'Succeeded', 'Failed', 'Superseded'])
       .optional(),
     states: z.record(z.string(), taskState).optional(),
-    /** Those of the present round, by name. */
+    /** Tasks of the current round, by name. */
     tasks: z.record(z.string(), taskState).optional(),
     verified: z.boolean().optional(),
-    /** Something that somebody asked for was not possible. */
+    /** Whether a user request was rejected. */
     refused: z.boolean().optional(),
-    /** When the engine looks again, though nothing else happens. */
+    /** When the engine reconciles next if nothing else happens. */
     wakeAt: instant.nullable().optional(),
   }),
   run: input => ('phases' in input ? aggregate(input) : tell(input)),

@@ -24,7 +24,7 @@ import { IN_TURN, stepRunners } from '../lib/stepRunners';
 import { defineSuite } from '../lib/Suite';
 import { DEFAULT_NOW, instant } from '../lib/values';
 
-/** A step that waits forever is not looked at forever. */
+/** Bounds cases with a step that waits forever. */
 const MAX_PASSES = 1_000;
 
 const stepState = z.enum([
@@ -39,7 +39,7 @@ const stepState = z.enum([
 
 const stepSchema = z.strictObject({
   id: z.string().optional(),
-  /** A list: what it does at each attempt, the last of it from then on. */
+  /** A list gives the behavior per attempt; the last entry repeats. */
   does: z.union([z.string(), z.array(z.string()).min(1)]),
   with: z.record(z.string(), z.unknown()).optional(),
   if: z.union([z.string(), z.boolean().transform(String)]).optional(),
@@ -131,7 +131,7 @@ async function promote(
     outbound: () => ({ repository: unreachable, fetch: unreachable }),
     secrets: async () => ({
       values: new Map(),
-      refusal: name => `No case has a secret ${name}.`,
+      refusal: name => `Secret ${name} is not available in vectors.`,
     }),
     watches: () => [],
     saveSteps: async all => {
@@ -173,10 +173,10 @@ async function promote(
 }
 
 async function unreachable(): Promise<never> {
-  throw new Error('The steps of vectors reach nothing outside.');
+  throw new Error('Vector steps cannot make outbound calls.');
 }
 
-/** The promotion as it was stored before the case begins. */
+/** The stored promotion at the start of the case. */
 function startedPromotion(input: Case, now: Date): Work {
   const { bundles, targets, resume } = input;
   const stage = normalizeStage(

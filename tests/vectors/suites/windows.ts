@@ -4,7 +4,9 @@ import { readStage } from '../lib/documents';
 import { defineSuite } from '../lib/Suite';
 import { DEFAULT_NOW, instant } from '../lib/values';
 
-/** A window as in a document; one of a freeze denies, and may have a name. */
+/**
+ * A window in document syntax. A `freeze` window denies, and may have a name.
+ */
 const window = z
   .looseObject({
     kind: z
@@ -35,7 +37,7 @@ export const windows = defineSuite({
     );
     const [gate] = gates;
     if (gate?.kind !== 'window') {
-      throw new Error('The windows did not make a gate.');
+      throw new Error('The windows did not produce a window gate.');
     }
     const { open, nextChangeAt } = evaluateWindows({
       allow: gate.allow,

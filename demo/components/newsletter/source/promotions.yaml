@@ -1,4 +1,4 @@
-# This document has mistakes on purpose.
+# This document is intentionally invalid.
 apiVersion: promotions/v1alpha1
 kind: Pipeline
 metadata:

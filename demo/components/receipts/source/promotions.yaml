@@ -55,7 +55,7 @@ spec:
       promotion:
         # Pushes a branch, then runs git-open-pr and git-wait-for-pr.
         strategy: pull-request
-        # By this name, the git server is a simulated GitHub.
+        # At this address, the git server acts as a simulated GitHub.
         repository: http://127.0.0.1:7008/git/receipts-deploy.git
         update:
           path: prod/values.yaml

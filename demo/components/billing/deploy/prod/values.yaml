@@ -1,4 +1,4 @@
-# What the simulated cluster runs of billing in prod. Promotions write `release`.
+# Values of billing in prod, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

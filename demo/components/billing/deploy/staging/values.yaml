@@ -1,4 +1,4 @@
-# What the simulated cluster runs of billing in staging. Promotions write `release`.
+# Values of billing in staging, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

@@ -1,4 +1,4 @@
-# What the simulated cluster runs of checkout in prod. Promotions write `release`.
+# Values of checkout in prod, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

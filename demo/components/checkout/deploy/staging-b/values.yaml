@@ -1,4 +1,4 @@
-# What the simulated cluster runs of checkout in staging-b. Promotions write `release`.
+# Values of checkout in staging-b, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

@@ -1,4 +1,4 @@
-# What the simulated cluster runs of podinfo in dev. Promotions write `release`.
+# Values of podinfo in dev, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

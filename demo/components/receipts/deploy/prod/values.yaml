@@ -1,4 +1,4 @@
-# What the simulated cluster runs of receipts in prod. Promotions write `release`.
+# Values of receipts in prod, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

@@ -1,4 +1,4 @@
-# What the simulated cluster runs of receipts in staging. Promotions write `release`.
+# Values of receipts in staging, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''

@@ -1,4 +1,4 @@
-# What the simulated cluster runs of search in eu. Promotions write `release`.
+# Values of search in eu, for the simulated cluster. Promotions update `release`.
 replicas: 1
 release:
   commit: ''
