@@ -157,13 +157,13 @@ export function pullRequestContract(
       // The second token spans the point where the text is truncated.
       const body = { message: token.padEnd(290) + token };
       for (const [status, message] of [
-        [401, 'does not accept the credentials'],
-        [403, 'do not allow this'],
+        [401, 'rejected the credentials'],
+        [403, 'lack permission'],
         [404, 'does not exist, or'],
         [422, 'rejected the request'],
-        [500, 'answered 500'],
-        [503, 'answered 503'],
-        [200, 'is not valid'],
+        [500, 'returned HTTP 500'],
+        [503, 'returned HTTP 503'],
+        [200, 'invalid response'],
       ] as const) {
         const error = await errorAt({ status, body });
         expect(error.message).toContain(message);
@@ -187,7 +187,7 @@ export function pullRequestContract(
 
     it('sends no request without credentials', async () => {
       call = { ...call, repository: { url: call.repository.url } };
-      await expect(get()).rejects.toThrow('There are no credentials');
+      await expect(get()).rejects.toThrow('No credentials');
     });
   });
 }
