@@ -5,4 +5,4 @@
  */
 export { promotionsPlugin as default } from './plugin';
 export * from './permissions';
-export { catalogModulePipelineTemplates } from './templates/catalogModule';
+export { catalogModulePipelineTemplates } from './catalog/templates/catalogModule';

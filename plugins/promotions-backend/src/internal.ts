@@ -2,21 +2,24 @@
 // package is packed, and `@internal` keeps each export out of the declarations.
 
 /** @internal */
-export { type ActionSources, registerActions } from './actions/registerActions';
+export {
+  type ActionSources,
+  registerActions,
+} from './service/actions/registerActions';
 /** @internal */
 export { PipelineCatalog } from './catalog';
 /** @internal */
 export { CatalogPeople } from './catalog/people';
 /** @internal */
-export { PipelineIdentities } from './identity/PipelineIdentities';
+export { PipelineIdentities } from './catalog/identity/PipelineIdentities';
 /** @internal */
-export { toStoredEntity } from './catalog/storedEntity';
+export { toStoredEntity } from './database/pipelines/storedEntity';
 /** @internal */
-export { Comparer } from './changes/Comparer';
+export { Comparer } from './integrations/comparison/Comparer';
 /** @internal */
-export { readConfig } from './config';
+export { readConfig } from './service/config';
 /** @internal */
-export { buildBoard } from './engine/board';
+export { buildBoard } from './engine/queries/board';
 /** @internal */
 export { type Actor, type EventSender } from './engine/callers';
 /** @internal */
@@ -30,29 +33,36 @@ export {
 /** @internal */
 export { type IntakeLimits } from './engine/events/EventIntake';
 /** @internal */
-export { readHealth } from './engine/health';
+export { readHealth } from './engine/queries/health';
 /** @internal */
 export { type Registry, createRegistry } from './engine/registry';
 /** @internal */
-export { type RulesAccess } from './engine/rules';
+export { type RulesAccess } from './engine/administration/rules';
 /** @internal */
-export { LogSink } from './engine/work/LogSink';
+export { LogSink } from './execution/logs/LogSink';
 /** @internal */
-export { StepWorker, type StepWorkerOptions } from './engine/work/StepWorker';
+export {
+  StepWorker,
+  type StepWorkerOptions,
+} from './execution/worker/StepWorker';
 /** @internal */
 export { dueWork } from './queue/dueWork';
 /** @internal */
 export { InProcessQueue } from './queue/InProcessQueue';
 /** @internal */
-export { type PassResult, type WorkHost, advance } from './engine/work/advance';
+export {
+  type PassResult,
+  type WorkHost,
+  advance,
+} from './execution/worker/advance';
 /** @internal */
 export { type Work, ofPromotion } from './engine/work/work';
 /** @internal */
-export { KnownEnvironments } from './environments/KnownEnvironments';
+export { KnownEnvironments } from './outbound/environments/KnownEnvironments';
 /** @internal */
 export { Fleet } from './fleet/scope';
 /** @internal */
-export { commitStatusSource } from './forges/commitStatus';
+export { commitStatusSource } from './integrations/forges/commitStatus';
 /** @internal */
 export { createOutbounds } from './outbound';
 /** @internal */
@@ -60,36 +70,42 @@ export { createAuthorizer } from './permissions/Authorizer';
 /** @internal */
 export { registerPermissions } from './permissions/registerPermissions';
 /** @internal */
-export { Previewer } from './preview/Previewer';
+export { Previewer } from './execution/preview/Previewer';
 /** @internal */
-export { createEventRouter } from './router/events/router';
+export { createEventRouter } from './service/router/routes/events';
 /** @internal */
-export { createRouter } from './router/router';
+export { createRouter } from './service/router/router';
 /** @internal */
-export { type EventLimits, EventReceiver } from './senders/EventReceiver';
-export { createRevisionMatcher } from './watch/RevisionMatcher';
+export {
+  type EventLimits,
+  EventReceiver,
+} from './integrations/events/EventReceiver';
+export { createRevisionMatcher } from './integrations/probes/RevisionMatcher';
 /** @internal */
-export { type KnownSender } from './senders/Sender';
+export { type KnownSender } from './integrations/events/Sender';
 /** @internal */
-export { configuredSenders } from './senders/configuredSenders';
+export { configuredSenders } from './integrations/events/configuredSenders';
 /** @internal */
-export { builtInConditionSources, serviceConditionSources } from './sources';
+export {
+  builtInConditionSources,
+  serviceConditionSources,
+} from './execution/sources';
 /** @internal */
-export { httpConditionSource } from './sources/http/http';
+export { httpConditionSource } from './execution/sources/http/http';
 /** @internal */
-export { builtInSteps } from './steps';
+export { builtInSteps } from './execution/steps';
 /** @internal */
-export { engineSteps } from './steps/engineSteps';
+export { engineSteps } from './execution/steps/engineSteps';
 /** @internal */
-export { parseKey } from './steps/files/keyPath';
+export { parseKey } from './execution/steps/files/keyPath';
 /** @internal */
-export { editJson } from './steps/json-update/editJson';
+export { editJson } from './execution/steps/json-update/editJson';
 /** @internal */
-export { type StepServices } from './steps/services';
+export { type StepServices } from './execution/steps/services';
 /** @internal */
-export { editYaml } from './steps/yaml-update/editYaml';
+export { editYaml } from './execution/steps/yaml-update/editYaml';
 /** @internal */
-export { Store } from './store/Store';
+export { Store } from './database/Store';
 /** @internal */
 export type {
   PipelineChanges,
@@ -97,22 +113,27 @@ export type {
   StoredSnapshot,
   WakeRef,
   WorkRef,
-} from './store/Store';
+} from './database/Store';
 /** @internal */
-export { changesBetween } from './store/difference';
+export { changesBetween } from './database/snapshots/difference';
 /** @internal */
-export { migrate, migrationsDirectory } from './store/migrate';
+export { migrate, migrationsDirectory } from './database/migrations/migrate';
 /** @internal */
-export { conditions } from './store/tables/conditions';
+export { conditions } from './database/tables/conditions';
 /** @internal */
-export { COUNTERS, GAUGES, HISTOGRAMS, type Metric } from './telemetry/metrics';
+export {
+  COUNTERS,
+  GAUGES,
+  HISTOGRAMS,
+  type Metric,
+} from './lib/telemetry/metrics';
 /** @internal */
-export { checkedTemplate } from './templates/checks';
+export { checkedTemplate } from './catalog/templates/checks';
 /** @internal */
-export { readTemplates } from './templates/config';
+export { readTemplates } from './catalog/templates/config';
 /** @internal */
-export { createTemplates } from './templates/createTemplates';
+export { createTemplates } from './catalog/templates/createTemplates';
 /** @internal */
-export { Watcher } from './watch/Watcher';
+export { Watcher } from './integrations/watcher/Watcher';
 /** @internal */
-export { askCheck } from './watch/checks';
+export { askCheck } from './integrations/probes/checks';

@@ -9,8 +9,8 @@ import {
   RunningBackend,
   startBackend,
 } from '@promotions/testkit/backend';
-import { Collector, Measured } from './telemetry/__testUtils__/Collector';
-import { COUNTERS, GAUGES, HISTOGRAMS } from './telemetry/metrics';
+import { Collector, Measured } from './lib/telemetry/__testUtils__/Collector';
+import { COUNTERS, GAUGES, HISTOGRAMS } from './lib/telemetry/metrics';
 
 jest.setTimeout(120_000);
 

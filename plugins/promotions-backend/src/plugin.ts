@@ -1,17 +1,17 @@
 import { createBackendPlugin } from '@backstage/backend-plugin-api';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { createRegistry } from './engine/registry';
-import { commitStatusSource } from './forges/commitStatus';
-import { builtInConditionSources } from './sources';
-import { builtInSteps } from './steps';
-import { createCore } from './wiring/core';
-import { createDocuments } from './wiring/documents';
-import { createEngineListener, Parts } from './wiring/engineListener';
-import { runInBackground } from './wiring/runInBackground';
-import { serveApi } from './wiring/serveApi';
-import { serviceRefs } from './wiring/services';
-import { createWatching } from './wiring/watching';
-import { createWorkers } from './wiring/workers';
+import { commitStatusSource } from './integrations/forges/commitStatus';
+import { builtInConditionSources } from './execution/sources';
+import { builtInSteps } from './execution/steps';
+import { createCore } from './service/wiring/core';
+import { createDocuments } from './service/wiring/documents';
+import { createEngineListener, Parts } from './service/wiring/engineListener';
+import { runInBackground } from './service/wiring/runInBackground';
+import { serveApi } from './service/wiring/serveApi';
+import { serviceRefs } from './service/wiring/services';
+import { createWatching } from './service/wiring/watching';
+import { createWorkers } from './service/wiring/workers';
 
 /**
  * The backend of Promotions: stores the state of pipelines and runs their

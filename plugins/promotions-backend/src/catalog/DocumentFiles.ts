@@ -7,8 +7,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createHash } from 'node:crypto';
-import { Environments } from '../environments/Environments';
-import { inTurns } from '../support/inTurns';
+import { Environments } from '../outbound/environments/Environments';
+import { inTurns } from '../lib/inTurns';
 import { readDocument } from './readDocument';
 import { addressOf, DocumentReference } from './references';
 

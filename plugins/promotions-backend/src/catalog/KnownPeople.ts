@@ -5,7 +5,7 @@ import {
 } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { LRUCache } from 'lru-cache';
-import { ifInTime, inTime } from '../support/inTime';
+import { ifInTime, inTime } from '../lib/inTime';
 import type { CatalogPeopleOptions } from './people';
 
 /** A user or a group that there is. */

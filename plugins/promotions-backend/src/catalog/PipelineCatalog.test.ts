@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { brokenDocument, goodDocument } from '@promotions/testkit/fixtures';
-import { queriesOf } from '../store/__testUtils__/queries';
+import { queriesOf } from '../database/__testUtils__/queries';
 import {
   closeAll,
   component,

@@ -4,17 +4,21 @@ import { NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
-import { fileOf, isTemplateRef } from '../identity/locations';
-import { PipelineIdentities } from '../identity/PipelineIdentities';
-import { DocumentReading, PipelineDocumentUpdate, Store } from '../store/Store';
-import { TemplatedPipelines } from '../templates/TemplatedPipelines';
+import { fileOf, isTemplateRef } from '../database/identity/matching/locations';
+import { PipelineIdentities } from './identity/PipelineIdentities';
+import {
+  DocumentReading,
+  PipelineDocumentUpdate,
+  Store,
+} from '../database/Store';
+import { TemplatedPipelines } from './templates/TemplatedPipelines';
 import { assignPipelines, Assignment, ReadFile } from './assignPipelines';
 import { DocumentFiles, DocumentFilesOptions } from './DocumentFiles';
 import { LocalFiles } from './LocalFiles';
 import { declaringEntities, declaresPipelines, findEntity } from './entities';
 import { addressOf, documentReferences } from './references';
 import { SettledEntities } from './SettledEntities';
-import { toStoredEntity } from './storedEntity';
+import { toStoredEntity } from '../database/pipelines/storedEntity';
 
 /** What {@link PipelineCatalog} needs. */
 export interface PipelineCatalogOptions extends DocumentFilesOptions {

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventParams, EventsService } from '@backstage/plugin-events-node';
-import { Store } from '../store/Store';
+import { Store } from '../database/Store';
 
 /**
  * What the modules of the events backend publish of pushes, and a topic for

@@ -1,6 +1,6 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { hash } from 'node:crypto';
-import { DocumentReading } from '../store/Store';
+import { DocumentReading } from '../database/Store';
 
 /** What of a reading tells whether the store still has what came of it. */
 type Stored = Pick<DocumentReading, 'id' | 'declared' | 'state'>;

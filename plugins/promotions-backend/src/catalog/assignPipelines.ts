@@ -3,7 +3,7 @@ import {
   matchPipelines,
   pipelineRefs,
   Stored,
-} from '../identity/matchPipelines';
+} from '../database/identity/matching/matchPipelines';
 import { FileContent } from './DocumentFiles';
 import { DocumentReference } from './references';
 

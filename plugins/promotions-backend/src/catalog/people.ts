@@ -4,7 +4,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
 import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
-import { People } from '../engine/rules';
+import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';
 import { KnownPeople } from './KnownPeople';
 

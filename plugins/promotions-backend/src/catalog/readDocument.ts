@@ -1,8 +1,8 @@
 import { UrlReaderService } from '@backstage/backend-plugin-api';
 import { NotModifiedError } from '@backstage/errors';
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
-import { ifInTime } from '../support/inTime';
-import { messageOf } from '../support/messageOf';
+import { ifInTime } from '../lib/inTime';
+import { messageOf } from '../lib/messageOf';
 import { decodeText } from './decodeText';
 
 /** What reading a file of pipeline documents came to. */

@@ -10,23 +10,27 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
-import { changesBetween, isEnding } from '../store/difference';
-import { PipelineChanges, RevisionConflictError, Store } from '../store/Store';
-import { stagesWithVersionChanges } from '../store/watchRevision';
-import { Telemetry } from '../telemetry/Telemetry';
+import { changesBetween, isEnding } from '../database/snapshots/difference';
+import {
+  PipelineChanges,
+  RevisionConflictError,
+  Store,
+} from '../database/Store';
+import { stagesWithVersionChanges } from '../database/conditions/watchRevision';
+import { Telemetry } from '../lib/telemetry/Telemetry';
 import {
   administrationGates,
   EngineSnapshot,
   RulesAccess,
   withRules,
-} from './rules';
+} from './administration/rules';
 import { startedWork } from './startedWork';
 import { withTraces } from './traces';
 import { Holder } from './work/holder';
-import type { DeploymentReporter } from '../forges/DeploymentReporter';
+import { ForgeReports } from '../database/forges/reports';
 import { wokenSteps } from './wokenSteps';
 
-export type { EngineSnapshot } from './rules';
+export type { EngineSnapshot } from './administration/rules';
 
 /**
  * What a write has planned, for whoever is to carry it out. What is due now was
@@ -43,7 +47,13 @@ export interface Planned extends Pick<Pass, 'wakeAt' | 'asks' | 'questions'> {
 export interface PipelineAccess extends RulesAccess {
   store: Store;
   /** Absent where no forge is told of deployments. */
-  forges?: Pick<DeploymentReporter, 'reportsOf' | 'wake'>;
+  forges?: {
+    reportsOf(
+      after: PipelineSnapshot,
+      changes: PipelineChanges,
+    ): ForgeReports | undefined;
+    wake(): void;
+  };
   now: () => Date;
   /** Told what happens; left out, nobody is. */
   telemetry?: Pick<Telemetry, 'count' | 'timed' | 'traceOf'>;

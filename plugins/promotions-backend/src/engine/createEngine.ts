@@ -4,17 +4,17 @@ import {
   IncomingDeployment,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import * as administration from './administration';
-import { readBoard } from './board';
+import * as administration from './administration/administration';
+import { readBoard } from './queries/board';
 import { EventOutcome, EventSender } from './callers';
 import { changePipeline, PipelineAccess } from './changePipeline';
 import * as commands from './commands';
-import { decisions } from './decisions';
-import * as environments from './environments';
+import { decisions } from './queries/decisions';
+import * as environments from './administration/environments';
 import { EventIntake, IntakeLimits, isRepeated } from './events/EventIntake';
-import { getPromotion } from './getPromotion';
-import { getRun, getTask } from './getRun';
-import { inboxOf } from './inbox';
+import { getPromotion } from './queries/getPromotion';
+import { getRun, getTask } from './queries/getRun';
+import { inboxOf } from './queries/inbox';
 
 /** What the engine tells the rest of the backend. */
 export interface EngineHooks {

@@ -16,7 +16,7 @@ import {
   StageGate,
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { EngineSnapshot } from './rules';
+import { EngineSnapshot } from './administration/rules';
 
 /*
  * What requests name: stages, freight and gates of a pipeline.

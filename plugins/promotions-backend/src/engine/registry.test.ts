@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { runnerOf } from './work/__testUtils__/work';
+import { runnerOf } from '../execution/worker/__testUtils__/work';
 import { createRegistry } from './registry';
 
 describe('createRegistry', () => {

@@ -3,7 +3,7 @@ import {
   PipelineSnapshot,
   plannedWork,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PipelineChanges, WorkRef } from '../store/Store';
+import { PipelineChanges, WorkRef } from '../database/Store';
 import { withoutStatus } from './lookUp';
 import { inputsOwner } from './work/facts';
 

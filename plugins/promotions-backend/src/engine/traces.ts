@@ -1,5 +1,5 @@
 import { TraceContext } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineChanges, Store } from '../store/Store';
+import { PipelineChanges, Store } from '../database/Store';
 
 /** Where the trace of work comes from. */
 export interface Traces {

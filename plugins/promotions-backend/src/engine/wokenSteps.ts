@@ -1,5 +1,5 @@
 import { APPROVAL_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PipelineChanges } from '../store/Store';
+import { PipelineChanges } from '../database/Store';
 
 /** Kinds of steps that wait for something of their pipeline. */
 export const WAITING_STEPS = {

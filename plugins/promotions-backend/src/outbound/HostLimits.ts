@@ -1,5 +1,5 @@
 import pLimit, { Limit } from 'p-limit';
-import { abortable } from '../support/abortable';
+import { abortable } from '../lib/abortable';
 
 /** Lets only so many calls to one host run at a time; the others wait. */
 export class HostLimits {

@@ -11,15 +11,15 @@ import {
   OutboundRequest,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PromotionsConfig } from '../config';
+import { GrantOptions } from './grants';
 import {
   EnvironmentReach,
   Environments,
   NO_ENVIRONMENTS,
   noEnvironments,
   PipelineIdentity,
-} from '../environments/Environments';
-import { ownsCluster, ownsPart, ownsUrl } from '../environments/ownership';
+} from './environments/Environments';
+import { ownsCluster, ownsPart, ownsUrl } from './environments/ownership';
 import { Connections } from './Connections';
 import { checkedFetch } from './fetch';
 import { HostLimits } from './HostLimits';
@@ -137,9 +137,8 @@ const OUTDATED =
  * credentials for repositories whose grant has none
  */
 export function createOutbounds(options: {
-  config: Pick<PromotionsConfig, 'grants' | 'secrets'> & {
-    limits: Pick<PromotionsConfig['limits'], 'callsPerHost'> &
-      Partial<Pick<PromotionsConfig['limits'], 'callBytes' | 'callTimeout'>>;
+  config: GrantOptions & {
+    limits: { callsPerHost: number; callBytes?: number; callTimeout?: number };
   };
   integrations: ScmIntegrationRegistry;
   environments?: () => Promise<Environments>;

@@ -1,7 +1,7 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { TestServer } from '@promotions/testkit/net';
-import { readConfig } from '../config';
+import { readConfig } from '../service/config';
 import { createOutbounds } from './createOutbounds';
 
 const entity = { kind: 'Component', metadata: { name: 'podinfo' } };

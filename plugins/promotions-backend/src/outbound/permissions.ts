@@ -6,7 +6,7 @@ import {
   isTerminal,
   ownRepository,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PromotionsConfig } from '../config';
+import { GrantOptions } from './grants';
 import { AddressRules } from './addresses';
 import { coversCluster, shownPlace } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
@@ -55,7 +55,7 @@ export interface Permissions {
  */
 export function permissionsFor(
   entity: Record<string, unknown>,
-  options: Pick<PromotionsConfig, 'grants' | 'secrets'> & {
+  options: GrantOptions & {
     integrations: ScmIntegrationRegistry;
     /** That the stages belong to; absent: whatever a stage may be granted. */
     environments?: ReadonlySet<string | undefined>;

@@ -1,8 +1,8 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { stage } from '@promotions/testkit/fixtures';
-import { readConfig } from '../config';
-import { Environments } from '../environments/Environments';
+import { readConfig } from '../service/config';
+import { Environments } from './environments/Environments';
 import { entity, refusal, resolvingTo } from './__testUtils__/outbounds';
 import { createOutbounds } from './createOutbounds';
 

@@ -1,7 +1,7 @@
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
 import { OutboundRequest } from '@promotions/backstage-plugin-promotions-node';
-import { EnvironmentReach, Environments } from '../environments/Environments';
-import { ownsRepository } from '../environments/ownership';
+import { EnvironmentReach, Environments } from './environments/Environments';
+import { ownsRepository } from './environments/ownership';
 import { shownPlace } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { Permissions } from './permissions';

@@ -19,8 +19,11 @@ import {
   createConditionAuthorizer,
   createConditionTransformer,
 } from '@backstage/plugin-permission-node';
-import { Environments, noEnvironments } from '../environments/Environments';
-import { askAgain } from '../support/lostConnections';
+import {
+  Environments,
+  noEnvironments,
+} from '../outbound/environments/Environments';
+import { askAgain } from '../lib/lostConnections';
 import { actorOf } from './actorOf';
 import { Caller } from './Caller';
 import { CallerRelations } from './CallerRelations';

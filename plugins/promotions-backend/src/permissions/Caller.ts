@@ -32,7 +32,10 @@ import {
 } from './CallerSources';
 import { allowsWhatever } from './criteria';
 import { PipelineResource } from './resources';
-import { Environments, membershipOf } from '../environments/Environments';
+import {
+  Environments,
+  membershipOf,
+} from '../outbound/environments/Environments';
 import { StageView } from './StageView';
 
 /** What {@link Caller.permissionsIn} asks about. */

@@ -5,7 +5,7 @@ import {
   stringifyEntityRef,
 } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { askAgain } from '../support/lostConnections';
+import { askAgain } from '../lib/lostConnections';
 
 /** Refs of the entities of a kind that the entity is part of. */
 export function wholesOf(

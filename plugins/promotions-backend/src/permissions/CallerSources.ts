@@ -7,7 +7,7 @@ import {
   Stage,
   StagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Environments } from '../environments/Environments';
+import { Environments } from '../outbound/environments/Environments';
 import { CallerRelations } from './CallerRelations';
 import { PipelineResource, StageResource } from './resources';
 

@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { promotionCreatePermission } from '@promotions/backstage-plugin-promotions-common';
-import { configuredEnvironments } from '../config/rules';
-import { Environments } from '../environments/Environments';
+import { configuredEnvironments } from '../service/config/rules';
+import { Environments } from '../outbound/environments/Environments';
 import { createConditionCheck } from './conditionWarnings';
 import {
   createPromotionsStageConditionalDecision,

@@ -4,8 +4,8 @@ import {
   PermissionCriteria,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
-import { Environments } from '../environments/Environments';
-import { unknownEnvironmentWarnings } from '../environments/unknownNames';
+import { Environments } from '../outbound/environments/Environments';
+import { unknownEnvironmentWarnings } from '../outbound/environments/unknownNames';
 import { promotionsStageRules } from './rules';
 
 /**

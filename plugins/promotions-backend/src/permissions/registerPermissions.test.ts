@@ -10,7 +10,7 @@ import request from 'supertest';
 import { component } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
-import { Store } from '../store/Store';
+import { Store } from '../database/Store';
 import { registerPermissions } from './registerPermissions';
 
 describeSqlite('the permissions of the plugin', databases => {

@@ -8,8 +8,11 @@ import {
   pipelinePermissions,
   stagePermissions,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Environments, noEnvironments } from '../environments/Environments';
-import { Store } from '../store/Store';
+import {
+  Environments,
+  noEnvironments,
+} from '../outbound/environments/Environments';
+import { Store } from '../database/Store';
 import {
   ownersOf,
   PipelineResource,

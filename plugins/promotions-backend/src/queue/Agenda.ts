@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { WakeRef } from '../store/Store';
+import { WakeRef } from '../database/Store';
 import { DueWork } from './WorkQueue';
 
 /** How much is read at once. */

@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { WakeRef } from '../store/Store';
+import { WakeRef } from '../database/Store';
 import { Agenda } from './Agenda';
 import { Pool } from './Pool';
 import { QueueOptions } from './QueueOptions';

@@ -1,4 +1,4 @@
-import { Enqueue, WakeRef } from '../store/Store';
+import { Enqueue, WakeRef } from '../database/Store';
 
 /** What is done about one kind of work when its turn has come. */
 export interface WorkHandler {

@@ -1,4 +1,4 @@
-import { isPostgres } from '../store/dialect';
+import { isPostgres } from '../database/sql/dialect';
 import { InProcessQueue } from './InProcessQueue';
 import { PgBossQueue } from './pgboss/PgBossQueue';
 import { QueueOptions } from './QueueOptions';

@@ -1,4 +1,4 @@
-import { Store } from '../store/Store';
+import { Store } from '../database/Store';
 import { DueWork } from './WorkQueue';
 
 /** What is due by what the store says of pipelines, promotions and tasks. */

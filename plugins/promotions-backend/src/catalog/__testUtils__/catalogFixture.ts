@@ -9,9 +9,9 @@ import { createHash } from 'node:crypto';
 import http from 'node:http';
 import { AddressInfo } from 'node:net';
 import { TestDatabases } from '@promotions/testkit/databases';
-import { Store } from '../../store/Store';
-import { createTemplates } from '../../templates/createTemplates';
-import { noEnvironments } from '../../environments/Environments';
+import { Store } from '../../database/Store';
+import { createTemplates } from '../templates/createTemplates';
+import { noEnvironments } from '../../outbound/environments/Environments';
 import { PipelineCatalog, PipelineCatalogOptions } from '../PipelineCatalog';
 
 /** A document of a pipeline that is good. */

@@ -10,7 +10,7 @@ import {
   tell,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import { WorkRef } from '../../store/Store';
+import { WorkRef } from '../../database/Store';
 import {
   changePipeline,
   EngineSnapshot,

@@ -4,8 +4,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { ReportedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
-import { Environments, noEnvironments } from '../../environments/Environments';
-import { Store } from '../../store/Store';
+import {
+  Environments,
+  noEnvironments,
+} from '../../outbound/environments/Environments';
+import { Store } from '../../database/Store';
 
 /** A pipeline as far as it matters for whether an event about it is taken in. */
 export interface KnownPipeline {

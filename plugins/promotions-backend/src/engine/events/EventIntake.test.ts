@@ -11,7 +11,7 @@ import {
   stage,
   when,
 } from '@promotions/testkit/fixtures';
-import { Store } from '../../store/Store';
+import { Store } from '../../database/Store';
 import { EventSender } from '../callers';
 import { EventIntake, IntakeOptions } from './EventIntake';
 

@@ -1,6 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
 import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Store, WorkFacts, WorkRef } from '../../store/Store';
+import { Store, WorkFacts, WorkRef } from '../../database/Store';
 import { Work } from './work';
 
 /**

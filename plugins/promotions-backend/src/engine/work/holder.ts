@@ -1,4 +1,4 @@
-import { WorkRef } from '../../store/Store';
+import { WorkRef } from '../../database/Store';
 
 /** A promotion or task, and the lease by which its worker holds it. */
 export interface Holder {

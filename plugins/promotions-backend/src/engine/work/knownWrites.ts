@@ -5,7 +5,7 @@ import {
 import {
   Environments,
   PipelineIdentity,
-} from '../../environments/Environments';
+} from '../../outbound/environments/Environments';
 
 /** Steps that change the place that their own configuration names. */
 const WRITERS = [

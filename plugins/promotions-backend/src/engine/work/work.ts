@@ -10,7 +10,7 @@ import {
   TaskLease,
   WorkLease,
   WorkRef,
-} from '../../store/Store';
+} from '../../database/Store';
 
 /**
  * What is run step by step: a promotion, or a task of a stage run. All that is

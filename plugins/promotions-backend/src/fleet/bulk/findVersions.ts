@@ -13,9 +13,9 @@ import {
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
-import { RouterStore } from '../../router/lookUp';
-import { pageOfVisible } from '../../router/paging';
-import { StoredPlace } from '../../store/versions/VersionStore';
+import { Store } from '../../database/Store';
+import { pageOfVisible } from '../../permissions/visibility/paging';
+import { StoredPlace } from '../../database/versions/VersionStore';
 import { Fleet } from '../scope';
 
 const DEFAULT_PAGE = 25;
@@ -25,7 +25,7 @@ const NEWEST = 10;
 
 /** Where what is searched for runs, ran and waits. @throws InputError */
 export async function findVersions(
-  { store, fleet }: { store: RouterStore; fleet: Fleet },
+  { store, fleet }: { store: Store; fleet: Fleet },
   caller: Caller,
   query: VersionQuery,
 ): Promise<Page<VersionHit>> {
@@ -106,7 +106,7 @@ function placesOf(
 }
 
 async function withSeenStages(
-  store: RouterStore,
+  store: Store,
   caller: Caller,
   pipelines: PipelineName[],
 ) {

@@ -16,11 +16,11 @@ import {
   PipelineAccess,
   readSnapshotIfDeclared,
 } from '../../engine/changePipeline';
-import { inboxIn } from '../../engine/inbox';
+import { inboxIn } from '../../engine/queries/inbox';
 import { Caller } from '../../permissions/Caller';
-import { assertMayReject } from '../../router/freight';
-import { VisiblePipeline } from '../../router/visibility';
-import { narrowSummary } from '../../router/visibility/summary';
+import { assertMayReject } from '../../permissions/rejections';
+import { VisiblePipeline } from '../../permissions/visibility';
+import { narrowSummary } from '../../permissions/visibility/summary';
 import { Fleet } from '../scope';
 import {
   nothing,

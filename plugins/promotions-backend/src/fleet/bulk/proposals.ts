@@ -18,7 +18,7 @@ import {
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { whyUnsettled } from '../../engine/commands/unseen';
-import { openPromotion } from '../../engine/commands/existingPromotion';
+import { openPromotion } from '../../engine/commands/promotions/existingPromotion';
 
 /** A row before permissions are asked about it. */
 export type Proposal = Omit<BulkRow, 'pipeline'>;

@@ -9,12 +9,12 @@ import {
   daysOfMonth,
   matchingStages,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { parseFreezeScope } from '../../administration';
+import { parseFreezeScope } from '../../engine/administration/schemas';
 import { PipelineAccess } from '../../engine/changePipeline';
-import { orThrow } from '../../engine/declarations';
-import { ruleWithCurrentNames } from '../../environments/currentNames';
+import { orThrow } from '../../engine/administration/declarations';
+import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Caller } from '../../permissions/Caller';
-import { CalendarStore } from '../../store/calendar/CalendarStore';
+import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { Fleet } from '../scope';
 import { MonthReleases } from './MonthReleases';
 import { MonthRules } from './MonthRules';

@@ -6,9 +6,9 @@ import {
   Span,
   waitsUntil,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Environments } from '../../environments/Environments';
-import { CalendarStore } from '../../store/calendar/CalendarStore';
-import { toIso } from '../../store/rows';
+import { Environments } from '../../outbound/environments/Environments';
+import { CalendarStore } from '../../database/calendar/CalendarStore';
+import { toIso } from '../../database/sql/rows';
 import { ScopedPipeline } from '../scope';
 
 const PLANNED_A_DAY = 100;

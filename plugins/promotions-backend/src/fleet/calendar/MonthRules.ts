@@ -11,9 +11,9 @@ import {
   RuledStage,
   Span,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { DatedFreeze } from '../../store/calendar/pastFreezes';
-import { toIso } from '../../store/rows';
-import { eachInTurn, inTurns } from '../../support/inTurns';
+import { DatedFreeze } from '../../database/calendar/pastFreezes';
+import { toIso } from '../../database/sql/rows';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
 import { Reach } from './Reach';
 import { isWindow, RuledPipeline } from './RuledPipelines';
 

@@ -2,7 +2,7 @@ import {
   Gate,
   WindowGate,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CalendarStore } from '../../store/calendar/CalendarStore';
+import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { FleetScope, ScopedPipeline } from '../scope';
 
 interface Declared {

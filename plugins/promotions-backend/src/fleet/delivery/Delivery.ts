@@ -20,9 +20,9 @@ import { Caller } from '../../permissions/Caller';
 import {
   DeploymentStore,
   ListedDeployment,
-} from '../../store/delivery/DeploymentStore';
-import { toPage } from '../../store/paging';
-import { inBatches, toIso } from '../../store/rows';
+} from '../../database/delivery/DeploymentStore';
+import { toPage } from '../../database/sql/paging';
+import { inBatches, toIso } from '../../database/sql/rows';
 import { Fleet, ScopedPipeline } from '../scope';
 
 /** For a page, so many times its size are read in the hope that enough may be shown. */

@@ -4,12 +4,12 @@ import { stageReadPermission } from '@promotions/backstage-plugin-promotions-com
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALLOW, BEN } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { migrate } from '../../store/migrate';
-import { downTo } from '../../store/__testUtils__/migrations';
-import { queriesOf } from '../../store/__testUtils__/queries';
-import { Telemetry } from '../../telemetry';
-import { Collector } from '../../telemetry/__testUtils__/Collector';
-import { openTelemetry } from '../../telemetry/services';
+import { migrate } from '../../database/migrations/migrate';
+import { downTo } from '../../database/__testUtils__/migrations';
+import { queriesOf } from '../../database/__testUtils__/queries';
+import { Telemetry } from '../../lib/telemetry';
+import { Collector } from '../../lib/telemetry/__testUtils__/Collector';
+import { openTelemetry } from '../../lib/telemetry/services';
 import {
   DAY,
   DeliveryWorld,

@@ -2,7 +2,7 @@ import {
   DeliveryFigures,
   DeliveryMetrics,
 } from '@promotions/backstage-plugin-promotions-common';
-import { GAUGES, Telemetry } from '../../telemetry';
+import { GAUGES, Telemetry } from '../../lib/telemetry';
 
 /** Stages without an environment count under their names, which anybody chooses. */
 const MOST_ENVIRONMENTS = 50;

@@ -1,9 +1,9 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { DeliveryMetrics } from '@promotions/backstage-plugin-promotions-common';
-import { SharedJobs } from '../../jobs/SharedJobs';
+import { SharedJobs } from '../../queue/SharedJobs';
 import { Authorizer } from '../../permissions/Authorizer';
-import { fillDeployments } from '../../store/delivery/fill';
-import { Telemetry } from '../../telemetry';
+import { fillDeployments } from '../../database/delivery/fill';
+import { Telemetry } from '../../lib/telemetry';
 import { Fleet } from '../scope';
 import { Delivery } from './Delivery';
 import { watchDelivery } from './gauges';

@@ -1,6 +1,6 @@
 import { MatrixColumn } from '@promotions/backstage-plugin-promotions-common';
 import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Environments } from '../../environments/Environments';
+import { Environments } from '../../outbound/environments/Environments';
 import { ScopedPipeline } from '../scope';
 
 /**

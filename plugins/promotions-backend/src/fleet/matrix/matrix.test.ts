@@ -11,9 +11,9 @@ import {
   promotionsPipelineConditions,
   promotionsStageConditions,
 } from '../../permissions/rules';
-import { FEW } from '../../store/fleet/FleetStore';
-import { toCursor } from '../../store/paging';
-import { queriesOf } from '../../store/__testUtils__/queries';
+import { FEW } from '../../database/fleet/FleetStore';
+import { toCursor } from '../../database/sql/paging';
+import { queriesOf } from '../../database/__testUtils__/queries';
 import { ada, matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 
 const [A, B] = ['group:default/a', 'group:default/b'];

@@ -16,11 +16,11 @@ import {
   pipeline,
 } from '@promotions/testkit/fixtures';
 import { declared } from '@promotions/testkit/api';
-import { NO_ENVIRONMENTS } from '../../environments/Environments';
-import { Random } from '../../steps/__testUtils__/random';
-import { ProjectionStore } from '../../store/fleet/ProjectionStore';
-import { migrate } from '../../store/migrate';
-import { downTo } from '../../store/__testUtils__/migrations';
+import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
+import { Random } from '../../execution/steps/__testUtils__/random';
+import { ProjectionStore } from '../../database/fleet/ProjectionStore';
+import { migrate } from '../../database/migrations/migrate';
+import { downTo } from '../../database/__testUtils__/migrations';
 import { project } from '../scope/project';
 import { matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 

@@ -1,6 +1,6 @@
 import { FleetChoices } from '@promotions/backstage-plugin-promotions-common';
 import { Caller } from '../../permissions/Caller';
-import { Facet } from '../../store/fleet/types';
+import { Facet } from '../../database/fleet/types';
 import { Fleet, ScopedPipeline } from '../scope';
 import { facetsOf } from '../scope/facets';
 import { columnsOf } from './columns';

@@ -5,8 +5,8 @@ import {
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Caller } from '../../permissions/Caller';
-import { Wanted } from '../../store/fleet/FleetStore';
-import { fromCursor, SortKey, toPage } from '../../store/paging';
+import { Wanted } from '../../database/fleet/FleetStore';
+import { fromCursor, SortKey, toPage } from '../../database/sql/paging';
 import { Fleet, ScopedPipeline } from '../scope';
 import { cellValue, comparable, statesOf } from '../scope/facets';
 import { columnsOf } from './columns';

@@ -5,7 +5,7 @@ import {
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
 import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
-import { FleetStage } from '../../store/fleet/types';
+import { FleetStage } from '../../database/fleet/types';
 import { ScopedPipeline } from '../scope';
 
 export function toRow(pipeline: ScopedPipeline): MatrixRow {

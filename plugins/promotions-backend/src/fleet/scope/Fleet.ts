@@ -3,13 +3,13 @@ import {
   SchedulerService,
 } from '@backstage/backend-plugin-api';
 import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
-import { KnownEnvironments } from '../../environments/KnownEnvironments';
+import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
 import { Caller } from '../../permissions/Caller';
-import { Database } from '../../store/database';
-import { listEnvironments } from '../../store/environments';
-import { FleetStore, Wanted } from '../../store/fleet/FleetStore';
-import { ProjectionStore } from '../../store/fleet/ProjectionStore';
-import { VersionStore } from '../../store/versions/VersionStore';
+import { Database } from '../../database/database';
+import { listEnvironments } from '../../database/administration/environments';
+import { FleetStore, Wanted } from '../../database/fleet/FleetStore';
+import { ProjectionStore } from '../../database/fleet/ProjectionStore';
+import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
 import { indexOldFreight, makeRows, projectChanges } from './rounds';

@@ -1,8 +1,12 @@
 import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
-import { FleetStore, Restriction } from '../../store/fleet/FleetStore';
-import { FleetOrder, FleetPipeline, FleetStage } from '../../store/fleet/types';
-import { SortKey } from '../../store/paging';
+import { FleetStore, Restriction } from '../../database/fleet/FleetStore';
+import {
+  FleetOrder,
+  FleetPipeline,
+  FleetStage,
+} from '../../database/fleet/types';
+import { SortKey } from '../../database/sql/paging';
 
 /** A pipeline with those `stages` that the caller sees and the filter means. */
 export interface ScopedPipeline extends FleetPipeline {

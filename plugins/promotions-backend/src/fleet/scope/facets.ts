@@ -5,7 +5,7 @@ import {
   FacetValue,
   FleetPipeline,
   FleetStage,
-} from '../../store/fleet/types';
+} from '../../database/fleet/types';
 
 /** Text of the catalog as it is compared, and as any database takes it. */
 export function comparable(text: string): string {

@@ -8,11 +8,15 @@ import {
   isControlFlow,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Environments } from '../../environments/Environments';
+import { Environments } from '../../outbound/environments/Environments';
 import { wholesOf } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
-import { RowSource } from '../../store/fleet/sources';
-import { FleetPipeline, FleetStage, Projected } from '../../store/fleet/types';
+import { RowSource } from '../../database/fleet/sources';
+import {
+  FleetPipeline,
+  FleetStage,
+  Projected,
+} from '../../database/fleet/types';
 import { comparable, facetsOf } from './facets';
 
 /** Raise it when rows, facets or `stageState` change: all are then made anew. */

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { Environments } from '../../environments/Environments';
-import { ProjectionStore } from '../../store/fleet/ProjectionStore';
-import { Projected } from '../../store/fleet/types';
-import { VersionStore } from '../../store/versions/VersionStore';
-import { eachInTurn, inTurns } from '../../support/inTurns';
+import { Environments } from '../../outbound/environments/Environments';
+import { ProjectionStore } from '../../database/fleet/ProjectionStore';
+import { Projected } from '../../database/fleet/types';
+import { VersionStore } from '../../database/versions/VersionStore';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
 import { project, PROJECTION_VERSION } from './project';
 
 /** Nobody has to tell of a change: each raises the revision of its pipeline. */

@@ -1,7 +1,7 @@
 import { FleetFilter } from '@promotions/backstage-plugin-promotions-common';
 import { Caller } from '../../permissions/Caller';
-import { canonicalRef } from '../../router/entityRef';
-import { Wanted } from '../../store/fleet/FleetStore';
+import { canonicalRef } from '../../lib/entityRef';
+import { Wanted } from '../../database/fleet/FleetStore';
 import { comparable } from './facets';
 
 /**

@@ -1,7 +1,7 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
-import { readConfig } from '../../config';
+import { readConfig } from '../../service/config';
 import { createOutbounds, Outbounds } from '../createOutbounds';
 import { LookupAll } from '../lookup';
 

@@ -2,7 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
-import { WakeRef } from '../../store/Store';
+import { WakeRef } from '../../database/Store';
 import { createQueue } from '../createQueue';
 import { DueWork, WorkHandlers, WorkQueue } from '../WorkQueue';
 

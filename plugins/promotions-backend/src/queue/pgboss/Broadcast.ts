@@ -1,6 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { Knex } from 'knex';
-import { WorkRef } from '../../store/Store';
+import { WorkRef } from '../../database/Store';
 
 /** What replicas tell each other. */
 export interface Message {

@@ -1,7 +1,7 @@
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { fromKnex, PgBoss } from 'pg-boss';
-import { WakeRef } from '../../store/Store';
+import { WakeRef } from '../../database/Store';
 import { QUEUES } from './boss';
 
 const KINDS = Object.keys(QUEUES) as Array<WakeRef['kind']>;

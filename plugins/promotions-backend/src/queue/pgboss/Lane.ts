@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { PgBoss } from 'pg-boss';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { WakeRef } from '../../store/Store';
+import { WakeRef } from '../../database/Store';
 import { runHandler } from '../Pool';
 import { WorkHandler } from '../WorkQueue';
 

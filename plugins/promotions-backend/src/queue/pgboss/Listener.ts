@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { abortable } from '../../support/abortable';
+import { abortable } from '../../lib/abortable';
 
 /** A connection to PostgreSQL as its driver has it. */
 export interface ListenConnection {

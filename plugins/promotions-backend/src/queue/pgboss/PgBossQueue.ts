@@ -1,6 +1,6 @@
 import { Knex } from 'knex';
 import { PgBoss } from 'pg-boss';
-import { WakeRef, WorkRef } from '../../store/Store';
+import { WakeRef, WorkRef } from '../../database/Store';
 import { Agenda } from '../Agenda';
 import { QueueOptions } from '../QueueOptions';
 import { DueWork, WorkHandlers, WorkQueue } from '../WorkQueue';

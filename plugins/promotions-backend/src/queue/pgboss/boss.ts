@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { fromKnex, PgBoss } from 'pg-boss';
-import { WakeRef } from '../../store/Store';
+import { WakeRef } from '../../database/Store';
 
 /** Names of the queues within pg-boss. */
 export const QUEUES: Record<WakeRef['kind'], string> = {

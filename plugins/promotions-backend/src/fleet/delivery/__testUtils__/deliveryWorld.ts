@@ -7,8 +7,8 @@ import {
 import { TestDatabase } from '@promotions/testkit/databases';
 import { component, createTestApi } from '@promotions/testkit/api';
 import { ADA, CLUSTER, linearPipeline } from '@promotions/testkit/engine';
-import { Historian } from '../../../effects/Historian';
-import { Random } from '../../../steps/__testUtils__/random';
+import { Historian } from '../../../integrations/outbox/Historian';
+import { Random } from '../../../execution/steps/__testUtils__/random';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;

@@ -1,4 +1,0 @@
-export * from './entities';
-export * from './environment';
-export * from './host';
-export * from './parse';

@@ -1,0 +1,232 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { Entity } from '@backstage/catalog-model';
+import { ConflictError } from '@backstage/errors';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import { Database } from '../../database/database';
+import { isLostRace } from '../../database/sql/errors';
+import { FingerprintStore } from '../../database/identity/FingerprintStore';
+import { IdentityStore } from '../../database/identity/IdentityStore';
+import { PipelineRecord } from '../../database/identity/records';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { renamesIn } from '../../database/identity/matching/renames';
+import {
+  Fingerprinted,
+  isRecentArrival,
+  RENAME_WINDOW_MS,
+  Resemblances,
+} from '../../database/identity/matching/resemblance';
+
+const BATCH_SIZE = 500;
+const MAX_ATTEMPTS = 5;
+/** A comparison reads all pipelines, so a sync runs this many times as long before the next. */
+const COOLDOWN_FACTOR = 4;
+const ORPHAN_ANNOTATION = 'backstage.io/orphan';
+
+export interface PipelineIdentitiesOptions {
+  database: Database;
+  catalog: CatalogService;
+  auth: AuthService;
+  now(): Date;
+  /** Called with a pipeline that has got another document. */
+  saved(summary: PipelineSummary): Promise<void>;
+}
+
+interface Confirmation {
+  confirmedBy: string;
+  reason?: string;
+}
+
+/**
+ * Decides whether a new pipeline continues one of another entity. A new pipeline
+ * is stored with its automation paused, so a crash before that decision is safe.
+ */
+export class PipelineIdentities {
+  readonly store: IdentityStore;
+  readonly #fingerprints: FingerprintStore;
+  #isBackfilled = false;
+  /** Settles when the last requested comparison ends. */
+  #last: Promise<void> = Promise.resolve();
+  #queued?: { includesNew: boolean };
+  #cooldownEnd = 0;
+
+  constructor(private readonly options: PipelineIdentitiesOptions) {
+    this.store = new IdentityStore(options.database);
+    this.#fingerprints = new FingerprintStore(options.database);
+  }
+
+  /** Follows renames, then releases new and edited pipelines or marks them unconfirmed. */
+  resolve(): Promise<void> {
+    return this.#enqueue(true);
+  }
+
+  /**
+   * Releases edited pipelines during a sync, which must end with `resolve`. New
+   * ones wait for that, because their predecessors may not be archived yet.
+   */
+  async resolveEdits(): Promise<void> {
+    if (
+      (await this.#fingerprints.hasUncheckedEdits()) &&
+      this.options.now().getTime() >= this.#cooldownEnd
+    ) {
+      await this.#enqueue(false);
+    }
+  }
+
+  /** One comparison runs at a time. All callers that arrive meanwhile share the next. */
+  #enqueue(includesNew: boolean): Promise<void> {
+    if (this.#queued) {
+      this.#queued.includesNew ||= includesNew;
+      return this.#last;
+    }
+    const queued = { includesNew };
+    const run = () => {
+      this.#queued = undefined;
+      return this.#compare(queued.includesNew);
+    };
+    this.#queued = queued;
+    this.#last = this.#last.then(run, run);
+    return this.#last;
+  }
+
+  async #compare(includesNew: boolean): Promise<void> {
+    const start = this.options.now().getTime();
+    if (!this.#isBackfilled) {
+      await this.#fingerprints.backfill();
+      this.#isBackfilled = true;
+    }
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+      if (await this.#followRenames()) {
+        break;
+      }
+    }
+    if (await this.#fingerprints.hasUnchecked()) {
+      await this.#check(await this.#fingerprints.list(), includesNew);
+      const end = this.options.now().getTime();
+      this.#cooldownEnd = end + (end - start) * COOLDOWN_FACTOR;
+    }
+  }
+
+  /** Why `current` cannot continue `previous`, whoever asks; undefined if it can. */
+  async obstacle(
+    current: PipelineRecord,
+    previous: PipelineRecord,
+  ): Promise<string | undefined> {
+    const { entityRef, state } = previous.summary;
+    if (state !== 'Archived' || previous.isReplaced) {
+      return 'That pipeline is still in use. It can be continued once the catalog no longer declares it.';
+    }
+    if (
+      entityRef !== current.summary.entityRef &&
+      (await this.#findEntities([entityRef])).has(entityRef)
+    ) {
+      return 'The entity of that pipeline is still in the catalog. Remove it first.';
+    }
+    return current.hasRunningPromotion
+      ? 'A promotion of this pipeline is running. Wait for it, or abort it.'
+      : undefined;
+  }
+
+  /** @throws ConflictError */
+  async continue(
+    current: PipelineRecord,
+    previous: PipelineRecord,
+    confirmation: Confirmation,
+  ): Promise<PipelineSummary> {
+    const obstacle = await this.obstacle(current, previous);
+    if (obstacle) {
+      throw new ConflictError(obstacle);
+    }
+    const summary = await this.store.continue(
+      { current: current.summary, previous: previous.summary, ...confirmation },
+      this.options.now(),
+    );
+    await this.options.saved(summary);
+    return summary;
+  }
+
+  confirmAsNew({ summary }: PipelineRecord, confirmation: Confirmation) {
+    return this.store.confirmAsNew(summary, confirmation, this.options.now());
+  }
+
+  /** @returns false if a pass or another replica changed a pipeline meanwhile */
+  async #followRenames(): Promise<boolean> {
+    const { now, saved } = this.options;
+    const groups = await this.store.renameCandidates(
+      now().getTime() - RENAME_WINDOW_MS,
+    );
+    const renames = groups.flatMap(renamesIn);
+    const present = await this.#findEntities(
+      renames.map(({ previous }) => previous.entityRef),
+    );
+    let isComplete = true;
+    for (const rename of renames) {
+      try {
+        if (!present.has(rename.previous.entityRef)) {
+          await saved(await this.store.continue(rename, now()));
+        }
+      } catch (error) {
+        if (!(error instanceof ConflictError || isLostRace(error))) {
+          throw error;
+        }
+        isComplete = false;
+      }
+    }
+    return isComplete;
+  }
+
+  async #check(all: Fingerprinted[], includesNew: boolean): Promise<void> {
+    const now = this.options.now();
+    const archived = all.filter(({ isNewlyArchived }) => isNewlyArchived);
+    const active = all.filter(({ archivedAt }) => archivedAt === undefined);
+    const subjects = active.filter(each =>
+      each.unchecked
+        ? includesNew || !each.unchecked.isNew
+        : archived.length > 0 && isRecentArrival(each, now.getTime()),
+    );
+    const wanted = new Set(
+      subjects.flatMap(each => (each.unchecked ? each.marks : [])),
+    );
+    const related = active
+      .filter(each => each.hasHistory && each.marks.some(m => wanted.has(m)))
+      .map(({ entityRef }) => entityRef);
+    // The sync may not have reached, and archived, their pipelines yet.
+    const present = await this.#findEntities(related);
+    const vanishing = related.filter(ref => {
+      const entity = present.get(ref);
+      return !entity || entity.metadata.annotations?.[ORPHAN_ANNOTATION];
+    });
+    const index = await Resemblances.create(
+      all,
+      new Set(vanishing),
+      now.getTime(),
+    );
+    while (subjects.length > 0) {
+      const checks = eachInTurn(subjects.splice(0, BATCH_SIZE), subject => ({
+        subject,
+        found: index.of(subject),
+      }));
+      await this.#fingerprints.saveChecks(
+        (
+          await inTurns(checks)
+        ).filter(({ subject, found }) => subject.unchecked || found.length > 0),
+        now,
+      );
+    }
+    await this.#fingerprints.noteArchivalChecked(archived.map(({ id }) => id));
+  }
+
+  async #findEntities(refs: string[]): Promise<Map<string, Entity>> {
+    const { catalog, auth } = this.options;
+    const found = new Map<string, Entity>();
+    for (const left = [...new Set(refs)]; left.length > 0; ) {
+      const entityRefs = left.splice(0, BATCH_SIZE);
+      const { items } = await catalog.getEntitiesByRefs(
+        { entityRefs, fields: ['metadata.name', 'metadata.annotations'] },
+        { credentials: await auth.getOwnServiceCredentials() },
+      );
+      items.forEach((item, i) => item && found.set(entityRefs[i], item));
+    }
+    return found;
+  }
+}

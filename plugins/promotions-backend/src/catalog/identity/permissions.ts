@@ -1,0 +1,76 @@
+import {
+  freightRejectPermission,
+  holdManagePermission,
+  promotionCreatePermission,
+  StagePermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Caller } from '../../permissions/Caller';
+import { NamedStage } from '../../permissions/CallerSources';
+import { ownersOf } from '../../permissions/resources';
+import { PipelineRecord, Restriction } from '../../database/identity/records';
+
+const NEEDED_TO_LIFT: Record<Restriction['kind'], StagePermission> = {
+  rejection: freightRejectPermission,
+  hold: holdManagePermission,
+  rollback: promotionCreatePermission,
+};
+
+/** An archived pipeline keeps its last owners, whoever has its entity's name now. */
+export function resourceOf({ summary, entity }: PipelineRecord) {
+  return summary.state === 'Archived'
+    ? { ...summary, lastOwners: ownersOf(entity) }
+    : summary;
+}
+
+/**
+ * Why the caller may not confirm a pipeline; undefined if they may. Confirming
+ * starts automatic promotion, and leaves the restrictions of every pipeline but
+ * the chosen one behind, so it needs the permissions to do both by hand.
+ *
+ * @param chosen - `current` to confirm it as new, or one of `predecessors`
+ */
+export async function confirmationRefusal(
+  caller: Caller,
+  current: PipelineRecord,
+  predecessors: PipelineRecord[],
+  chosen: PipelineRecord,
+): Promise<string | undefined> {
+  for (const record of [current, ...predecessors]) {
+    const needs: Array<{ permission: StagePermission; stage?: string }> = [
+      ...(record === current || record === chosen
+        ? [{ permission: promotionCreatePermission }]
+        : []),
+      ...(record === chosen ? [] : record.restrictions).map(
+        ({ kind, stage }) => ({ permission: NEEDED_TO_LIFT[kind], stage }),
+      ),
+    ];
+    for (const { permission, stage } of needs) {
+      for (const each of await stagesOf(caller, record, stage)) {
+        if (!(await caller.mayInStage(permission, resourceOf(record), each))) {
+          // The caller may not be allowed to see the stage or its pipeline.
+          return `You need the permission ${permission.name} in ${
+            stage ? 'the restricted stages' : 'every stage'
+          } of ${record === current ? 'this' : 'the earlier'} pipeline.`;
+        }
+      }
+    }
+  }
+  return undefined;
+}
+
+/** Includes past stages, so that removing one from the document gains nothing. */
+async function stagesOf(
+  caller: Caller,
+  record: PipelineRecord,
+  only: string | undefined,
+): Promise<NamedStage[]> {
+  const declared = await caller.stagesOf(record.summary, record.pipeline);
+  const past = record.pastStages.map(stage => ({
+    ...stage,
+    labels: declared.find(({ name }) => name === stage.name)?.labels ?? {},
+  }));
+  const stages = [...declared, ...past].filter(
+    ({ name }) => only === undefined || name === only,
+  );
+  return stages.length > 0 ? stages : [{ name: only ?? '', labels: {} }];
+}

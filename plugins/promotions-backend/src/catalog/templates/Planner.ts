@@ -1,0 +1,124 @@
+import { AuthService } from '@backstage/backend-plugin-api';
+import { CATALOG_FILTER_EXISTS } from '@backstage/catalog-client';
+import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { Config } from '@backstage/config';
+import { CatalogService } from '@backstage/plugin-catalog-node';
+import {
+  DocumentReach,
+  DocumentRegistry,
+  PIPELINE_TEMPLATE_ANNOTATION,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  assignmentsOf,
+  chooseTemplate,
+  FilledTemplate,
+  NAME_PATTERN,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { entitiesOf } from '../entities';
+import { toStoredEntity } from '../../database/pipelines/storedEntity';
+import { Environments } from '../../outbound/environments/Environments';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { digest } from './digest';
+import { KnownTemplate, readVersion } from './TemplateLibrary';
+
+/** What {@link Planner} needs. */
+export interface PlannerOptions {
+  catalog: CatalogService;
+  auth: AuthService;
+  config: Config;
+  registry: DocumentRegistry;
+  reachFor(entity: Record<string, unknown>): DocumentReach;
+  environments(): Promise<Environments>;
+}
+
+/** What an entity is to get. */
+export interface Plan {
+  entityRef: string;
+  entity: Record<string, unknown>;
+  template: string;
+  /** As in `service@2`. */
+  wanted: string;
+  wave: string;
+  /** As long as it is the same, so is what `fill` gives. */
+  inputs: string;
+  fill(): Generator<void, FilledTemplate>;
+}
+
+/** Says what entities are to get, for a preview and a wave alike. */
+export class Planner {
+  /** As they were at the start, which is when they come into force. */
+  readonly #grants: string;
+
+  constructor(private readonly options: PlannerOptions) {
+    this.#grants = JSON.stringify(
+      options.config.getOptional('promotions.grants') ?? [],
+      (key, value) => (key === 'credentials' ? undefined : value),
+    );
+  }
+
+  /** The entities that may use one of the templates, a page at a time. */
+  candidates(templates: KnownTemplate[]): AsyncGenerator<Entity[]> {
+    const annotated = {
+      [`metadata.annotations.${PIPELINE_TEMPLATE_ANNOTATION}`]:
+        CATALOG_FILTER_EXISTS,
+    };
+    return entitiesOf(
+      this.options.catalog,
+      this.options.auth,
+      assignmentsOf(templates).length > 0
+        ? [annotated, { kind: 'component' }]
+        : annotated,
+    );
+  }
+
+  /** Of those entities that use a template. */
+  async plan(entities: Entity[], templates: KnownTemplate[]): Promise<Plan[]> {
+    const { registry, reachFor } = this.options;
+    const declared = await this.options.environments();
+    const environments = declared.names();
+    const kinds = [
+      registry.steps,
+      registry.conditionSources,
+      registry.freightSources,
+    ].map(each => [...each.keys()].sort());
+    const surroundings = digest(this.#grants, declared.all, kinds);
+    const parsed = new Map<string, Awaited<ReturnType<typeof readVersion>>>();
+    for (const { document } of templates.flatMap(each => each.versions)) {
+      parsed.set(document, await readVersion(document));
+    }
+    const plans = eachInTurn(entities, (given): Plan[] => {
+      const entity = toStoredEntity(given);
+      const choice = chooseTemplate(entity, templates);
+      if (!choice) {
+        return [];
+      }
+      const known = templates.find(({ name }) => name === choice.name);
+      const version = known?.versions.find(
+        each => each.version === choice.version,
+      );
+      const read = version && parsed.get(version.document);
+      const template = read?.template ?? choice.errors ?? [];
+      // An annotation can say anything, also what no key of a table can hold.
+      const name = NAME_PATTERN.test(choice.name) ? choice.name : '?';
+      return [
+        {
+          entityRef: stringifyEntityRef(given),
+          entity,
+          template: name,
+          wanted: version ? `${name}@${version.version}` : name,
+          wave: known?.wave ?? '',
+          inputs: digest(entity, read?.digest, choice, surroundings),
+          *fill() {
+            return Array.isArray(template)
+              ? { errors: template }
+              : yield* template.fillIn(entity, registry, {
+                  reach: reachFor(entity),
+                  environments,
+                });
+          },
+        },
+      ];
+    });
+    return (await inTurns(plans)).flat();
+  }
+}

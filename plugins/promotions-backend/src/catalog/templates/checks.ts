@@ -1,0 +1,56 @@
+import {
+  DocumentError,
+  DocumentRegistry,
+  TemplateRollout,
+} from '@promotions/backstage-plugin-promotions-common';
+import { PipelineTemplate } from '@promotions/backstage-plugin-promotions-common/engine';
+import { entities, errorsOf } from '../../engine/administration/schemas';
+
+/** A new version, or its errors, whose sentences name the line. */
+export function* checkedTemplate(
+  document: string,
+  registry: DocumentRegistry,
+): Generator<void, PipelineTemplate | DocumentError[]> {
+  const read = yield* PipelineTemplate.read(document);
+  const errors = Array.isArray(read) ? read : yield* read.check(registry);
+  return errors.length === 0
+    ? read
+    : errors.map(error => ({
+        ...error,
+        message:
+          error.line > 0
+            ? `Line ${error.line}: ${error.message}`
+            : error.message,
+      }));
+}
+
+/** What is wrong with a roll-out of a template that has these versions. */
+export function rolloutErrors(
+  { version, next, assign }: TemplateRollout,
+  versions: ReadonlyArray<{ version: number }>,
+): DocumentError[] {
+  const known = versions.map(each => each.version);
+  const ofVersion = (path: string, named: number | undefined) =>
+    named === undefined || known.includes(named)
+      ? []
+      : [
+          {
+            path,
+            line: 0,
+            column: 0,
+            message: `There is no version ${named}. Available versions: ${
+              known.join(', ') || 'none'
+            }.`,
+          },
+        ];
+  const ofFilter = (path: string, filter: unknown) => {
+    const { error } = entities.safeParse(filter);
+    return error ? errorsOf(path, error) : [];
+  };
+  return [
+    ...ofVersion('version', version),
+    ...ofVersion('next.version', next?.version),
+    ...ofFilter('next.entities', next?.entities),
+    ...ofFilter('assign', assign),
+  ];
+}

@@ -1,0 +1,80 @@
+import { Config } from '@backstage/config';
+import { InputError } from '@backstage/errors';
+import {
+  DocumentError,
+  DocumentRegistry,
+  TemplateRollout,
+  TemplateVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  operations,
+  runToEnd,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { z } from 'zod';
+import { check, sentenceOf } from '../../engine/administration/schemas';
+import { checkedTemplate, rolloutErrors } from './checks';
+
+const KEY = 'promotions.templates';
+
+const schema = z.strictObject({
+  documents: z
+    .array(
+      z.string('must be the text of a template. Include its file with `$file`'),
+    )
+    .default([]),
+  rollouts: z
+    .record(z.string(), operations.setTemplateRollout.body!)
+    .default({}),
+});
+
+/** What the configuration says of templates. */
+export interface ConfiguredTemplates {
+  versions: TemplateVersion[];
+  rollouts: ReadonlyMap<string, TemplateRollout>;
+}
+
+/** @throws InputError that names the key which is wrong */
+export function readTemplates(
+  config: Config,
+  registry: DocumentRegistry,
+): ConfiguredTemplates {
+  const { documents, rollouts } = check(
+    KEY,
+    schema,
+    config.getOptional(KEY) ?? {},
+  );
+  const versions: TemplateVersion[] = [];
+  for (const [index, document] of documents.entries()) {
+    const key = `documents[${index}]`;
+    const template = runToEnd(checkedTemplate(document, registry));
+    if (Array.isArray(template)) {
+      throw wrong(key, template);
+    }
+    const { name, version } = template.metadata;
+    if (versions.some(each => each.name === name && each.version === version)) {
+      const message = `${name}@${version} is there twice. Give each its own version`;
+      throw wrong(key, [
+        { path: 'metadata.version', line: 0, column: 0, message },
+      ]);
+    }
+    versions.push({ name, version, document, source: 'configuration' });
+  }
+  for (const [name, rollout] of Object.entries(rollouts)) {
+    const errors = rolloutErrors(
+      rollout,
+      versions.filter(each => each.name === name),
+    );
+    if (errors.length > 0) {
+      throw wrong(`rollouts.${name}`, errors);
+    }
+  }
+  return { versions, rollouts: new Map(Object.entries(rollouts)) };
+}
+
+function wrong(key: string, errors: DocumentError[]): InputError {
+  return new InputError(
+    `The configuration is wrong: ${KEY}.${key}: ${errors
+      .map(sentenceOf)
+      .join('; ')}`,
+  );
+}

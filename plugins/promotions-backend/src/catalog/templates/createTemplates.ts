@@ -1,0 +1,59 @@
+import { HumanDuration } from '@backstage/types';
+import { PipelineIdentities } from '../identity/PipelineIdentities';
+import { SharedJobs } from '../../queue/SharedJobs';
+import { Database } from '../../database/database';
+import { TemplateStore } from '../../database/templates/TemplateStore';
+import { TemplateUses } from '../../database/templates/TemplateUses';
+import { readTemplates } from './config';
+import { Planner, PlannerOptions } from './Planner';
+import {
+  TemplatedPipelines,
+  TemplatedPipelinesOptions,
+} from './TemplatedPipelines';
+import { TemplateLibrary } from './TemplateLibrary';
+
+const JOB = 'roll-out-templates';
+
+/** Everything about pipeline templates, put together. */
+export function createTemplates(
+  options: PlannerOptions &
+    Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved' | 'dueAt'> & {
+      database: Database;
+    },
+) {
+  const { database, config, registry, now } = options;
+  let scheduled: SharedJobs | undefined;
+  const library = new TemplateLibrary({
+    store: new TemplateStore(database),
+    configured: readTemplates(config, registry),
+    registry,
+    now,
+    changed: async () => scheduled?.announceWork(JOB),
+  });
+  const parts = {
+    library,
+    planner: new Planner(options),
+    uses: new TemplateUses(database),
+    identities: new PipelineIdentities(options),
+  };
+  const pipelines = new TemplatedPipelines({ ...options, ...parts });
+  return {
+    ...parts,
+    pipelines,
+    /** A job of its own, so that no document waits for a wave. */
+    async schedule(jobs: SharedJobs, frequency: HumanDuration) {
+      await jobs.schedule({
+        id: JOB,
+        frequency,
+        timeout: { minutes: 30 },
+        fn: signal => pipelines.syncAll(signal),
+      });
+      scheduled = jobs;
+      if ((await library.all()).some(({ isFinished }) => !isFinished)) {
+        await jobs.trigger(JOB);
+      }
+    },
+  };
+}
+
+export type Templates = ReturnType<typeof createTemplates>;

@@ -1,0 +1,66 @@
+import { Environment } from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { wakePipelines } from '../pipelines/pipelineLinks';
+import { Part, sortedBy } from '../sql/batchedReads';
+import { fromJson, toJson } from '../sql/rows';
+import { guardName } from './ruleScope';
+
+interface EnvironmentRow {
+  id: string;
+  name: string;
+  position: number;
+  definition: string;
+}
+
+/** All of them: there are few. @internal */
+export function partOfEnvironments(tx: Knex): Part<EnvironmentRow> {
+  return {
+    columns: ['id', 'name', 'position', 'definition'],
+    rows: tx('environments'),
+  };
+}
+
+/** Those of the database, the strictest last. @internal */
+export async function listEnvironments(tx: Knex): Promise<Environment[]> {
+  return toEnvironments(await tx<EnvironmentRow>('environments'));
+}
+
+/** The strictest last. @internal */
+export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
+  return sortedBy(rows, ['position', 'id']).map(({ definition, ...row }) => ({
+    ...fromJson<Omit<Environment, keyof EnvironmentRow>>(definition),
+    ...row,
+  }));
+}
+
+/**
+ * Makes it, or changes it, and makes all pipelines due.
+ *
+ * Any stage may have come to belong to another one.
+ *
+ * @throws ConflictError for a name that is taken
+ *
+ * @internal
+ */
+export async function saveEnvironment(
+  tx: Knex,
+  { id, name, position, ...definition }: Environment,
+  now: Date,
+): Promise<void> {
+  const row = { id, name, position, definition: toJson(definition) };
+  await guardName('environment', name, () =>
+    tx<EnvironmentRow>('environments').insert(row).onConflict('id').merge(),
+  );
+  await wakePipelines(tx, now, undefined);
+}
+
+/** As `saveEnvironment`; false: there was none. @internal */
+export async function deleteEnvironment(
+  tx: Knex,
+  id: string,
+  now: Date,
+): Promise<boolean> {
+  const gone = await tx<EnvironmentRow>('environments').where({ id }).delete();
+  await wakePipelines(tx, now, undefined);
+  return gone > 0;
+}

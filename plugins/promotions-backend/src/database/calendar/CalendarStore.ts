@@ -1,0 +1,119 @@
+import {
+  Freight,
+  Policy,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Span } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Database } from '../database';
+import { readDeclared } from '../pipelines/declared';
+import { keyIn } from '../sql/dialect';
+import { FreezeRow, toFreezes } from '../administration/freezes';
+import { FreightRow, toFreight } from '../freight/freight';
+import { PipelineRow } from '../pipelines/pipelines';
+import { PolicyRow, toPolicies } from '../administration/policies';
+import { DeclaredPipeline } from '../types';
+import { promotions } from '../tables/promotions';
+import { DatedFreeze, freezesEndedAfter } from './pastFreezes';
+
+/** The deployments to one stage on one day. */
+export interface DayCount {
+  pipelineId: string;
+  stage: string;
+  /** Its place among the days. */
+  day: number;
+  deployments: number;
+  failures: number;
+}
+
+/** What the calendar reads, always of many pipelines at once. @internal */
+export class CalendarStore {
+  constructor(private readonly database: Database) {}
+
+  /** Those in force, and the freezes that still were at the instant. */
+  rules(
+    since: number,
+  ): Promise<{ policies: Policy[]; freezes: DatedFreeze[] }> {
+    return this.database.read(async tx => ({
+      policies: toPolicies(await tx<PolicyRow>('policies')),
+      freezes: [
+        ...(await freezesEndedAfter(tx, since)),
+        ...toFreezes(await tx<FreezeRow>('freezes')),
+      ],
+    }));
+  }
+
+  /** `declared` rises when the document or the entity changes. */
+  versions(ids: string[]): Promise<Pick<PipelineRow, 'id' | 'declared'>[]> {
+    return this.database.single(async knex =>
+      knex<PipelineRow>('pipelines')
+        .where(keyIn(knex, 'id', ids))
+        .select('id', 'declared'),
+    );
+  }
+
+  documents(ids: string[]): Promise<DeclaredPipeline[]> {
+    return this.database.single(knex => readDeclared(knex, ids));
+  }
+
+  /** The promotions that have not started, each with its freight. */
+  requests(
+    ids: string[],
+  ): Promise<Array<{ promotion: Promotion; freight: Freight }>> {
+    return this.database.read(async tx => {
+      const rows = await tx(promotions.name)
+        .where(keyIn(tx, 'pipeline_id', ids))
+        .where({ phase: 'Pending' });
+      const pending = rows.map(row => promotions.fromRow(row));
+      if (pending.length === 0) {
+        return [];
+      }
+      const found = await tx<FreightRow>('freight')
+        .where(
+          keyIn(
+            tx,
+            'pipeline_id',
+            pending.map(one => one.pipelineId),
+          ),
+        )
+        .where(
+          keyIn(
+            tx,
+            'id',
+            pending.flatMap(one => one.freight),
+          ),
+        );
+      const byKey = new Map(
+        found.map(row => [`${row.pipeline_id} ${row.id}`, row]),
+      );
+      return pending.flatMap(promotion => {
+        const row = byKey.get(
+          `${promotion.pipelineId} ${promotion.freight[0]}`,
+        );
+        return row ? [{ promotion, freight: toFreight(row) }] : [];
+      });
+    });
+  }
+
+  /** @param days - One after the other; not all are equally long. */
+  deployments(ids: string[], days: Span[]): Promise<DayCount[]> {
+    const cases = days.map((_, n) => `when at < ? then ${n}`).join(' ');
+    return this.database.single(async knex =>
+      knex('deployments')
+        .whereNull('part_of')
+        .where(keyIn(knex, 'pipeline_id', ids))
+        .where('at', '>=', days[0].from)
+        .where('at', '<', days[days.length - 1].to)
+        .groupBy('pipeline_id', 'stage', 'day')
+        .select<DayCount[]>(
+          'pipeline_id as pipelineId',
+          'stage',
+          knex.raw(
+            `case ${cases} end as day`,
+            days.map(({ to }) => to),
+          ),
+          knex.raw('cast(count(*) as integer) as deployments'),
+          knex.raw('cast(count(failure) as integer) as failures'),
+        ),
+    );
+  }
+}

@@ -1,0 +1,42 @@
+import { Freeze } from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { newId } from '../sql/ids';
+import { fromJson, Millis, toIso, toJson } from '../sql/rows';
+
+/** A freeze that may have been ended or replaced. */
+export type DatedFreeze = Freeze & { endedAt?: string };
+
+interface Row {
+  id: string;
+  ended_at: Millis;
+  definition: string;
+}
+
+/** Apart from those in force, which every decision reads. @internal */
+export async function keepPastFreeze(
+  tx: Knex,
+  freeze: Freeze | undefined,
+  now: Date,
+): Promise<void> {
+  if (freeze) {
+    await tx<Row>('past_freezes').insert({
+      id: newId(now),
+      ended_at: now.getTime(),
+      definition: toJson(freeze),
+    });
+  }
+}
+
+/** Oldest first. @internal */
+export async function freezesEndedAfter(
+  tx: Knex,
+  instant: number,
+): Promise<DatedFreeze[]> {
+  const rows = await tx<Row>('past_freezes')
+    .where('ended_at', '>', instant)
+    .orderBy(['ended_at', 'id']);
+  return rows.map(row => ({
+    ...fromJson<Freeze>(row.definition),
+    endedAt: toIso(row.ended_at),
+  }));
+}

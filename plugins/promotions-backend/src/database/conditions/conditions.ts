@@ -1,0 +1,133 @@
+import { Knex } from 'knex';
+import { isPostgres, rowsOf, tableOfRows } from '../sql/dialect';
+import { Observation } from '../types';
+import { conditions } from '../tables/conditions';
+import { Row } from '../tables/Table';
+import { WATCH_REVISION } from './watchRevision';
+
+const KEY = ['pipeline_id', ...conditions.keyColumns];
+
+/** What changes when a condition is found again as it is known. */
+const TIMES = ['observed_at', 'expires_at'];
+
+/** Nobody decides by that alone when it was last the same. */
+const SAID = conditions.columns.filter(
+  column => ![...KEY, ...TIMES, 'last_transition_at'].includes(column),
+);
+
+/**
+ * Extends conditions that were found as they are known, without a pass: no
+ * decision changes by it. All else is left to one: what has changed, or would
+ * have expired soon, and all that is found while something is under way in
+ * the pipeline, since that may wait for it.
+ *
+ * One conditional write for all. What a pass is just writing is left to the
+ * next one, and so is what has less than a third of its time left: that pass
+ * may be about to write that it has expired.
+ *
+ * @returns for each whether it was extended
+ *
+ * @internal
+ */
+export async function extendConditions(
+  tx: Knex,
+  found: Observation[],
+): Promise<boolean[]> {
+  const rows = found.map(
+    ({ pipelineId, watchRevision, condition }): Row => ({
+      pipeline_id: pipelineId,
+      watch_revision: watchRevision,
+      ...conditions.toRow(condition),
+    }),
+  );
+  const columns = [...KEY, ...SAID, ...TIMES, 'watch_revision'];
+  const postgres = isPostgres(tx);
+  const same = (column: string) =>
+    `known.${column} ${
+      postgres ? 'is not distinct from' : 'is'
+    } found.${column}`;
+  const extended = await rowsOf<Row>(
+    tx,
+    `with again as (
+      select ${KEY.map(column => `known.${column}`).join(', ')},
+        cast(found.observed_at as bigint) as observed_at,
+        cast(found.expires_at as bigint) as expires_at
+      from ? ${postgres ? '' : 'cross '}join conditions as known
+        on ${KEY.map(column => `known.${column} = found.${column}`).join(
+          ' and ',
+        )}
+      where ${SAID.map(same).join(' and ')}
+        and known.observed_at <= cast(found.observed_at as bigint)
+        and (known.expires_at is null) = (found.expires_at is null)
+        and (known.expires_at is null or 3 * known.expires_at
+          > 2 * cast(found.observed_at as bigint) + cast(found.expires_at as bigint))
+        and cast(found.watch_revision as integer) =
+          (select ${WATCH_REVISION} from pipelines where id = known.pipeline_id)
+        and not exists (select 1 from stage_runs
+          where pipeline_id = known.pipeline_id and state = 'Progressing')
+        and not exists (select 1 from promotions
+          where pipeline_id = known.pipeline_id and phase = 'Running')
+      ${postgres ? 'for update of known skip locked' : ''}
+    )
+    update conditions set
+      observed_at = again.observed_at, expires_at = again.expires_at
+    from again
+    where ${KEY.map(column => `conditions.${column} = again.${column}`).join(
+      ' and ',
+    )}
+    returning ${KEY.map(column => `conditions.${column}`).join(', ')}`,
+    [
+      tableOfRows(
+        tx,
+        'found',
+        columns,
+        rows.map(row =>
+          columns.map(column =>
+            row[column] === null ? null : String(row[column]),
+          ),
+        ),
+      ),
+    ],
+  );
+  const keys = new Set(extended.map(keyOf));
+  return rows.map(row => keys.has(keyOf(row)));
+}
+
+/**
+ * So long before the instant they are found, several times: what is due already
+ * may have become so by something else, and is looked at.
+ */
+const AHEAD_MS = 2 * 60_000;
+
+/**
+ * Lets pipelines rest that only wait for a condition to expire within the
+ * next minutes, where its time has been extended: `wakeAt` is later then.
+ *
+ * Who extends conditions does not look at their pipelines.
+ *
+ * @internal
+ */
+export async function restPipelines(tx: Knex, now: Date): Promise<void> {
+  await tx.raw(
+    `with resting as (
+      select id, rests_until, (
+        select min(expires_at) from conditions where pipeline_id = pipelines.id
+      ) as expiry
+      from pipelines
+      where archived_at is null and wake_at > ? and wake_at <= ?
+        and wake_at = expiry_at
+      ${isPostgres(tx) ? 'for update skip locked' : ''}
+    )
+    update pipelines set
+      wake_at = case when resting.rests_until < expiry
+        then resting.rests_until else expiry end,
+      expiry_at = case when resting.rests_until < expiry then null else expiry end
+    from resting
+    where pipelines.id = resting.id and expiry > wake_at`,
+    [now.getTime(), now.getTime() + AHEAD_MS],
+  );
+}
+
+function keyOf(row: Row): string {
+  return JSON.stringify(KEY.map(column => row[column]));
+}

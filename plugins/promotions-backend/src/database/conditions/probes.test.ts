@@ -1,0 +1,132 @@
+import {
+  describeEachDatabase,
+  describePostgres,
+} from '@promotions/testkit/databases';
+import { goodDocument } from '@promotions/testkit/fixtures';
+import { ProbeClaim, ProbeRef, Store } from '../Store';
+
+const NOW = new Date('2026-11-21T12:00:00.000Z');
+const MINUTE = 60_000;
+
+async function setUp(store: Store) {
+  const { id } = await store.savePipelineDocument(goodDocument(), NOW);
+  const probe: ProbeRef = {
+    pipelineId: id,
+    stage: 'dev',
+    key: 'stage/dev/Healthy/',
+    definition: 'a',
+  };
+  return probe;
+}
+
+/** One look alone, as it is taken when nothing else is due. */
+async function claim(
+  store: Store,
+  probe: ProbeRef,
+  now: Date,
+  holdMs: number,
+): Promise<ProbeClaim> {
+  const [claimed] = await store.claimProbes([{ ...probe, holdMs }], now);
+  return claimed;
+}
+
+function held(claimed: ProbeClaim): { hold: number; failures: number } {
+  if (!('hold' in claimed)) {
+    throw new Error(`It is due in ${claimed.dueInMs} ms only.`);
+  }
+  return claimed;
+}
+
+describeEachDatabase('looks at what lies outside', databases => {
+  it('are for one of those that know of them', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    const claims = await Promise.all(
+      [1, 2, 3, 4].map(() => claim(store, probe, NOW, MINUTE)),
+    );
+    expect(claims.filter(each => 'hold' in each)).toHaveLength(1);
+    const waits = claims.flatMap(each =>
+      'dueInMs' in each ? [each.dueInMs] : [],
+    );
+    expect(Math.min(...waits)).toBeGreaterThan(MINUTE / 2);
+    expect(Math.max(...waits)).toBeLessThanOrEqual(MINUTE);
+  });
+
+  it('are due again when who looked says so, and remember the failures', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    await store.settleProbes([{ ...probe, hold, failures: 2, inMs: 0 }], NOW);
+    expect(held(await claim(store, probe, NOW, MINUTE)).failures).toBe(2);
+    const later = await claim(store, probe, NOW, MINUTE);
+    expect('dueInMs' in later).toBe(true);
+  });
+
+  it('are for another when who looked has gone', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    held(await claim(store, probe, NOW, 0));
+    expect('hold' in (await claim(store, probe, NOW, 0))).toBe(true);
+  });
+
+  it('are due at once when something happens in the stage, also while they are under way', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    await store.makeProbesDue(probe.pipelineId, 'other', NOW);
+    expect('hold' in (await claim(store, probe, NOW, MINUTE))).toBe(false);
+    await store.makeProbesDue(probe.pipelineId, 'dev', NOW);
+    // The look that was under way is not about what has happened.
+    await store.settleProbes(
+      [{ ...probe, hold, failures: 0, inMs: MINUTE }],
+      NOW,
+    );
+    held(await claim(store, probe, NOW, MINUTE));
+  });
+
+  it('are due at once when they ask something else', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    const { hold } = held(await claim(store, probe, NOW, MINUTE));
+    await store.settleProbes(
+      [{ ...probe, hold, failures: 3, inMs: MINUTE }],
+      NOW,
+    );
+    const other = { ...probe, definition: 'b' };
+    expect(held(await claim(store, other, NOW, MINUTE)).failures).toBe(0);
+  });
+
+  it('are forgotten when nobody has looked for a day', async () => {
+    const { database, knex } = await databases.create();
+    const store = await Store.create({ database });
+    const probe = await setUp(store);
+    await claim(store, probe, NOW, 0);
+    await store.forgetProbes(NOW);
+    expect(await knex('probes').pluck('key')).toEqual([probe.key]);
+    await knex('probes').update({
+      due_at: knex.raw('due_at - cast(? as bigint)', [25 * 60 * MINUTE]),
+    });
+    await store.forgetProbes(NOW);
+    expect(await knex('probes').pluck('key')).toEqual([]);
+  });
+});
+
+describePostgres('looks of several replicas', databases => {
+  it('go by the clock of the database', async () => {
+    const first = await databases.create();
+    const second = await first.replica();
+    const store = await Store.create({ database: first.database });
+    const ahead = await Store.create({ database: second.database });
+    const probe = await setUp(store);
+    held(await claim(store, probe, NOW, MINUTE));
+    const hourAhead = new Date(Date.now() + 60 * MINUTE);
+    expect('hold' in (await claim(ahead, probe, hourAhead, MINUTE))).toBe(
+      false,
+    );
+  });
+});

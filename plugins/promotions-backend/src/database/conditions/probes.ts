@@ -1,0 +1,207 @@
+import { Knex } from 'knex';
+import { isPostgres, leaseClock, rowsOf, tableOfRows } from '../sql/dialect';
+import { sortedBy } from '../sql/batchedReads';
+import { Millis } from '../sql/rows';
+import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from '../types';
+import { WATCH_REVISION } from './watchRevision';
+
+interface ClaimedRow {
+  pipeline_id: string;
+  key: string;
+  failures: number;
+  due_at: Millis;
+  watch_revision: number;
+}
+
+interface WaitingRow {
+  pipeline_id: string;
+  key: string;
+  in_ms: Millis;
+}
+
+/** What nobody has asked for so long is not watched any more. */
+const FORGOTTEN_MS = 24 * 60 * 60_000;
+
+/**
+ * Takes looks that are due, or says when they will be: an answer for each, in
+ * their order. Of several replicas at once, one gets it. By the clock of the
+ * database on PostgreSQL.
+ *
+ * One conditional write for all: of replicas that try at once, one gets each.
+ * Taking it moves its next time to the end of the hold, so that another one
+ * gets it then, should this one go before it says what came of it.
+ *
+ * @internal
+ */
+export async function claimProbes(
+  tx: Knex,
+  probes: ProbeAsk[],
+  now: Date,
+): Promise<ProbeClaim[]> {
+  const asked = tableOfRows(
+    tx,
+    'asked',
+    ['pipeline_id', 'stage', 'key', 'definition', 'hold_ms'],
+    inOneOrder(probes).map(({ pipelineId, stage, key, definition, holdMs }) => [
+      ...[pipelineId, stage, key, definition],
+      String(Math.round(holdMs)),
+    ]),
+  );
+  const clock = leaseClock(tx, now);
+  const taken = await rowsOf<ClaimedRow>(
+    tx,
+    // Another definition is another question, which nobody has asked yet.
+    `insert into probes (pipeline_id, stage, key, definition, failures, due_at)
+    select pipeline_id, stage, key, definition, 0, ? + cast(hold_ms as bigint)
+    from ? where true
+    on conflict (pipeline_id, key) do update set
+      due_at = excluded.due_at,
+      definition = excluded.definition,
+      failures = case when probes.definition = excluded.definition
+        then probes.failures else 0 end
+    where probes.due_at <= ? or probes.definition <> excluded.definition
+    returning pipeline_id, key, failures, due_at,
+      (select ${WATCH_REVISION} from pipelines where id = probes.pipeline_id)
+        as watch_revision`,
+    [clock, asked, clock],
+  );
+  const claims = new Map<string, ProbeClaim>(
+    taken.map(row => [
+      nameOf(row.pipeline_id, row.key),
+      {
+        hold: Number(row.due_at),
+        failures: row.failures,
+        watchRevision: row.watch_revision,
+      },
+    ]),
+  );
+  const others = probes.filter(
+    ({ pipelineId, key }) => !claims.has(nameOf(pipelineId, key)),
+  );
+  for (const row of await waitingFor(tx, others, clock)) {
+    claims.set(nameOf(row.pipeline_id, row.key), {
+      dueInMs: Math.max(0, Number(row.in_ms)),
+    });
+  }
+  return probes.map(
+    ({ pipelineId, key }) =>
+      claims.get(nameOf(pipelineId, key)) ?? { dueInMs: 0 },
+  );
+}
+
+async function waitingFor(
+  tx: Knex,
+  probes: ProbeAsk[],
+  clock: Knex.Raw,
+): Promise<WaitingRow[]> {
+  return probes.length === 0
+    ? []
+    : rowsOf<WaitingRow>(
+        tx,
+        `select probes.pipeline_id, probes.key, probes.due_at - ? as in_ms
+        from ? join probes
+          on probes.pipeline_id = asked.pipeline_id and probes.key = asked.key`,
+        [
+          clock,
+          tableOfRows(tx, 'asked', ['pipeline_id', 'key'], probes.map(keyOf)),
+        ],
+      );
+}
+
+/**
+ * Only for what is not as it was taken: who has taken a look holds it until the next one.
+ *
+ * Nothing, where it was made due, or taken by somebody else, in the meantime.
+ *
+ * @internal
+ */
+export async function settleProbes(
+  tx: Knex,
+  settled: ProbeOutcome[],
+  now: Date,
+): Promise<void> {
+  const rows = inOneOrder(settled).map(probe => [
+    ...keyOf(probe),
+    ...[probe.hold, probe.failures, Math.round(probe.inMs)].map(String),
+  ]);
+  await tx.raw(
+    `with held as (
+      select probes.pipeline_id, probes.key,
+        cast(settled.failures as integer) as failures,
+        cast(settled.in_ms as bigint) as in_ms
+      from ? join probes
+        on probes.pipeline_id = settled.pipeline_id and probes.key = settled.key
+      where probes.due_at = cast(settled.hold as bigint)
+      ${locked(tx)}
+    )
+    update probes set failures = held.failures, due_at = ? + held.in_ms
+    from held
+    where probes.pipeline_id = held.pipeline_id and probes.key = held.key`,
+    [
+      tableOfRows(
+        tx,
+        'settled',
+        ['pipeline_id', 'key', 'hold', 'failures', 'in_ms'],
+        rows,
+      ),
+      leaseClock(tx, now),
+    ],
+  );
+}
+
+type Named = Pick<ProbeRef, 'pipelineId' | 'key'>;
+
+function keyOf({ pipelineId, key }: Named): string[] {
+  return [pipelineId, key];
+}
+
+function nameOf(...key: string[]): string {
+  return key.join(' ');
+}
+
+/** So that replicas that write the same rows do not wait in a circle. */
+function inOneOrder<P extends Named>(probes: P[]): P[] {
+  return sortedBy(probes, ['pipelineId', 'key']);
+}
+
+/** The same for rows that are found by a query. */
+function locked(tx: Knex): string {
+  return isPostgres(tx)
+    ? 'order by probes.pipeline_id, probes.key for update of probes'
+    : '';
+}
+
+/**
+ * All looks of a stage are due at once, also those that are under way.
+ *
+ * @internal
+ */
+export async function makeProbesDue(
+  tx: Knex,
+  pipelineId: string,
+  stage: string,
+  now: Date,
+): Promise<void> {
+  const clock = leaseClock(tx, now);
+  await tx.raw(
+    `with later as (
+      select pipeline_id, key from probes
+      where pipeline_id = ? and stage = ? and due_at > ?
+      ${locked(tx)}
+    )
+    update probes set due_at = ? from later
+    where probes.pipeline_id = later.pipeline_id and probes.key = later.key`,
+    [pipelineId, stage, clock, clock],
+  );
+}
+
+/** Forgets what nobody has looked at for a day. @internal */
+export async function forgetProbes(tx: Knex, now: Date): Promise<void> {
+  await tx('probes')
+    .where('due_at', '<', dueIn(tx, now, -FORGOTTEN_MS))
+    .delete();
+}
+
+function dueIn(tx: Knex, now: Date, ms: number): Knex.Raw {
+  return tx.raw('? + cast(? as bigint)', [leaseClock(tx, now), Math.round(ms)]);
+}

@@ -1,0 +1,162 @@
+import { DeploymentQuery } from '@promotions/backstage-plugin-promotions-common';
+import {
+  DeliveryRange,
+  DeliveryTally,
+  DeploymentRecord,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { Database } from '../database';
+import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
+import { fromCursor, SortKey } from '../sql/paging';
+import { Row } from '../tables/Table';
+import { deployments } from './table';
+
+export interface Selection
+  extends Pick<
+    DeploymentQuery,
+    'pipelineId' | 'final' | 'failed' | 'rollbacks'
+  > {
+  range: DeliveryRange;
+}
+
+export interface Place {
+  pipelineId: string;
+  stage: string;
+}
+
+export interface ListedDeployment extends DeploymentRecord, Place {
+  archived: boolean;
+  key: SortKey;
+}
+
+/** Narrows a query to pipelines, whose ids are in the column. */
+interface Restriction {
+  restrict(query: Knex.QueryBuilder, column: string): void;
+}
+
+const SORTED_BY = {
+  newest: 'd.at',
+  oldest: 'd.at',
+  leadTime: 'coalesce(d.lead_ms, -1)',
+  restoreTime: 'coalesce(d.restore_ms, -1)',
+};
+
+/** Reads the deployments of many pipelines. */
+export class DeploymentStore {
+  constructor(private readonly database: Database) {}
+
+  /** For each stage and period in which there were any. */
+  async tally(
+    selection: Selection,
+    pipelineIds: string[],
+    periodMs: number,
+  ): Promise<Array<DeliveryTally & Place & { period: number }>> {
+    const rows: Row[] = await this.database.single(knex => {
+      const list = isPostgres(knex) ? 'string_agg' : 'group_concat';
+      return selected(knex, selection)
+        .where(keyIn(knex, 'd.pipeline_id', pipelineIds))
+        .groupBy('d.pipeline_id', 'd.stage', 'period')
+        .select(
+          'd.pipeline_id',
+          'd.stage',
+          knex.raw(
+            `(d.at - cast(? as bigint)) / cast(? as bigint) as period,
+            count(*) filter (where kind <> 'rollback') as deployments,
+            count(*) filter (where kind = 'rollback') as rollbacks,
+            count(failure) filter (where kind <> 'rollback') as failures,
+            count(live_at) filter (where kind = 'change') as delivered,
+            ${list}(cast(lead_ms as text), ',') as leads,
+            ${list}(cast(restore_ms as text), ',') filter (where kind <> 'rollback') as restores`,
+            [selection.range.from, periodMs],
+          ),
+        );
+    });
+    return rows.map(row => ({
+      pipelineId: String(row.pipeline_id),
+      stage: String(row.stage),
+      period: Number(row.period),
+      deployments: Number(row.deployments),
+      rollbacks: Number(row.rollbacks),
+      failures: Number(row.failures),
+      delivered: Number(row.delivered),
+      leadTimes: numbers(row.leads),
+      restoreTimes: numbers(row.restores),
+    }));
+  }
+
+  /** Where these have ever deployed, also to stages that are gone. */
+  places(pipelineIds: string[]): Promise<Place[]> {
+    return this.database.single(knex =>
+      knex(deployments.name)
+        .where(keyIn(knex, 'pipeline_id', pipelineIds))
+        .whereRaw('is_open')
+        .distinct<Place[]>({ pipelineId: 'pipeline_id' }, 'stage'),
+    );
+  }
+
+  async list(
+    query: Selection & Pick<DeploymentQuery, 'sort' | 'cursor'>,
+    within: Restriction | Place[],
+    limit: number,
+  ): Promise<ListedDeployment[]> {
+    const { sort = 'newest', cursor } = query;
+    const after = cursor && fromCursor(cursor, ['number', 'string']);
+    const [order, beyond] = sort === 'oldest' ? ['asc', '>'] : ['desc', '<'];
+    const rows: Row[] = await this.database.single(knex => {
+      const page = selected(knex, query)
+        .select('d.*', knex.raw(`${SORTED_BY[sort]} as sorted`))
+        .orderByRaw(`sorted ${order}, d.promotion_id ${order}`)
+        .limit(limit);
+      if (Array.isArray(within)) {
+        const places = within.map(one => [one.pipelineId, one.stage]);
+        page.whereRaw('(d.pipeline_id, d.stage) in (select * from ?)', [
+          tableOfRows(knex, 'places', ['pipeline', 'stage'], places),
+        ]);
+      } else {
+        within.restrict(page, 'd.pipeline_id');
+      }
+      if (after) {
+        page.whereRaw(
+          `(${SORTED_BY[sort]}, d.promotion_id) ${beyond} (cast(? as bigint), ?)`,
+          after,
+        );
+      }
+      return knex
+        .from(page.as('page'))
+        .leftJoin('promotions', 'promotions.id', 'page.promotion_id')
+        .orderByRaw(`page.sorted ${order}, page.promotion_id ${order}`)
+        .select('page.*', 'promotions.id as kept');
+    });
+    return rows.map(row => ({
+      ...deployments.fromRow(row),
+      pipelineId: String(row.pipeline_id),
+      archived: row.kept === null,
+      key: [Number(row.sorted), String(row.promotion_id)],
+    }));
+  }
+}
+
+function selected(knex: Knex, selection: Selection): Knex.QueryBuilder {
+  const { range, pipelineId, final, failed, rollbacks } = selection;
+  const query = knex('deployments as d')
+    .whereNull('d.part_of')
+    .where('d.at', '>=', range.from)
+    .where('d.at', '<', range.to);
+  if (pipelineId !== undefined) {
+    query.where('d.pipeline_id', pipelineId);
+  }
+  for (const [wanted, condition] of [
+    [final, 'd.is_final'],
+    [failed, 'd.failure is not null'],
+    [rollbacks, "d.kind = 'rollback'"],
+  ] as const) {
+    if (wanted !== undefined) {
+      query.whereRaw(wanted ? condition : `not (${condition})`);
+    }
+  }
+  return query;
+}
+
+function numbers(list: unknown): number[] {
+  return typeof list === 'string' ? list.split(',').map(Number) : [];
+}

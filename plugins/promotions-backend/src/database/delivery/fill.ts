@@ -1,0 +1,147 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  DeploymentRecord,
+  finalStages,
+  Freight,
+  liveFreight,
+  mayStillChange,
+  progressOf,
+  StageRun,
+  withDeployment,
+  withProgress,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { messageOf } from '../../lib/messageOf';
+import { Database } from '../database';
+import { isPostgres } from '../sql/dialect';
+import { FreightRow, toFreight } from '../freight/freight';
+import { fromJson } from '../sql/rows';
+import { runs } from '../tables/runs';
+import { stays } from '../tables/stays';
+import { MOST_SKIPPED } from './record';
+import { saveDeployments } from './table';
+
+/** Records what was deployed before there was a record, a pipeline at a time. */
+export async function fillDeployments(
+  database: Database,
+  logger: LoggerService,
+  signal: AbortSignal,
+): Promise<void> {
+  const ids: string[] = await database.single(knex =>
+    knex('deployments_to_fill').pluck('pipeline_id'),
+  );
+  for (const id of ids) {
+    if (signal.aborted) {
+      return;
+    }
+    try {
+      await database.write(tx => fillPipeline(tx, id));
+    } catch (error) {
+      logger.warn(
+        `Earlier deployments of pipeline ${id} are missing from the metrics until the next attempt: ${messageOf(
+          error,
+        )}`,
+      );
+    }
+  }
+}
+
+async function fillPipeline(tx: Knex, id: string): Promise<void> {
+  // Changes of the pipeline take this lock first, too.
+  const pipeline = await tx('pipelines')
+    .where({ id })
+    .forUpdate()
+    .first('document');
+  if (await tx('deployments_to_fill').where({ pipeline_id: id }).delete()) {
+    const { document } = pipeline;
+    const finals = document ? finalStages(fromJson(document)) : [];
+    await saveDeployments(tx, id, await replay(tx, id, finals));
+  }
+}
+
+/** Stays and freight are kept for ever; runs tell how it went while they are. */
+async function replay(
+  tx: Knex,
+  id: string,
+  finals: string[],
+): Promise<DeploymentRecord[]> {
+  const own = { pipeline_id: id };
+  const around = await indexFreight(tx, id);
+  const runOf = await runsByPromotion(tx, id);
+  const closed: DeploymentRecord[] = [];
+  const open = new Map<string, DeploymentRecord[]>();
+  for (const row of await tx(stays.name).where(own).orderBy(['since', 'id'])) {
+    const { promotionId, stage, freight, since: at } = stays.fromRow(row);
+    if (promotionId !== undefined) {
+      const final = finals.includes(stage);
+      const entered = { promotionId, stage, final, freight, at };
+      const before = open.get(stage) ?? [];
+      const records = withEnd(
+        withDeployment(before, entered, around(freight, before)),
+        entered,
+        runOf.get(promotionId),
+      );
+      closed.push(...records.filter(record => !mayStillChange(record)));
+      open.set(stage, records.filter(mayStillChange));
+    }
+  }
+  return [...closed, ...[...open.values()].flat()];
+}
+
+/** Finds what `withDeployment` needs without going through all freight each time. */
+async function indexFreight(tx: Knex, pipelineId: string) {
+  const rows = await tx<FreightRow>('freight')
+    .where({ pipeline_id: pipelineId })
+    .orderBy(['origin', 'sort_key']);
+  const all = rows.map(toFreight);
+  const places = new Map(all.map(({ id }, n) => [id, n]));
+  const from = (id: string, count: number) => {
+    const place = places.get(id) ?? all.length;
+    return all.slice(place, place + count);
+  };
+  return (id: string, records: DeploymentRecord[]): Freight[] => {
+    const latest = records.filter(record => record.latest);
+    return [
+      ...from(id, 1),
+      ...latest.flatMap(record => from(record.freight, 1)),
+      ...latest
+        .flatMap(liveFreight)
+        .flatMap(live => from(live, 1 + MOST_SKIPPED)),
+    ];
+  };
+}
+
+/** A run keeps only how it ended. One that is gone counts as good at once. */
+function withEnd(
+  records: DeploymentRecord[],
+  { promotionId, at }: Pick<DeploymentRecord, 'promotionId' | 'at'>,
+  run?: StageRun,
+): DeploymentRecord[] {
+  const progress = run ? progressOf(run) : { live: true, verified: true };
+  const endedAt = run?.firstSucceededAt ?? run?.finishedAt;
+  const liveAt = [run?.verifyingSince, endedAt].sort()[0] ?? at;
+  const live = { ...progress, verified: false };
+  return withProgress(
+    withProgress(records, promotionId, live, liveAt),
+    promotionId,
+    progress,
+    endedAt ?? liveAt,
+  );
+}
+
+async function runsByPromotion(tx: Knex, id: string) {
+  const kept = await tx(runs.name).where({ pipeline_id: id });
+  // Without the logs that lie beside it.
+  const run = isPostgres(tx)
+    ? `substr(split_part(record, ',"tasks":', 1), length('{"run":') + 1)`
+    : "json_extract(record, '$.run')";
+  const archived: Array<{ run: string }> = await tx('archive')
+    .where({ pipeline_id: id, kind: 'run' })
+    .select(tx.raw(`${run} as run`));
+  return new Map(
+    [
+      ...archived.map(row => fromJson<StageRun>(row.run)),
+      ...kept.map(row => runs.fromRow(row)),
+    ].map(one => [one.promotionId, one]),
+  );
+}

@@ -1,0 +1,92 @@
+import {
+  DeploymentRecord,
+  Freight,
+  liveFreight,
+  progressOf,
+  recordsOf,
+  withDeployment,
+  withProgress,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { isDeepStrictEqual } from 'node:util';
+import { keyIn } from '../sql/dialect';
+import { FreightRow, toFreight } from '../freight/freight';
+import { toMillis } from '../sql/rows';
+import { PipelineChanges } from '../types';
+import { deployments, saveDeployments } from './table';
+
+/** Of the freight that a stage has skipped, so many of the oldest are read. */
+export const MOST_SKIPPED = 50;
+
+/** Notes what runs tell of deployments. Other changes cost no query. */
+export async function recordDeployments(
+  tx: Knex,
+  pipelineId: string,
+  { runs: changed = [], finalStages = [] }: PipelineChanges,
+  now: Date,
+): Promise<void> {
+  const runs = changed
+    .flatMap(({ before, after }) =>
+      after?.promotionId &&
+      !(before && isDeepStrictEqual(progressOf(before), progressOf(after)))
+        ? { ...after, promotionId: after.promotionId }
+        : [],
+    )
+    .sort((a, b) => toMillis(a.startedAt) - toMillis(b.startedAt));
+  for (const stage of new Set(runs.map(run => run.stage))) {
+    const rows = await tx(deployments.name)
+      .where({ pipeline_id: pipelineId, stage })
+      .whereRaw('is_open');
+    const stored = rows.map(row => deployments.fromRow(row));
+    const final = finalStages.includes(stage);
+    let records = stored;
+    for (const run of runs.filter(one => one.stage === stage)) {
+      const { promotionId, freight, startedAt: at } = run;
+      const isKnown = recordsOf(records, promotionId).some(
+        one => one.freight === freight,
+      );
+      if (!isKnown && run.state !== 'Superseded') {
+        records = withDeployment(
+          records,
+          { promotionId, stage, final, freight, at },
+          await freightAround(tx, pipelineId, freight, records),
+        );
+      }
+      const progress = progressOf(run);
+      records = withProgress(records, promotionId, progress, now.toISOString());
+    }
+    await saveDeployments(
+      tx,
+      pipelineId,
+      records.filter(record => !stored.includes(record)),
+    );
+  }
+}
+
+/** What `withDeployment` needs to know, by one query. */
+async function freightAround(
+  tx: Knex,
+  pipelineId: string,
+  id: string,
+  records: DeploymentRecord[],
+): Promise<Freight[]> {
+  const all = () => tx('freight').where({ pipeline_id: pipelineId });
+  const newestOf = (ids: string[]) => all().whereIn('id', ids).max('sort_key');
+  const latest = records.filter(record => record.latest);
+  const named = latest.flatMap(one => [one.freight, ...liveFreight(one)]);
+  const select = all().where(keyIn(tx, 'id', [id, ...named]));
+  for (const record of latest) {
+    const live = liveFreight(record);
+    if (live.length > 0) {
+      const skipped = all()
+        .where({ origin: record.origin })
+        .where('sort_key', '>', newestOf(live))
+        .where('sort_key', '<', newestOf([id]))
+        .orderBy('sort_key')
+        .limit(MOST_SKIPPED);
+      select.unionAll(tx.select('*').from(skipped.as('skipped')));
+    }
+  }
+  const rows: FreightRow[] = await select;
+  return rows.map(toFreight);
+}

@@ -1,0 +1,116 @@
+import { TargetReport } from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { tableOfRows } from '../sql/dialect';
+import { fromOptionalJson, Millis, toIso } from '../sql/rows';
+import { AskedSender, Reported } from '../types';
+
+interface AskedRow {
+  sender: string;
+  error: string | null;
+  since: Millis;
+}
+
+interface ReportedRow {
+  number: string;
+  revision: string;
+  phase: TargetReport['phase'];
+  at: Millis;
+  received_at: Millis;
+  reports: string | null;
+  sender: string | null;
+}
+
+/**
+ * Keeps what came of asking the controller of a sender.
+ *
+ * @returns whether that is news; of several who say the same, one is told so
+ *
+ * @internal
+ */
+export async function noteAsked(
+  tx: Knex,
+  sender: string,
+  error: string | undefined,
+  now: Date,
+): Promise<boolean> {
+  const changed = await tx<AskedRow>('asked_senders')
+    .insert({ sender, error: error ?? null, since: now.getTime() })
+    .onConflict('sender')
+    .merge({
+      error: tx.raw('excluded.error'),
+      // Another error is still the same time without an answer.
+      since: tx.raw(
+        'case when (asked_senders.error is null) = (excluded.error is null) then asked_senders.since else excluded.since end',
+      ),
+    })
+    .whereRaw(
+      "coalesce(asked_senders.error, '') <> coalesce(excluded.error, '')",
+    )
+    .returning('sender');
+  return changed.length > 0;
+}
+
+/** Of all senders that were ever asked. @internal */
+export async function readAsked(tx: Knex): Promise<AskedSender[]> {
+  const rows = await tx<AskedRow>('asked_senders').select('*');
+  return rows.map(({ sender, error, since }) => ({
+    sender,
+    error: error ?? undefined,
+    since: toIso(since),
+  }));
+}
+
+/**
+ * For each place what was reported there last, where anything was.
+ *
+ * One query, however many they are.
+ *
+ * @internal
+ */
+export async function readReported(
+  tx: Knex,
+  places: Array<{ pipelineId: string; stage: string; target: string }>,
+): Promise<Array<Reported | undefined>> {
+  const asked = tableOfRows(
+    tx,
+    'asked',
+    ['number', 'pipeline_id', 'stage', 'target'],
+    places.map(({ pipelineId, stage, target }, index) => [
+      String(index),
+      pipelineId,
+      stage,
+      target,
+    ]),
+  );
+  const rows: ReportedRow[] = await tx
+    .from(asked)
+    .join('target_states as t', join =>
+      join
+        .on('t.pipeline_id', 'asked.pipeline_id')
+        .on('t.stage', 'asked.stage')
+        .on('t.target', 'asked.target'),
+    )
+    .select(
+      'asked.number',
+      't.revision',
+      't.phase',
+      't.at',
+      't.received_at',
+      't.reports',
+      't.sender',
+    );
+  const reported = new Map(rows.map(row => [Number(row.number), row]));
+  return places.map((_, index) => {
+    const row = reported.get(index);
+    return (
+      row && {
+        revision: row.revision,
+        phase: row.phase,
+        at: toIso(row.at),
+        receivedAt: toIso(row.received_at),
+        reports: fromOptionalJson(row.reports),
+        sender: row.sender ?? undefined,
+      }
+    );
+  });
+}

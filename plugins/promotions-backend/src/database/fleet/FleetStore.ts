@@ -1,0 +1,141 @@
+import { Knex } from 'knex';
+import { Database } from '../database';
+import { isPostgres, keyIn, rowsOf } from '../sql/dialect';
+import { SortKey } from '../sql/paging';
+import { fromJson } from '../sql/rows';
+import { Facet, FleetOrder, FleetPipeline } from './types';
+
+/** Met by a pipeline that has any of the values. */
+export type Wanted = Partial<Record<Facet, string[]>>;
+
+/** Narrows a query by its column of pipeline ids. */
+export type Restriction = (query: Knex.QueryBuilder, column: string) => void;
+
+export interface ListedPipeline {
+  pipeline: FleetPipeline;
+  key: SortKey;
+}
+
+/** Up to so many pipelines are quicker looked up than come across. */
+export const FEW = 1_000;
+
+/** Reads the rows of the fleet. It knows nothing of permissions. */
+export class FleetStore {
+  constructor(private readonly database: Database) {}
+
+  /**
+   * To pipelines that meet all. What is rare is looked up; what is common is
+   * checked row by row, so that a page ends early. Planners cannot tell which is
+   * which: SQLite has no statistics, and states change faster than PostgreSQL's.
+   */
+  restriction(all: Wanted[]): Promise<Restriction> {
+    return this.database.single(async tx => {
+      const common: Wanted[] = [];
+      let few: string[] | undefined;
+      for (const wanted of all) {
+        const ids: string[] = await having(tx, wanted)
+          .limit(FEW + 1)
+          .pluck('pipeline_id');
+        if (ids.length > FEW) {
+          common.push(wanted);
+        } else {
+          const found = new Set(ids);
+          few = few?.filter(id => found.has(id)) ?? [...found];
+        }
+      }
+      return (query, column) => {
+        const check = (facets: Knex.QueryBuilder) =>
+          // Not `exists`, which PostgreSQL may turn into a join of everything.
+          query.whereRaw('? is not null', [
+            facets
+              .whereRaw('facets.pipeline_id = ??', [column])
+              .select('facet')
+              .limit(1),
+          ]);
+        if (few) {
+          query.where(keyIn(tx, column, few));
+        }
+        common.forEach(wanted => check(having(tx, wanted)));
+        if (all.length === 0) {
+          // Archived pipelines have none.
+          check(tx('fleet_facets as facets'));
+        }
+      };
+    });
+  }
+
+  list(query: {
+    restrict: Restriction;
+    order: FleetOrder;
+    /** Part of a name, in lower case. */
+    name?: string;
+    after?: SortKey;
+    limit: number;
+  }): Promise<ListedPipeline[]> {
+    return this.database.single(async tx => {
+      const key = `by_${query.order}`;
+      const select = tx('fleet_rows as r')
+        .orderBy([key, 'pipeline_id'])
+        .limit(query.limit)
+        .select<Array<Record<string, string>>>(key, 'pipeline_id', 'content');
+      if (query.after) {
+        select.whereRaw('(??, pipeline_id) > (?, ?)', [key, ...query.after]);
+      }
+      if (query.name !== undefined) {
+        select.whereRaw(
+          `${isPostgres(tx) ? 'strpos' : 'instr'}(names, ?) > 0`,
+          [query.name],
+        );
+      }
+      query.restrict(select, 'r.pipeline_id');
+      return (await select.whereNotNull('content')).map(row => ({
+        pipeline: fromJson<FleetPipeline>(row.content),
+        key: [row[key], row.pipeline_id],
+      }));
+    });
+  }
+
+  read(ids: string[], restrict: Restriction): Promise<FleetPipeline[]> {
+    return this.database.single(async tx => {
+      const select = tx('fleet_rows as r')
+        .where(keyIn(tx, 'r.pipeline_id', ids))
+        .whereNotNull('content');
+      restrict(select, 'r.pipeline_id');
+      const rows: string[] = await select.pluck('content');
+      return rows.map(row => fromJson<FleetPipeline>(row));
+    });
+  }
+
+  /** Each value with one pipeline that has it, by leaps through the index. */
+  examples(facet: Facet): Promise<Array<{ value: string; id: string }>> {
+    return this.database.single(tx =>
+      rowsOf(
+        tx,
+        `with recursive found(value) as (
+          select min(value) from fleet_facets where facet = ?
+          union all
+          select (select value from fleet_facets
+            where facet = ? and value > found.value order by value limit 1)
+          from found where value is not null
+        )
+        select value, (select pipeline_id from fleet_facets
+          where facet = ? and value >= found.value
+          order by value, pipeline_id limit 1) as id
+        from found where value is not null`,
+        [facet, facet, facet],
+      ),
+    );
+  }
+}
+
+function having(tx: Knex, wanted: Wanted): Knex.QueryBuilder {
+  return tx('fleet_facets as facets').where(any => {
+    for (const [facet, values] of Object.entries(wanted)) {
+      any.orWhere(one =>
+        one
+          .where('facets.facet', facet)
+          .where(keyIn(tx, 'facets.value', values)),
+      );
+    }
+  });
+}

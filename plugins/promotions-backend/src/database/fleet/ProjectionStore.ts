@@ -1,0 +1,145 @@
+import { Knex } from 'knex';
+import { Database } from '../database';
+import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
+import { toJson } from '../sql/rows';
+import { readSources, RowSource } from './sources';
+import { Projected } from './types';
+
+/** So many pipelines are read and written together. */
+const BATCH = 100;
+
+const FACET_COLUMNS = ['pipeline_id', 'facet', 'value'];
+
+/** Finds the rows of the fleet that are out of date, and writes them. */
+export class ProjectionStore {
+  constructor(private readonly database: Database) {}
+
+  /** Ids of pipelines that have changed, or whose rows have another basis. */
+  async *stale(basis: string): AsyncGenerator<string[]> {
+    yield* this.#batches('id', tx =>
+      tx('pipelines').whereRaw('projected < revision'),
+    );
+    const [ends] = await this.database.single<
+      Array<Record<string, string | null>>
+    >(async tx =>
+      tx.select(
+        tx('fleet_rows').min('basis').as('least'),
+        tx('fleet_rows').max('basis').as('most'),
+      ),
+    );
+    if (Object.values(ends).some(end => end !== null && end !== basis)) {
+      yield* this.#batches('pipeline_id', tx =>
+        tx('fleet_rows').whereNot({ basis }),
+      );
+    }
+  }
+
+  read(ids: string[]): Promise<RowSource[]> {
+    return this.database.read(tx => readSources(tx, ids));
+  }
+
+  /**
+   * Never replaces a later revision, which another replica may have written.
+   *
+   * @param all - in the order of their ids, in which they are locked
+   */
+  async save(all: Projected[], basis: string): Promise<void> {
+    if (all.length === 0) {
+      return;
+    }
+    await this.database.write(async tx => {
+      const written = await saveRows(tx, all, basis);
+      await saveFacets(
+        tx,
+        all.filter(({ id }) => written.has(id)),
+      );
+    });
+    // By itself, so that a replica which stands still holds no pipeline.
+    await this.database.single(tx =>
+      noteProjected(
+        tx,
+        all.map(({ id }) => id),
+      ),
+    );
+  }
+
+  async *#batches(id: string, rows: (tx: Knex) => Knex.QueryBuilder) {
+    const next = (after: string) =>
+      this.database.single<string[]>(async tx =>
+        rows(tx).where(id, '>', after).orderBy(id).limit(BATCH).pluck(id),
+      );
+    let ids = await next('');
+    while (ids.length > 0) {
+      yield ids;
+      ids = ids.length < BATCH ? [] : await next(ids[BATCH - 1]);
+    }
+  }
+}
+
+async function saveRows(tx: Knex, all: Projected[], basis: string) {
+  const written: Array<{ pipeline_id: string }> = await tx('fleet_rows')
+    .insert(
+      all.map(({ id, revision, listed }) => ({
+        pipeline_id: id,
+        revision,
+        basis,
+        by_name: listed?.keys.name ?? null,
+        by_owner: listed?.keys.owner ?? null,
+        by_system: listed?.keys.system ?? null,
+        names: listed?.names ?? null,
+        content: listed ? toJson(listed.pipeline) : null,
+      })),
+    )
+    .onConflict('pipeline_id')
+    .merge()
+    .whereRaw('fleet_rows.revision <= excluded.revision')
+    .returning('pipeline_id');
+  return new Set(written.map(row => row.pipeline_id));
+}
+
+/** Only the difference: most stay as they are. */
+async function saveFacets(tx: Knex, all: Projected[]): Promise<void> {
+  const stored = await tx<Record<string, string>>('fleet_facets').where(
+    keyIn(
+      tx,
+      'pipeline_id',
+      all.map(({ id }) => id),
+    ),
+  );
+  const before = stored.map(row => FACET_COLUMNS.map(name => row[name]));
+  const after = all.flatMap(({ id, listed }) =>
+    (listed?.facets ?? []).map(facet => [id, ...facet]),
+  );
+  const change = async (sql: string, rows: string[][]) => {
+    if (rows.length > 0) {
+      await tx.raw(sql, [tableOfRows(tx, 'changed', FACET_COLUMNS, rows)]);
+    }
+  };
+  await change(
+    'delete from fleet_facets where (pipeline_id, facet, value) in (select * from ?)',
+    without(before, after),
+  );
+  await change(
+    'insert into fleet_facets (pipeline_id, facet, value) select * from ?',
+    without(after, before),
+  );
+}
+
+function without(rows: string[][], others: string[][]): string[][] {
+  const left = new Map(rows.map(row => [row.join(' '), row]));
+  others.forEach(row => left.delete(row.join(' ')));
+  return [...left.values()];
+}
+
+/** What the engine is just writing to is left for the next time. */
+async function noteProjected(tx: Knex, ids: string[]): Promise<void> {
+  const free = tx('pipelines').where(keyIn(tx, 'id', ids)).select('id');
+  await tx('pipelines')
+    .where(keyIn(tx, 'id', ids))
+    .whereIn('id', isPostgres(tx) ? free.forNoKeyUpdate().skipLocked() : free)
+    .update({
+      projected: tx('fleet_rows')
+        .whereRaw('pipeline_id = pipelines.id')
+        .select('revision'),
+    });
+}

@@ -1,0 +1,191 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { Database } from '../database';
+import { keyIn, leaseClock } from '../sql/dialect';
+import { writeOutbox } from '../outbox/outbox';
+import { getPromotion } from '../promotions/promotions';
+import { Followed, readFollowed } from '../promotions/releases';
+import { fromJson, toJson } from '../sql/rows';
+import { readWatched } from '../snapshots/snapshot';
+import { WatchedSnapshot } from '../types';
+import { appendTimeline } from '../history/timeline';
+import { CHANGED, ReportProgress, ReportSubject } from './reports';
+
+/** For so long after its last write, nobody else reports on a stage. */
+export const HOLD_MS = 60_000;
+
+/** A stage on which one replica reports. */
+export interface HeldStage {
+  pipelineId: string;
+  stage: string;
+  fence: number;
+  /** Rounds in a row in which something could not be told. */
+  failures: number;
+}
+
+export interface Report extends Followed {
+  subject: ReportSubject;
+  progress: ReportProgress;
+  /** Absent once it is archived. */
+  promotion?: Promotion;
+}
+
+/** What a round has come to. */
+export interface RoundEnd {
+  failed: boolean;
+  /** Absent: not until the stage changes. */
+  againInMs?: number;
+  /** Not earlier, even if the stage changes. */
+  pauseMs: number;
+  /** Keys of those of which there is nothing more to tell. */
+  finished: string[];
+}
+
+/** Another replica has taken the stage over. */
+export class HoldLostError extends Error {}
+
+/** What forges have been told of promotions, and who tells them next. */
+export class ReportStore {
+  constructor(
+    private readonly database: Database,
+    private readonly now: () => Date,
+  ) {}
+
+  /** Takes a stage that is due. It stays due, in case this process ends. */
+  async claim(): Promise<HeldStage | undefined> {
+    return this.database.single(async tx => {
+      const due = () =>
+        tx('forge_stages')
+          .where('due_at', '<=', this.#in(tx, 0))
+          .where('held_until', '<=', this.#in(tx, 0));
+      const some = await due()
+        .orderBy('due_at')
+        .limit(10)
+        .select('pipeline_id', 'stage');
+      for (const one of some) {
+        const [taken] = await due()
+          .where(one)
+          .update({
+            due_at: this.#in(tx, 0),
+            held_until: this.#in(tx, HOLD_MS),
+            fence: tx.raw('fence + 1'),
+          })
+          .returning<Array<Pick<HeldStage, 'fence' | 'failures'>>>([
+            'fence',
+            'failures',
+          ]);
+        if (taken) {
+          return { pipelineId: one.pipeline_id, stage: one.stage, ...taken };
+        }
+      }
+      return undefined;
+    });
+  }
+
+  /** All of one instant; the reports in the order in which they started. */
+  async read(
+    held: HeldStage,
+  ): Promise<{ snapshot?: WatchedSnapshot; reports: Report[] }> {
+    return this.database.read(async tx => {
+      const rows = await deploymentsOf(tx, held).orderBy(['revision', 'key']);
+      const reports: Report[] = [];
+      for (const row of rows) {
+        const subject = fromJson<ReportSubject>(row.subject);
+        const promotion = (await getPromotion(tx, subject.promotionId))
+          ?.promotion;
+        reports.push({ subject, progress: fromJson(row.progress), promotion });
+      }
+      const followed = await readFollowed(
+        tx,
+        held.pipelineId,
+        reports.flatMap(one => one.promotion ?? []),
+      );
+      return {
+        snapshot: await readWatched(tx, held.pipelineId),
+        reports: reports.map(one => ({
+          ...one,
+          ...followed.get(one.subject.promotionId),
+        })),
+      };
+    });
+  }
+
+  /**
+   * Saves the progress, and holds the stage anew.
+   *
+   * @param note - for the timeline
+   * @throws HoldLostError
+   */
+  async save(
+    held: HeldStage,
+    { subject, progress }: Report,
+    note?: { kind: string; message: string },
+  ): Promise<void> {
+    const { pipelineId, stage } = held;
+    const isHeld = await this.database.write(async tx => {
+      if (
+        !(await stageOf(tx, held).update({ held_until: this.#in(tx, HOLD_MS) }))
+      ) {
+        return false;
+      }
+      await deploymentsOf(tx, held)
+        .where({ key: subject.deployment.key })
+        .update({ progress: toJson(progress) });
+      if (note) {
+        const now = this.now();
+        const { promotionId, freight } = subject;
+        const entry = {
+          ...note,
+          at: now.toISOString(),
+          actor: ENGINE_ACTOR,
+          stage,
+          promotionId,
+          freight,
+        };
+        const entries = await appendTimeline(tx, pipelineId, [entry], now);
+        await writeOutbox(tx, [{ pipelineId, entries }], now);
+      }
+      return true;
+    });
+    if (!isHeld) {
+      throw new HoldLostError(`Another replica reports on stage ${stage} now.`);
+    }
+  }
+
+  async release(held: HeldStage, end: RoundEnd): Promise<void> {
+    await this.database.write(async tx => {
+      await stageOf(tx, held).update({
+        held_until: this.#in(tx, end.pauseMs),
+        failures: end.failed ? held.failures + 1 : 0,
+      });
+      const isUnchanged = await stageOf(tx, held)
+        .whereNot({ due_at: CHANGED })
+        .update({
+          due_at:
+            end.againInMs === undefined ? null : this.#in(tx, end.againInMs),
+        });
+      // While another is still to be created, their ids tell it from them.
+      if (isUnchanged && !end.failed) {
+        await deploymentsOf(tx, held)
+          .where(keyIn(tx, 'key', end.finished))
+          .delete();
+      }
+    });
+  }
+
+  #in(tx: Knex, ms: number): Knex.Raw {
+    return tx.raw('? + cast(? as bigint)', [
+      leaseClock(tx, this.now()),
+      Math.round(ms),
+    ]);
+  }
+}
+
+function stageOf(tx: Knex, { pipelineId, stage, fence }: HeldStage) {
+  return tx('forge_stages').where({ pipeline_id: pipelineId, stage, fence });
+}
+
+function deploymentsOf(tx: Knex, { pipelineId, stage }: HeldStage) {
+  return tx('forge_deployments').where({ pipeline_id: pipelineId, stage });
+}

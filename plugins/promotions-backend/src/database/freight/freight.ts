@@ -1,0 +1,260 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  artifactRevisions,
+  Freight,
+  FreightWithStatus,
+  Page,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  commitOf,
+  freightOrder,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
+import { isUniqueViolation } from '../sql/errors';
+import { isAbout } from './freightSearch';
+import { withStatus } from './freightStatus';
+import { fromCursor, toPage } from '../sql/paging';
+import { Millis, toOptionalMillis } from '../sql/rows';
+import { Changed } from '../tables';
+import { freight } from '../tables/freight';
+import { Row } from '../tables/Table';
+import { saveTerms } from '../versions/terms';
+
+/** @internal */
+export type FreightRow = Row & {
+  pipeline_id: string;
+  id: string;
+  /** See `freightOrder`. */
+  sort_key: string;
+};
+
+/** How freight is listed. @internal */
+export const NEWEST_FIRST = [
+  { column: 'sort_key', order: 'desc' as const },
+  { column: 'id', order: 'desc' as const },
+];
+
+/** @internal */
+export function toFreight(row: Row): Freight {
+  return freight.fromRow(row);
+}
+
+/** Where freight stands among others. @internal */
+export function placeColumns(
+  placed: Freight,
+): Pick<FreightRow, 'made_at' | 'sort_key'> {
+  return {
+    made_at: toOptionalMillis(placed.madeAt),
+    sort_key: freightOrder(placed),
+  };
+}
+
+/**
+ * Freight that is there already, and was too old to be read, stays as it is.
+ *
+ * @internal
+ */
+export async function saveFreight(
+  tx: Knex,
+  pipelineId: string,
+  changed: Changed<Freight>[],
+): Promise<void> {
+  for (const { before, after } of changed) {
+    if (after && before) {
+      await guardAlias(after.alias, () =>
+        tx(freight.name)
+          .where({ pipeline_id: pipelineId, id: after.id })
+          .update(freight.changedColumns(before, after)),
+      );
+    } else if (after) {
+      await createFreight(tx, pipelineId, after);
+    }
+  }
+}
+
+async function createFreight(
+  tx: Knex,
+  pipelineId: string,
+  created: Freight,
+): Promise<void> {
+  const inserted = await guardAlias(created.alias, () =>
+    tx(freight.name)
+      .insert({
+        ...freight.toRow(created),
+        ...placeColumns(created),
+        pipeline_id: pipelineId,
+        has_terms: true,
+      })
+      .onConflict(['pipeline_id', 'id'])
+      .ignore()
+      .returning('id'),
+  );
+  if (inserted.length > 0) {
+    await saveTerms(tx, [{ ...created, pipelineId }]);
+  }
+  const revisions = new Set(
+    created.artifacts
+      .flatMap(artifactRevisions)
+      .flatMap(name => [name, commitOf(name) ?? name]),
+  );
+  if (inserted.length > 0 && revisions.size > 0) {
+    await tx('freight_revisions').insert(
+      [...revisions].map(revision => ({
+        pipeline_id: pipelineId,
+        revision,
+        freight_id: created.id,
+      })),
+    );
+  }
+}
+
+async function guardAlias<T>(
+  alias: string,
+  write: () => PromiseLike<T>,
+): Promise<T> {
+  try {
+    return await write();
+  } catch (error) {
+    if (isUniqueViolation(error)) {
+      throw new ConflictError(
+        `Other freight of the pipeline has the alias '${alias}'; choose another.`,
+        error,
+      );
+    }
+    throw error;
+  }
+}
+
+/** @internal */
+export async function getFreight(
+  tx: Knex,
+  pipelineId: string,
+  idOrAlias: string,
+): Promise<FreightWithStatus | undefined> {
+  const rows = await tx<FreightRow>('freight')
+    .where({ pipeline_id: pipelineId, id: idOrAlias })
+    .union(query =>
+      query
+        .select('*')
+        .from('freight')
+        .where({ pipeline_id: pipelineId, alias: idOrAlias }),
+    )
+    .select('*');
+  // An alias that looks like the id of other freight does not hide it.
+  const row = rows.find(({ id }) => id === idOrAlias) ?? rows[0];
+  return row && (await withStatus(tx, pipelineId, [toFreight(row)]))[0];
+}
+
+/** Which of the names some freight of the pipeline has. @internal */
+export async function takenNames(
+  tx: Knex,
+  pipelineId: string,
+  names: string[],
+): Promise<string[]> {
+  const rows: Array<{ name: string }> = await tx('freight')
+    .where({ pipeline_id: pipelineId })
+    .where(keyIn(tx, 'id', names))
+    .select({ name: 'id' })
+    .union(
+      tx('freight')
+        .where({ pipeline_id: pipelineId })
+        .where(keyIn(tx, 'alias', names))
+        .select({ name: 'alias' }),
+    );
+  return rows.map(({ name }) => name);
+}
+
+interface FreightQuery {
+  limit: number;
+  cursor?: string;
+  origin?: string;
+  /** What people know it by, or a part of that. */
+  search?: string;
+}
+
+/** Newest first. @internal */
+export async function listFreight(
+  tx: Knex,
+  pipelineId: string,
+  query: FreightQuery,
+): Promise<Page<FreightWithStatus>> {
+  const page = pageOf(await pageRows(tx, pipelineId, query), query, toFreight);
+  return { ...page, items: await withStatus(tx, pipelineId, page.items) };
+}
+
+/** Of {@link listFreight}, by one query. @internal */
+export async function listFreightIds(
+  tx: Knex,
+  pipelineId: string,
+  query: FreightQuery,
+): Promise<Page<string>> {
+  const rows = await pageRows(tx, pipelineId, query);
+  return pageOf(rows, query, ({ id }) => id);
+}
+
+/** The first page of {@link listFreightIds}, of all freight, newest first. */
+export function firstPageOf<F extends Freight>(
+  all: readonly F[],
+  limit: number,
+): Page<F> {
+  return toPage({
+    rows: all.slice(0, limit + 1),
+    limit,
+    key: one => [freightOrder(one), one.id],
+    items: shown => shown,
+  });
+}
+
+function pageRows(
+  tx: Knex,
+  pipelineId: string,
+  { limit, origin, search = '', cursor }: FreightQuery,
+) {
+  const select = newestFreight(tx, pipelineId, limit + 1).select('*');
+  if (origin !== undefined) {
+    select.where({ origin });
+  }
+  if (search.trim() !== '') {
+    select.where(isAbout(tx, search.trim()));
+  }
+  if (cursor !== undefined) {
+    select.whereRaw(
+      '(sort_key, id) < (?, ?)',
+      fromCursor(cursor, ['string', 'string']),
+    );
+  }
+  return select;
+}
+
+function pageOf<T>(
+  rows: FreightRow[],
+  { limit }: FreightQuery,
+  toItem: (row: FreightRow) => T,
+): Page<T> {
+  return toPage({
+    rows,
+    limit,
+    key: row => [row.sort_key, row.id],
+    items: shown => shown.map(toItem),
+  });
+}
+
+/** @internal */
+export function newestFreight(tx: Knex, pipelineId: string, limit: number) {
+  return tx<FreightRow>('freight')
+    .where({ pipeline_id: pipelineId })
+    .orderBy(NEWEST_FIRST)
+    .limit(limit);
+}
+
+/** @internal */
+export async function countFreight(
+  tx: Knex,
+  pipelineId: string,
+): Promise<number> {
+  const [{ total }] = await tx('freight')
+    .where({ pipeline_id: pipelineId })
+    .count<Array<{ total: Millis }>>({ total: '*' });
+  return Number(total);
+}

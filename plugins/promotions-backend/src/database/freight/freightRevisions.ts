@@ -1,0 +1,37 @@
+import {
+  revisionNames,
+  shortHash,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn, tableOfKeys } from '../sql/dialect';
+
+/**
+ * Selects `freight_id` of what reported revisions may mean, often more than
+ * once; whether they do is for the rules to say.
+ *
+ * @internal
+ */
+export function freightNamedBy(
+  tx: Knex,
+  pipelineId: string,
+  revisions: string[],
+): Knex.QueryBuilder {
+  const called = tx('freight_revisions')
+    .where({ pipeline_id: pipelineId })
+    .where(keyIn(tx, 'revision', revisions.flatMap(revisionNames)))
+    .select('freight_id');
+  const short = revisions.flatMap(revision => shortHash(revision) ?? []);
+  return short.length === 0
+    ? called
+    : called.unionAll(
+        tx
+          .from(tableOfKeys(tx, 'short', short))
+          .join('freight_revisions', join =>
+            join
+              .onVal('pipeline_id', pipelineId)
+              .on('revision', '>=', 'short.value')
+              .on('revision', '<', tx.raw("short.value || 'g'")),
+          )
+          .select('freight_id'),
+      );
+}

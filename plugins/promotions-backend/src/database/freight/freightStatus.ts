@@ -1,0 +1,126 @@
+import {
+  Freight,
+  FreightStatus,
+  FreightWithStatus,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { compact } from '../sql/rows';
+import {
+  clearings,
+  liftedRejections,
+  rejections,
+  rollbackMarks,
+  verifications,
+} from '../tables/freightStatus';
+import { stays } from '../tables/stays';
+import { Row, Table } from '../tables/Table';
+import { Part, readTogether } from '../sql/batchedReads';
+
+type StatusParts = Record<
+  | 'stays'
+  | 'verifications'
+  | 'clearings'
+  | 'rejections'
+  | 'liftedRejections'
+  | 'rollbackMarks',
+  Part<Row>
+>;
+
+/**
+ * Where freight is, where it was verified, and what people have said about it.
+ *
+ * @param freight - ids of the freight that is asked about; left out: all
+ * @internal
+ */
+export function partsOfStatus(
+  tx: Knex,
+  pipelineId: string,
+  freight: string[] | undefined,
+): StatusParts {
+  return {
+    stays: {
+      columns: ['freight_id', 'stage', 'since'],
+      rows: stays.of(tx, pipelineId, freight).rows.whereNull('left_at'),
+    },
+    verifications: verifications.of(tx, pipelineId, freight),
+    clearings: clearings.of(tx, pipelineId, freight),
+    rejections: rejections.of(tx, pipelineId, freight),
+    liftedRejections: liftedRejections.of(tx, pipelineId, freight),
+    rollbackMarks: rollbackMarks.of(tx, pipelineId, freight),
+  };
+}
+
+/**
+ * Puts what has happened to it in the stages to each freight: one query,
+ * however many they are.
+ *
+ * @internal
+ */
+export async function withStatus(
+  tx: Knex,
+  pipelineId: string,
+  freight: Freight[],
+): Promise<FreightWithStatus[]> {
+  if (freight.length === 0) {
+    return [];
+  }
+  const ids = freight.map(({ id }) => id);
+  return inTurns(
+    toWithStatus(
+      freight,
+      await readTogether(tx, partsOfStatus(tx, pipelineId, ids)),
+    ),
+  );
+}
+
+/** @internal */
+export function* toWithStatus(
+  freight: Freight[],
+  rows: { [Name in keyof StatusParts]: Row[] },
+): Generator<void, FreightWithStatus[]> {
+  const current = yield* byFreight(stays, rows.stays);
+  const verified = yield* byFreight(verifications, rows.verifications);
+  const cleared = yield* byFreight(clearings, rows.clearings);
+  const rejected = yield* byFreight(rejections, rows.rejections);
+  const lifted = yield* byFreight(liftedRejections, rows.liftedRejections);
+  const rolledBack = yield* byFreight(rollbackMarks, rows.rollbackMarks);
+  return yield* eachInTurn(freight, one => ({
+    ...one,
+    status: compact({
+      currentlyIn: byStage(current.get(one.id)),
+      verifiedIn: byStage(verified.get(one.id)),
+      clearedFor: byStage(cleared.get(one.id)),
+      rejections: rejected.get(one.id) ?? [],
+      rolledBackFrom: rolledBack.has(one.id)
+        ? byStage(rolledBack.get(one.id))
+        : undefined,
+      liftedRejections: lifted.get(one.id),
+    }) satisfies FreightStatus,
+  }));
+}
+
+/** Each without the freight, which is known. */
+function* byFreight<Item extends { freight: string }>(
+  table: Table<Item>,
+  rows: Row[],
+): Generator<void, Map<string, Array<Omit<Item, 'freight'>>>> {
+  const groups = new Map<string, Array<Omit<Item, 'freight'>>>();
+  for (const { freight, ...item } of yield* table.fromRowsInTurn(rows)) {
+    yield;
+    const group = groups.get(freight);
+    if (group) {
+      group.push(item);
+    } else {
+      groups.set(freight, [item]);
+    }
+  }
+  return groups;
+}
+
+/** A stage may have any name, that of an inherited property too. */
+function byStage<Item extends { stage: string }>(
+  items: Item[] = [],
+): Record<string, Omit<Item, 'stage'>> {
+  return Object.fromEntries(items.map(({ stage, ...item }) => [stage, item]));
+}

@@ -1,0 +1,105 @@
+import { Page } from '@promotions/backstage-plugin-promotions-common';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
+import { newId } from '../sql/ids';
+import { fromCursor, toPage } from '../sql/paging';
+import { compact, fromOptionalJson, Millis, toIso } from '../sql/rows';
+import { deleteGone } from '../sql/saveChanged';
+import { WaitInStage } from '../types';
+import { Changed } from '../tables';
+import { Row } from '../tables/Table';
+import { waits } from '../tables/waits';
+import { add } from '../sql/batchedInserts';
+
+/** @internal */
+export interface WaitRow {
+  id: string;
+  pipeline_id: string;
+  kind: Wait['kind'];
+  wait_key: string;
+  since: Millis;
+}
+
+/**
+ * What is waited for already goes on as it was, so that it is known since when.
+ *
+ * @internal
+ */
+export async function saveWaits(
+  tx: Knex,
+  pipelineId: string,
+  changed: Changed<Wait>[],
+  now: Date,
+): Promise<void> {
+  await deleteGone(tx, pipelineId, waits, changed);
+  for (const { after } of changed) {
+    if (after) {
+      await add(
+        tx,
+        tx(waits.name).insert({
+          ...waits.toRow(after),
+          id: newId(now),
+          pipeline_id: pipelineId,
+          since: now.getTime(),
+        }),
+      );
+    }
+  }
+}
+
+type ListedRow = Row & WaitRow & { entity_ref: string; labels: string | null };
+
+/**
+ * Waits of that kind of pipelines that are not archived, oldest first.
+ *
+ * @param query - `entityRefs`: only of pipelines of these entities
+ *
+ * @internal
+ */
+export async function listWaits(
+  tx: Knex,
+  query: {
+    kind: Wait['kind'];
+    entityRefs?: string[];
+    pipeline?: string;
+    limit: number;
+    cursor?: string;
+  },
+): Promise<Page<WaitInStage>> {
+  const select = tx('waits as w')
+    .join('pipelines as p', 'p.id', 'w.pipeline_id')
+    .leftJoin('pipeline_stages as s', {
+      's.pipeline_id': 'w.pipeline_id',
+      's.stage': 'w.stage',
+    })
+    .whereNull('p.archived_at')
+    .where('w.kind', query.kind)
+    .orderBy('w.id')
+    .limit(query.limit + 1)
+    .select<ListedRow[]>('w.*', 'p.entity_ref', 's.labels');
+  if (query.entityRefs !== undefined) {
+    select.where(keyIn(tx, 'p.entity_ref', query.entityRefs));
+  }
+  if (query.pipeline !== undefined) {
+    select.where('w.pipeline_id', query.pipeline);
+  }
+  if (query.cursor !== undefined) {
+    select.where('w.id', '>', fromCursor(query.cursor, ['string'])[0]);
+  }
+  return toPage<ListedRow, WaitInStage>({
+    rows: await select,
+    limit: query.limit,
+    key: row => [row.id],
+    items: rows =>
+      rows.map(row =>
+        compact({
+          ...waits.fromRow(row),
+          pipelineId: row.pipeline_id,
+          entityRef: row.entity_ref,
+          labels: fromOptionalJson<Record<string, string>>(row.labels),
+          since: toIso(row.since),
+        }),
+      ),
+  });
+}

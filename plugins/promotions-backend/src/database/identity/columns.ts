@@ -1,0 +1,91 @@
+import { Entity } from '@backstage/catalog-model';
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import {
+  declarationOf,
+  kindOf,
+  Mark,
+  marksOf,
+  MAX_MARKS,
+} from './matching/fingerprint';
+import { fileOf, hasSameHome } from './matching/locations';
+import { isWritten, Unchecked } from './matching/resemblance';
+import { PipelineRow } from '../pipelines/pipelines';
+import { fromJson, fromOptionalJson, toJson } from '../sql/rows';
+
+type IdentityColumns = Pick<
+  PipelineRow,
+  'fingerprint' | 'declaration' | 'unchecked'
+>;
+
+/** The identity of a pipeline with a document, as its columns declare it now. */
+export function identify(
+  row: Pick<PipelineRow, 'id' | 'entity_ref' | 'ref' | 'entity' | 'document'>,
+) {
+  const declared = {
+    id: row.id,
+    entityRef: row.entity_ref,
+    ref: row.ref,
+    entity: fromJson<Partial<Entity>>(row.entity),
+    pipeline: fromJson<Pipeline>(row.document!),
+  };
+  return {
+    marks: marksOf(declared),
+    declaration: declarationOf(declared) ?? null,
+  };
+}
+
+/**
+ * Adds the marks of a changed pipeline to its earlier ones, so that emptying a
+ * document before deleting it hides nothing.
+ *
+ * @param check - pause automation until new marks are compared with other pipelines
+ */
+export function identityColumns(
+  known: PipelineRow | undefined,
+  row: PipelineRow,
+  check: boolean,
+): IdentityColumns {
+  const { marks, declaration } = identify(row);
+  const before = new Set(
+    known?.document
+      ? fromOptionalJson<Mark[]>(known.fingerprint) ?? identify(known).marks
+      : [],
+  );
+  const pending = fromOptionalJson<Unchecked>(known?.unchecked ?? null);
+  const unchecked: Unchecked = {
+    isNew: pending?.isNew || !known?.document,
+    marks: [
+      ...marks.filter(mark => !before.has(mark) && isWritten(kindOf(mark))),
+      ...(pending?.marks ?? []),
+    ].slice(0, MAX_MARKS),
+  };
+  return {
+    fingerprint: toJson(
+      [...new Set([...marks, ...before])].slice(0, MAX_MARKS),
+    ),
+    declaration,
+    unchecked:
+      check && (unchecked.isNew || unchecked.marks.length > 0)
+        ? toJson(unchecked)
+        : row.unchecked,
+  };
+}
+
+/** Whether a document of the entity may continue the stored pipeline of that name. */
+export function isContinuable(
+  row: Pick<PipelineRow, 'entity' | 'replaced_by'>,
+  entity: Partial<Entity>,
+): boolean {
+  return row.replaced_by === null && hasSameHome(fromJson(row.entity), entity);
+}
+
+/** Frees the reference of a pipeline, which is unique within its entity. */
+export async function releaseRef(
+  tx: Knex,
+  { id, ref }: Pick<PipelineRow, 'id' | 'ref'>,
+): Promise<void> {
+  await tx<PipelineRow>('pipelines')
+    .where({ id })
+    .update({ ref: `${fileOf(ref)}#${id}` });
+}

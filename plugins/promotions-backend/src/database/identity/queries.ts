@@ -1,0 +1,39 @@
+import { Knex } from 'knex';
+import { Stored } from './matching/matchPipelines';
+import { PipelineRow } from '../pipelines/pipelines';
+import { Millis } from '../sql/rows';
+
+/** SQLite returns booleans as numbers. */
+export type Flag = boolean | number;
+
+export const STORED_COLUMNS = [
+  'id',
+  'ref',
+  'name',
+  'archived_at',
+  'in_force_since',
+] as const;
+
+export function toStored(
+  row: Pick<PipelineRow, (typeof STORED_COLUMNS)[number]>,
+): Stored {
+  return {
+    id: row.id,
+    ref: row.ref,
+    name: row.name,
+    archivedAt: toNumber(row.archived_at),
+    hasDocument: row.in_force_since !== null,
+  };
+}
+
+export function toNumber(millis: Millis | null): number | undefined {
+  return millis === null ? undefined : Number(millis);
+}
+
+/** A column that says whether any of the tables has a row of the pipeline. */
+export function hasRows(tx: Knex, tables: string[], alias: string): Knex.Raw {
+  const tests = tables.map(
+    () => 'exists (select 1 from ?? where pipeline_id = pipelines.id)',
+  );
+  return tx.raw(`(${tests.join(' or ')}) as ??`, [...tables, alias]);
+}

@@ -1,0 +1,93 @@
+import { Entity } from '@backstage/catalog-model';
+import {
+  Pipeline,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { Resemblance } from './matching/resemblance';
+import { keyIn } from '../sql/dialect';
+import { PipelineRow, toSummary } from '../pipelines/pipelines';
+import { fromJson, fromOptionalJson } from '../sql/rows';
+
+/** Something that keeps a version out of a stage, or stops a policy there. */
+export interface Restriction {
+  kind: 'rejection' | 'hold' | 'rollback';
+  /** Absent for the whole pipeline. */
+  stage?: string;
+}
+
+/** What decides who may continue a pipeline, or leave it behind. */
+export interface PipelineRecord {
+  summary: PipelineSummary;
+  entity: Partial<Entity>;
+  pipeline?: Pipeline;
+  resembles: Resemblance[];
+  isReplaced: boolean;
+  hasRunningPromotion: boolean;
+  restrictions: Restriction[];
+  /** The stages in its history, which its document may no longer have. */
+  pastStages: Array<{ name: string; environment?: string }>;
+}
+
+const RESTRICTIONS = [
+  ['rejection', 'rejections'],
+  ['hold', 'holds'],
+  ['rollback', 'rollback_marks'],
+] as const;
+
+interface StageRow {
+  pipeline_id: string;
+  stage: string;
+}
+
+export async function readRecords(
+  tx: Knex,
+  ids: string[],
+): Promise<PipelineRecord[]> {
+  const stagesIn = <Row>(table: string, ...more: string[]) =>
+    tx(table)
+      .where(keyIn(tx, 'pipeline_id', ids))
+      .distinct<Array<StageRow & Row>>('pipeline_id', 'stage', ...more);
+  const rows = await tx<PipelineRow>('pipelines').where(keyIn(tx, 'id', ids));
+  const promoted = await stagesIn<{
+    environment: string | null;
+    phase: string;
+  }>('promotions', 'environment', 'phase');
+  const rejected = await stagesIn<{ environments: string | null }>(
+    'rejections',
+    'environments',
+  );
+  const restrictions: Array<StageRow & Pick<Restriction, 'kind'>> = [];
+  for (const [kind, table] of RESTRICTIONS) {
+    restrictions.push(...(await stagesIn(table)).map(s => ({ ...s, kind })));
+  }
+  return rows.map(row => {
+    const isOwn = (each: StageRow) => each.pipeline_id === row.id;
+    return {
+      summary: toSummary(row),
+      entity: fromJson(row.entity),
+      pipeline: fromOptionalJson(row.document),
+      resembles: fromOptionalJson<Resemblance[]>(row.resembles) ?? [],
+      isReplaced: row.replaced_by !== null,
+      hasRunningPromotion: promoted.some(
+        p => isOwn(p) && p.phase === 'Running',
+      ),
+      restrictions: restrictions
+        .filter(isOwn)
+        .map(({ kind, stage }) => ({ kind, stage: stage || undefined })),
+      pastStages: [
+        ...promoted.filter(isOwn).map(({ stage, environment }) => ({
+          name: stage,
+          environment: environment ?? undefined,
+        })),
+        ...rejected
+          .filter(isOwn)
+          .flatMap(({ stage: name, environments }) =>
+            (fromOptionalJson<string[]>(environments) ?? []).map(
+              environment => ({ name, environment }),
+            ),
+          ),
+      ],
+    };
+  });
+}

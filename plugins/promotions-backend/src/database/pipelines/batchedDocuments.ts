@@ -1,0 +1,132 @@
+import {
+  Pipeline,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
+import { archivePipelines, entriesOf, isAnother, readingOf } from './documents';
+import { markDue } from '../scheduling/due';
+import { deleteGoneConditions } from '../conditions/goneConditions';
+import { isContinuable, releaseRef } from '../identity/columns';
+import { writeOutbox } from '../outbox/outbox';
+import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
+import { PipelineRow, toSummary } from './pipelines';
+import { saveStages } from './pipelineStages';
+import { fromOptionalJson } from '../sql/rows';
+import { PipelineDocumentUpdate } from '../types';
+import { conditions } from '../tables/conditions';
+import { appendTimelines } from '../history/timeline';
+
+/**
+ * As `savePipelineDocument`, with few statements for many entities, each of
+ * which has only this pipeline from now on.
+ *
+ * @param continued - which of an entity's pipelines goes on with the document
+ * @param wakeAt - when the engine is to look at those that change
+ * @returns in the order of the updates
+ * @internal
+ */
+export async function saveOnlyDocuments(
+  tx: Knex,
+  updates: PipelineDocumentUpdate[],
+  continued: (
+    rows: PipelineRow[],
+    update: PipelineDocumentUpdate,
+  ) => PipelineRow | undefined,
+  now: Date,
+  wakeAt = now,
+): Promise<PipelineSummary[]> {
+  const entityRefs = updates.map(({ entityRef }) => entityRef);
+  const dependents = await lockEntityLinks(tx, ...entityRefs);
+  const find = () =>
+    tx<PipelineRow>('pipelines')
+      .where(keyIn(tx, 'entity_ref', entityRefs))
+      .orderBy('id');
+  await lockPipelines(tx, [...dependents, ...(await find().pluck('id'))]);
+  const stored = await find();
+  const readings = updates.map(update => {
+    const all = stored.filter(row => row.entity_ref === update.entityRef);
+    const known = continued(
+      all.filter(each => isContinuable(each, update.entity)),
+      update,
+    );
+    const row = readingOf(update, known, now);
+    row.expiry_at = known?.expiry_at ?? null;
+    if (row.document !== null && isAnother(known, row)) {
+      const planned = Number(known?.wake_at ?? Infinity);
+      row.wake_at = Math.min(planned, wakeAt.getTime());
+      // Or conditions that are extended would put this look off for ever.
+      row.expiry_at = null;
+    }
+    return { update, all, known, row };
+  });
+  for (const { all, row } of readings) {
+    const occupant = all.find(
+      ({ id, ref }) => ref === row.ref && id !== row.id,
+    );
+    if (occupant) {
+      await releaseRef(tx, occupant);
+    }
+  }
+  const rows = readings.map(({ row }) => row);
+  await tx('pipelines')
+    .insert(rows)
+    .onConflict('id')
+    .merge(Object.keys(rows[0]).filter(column => column !== 'id'));
+  const told = readings
+    .map(({ update, known, row }) => ({
+      pipelineId: row.id,
+      entries: entriesOf(update, known, row, now),
+    }))
+    .filter(({ entries }) => entries.length > 0);
+  // Each signal is a request, and hardly any page of a large wave is open.
+  const isQuiet = wakeAt > now;
+  const appended = await appendTimelines(tx, told, now);
+  await writeOutbox(
+    tx,
+    appended.map(each => ({ ...each, isQuiet })),
+    now,
+  );
+
+  const changed = readings.filter(({ known, row }) => isAnother(known, row));
+  const withConditions: string[] = await tx(conditions.name)
+    .where(
+      keyIn(
+        tx,
+        'pipeline_id',
+        changed.map(({ row }) => row.id),
+      ),
+    )
+    .pluck('pipeline_id');
+  for (const { known, row } of changed) {
+    const inForce = fromOptionalJson<Pipeline>(row.document);
+    if (!inForce) {
+      continue;
+    }
+    if (
+      stagesOf(inForce) !== stagesOf(fromOptionalJson(known?.document ?? null))
+    ) {
+      await saveStages(tx, row.id, inForce);
+    }
+    if (withConditions.includes(row.id)) {
+      await deleteGoneConditions(tx, row.id, inForce);
+    }
+    if (wakeAt <= now) {
+      markDue(tx, [{ kind: 'pipeline', id: row.id }]);
+    }
+  }
+  await wakePipelines(tx, now, changed.length > 0 ? dependents : []);
+  for (const { all, row } of readings) {
+    if (all.some(other => other.id !== row.id && other.archived_at === null)) {
+      await archivePipelines(tx, row.entity_ref, [row.ref], now);
+    }
+  }
+  return rows.map(toSummary);
+}
+
+/** What `saveStages` stores. */
+function stagesOf(pipeline: Pipeline | undefined): string {
+  return JSON.stringify(
+    pipeline?.stages.map(({ name, labels }) => [name, labels]),
+  );
+}

@@ -1,0 +1,381 @@
+import {
+  Pipeline,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { isDeepStrictEqual } from 'node:util';
+import { fileOf, isTemplateRef } from '../identity/matching/locations';
+import { isPostgres, keyIn } from '../sql/dialect';
+import { markDue } from '../scheduling/due';
+import { deleteGoneConditions } from '../conditions/goneConditions';
+import {
+  identityColumns,
+  isContinuable,
+  releaseRef,
+} from '../identity/columns';
+import { newId } from '../sql/ids';
+import { writeOutbox } from '../outbox/outbox';
+import { PipelineRow, toSummary } from './pipelines';
+import {
+  fromJson,
+  fromOptionalJson,
+  toJson,
+  toOptionalJson,
+  toOptionalMillis,
+} from '../sql/rows';
+import { saveStages } from './pipelineStages';
+import {
+  DocumentReading,
+  NewTimelineEntry,
+  PipelineDocumentUpdate,
+} from '../types';
+import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
+import { appendTimeline } from '../history/timeline';
+
+/** Who appends what no person did. */
+const ACTOR = 'promotions';
+
+/**
+ * Makes or updates the pipeline of (entityRef, ref), also by several
+ * replicas at once. A broken document never replaces a good one.
+ *
+ * Where something changed that a decision or a reader may see (document,
+ * entity, errors, state), the revision is raised and a pipeline that has a
+ * document is due at once. Appends `document.changed`, `document.broken`,
+ * `document.mended` and `pipeline.restored` (it was archived) to the
+ * timeline. The state is `Broken` while the latest reading is, also where an
+ * older document is in force.
+ *
+ * @internal
+ */
+export async function savePipelineDocument(
+  tx: Knex,
+  update: PipelineDocumentUpdate,
+  now: Date,
+): Promise<PipelineSummary & Pick<DocumentReading, 'declared'>> {
+  const dependents = await lockEntityLinks(tx, update.entityRef);
+  const find = () =>
+    tx<PipelineRow>('pipelines')
+      .where({ entity_ref: update.entityRef })
+      .whereRaw('(ref = ? or id = ?)', [update.ref, update.id ?? ''])
+      .orderBy('id');
+  const continued = (rows: PipelineRow[]) =>
+    rows.find(({ id }) => id === update.id) ??
+    rows.find(each => isContinuable(each, update.entity));
+  if (dependents.length > 0) {
+    const before = continued(await find());
+    if (isAnother(before, readingOf(update, before, now))) {
+      await lockPipelines(tx, [...dependents, before?.id ?? '']);
+    }
+  }
+  const rows = await find().forUpdate();
+  const known = continued(rows);
+  const occupant = rows.find(each => each !== known);
+  if (occupant) {
+    await releaseRef(tx, occupant);
+  }
+  const row = readingOf(update, known, now);
+  if (known) {
+    // Not the id, which would have SQLite look for whatever refers to it.
+    const { id, ...columns } = row;
+    await tx<PipelineRow>('pipelines').where({ id }).update(columns);
+  } else {
+    await tx<PipelineRow>('pipelines').insert(row);
+  }
+  await tell(tx, row.id, entriesOf(update, known, row, now), now);
+  if (isAnother(known, row)) {
+    const inForce = fromOptionalJson<Pipeline>(row.document);
+    await saveStages(tx, row.id, inForce);
+    if (known && inForce) {
+      await deleteGoneConditions(tx, row.id, inForce);
+    }
+    markDue(
+      tx,
+      row.document === null ? [] : [{ kind: 'pipeline', id: row.id }],
+    );
+    await wakePipelines(
+      tx,
+      now,
+      dependents.filter(id => id !== row.id),
+    );
+  }
+  return { ...toSummary(row), declared: row.declared };
+}
+
+/** Of the pipelines of the entities that are not archived. @internal */
+export async function listReadings(
+  tx: Knex,
+  entityRefs: string[],
+): Promise<DocumentReading[]> {
+  const rows = await tx<PipelineRow>('pipelines')
+    .whereNull('archived_at')
+    .where(keyIn(tx, 'entity_ref', entityRefs))
+    .select('id', 'entity_ref', 'declared', 'document_state');
+  return rows.map(row => ({
+    id: row.id,
+    entityRef: row.entity_ref,
+    declared: row.declared,
+    state: row.document_state,
+  }));
+}
+
+/**
+ * Good documents were read again, and are as they were.
+ *
+ * What somebody is just writing to is left alone: nobody waits for that.
+ *
+ * @internal
+ */
+export async function noteRead(
+  tx: Knex,
+  ids: string[],
+  now: Date,
+): Promise<void> {
+  const read = tx<PipelineRow>('pipelines')
+    .where(keyIn(tx, 'id', ids))
+    .where({ document_state: 'Good' })
+    .whereNull('archived_at')
+    .select('id');
+  await tx<PipelineRow>('pipelines')
+    .whereIn('id', isPostgres(tx) ? read.forUpdate().skipLocked() : read)
+    .update({ read_at: now.getTime() });
+}
+
+/** Appends one entry to the timeline of a pipeline, and publishes it. @internal */
+export function record(
+  tx: Knex,
+  pipelineId: string,
+  now: Date,
+  entry: Pick<NewTimelineEntry, 'kind' | 'message' | 'data'> & {
+    actor?: string;
+  },
+): Promise<void> {
+  const at = now.toISOString();
+  return tell(tx, pipelineId, [{ at, actor: ACTOR, ...entry }], now);
+}
+
+async function tell(
+  tx: Knex,
+  pipelineId: string,
+  entries: NewTimelineEntry[],
+  now: Date,
+): Promise<void> {
+  if (entries.length > 0) {
+    const told = await appendTimeline(tx, pipelineId, entries, now);
+    await writeOutbox(tx, [{ pipelineId, entries: told }], now);
+  }
+}
+
+export function isAnother(
+  before: PipelineRow | undefined,
+  after: PipelineRow,
+): boolean {
+  return before?.revision !== after.revision;
+}
+
+/** The row as it is after the reading. */
+export function readingOf(
+  update: PipelineDocumentUpdate,
+  known: PipelineRow | undefined,
+  now: Date,
+): PipelineRow {
+  const { status } = update;
+  const good = status.state === 'Good' && update.pipeline !== undefined;
+  const row: PipelineRow = {
+    id: known?.id ?? newId(now),
+    entity_ref: update.entityRef,
+    ref: update.ref,
+    name: known?.name ?? update.ref,
+    title: known?.title ?? null,
+    description: known?.description ?? null,
+    state: good ? 'Active' : 'Broken',
+    revision: known?.revision ?? 1,
+    declared: known?.declared ?? 1,
+    document: known?.document ?? null,
+    source: known?.source ?? null,
+    etag: update.etag ?? null,
+    document_state: good ? 'Good' : 'Broken',
+    document_url: status.url ?? null,
+    document_errors: toJson(status.errors),
+    read_at: toOptionalMillis(status.readAt) ?? now.getTime(),
+    in_force_since: known?.in_force_since ?? null,
+    entity: toJson(update.entity),
+    wake_at: known?.wake_at ?? null,
+    fingerprint: known?.fingerprint ?? null,
+    declaration: known?.declaration ?? null,
+    unchecked: known?.unchecked ?? null,
+    resembles: known?.resembles ?? null,
+    confirmed_by: known?.confirmed_by ?? null,
+    replaced_by: null,
+    archived_at: null,
+    created_at: known?.created_at ?? now.getTime(),
+    updated_at: known?.updated_at ?? now.getTime(),
+  };
+  if (good) {
+    putInForce(row, update.pipeline, update.source, known, now);
+  }
+  if (known && matters(known, row)) {
+    row.revision = known.revision + 1;
+    row.updated_at = now.getTime();
+    row.declared = known.declared + (declaresOther(known, row) ? 1 : 0);
+  }
+  if (row.document !== null && isAnother(known, row)) {
+    row.wake_at = now.getTime();
+    Object.assign(
+      row,
+      identityColumns(known, row, update.checkIdentity ?? false),
+    );
+  }
+  return row;
+}
+
+/** A broken document never gets here: the last good one stays in force. */
+function putInForce(
+  row: PipelineRow,
+  pipeline: Pipeline | undefined,
+  source: string | undefined,
+  known: PipelineRow | undefined,
+  now: Date,
+): void {
+  row.name = pipeline?.name ?? row.name;
+  row.title = pipeline?.title ?? null;
+  row.description = pipeline?.description ?? null;
+  row.source = source ?? null;
+  row.document = toOptionalJson(pipeline);
+  if (!known || !sameJson(known.document, row.document)) {
+    row.in_force_since = now.getTime();
+  }
+}
+
+/** Whether anything changed that somebody who decides, or looks, may see. */
+function matters(before: PipelineRow, after: PipelineRow): boolean {
+  return (
+    before.archived_at !== null ||
+    before.state !== after.state ||
+    hasMoved(before, after) ||
+    before.document_url !== after.document_url ||
+    !sameJson(before.document_errors, after.document_errors) ||
+    declaresOther(before, after)
+  );
+}
+
+/** A new version of a template is not a move. */
+function hasMoved(before: PipelineRow, after: PipelineRow): boolean {
+  return (
+    fileOf(before.ref) !== fileOf(after.ref) &&
+    !(isTemplateRef(before.ref) && isTemplateRef(after.ref))
+  );
+}
+
+function declaresOther(before: PipelineRow, after: PipelineRow): boolean {
+  return (
+    !sameJson(before.document, after.document) ||
+    !sameJson(before.entity, after.entity)
+  );
+}
+
+/** The order of keys does not matter, and does not change the length. */
+function sameJson(a: string | null, b: string | null): boolean {
+  return (
+    a === b ||
+    (a !== null &&
+      a.length === b?.length &&
+      isDeepStrictEqual(fromJson(a), fromJson(b)))
+  );
+}
+
+export function entriesOf(
+  update: PipelineDocumentUpdate,
+  before: PipelineRow | undefined,
+  after: PipelineRow,
+  now: Date,
+): NewTimelineEntry[] {
+  const entries: NewTimelineEntry[] = [];
+  const add = (kind: string, message: string, data?: TimelineData) =>
+    entries.push({ at: now.toISOString(), kind, actor: ACTOR, message, data });
+  const wasGood = before === undefined || before.document_state === 'Good';
+  const isGood = after.document_state === 'Good';
+  if (before && before.archived_at !== null) {
+    add('pipeline.restored', 'The catalog declares the pipeline again.');
+  }
+  if (before && hasMoved(before, after)) {
+    add('document.moved', 'The document has moved.', { ref: after.ref });
+  }
+  if (wasGood && !isGood) {
+    add('document.broken', brokenMessage(after), {
+      ref: after.ref,
+      errors: update.status.errors,
+    });
+  }
+  if (!wasGood && isGood) {
+    add('document.mended', 'The document can be read again.', {
+      ref: after.ref,
+    });
+  }
+  if (isGood && !sameJson(before?.document ?? null, after.document)) {
+    add(
+      'document.changed',
+      before?.document
+        ? 'A changed document is in use.'
+        : 'The first document is in use.',
+      { ref: after.ref },
+    );
+  }
+  return entries;
+}
+
+type TimelineData = NewTimelineEntry['data'];
+
+function brokenMessage(after: PipelineRow): string {
+  return after.document === null
+    ? 'The document has errors, and there is no earlier valid one.'
+    : 'The document has errors. The last valid one stays in use.';
+}
+
+/**
+ * Archives the pipelines of the entity that are not among `keepRefs`, with
+ * `pipeline.archived` in their timelines; returns how many. Nothing is
+ * deleted but what they wait for, and nothing that is archived is ever due.
+ *
+ * @internal
+ */
+export async function archivePipelines(
+  tx: Knex,
+  entityRef: string,
+  keepRefs: string[],
+  now: Date,
+): Promise<number> {
+  const dependents = await lockEntityLinks(tx, entityRef);
+  const find = () =>
+    tx<PipelineRow>('pipelines')
+      .where({ entity_ref: entityRef })
+      .whereNull('archived_at')
+      .orderBy('id')
+      .select('id', 'ref');
+  const isGone = (row: { ref: string }) => !keepRefs.includes(row.ref);
+  const before = (await find()).filter(isGone);
+  if (before.length === 0) {
+    return 0;
+  }
+  await lockPipelines(tx, [...dependents, ...before.map(({ id }) => id)]);
+  const gone = (await find().forUpdate()).filter(isGone);
+  for (const { id } of gone) {
+    // It waits for nothing any more; declared again, it finds out anew.
+    await tx('waits').where({ pipeline_id: id }).delete();
+    await tx<PipelineRow>('pipelines')
+      .where({ id })
+      .update({
+        state: 'Archived',
+        archived_at: now.getTime(),
+        updated_at: now.getTime(),
+        wake_at: null,
+        revision: tx.raw('revision + 1'),
+      });
+    await record(tx, id, now, {
+      kind: 'pipeline.archived',
+      message: 'The catalog no longer declares the pipeline.',
+    });
+  }
+  await wakePipelines(tx, now, dependents);
+  return gone.length;
+}

@@ -1,0 +1,203 @@
+import {
+  FreezeScope,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  matchingStages,
+  RuledStage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { setImmediate } from 'node:timers/promises';
+import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
+import { Environments } from '../../outbound/environments/Environments';
+import { keyIn } from '../sql/dialect';
+import { PipelineRow } from './pipelines';
+import { fromJson, toJson } from '../sql/rows';
+import { writeOutbox } from '../outbox/outbox';
+import { TellStage } from '../types';
+import { lockRuleLinks, wakePipelines } from './pipelineLinks';
+import { appendTimelines } from '../history/timeline';
+
+interface StageRow {
+  pipeline_id: string;
+  stage: string;
+  labels: string;
+}
+
+/**
+ * What is asked about the stages of all pipelines is answered without reading
+ * documents: which others depend on, and which policies and freezes mean.
+ *
+ * @internal
+ */
+export async function saveStages(
+  tx: Knex,
+  pipelineId: string,
+  pipeline: Pipeline | undefined,
+): Promise<void> {
+  await tx<StageRow>('pipeline_stages')
+    .where({ pipeline_id: pipelineId })
+    .delete();
+  const stages = pipeline?.stages ?? [];
+  for (const stage of new Map(stages.map(s => [s.name, s])).values()) {
+    await tx<StageRow>('pipeline_stages').insert({
+      pipeline_id: pipelineId,
+      stage: stage.name,
+      labels: toJson(stage.labels),
+    });
+  }
+}
+
+/** How many pipelines are looked at, and woken, at once. */
+const PAGE = 500;
+
+/** The same where documents have to be read. */
+const DOCUMENTS = 50;
+
+/** What there is to a change of a policy or a freeze beside the rule. */
+export interface RuleChange {
+  now: Date;
+  /** What the timelines of the stages are told. */
+  tell?: TellStage;
+  environments: Environments;
+}
+
+/** A rule as it was, where there was one, and as it is, where there is. */
+interface ChangedRule {
+  before?: FreezeScope;
+  after?: FreezeScope;
+}
+
+/**
+ * Changes a policy or a freeze, and makes every pipeline due that it is meant
+ * for, or was before: in one transaction, so that nothing which was decided
+ * without it is written after it.
+ *
+ * @param change - returns the rule; nothing, where there is none
+ * @returns ids of the pipelines
+ * @internal
+ */
+export async function changeRules(
+  tx: Knex,
+  { now, tell, environments }: RuleChange,
+  change: () => Promise<ChangedRule>,
+): Promise<string[]> {
+  await lockRuleLinks(tx);
+  const changed = await change();
+  const rule = {
+    before:
+      changed.before && ruleWithCurrentNames(environments, changed.before),
+    after: changed.after && ruleWithCurrentNames(environments, changed.after),
+  };
+  const woken: string[] = [];
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const page = await readPage(tx, after, rule, environments);
+    const ids = page.meant.map(({ id }) => id);
+    await wakePipelines(tx, now, ids);
+    if (tell) {
+      const told = page.meant.map(({ id, stages }) => ({
+        pipelineId: id,
+        entries: stages.map(({ name, ...meant }) => tell(name, meant)),
+      }));
+      await writeOutbox(tx, await appendTimelines(tx, told, now), now);
+    }
+    woken.push(...ids);
+    after = page.last;
+    // SQLite answers at once, so that nothing else would get its turn.
+    await setImmediate();
+  }
+  return woken;
+}
+
+interface MeantPipeline {
+  id: string;
+  stages: Array<{ name: string; was: boolean; is: boolean }>;
+}
+
+/** Those after the id that the rule is meant for, or was. */
+async function readPage(
+  tx: Knex,
+  after: string,
+  rule: ChangedRule,
+  environments: Environments,
+): Promise<{ meant: MeantPipeline[]; last?: string }> {
+  const scopes = [rule.before, rule.after];
+  // Documents are large, and only they tell where their stages belong.
+  const read = scopes.some(
+    scope => scope?.environments ?? scope?.selection?.environments,
+  )
+    ? (['document'] as const)
+    : [];
+  const limit = read.length > 0 ? DOCUMENTS : PAGE;
+  const rows = await tx<PipelineRow>('pipelines')
+    .where('id', '>', after)
+    .whereNull('archived_at')
+    .whereNotNull('document')
+    .orderBy('id')
+    .limit(limit)
+    .select<KnownRow[]>('id', 'entity', 'entity_ref', ...read);
+  const stages =
+    read.length > 0
+      ? new Map(
+          rows.map(row => [row.id, assignedStages(row, environments)] as const),
+        )
+      : await readStages(
+          tx,
+          rows.map(({ id }) => id),
+        );
+  // Entities are large, and most rules are meant for all of them.
+  const selective = scopes.some(
+    scope => (scope?.entities ?? scope?.selection) !== undefined,
+  );
+  const meant = rows.map(({ id, entity }) => {
+    const known = selective ? fromJson<Record<string, unknown>>(entity) : {};
+    return { id, stages: stagesMeant(rule, known, stages.get(id) ?? []) };
+  });
+  return {
+    meant: meant.filter(pipeline => pipeline.stages.length > 0),
+    last: rows.length < limit ? undefined : rows[rows.length - 1].id,
+  };
+}
+
+type KnownRow = Pick<PipelineRow, 'id' | 'entity' | 'entity_ref'> & {
+  document?: string | null;
+};
+
+function assignedStages(
+  { id, entity_ref: entityRef, document }: KnownRow,
+  environments: Environments,
+): RuledStage[] {
+  const pipeline = fromJson<Pipeline>(document ?? '{}');
+  return environments.assign(pipeline, { id, entityRef }).pipeline.stages;
+}
+
+function stagesMeant(
+  { before, after }: ChangedRule,
+  entity: Record<string, unknown>,
+  stages: RuledStage[],
+): MeantPipeline['stages'] {
+  const of = (scope: FreezeScope | undefined) =>
+    new Set(scope ? matchingStages(scope, entity, stages) : []);
+  const [was, is] = [of(before), of(after)];
+  return stages
+    .map(stage => ({
+      name: stage.name,
+      was: was.has(stage),
+      is: is.has(stage),
+    }))
+    .filter(meant => meant.was || meant.is);
+}
+
+async function readStages(
+  tx: Knex,
+  ids: string[],
+): Promise<Map<string, RuledStage[]>> {
+  const rows = await tx<StageRow>('pipeline_stages')
+    .where(keyIn(tx, 'pipeline_id', ids))
+    .select('*');
+  const stages = new Map(ids.map(id => [id, [] as RuledStage[]]));
+  for (const { pipeline_id: id, stage: name, labels } of rows) {
+    stages.get(id)?.push({ name, labels: fromJson(labels) });
+  }
+  return stages;
+}

@@ -1,0 +1,118 @@
+import {
+  ConditionWatch,
+  OutsideRevision,
+} from '@promotions/backstage-plugin-promotions-common';
+import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { isDeepStrictEqual } from 'node:util';
+import { keyIn } from '../sql/dialect';
+import { compact, fromJson, optional, toJson } from '../sql/rows';
+
+/** Of so many promotions it is read what they left, beside those that count now. */
+const NEWEST = 100;
+
+interface PromotedRow {
+  id: string;
+  stage: string;
+  freight: string;
+  target: string | null;
+  left_outside: string;
+}
+
+/**
+ * What promotions have left outside, newest first: those that are named, and
+ * the newest of the pipeline.
+ *
+ * @internal
+ */
+export async function readPromotedRevisions(
+  tx: Knex,
+  pipelineId: string,
+  promotions: string[],
+): Promise<PromotedRevision[]> {
+  const newest = tx('promotions')
+    .where({ pipeline_id: pipelineId })
+    .orderBy('id', 'desc')
+    .limit(NEWEST)
+    .select('id')
+    .as('newest');
+  const rows = await tx('promotions as p')
+    .join('promotion_steps as s', 's.promotion_id', 'p.id')
+    .whereRaw('s.left_outside is not null')
+    .where(either =>
+      either
+        .whereIn('p.id', tx.from(newest).select('id'))
+        .orWhere(keyIn(tx, 'p.id', promotions)),
+    )
+    // Promotions start in another order than they are requested.
+    .orderBy([
+      { column: 'p.started_at', order: 'desc' },
+      { column: 'p.id', order: 'desc' },
+      { column: 's.position', order: 'desc' },
+    ])
+    .select<PromotedRow[]>(
+      'p.id',
+      'p.stage',
+      'p.freight',
+      's.target',
+      's.left_outside',
+    );
+  return rows.flatMap(row => {
+    const members = fromJson<string[]>(row.freight);
+    return fromJson<OutsideRevision[]>(row.left_outside).flatMap(left =>
+      members.map(freight =>
+        compact({
+          ...left,
+          promotionId: row.id,
+          stage: row.stage,
+          target: optional(row.target),
+          freight,
+        }),
+      ),
+    );
+  });
+}
+
+/**
+ * Keeps what has come to be outside after a promotion to the stage, with the
+ * step that asked for the watch by which it was learned.
+ *
+ * @internal
+ */
+export async function saveLeftOutside(
+  tx: Knex,
+  {
+    pipelineId,
+    stage,
+    watch,
+    left,
+  }: {
+    pipelineId: string;
+    stage: string;
+    watch: ConditionWatch;
+    left: OutsideRevision[];
+  },
+): Promise<void> {
+  const steps = await tx('promotions as p')
+    .join('promotion_steps as s', 's.promotion_id', 'p.id')
+    .where({ 'p.pipeline_id': pipelineId, 'p.stage': stage })
+    .whereNotNull('s.health_checks')
+    .orderBy('p.id', 'desc')
+    .limit(NEWEST)
+    .select<Array<{ promotion_id: string; position: number; checks: string }>>(
+      's.promotion_id',
+      's.position',
+      's.health_checks as checks',
+    );
+  const asking = steps.find(({ checks }) =>
+    fromJson<ConditionWatch[]>(checks).some(each =>
+      isDeepStrictEqual(each, watch),
+    ),
+  );
+  if (asking) {
+    const { promotion_id, position } = asking;
+    await tx('promotion_steps')
+      .where({ promotion_id, position })
+      .update({ left_outside: toJson(left) });
+  }
+}

@@ -1,0 +1,203 @@
+import {
+  Page,
+  Promotion,
+  PromotionPhase,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  hasPromotionEnded,
+  NewPromotion,
+  PromotionPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { isPostgres, keyIn } from '../sql/dialect';
+import { isEnding } from '../snapshots/difference';
+import { fromCursor, toPage } from '../sql/paging';
+import { fromJson, Millis, NOT_HELD, toJson } from '../sql/rows';
+import { createSteps, partOfSteps, toSteps } from './steps';
+import { PipelineChanges } from '../types';
+import { Changed } from '../tables';
+import { promotions } from '../tables/promotions';
+import { Row } from '../tables/Table';
+import { Part, readTogether } from '../sql/batchedReads';
+import { add } from '../sql/batchedInserts';
+
+/** The same set of freight has the same key, in whatever order it is named. */
+function freightKey(freight: string[]): string {
+  return [...new Set(freight)].sort().join(',');
+}
+
+/** For `where`: the promotion carries several freight. @internal */
+export const IS_SET = "freight_key like '%,%'";
+
+/** For `where`: the promotion, by its alias, carries the freight in the column. @internal */
+export function carries(tx: Knex, promotion: string, column: string): string {
+  return isPostgres(tx)
+    ? `${column} = any(string_to_array(${promotion}.freight_key, ','))`
+    : `${column} in (select value from json_each(${promotion}.freight))`;
+}
+
+/**
+ * What ends comes first, so that nothing runs twice in a stage. Who is asked to
+ * abort is to be worked on at once, however long it wanted to wait.
+ *
+ * @internal
+ */
+export async function savePromotions(
+  tx: Knex,
+  pipelineId: string,
+  changed: Changed<Promotion>[],
+  created: NewPromotion[],
+): Promise<void> {
+  const made = new Map(created.map(one => [one.promotion.id, one]));
+  for (const { before, after } of [
+    ...changed.filter(isEnding),
+    ...changed.filter(change => !isEnding(change)),
+  ]) {
+    const fresh = after && made.get(after.id);
+    if (after && before) {
+      const columns = promotions.changedColumns(before, after);
+      await tx(promotions.name)
+        .where({ id: after.id, pipeline_id: pipelineId })
+        .update({
+          ...columns,
+          ...(columns.abort_requested_by && { wake_at: null }),
+          ...(hasPromotionEnded(after) && NOT_HELD),
+        });
+    } else if (fresh) {
+      await add(
+        tx,
+        tx(promotions.name).insert({
+          ...promotions.toRow(after),
+          freight_key: freightKey(after.freight),
+          plan: toJson(fresh.plan),
+          idempotency_key: fresh.idempotencyKey ?? null,
+          fence: 0,
+        }),
+      );
+      const work = { kind: 'promotion' as const, id: after.id };
+      await createSteps(tx, work, fresh.steps);
+    }
+  }
+}
+
+/** Replaces the stage and steps of promotions that have run no step. @internal */
+export async function replacePlans(
+  tx: Knex,
+  replanned: NonNullable<PipelineChanges['replanned']>,
+): Promise<void> {
+  for (const { id, stage, steps } of replanned) {
+    const work = { kind: 'promotion' as const, id };
+    const row = await tx(promotions.name).where({ id }).first('plan');
+    const plan = toJson({ ...fromJson<PromotionPlan>(row.plan), stage });
+    await tx(promotions.name).where({ id }).update({ plan });
+    await partOfSteps(tx, work).rows.delete();
+    await createSteps(tx, work, steps);
+  }
+}
+
+function partOfPromotion(tx: Knex, id: string): Part<Row> {
+  return {
+    columns: [...promotions.columns, 'plan'],
+    rows: tx(promotions.name).where({ id }),
+  };
+}
+
+/** By one query. @internal */
+export async function getPromotion(
+  tx: Knex,
+  id: string,
+): Promise<
+  { promotion: Promotion; plan: PromotionPlan; steps: StepRecord[] } | undefined
+> {
+  const { found, steps } = await readTogether(tx, {
+    found: partOfPromotion(tx, id),
+    steps: partOfSteps(tx, { kind: 'promotion', id }),
+  });
+  const [row] = found;
+  return (
+    row && {
+      promotion: promotions.fromRow(row),
+      plan: fromJson<PromotionPlan>(String(row.plan)),
+      steps: toSteps(steps),
+    }
+  );
+}
+
+/** @internal */
+export async function findByIdempotencyKey(
+  tx: Knex,
+  pipelineId: string,
+  key: string,
+): Promise<Promotion | undefined> {
+  const row = await tx(promotions.name)
+    .where({ pipeline_id: pipelineId, idempotency_key: key })
+    .first(promotions.columns);
+  return row && promotions.fromRow(row);
+}
+
+/** Newest first. @internal */
+export async function listPromotions(
+  tx: Knex,
+  query: {
+    pipelineId: string;
+    stage?: string;
+    stages?: string[];
+    phase?: PromotionPhase;
+    limit: number;
+    cursor?: string;
+  },
+): Promise<Page<Promotion>> {
+  const select = tx(promotions.name)
+    .where({ pipeline_id: query.pipelineId })
+    .orderBy('id', 'desc')
+    .limit(query.limit + 1)
+    .select(promotions.columns);
+  if (query.stage !== undefined) {
+    select.where({ stage: query.stage });
+  }
+  if (query.stages !== undefined) {
+    select.where(keyIn(tx, 'stage', query.stages));
+  }
+  if (query.phase !== undefined) {
+    select.where({ phase: query.phase });
+  }
+  if (query.cursor !== undefined) {
+    select.where('id', '<', fromCursor(query.cursor, ['string'])[0]);
+  }
+  return toPage({
+    rows: await select,
+    limit: query.limit,
+    key: row => [row.id],
+    items: rows => rows.map(row => promotions.fromRow(row)),
+  });
+}
+
+/** How many have not ended, by phase. @internal */
+export async function countOpenPromotions(
+  tx: Knex,
+): Promise<Record<'Pending' | 'Running', number>> {
+  const rows: Array<{ phase: 'Pending' | 'Running'; count: Millis }> = await tx(
+    'promotions',
+  )
+    // Literal, so that the partial index is seen to be enough.
+    .whereRaw("phase in ('Pending', 'Running')")
+    .groupBy('phase')
+    .select('phase', tx.raw('count(*) as count'));
+  const counts = { Pending: 0, Running: 0 };
+  rows.forEach(({ phase, count }) => {
+    counts[phase] = Number(count);
+  });
+  return counts;
+}
+
+/**
+ * Records that a step of the promotion changed a place that its environment owns.
+ *
+ * @internal
+ */
+export async function markWroteToEnvironment(tx: Knex, id: string) {
+  await tx(promotions.name)
+    .where({ id })
+    .update({ wrote_to_environment: true });
+}

@@ -1,0 +1,147 @@
+import {
+  Promotion,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
+import { carries } from './promotions';
+import { Part, readTogether, sortedBy } from '../sql/batchedReads';
+import { runs } from '../tables/runs';
+import { Row } from '../tables/Table';
+
+/** What followed from a promotion once its steps had succeeded. */
+export interface Followed {
+  run?: StageRun;
+  /** The promotion that took the stage back from its freight. */
+  rollback?: Pick<Promotion, 'reason'> & { by?: string };
+}
+
+/**
+ * What followed from promotions of one pipeline, by their ids: one query for
+ * all of them.
+ *
+ * @internal
+ */
+export async function readFollowed(
+  tx: Knex,
+  pipelineId: string,
+  promotions: readonly Promotion[],
+): Promise<Map<string, Followed>> {
+  const followed = new Map<string, Followed>();
+  const released = promotions.filter(({ phase }) => phase === 'Succeeded');
+  if (released.length === 0) {
+    return followed;
+  }
+  const ids = released.map(({ id }) => id);
+  const stages = [...new Set(released.map(({ stage }) => stage))];
+  const freight = [...new Set(released.flatMap(one => one.freight))];
+  const found = await readTogether(tx, {
+    runs: partOfFollowing(tx, pipelineId, { ids, stages, freight }),
+    rollbacks: partOfRollbacks(tx, pipelineId, released),
+  });
+  for (const row of sortedBy(found.runs, ['started_at', 'id'])) {
+    const run = runs.fromRow(row);
+    if (run.promotionId !== undefined) {
+      followed.set(run.promotionId, { run });
+    }
+  }
+  for (const { released_id: id, ...back } of found.rollbacks) {
+    const rollback =
+      back.trigger === 'policy'
+        ? { reason: back.reason ?? undefined }
+        : { by: back.requested_by };
+    followed.set(id, { ...followed.get(id), rollback });
+  }
+  return followed;
+}
+
+function partOfFollowing(
+  tx: Knex,
+  pipelineId: string,
+  of: { ids: string[]; stages: string[]; freight: string[] },
+): Part<Row> {
+  const { columns, rows } = runs.of(tx, pipelineId);
+  return {
+    columns,
+    rows: rows
+      .where(keyIn(tx, 'stage', of.stages))
+      .where(keyIn(tx, 'freight_id', of.freight))
+      .where(keyIn(tx, 'promotion_id', of.ids)),
+  };
+}
+
+interface RollbackRow {
+  released_id: string;
+  reason: string | null;
+  trigger: Promotion['trigger'];
+  requested_by: string;
+}
+
+/**
+ * Of each promotion the next one that changed what the stage has of its origin,
+ * if that went back: a policy says so, and people promote older freight.
+ */
+function partOfRollbacks(
+  tx: Knex,
+  pipelineId: string,
+  released: Promotion[],
+): Part<RollbackRow> {
+  const ids = released.map(({ id }) => id);
+  const freightOf = (promotion: string, as: string) =>
+    `join freight as ${as} on ${as}.pipeline_id = ${promotion}.pipeline_id and ${carries(
+      tx,
+      promotion,
+      `${as}.id`,
+    )}`;
+  const next = tx('promotions as later')
+    .joinRaw(freightOf('later', 'brought'))
+    .whereRaw('later.pipeline_id = released.pipeline_id')
+    .whereRaw('later.stage = released.stage')
+    // As the index has it.
+    .whereRaw('later.finished_at is not null')
+    .whereRaw(
+      '(later.finished_at, later.id) > (released.finished_at, released.id)',
+    )
+    .whereRaw("later.phase = 'Succeeded' and brought.origin = gone.origin")
+    .orderBy(['later.finished_at', 'later.id'])
+    .limit(1)
+    .select('later.id');
+  const replaced = tx('promotions as released')
+    .joinRaw(freightOf('released', 'gone'))
+    .where('released.pipeline_id', pipelineId)
+    .where(keyIn(tx, 'released.id', ids))
+    .select(
+      'released.id as released_id',
+      'gone.id',
+      'gone.sort_key',
+      'gone.origin',
+      next.as('next_id'),
+    )
+    // Without it PostgreSQL may look for the next one anew for each row it joins.
+    .limit(released.flatMap(({ freight }) => freight).length);
+  return {
+    columns: ['released_id', 'reason', 'trigger', 'requested_by'],
+    rows: tx.from(
+      tx
+        .from(replaced.as('gone'))
+        .join('promotions as back', 'back.id', 'gone.next_id')
+        .joinRaw(freightOf('back', 'come'))
+        .whereRaw('come.origin = gone.origin')
+        .where(either =>
+          either
+            .whereRaw('back.rollback_of = gone.id')
+            // Freight that has no place yet is not older than any.
+            .orWhereRaw(
+              "(come.sort_key <> '' and (come.sort_key, come.id) < (gone.sort_key, gone.id))",
+            ),
+        )
+        .select(
+          'gone.released_id',
+          'back.reason',
+          'back.trigger',
+          'back.requested_by',
+        )
+        .as('rollbacks'),
+    ),
+  };
+}

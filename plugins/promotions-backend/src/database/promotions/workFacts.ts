@@ -1,0 +1,98 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
+import { toFreight } from '../freight/freight';
+import { partOfPinnedInputs } from './pinnedInputs';
+import { PipelineRow } from '../pipelines/pipelines';
+import { fromJson, toMillis } from '../sql/rows';
+import { WorkFacts, WorkRef } from '../types';
+import { TABLES } from '../tables';
+import { Row } from '../tables/Table';
+import { Part, readTogether, sortedBy } from '../sql/batchedReads';
+
+/**
+ * What the steps of work are told about: the pipeline and its entity as they
+ * are now, the freight that is named, in that order, and what the stage ran of
+ * other origins at an instant. Undefined: there is no such pipeline.
+ *
+ * @internal
+ */
+export async function readWorkFacts(
+  tx: Knex,
+  {
+    pipelineId,
+    stage,
+    freight: ids,
+    at,
+    inputsOf,
+  }: {
+    pipelineId: string;
+    stage: string;
+    freight: string[];
+    /** ISO 8601. */
+    at: string;
+    /** The work whose pinned inputs are returned as `pinned`. */
+    inputsOf?: WorkRef;
+  },
+): Promise<WorkFacts | undefined> {
+  const rows = await readTogether(tx, {
+    pipeline: partOfPipeline(tx, pipelineId),
+    pinned: partOfPinnedInputs(tx, inputsOf),
+    named: partOfFreight(
+      tx('freight')
+        .where({ pipeline_id: pipelineId })
+        .where(keyIn(tx, 'id', ids)),
+    ),
+    current: partOfFreight(
+      tx('freight')
+        .where({ pipeline_id: pipelineId })
+        .whereIn(
+          'id',
+          tx('stays')
+            .where({ pipeline_id: pipelineId, stage })
+            .where('since', '<=', toMillis(at))
+            .where(query =>
+              query
+                .whereRaw('is_current')
+                .orWhere('left_at', '>', toMillis(at)),
+            )
+            .select('freight_id'),
+        ),
+    ),
+  });
+  const [pipeline] = rows.pipeline;
+  if (!pipeline) {
+    return undefined;
+  }
+  const byId = new Map(rows.named.map(row => [row.id, toFreight(row)]));
+  const about = ids.flatMap(id => byId.get(id) ?? []);
+  const current = sortedBy(rows.current, ['origin']);
+  const [pinned] = rows.pinned;
+  const isOther = ({ origin }: Freight) =>
+    !about.some(freight => freight.origin === origin);
+  return {
+    pipeline: {
+      id: pipelineId,
+      name: pipeline.name,
+      entityRef: pipeline.entity_ref,
+    },
+    entity: fromJson<Record<string, unknown>>(pipeline.entity),
+    freight: [...about, ...current.map(toFreight).filter(isOther)],
+    ...(pinned && { pinned: fromJson<PromotionFacts>(pinned.inputs) }),
+  };
+}
+
+function partOfPipeline(
+  tx: Knex,
+  id: string,
+): Part<Pick<PipelineRow, 'name' | 'entity_ref' | 'entity'>> {
+  return {
+    columns: ['name', 'entity_ref', 'entity'],
+    rows: tx('pipelines').where({ id }),
+  };
+}
+
+function partOfFreight(rows: Knex.QueryBuilder): Part<Row> {
+  return { columns: TABLES.freight.columns, rows };
+}

@@ -1,0 +1,33 @@
+import { Knex } from 'knex';
+import { RunningJob } from '../types';
+
+/** @internal */
+export async function noteRunning(
+  tx: Knex,
+  running: RunningJob,
+): Promise<void> {
+  await tx<RunningJob>('running_jobs')
+    .insert(running)
+    .onConflict('job')
+    .merge();
+}
+
+/** @internal */
+export async function listRunning(tx: Knex): Promise<RunningJob[]> {
+  return tx<RunningJob>('running_jobs').select('job', 'beat');
+}
+
+/**
+ * @returns whether it was running with that beat; of several, one is told so
+ *
+ * @internal
+ */
+export async function forgetRunning(
+  tx: Knex,
+  { job, beat }: RunningJob,
+): Promise<boolean> {
+  const gone = await tx<RunningJob>('running_jobs')
+    .where({ job, beat })
+    .delete();
+  return gone > 0;
+}

@@ -1,0 +1,103 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  aFreeze,
+  anApproval,
+  aPolicy,
+  at,
+  condition,
+  freight,
+  promotion,
+  run,
+  storeWithPipeline,
+  StoreWithPipeline,
+  task,
+  when,
+} from '@promotions/testkit/fixtures';
+import { queriesOf } from '../__testUtils__/queries';
+
+/** Of a pipeline that rests: its row. */
+const MAX_QUERIES = 1;
+
+const asking: StepRecord = {
+  index: 0,
+  id: 'ask',
+  uses: 'wait-for-approval',
+  state: 'Running',
+  attempts: 1,
+  consecutiveErrors: 0,
+  startedAt: at(20),
+};
+
+/** What decisions look at, however it is written. */
+const WRITES: Record<string, (all: StoreWithPipeline) => Promise<unknown>> = {
+  'a worker takes a task': ({ store }) =>
+    store.claimWork({ kind: 'task', id: 'T1' }, 'w', when(20), 1_000),
+  'a step asks people': async ({ store }) => {
+    const work = { kind: 'promotion', id: 'P1' } as const;
+    const lease = await store.claimWork(work, 'w', when(20), 60_000);
+    await store.saveSteps(work, lease!.fence, [asking]);
+  },
+  'a policy is made': ({ store }) => store.createPolicy(aPolicy(), when(20)),
+  'a freeze is made': ({ store }) => store.createFreeze(aFreeze(), when(20)),
+  'the pipeline changes': ({ change }) =>
+    change({ approvals: [anApproval({ freight: freight(2).id })] }),
+};
+
+describeEachDatabase('a snapshot to show', databases => {
+  async function filled() {
+    const all = await storeWithPipeline(databases);
+    const { id, change } = all;
+    const first = run('R1', { state: 'Progressing' });
+    await change({
+      freightCreated: [freight(1), freight(2)],
+      verified: [{ stage: 'dev', freight: freight(1).id, at: at(1) }],
+      runs: [first],
+      tasksCreated: [task('T1', first)],
+    });
+    await change({
+      promotionsCreated: [promotion(id, 'P1', 'dev', freight(2))],
+      promotionsUpdated: [{ id: 'P1', phase: 'Running' }],
+    });
+    return all;
+  }
+
+  it.each(Object.keys(WRITES))('is what there is now, after %s', async name => {
+    const all = await filled();
+    const { store, id } = all;
+    const before = await store.readSnapshot(id, { toShow: true });
+    await WRITES[name](all);
+    const now = await store.readSnapshot(id);
+    expect(now).not.toEqual(before);
+    expect(await store.readSnapshot(id, { toShow: true })).toEqual(now);
+  });
+
+  it('is read again only as far as it may have changed', async () => {
+    const { store, id, database, change } = await storeWithPipeline(databases);
+    await change({ freightCreated: [freight(1)] });
+    const look = () => store.readSnapshot(id, { toShow: true });
+    const first = await look();
+    const queries = await queriesOf(database.knex, look);
+    expect(queries.length).toBeLessThanOrEqual(MAX_QUERIES);
+    expect((await look())?.freight).toBe(first?.freight);
+  });
+
+  it('tells how long a condition holds that was observed again', async () => {
+    const { store, id, change } = await storeWithPipeline(databases);
+    const known = condition({ expiresAt: at(300) });
+    await change({ conditions: [known] });
+    await store.readSnapshot(id, { toShow: true });
+    const again = { ...known, observedAt: at(30), expiresAt: at(330) };
+    await store.extendConditions([
+      { pipelineId: id, watchRevision: 1, condition: again },
+    ]);
+    const shown = await store.readSnapshot(id, { toShow: true });
+    expect(shown?.conditions).toEqual([again]);
+  });
+
+  it('cannot be changed by who looks at it', async () => {
+    const { store, id } = await filled();
+    const shown = await store.readSnapshot(id, { toShow: true });
+    expect(() => shown?.freight.reverse()).toThrow(TypeError);
+  });
+});

@@ -1,0 +1,171 @@
+import { Knex } from 'knex';
+import { recordDeployments } from '../delivery/record';
+import { markDue } from '../scheduling/due';
+import { isUniqueViolation } from '../sql/errors';
+import { settleEvents } from '../events/events';
+import { saveForgeReports } from '../forges/reports';
+import { saveFreight } from '../freight/freight';
+import { assertHeld, wakeSteps } from '../leases/leases';
+import { saveLocks } from '../gates/locks';
+import { writeOutbox } from '../outbox/outbox';
+import { PipelineRow } from '../pipelines/pipelines';
+import { savePinnedInputs } from '../promotions/pinnedInputs';
+import { savePlanParts } from '../gates/planParts';
+import { replacePlans, savePromotions } from '../promotions/promotions';
+import { prune } from '../history/prune';
+import { toOptionalMillis } from '../sql/rows';
+import { insertingTogether } from '../sql/batchedInserts';
+import { saveKept } from '../sql/saveChanged';
+import { saveStays } from '../stageRuns/stays';
+import { PipelineChanges, RevisionConflictError, WorkRef } from '../types';
+import { saveTasks } from '../stageRuns/tasks';
+import { lockLinks, wakePipelines } from '../pipelines/pipelineLinks';
+import { appendTimeline } from '../history/timeline';
+import { appendTransitions } from '../conditions/transitions';
+import { saveWaits } from '../gates/waits';
+import { changesVersions } from '../conditions/watchRevision';
+
+/**
+ * Writes what was decided from the revision that was read. The pipeline's row
+ * comes first: who is second waits for it, and then finds another revision.
+ * Only what links it to others comes before that, see `lockLinks`.
+ *
+ * Unique indices guard what the revision does not see, such as a promotion of
+ * another pipeline with the same id; to who is told so it is the same:
+ * somebody was faster, decide again.
+ *
+ * @internal
+ */
+export async function applyChanges(
+  tx: Knex,
+  id: string,
+  revision: number,
+  changes: PipelineChanges,
+  now: Date,
+): Promise<void> {
+  const woken = await lockLinks(tx, id, changes);
+  const raised = await tx<PipelineRow>('pipelines')
+    .where({ id, revision })
+    .update({
+      revision: revision + 1,
+      updated_at: now.getTime(),
+      ...(changesVersions(changes) && {
+        versions_revision: tx.raw('versions_revision + 1'),
+      }),
+      ...(changes.wakeAt !== undefined && {
+        wake_at: toOptionalMillis(changes.wakeAt),
+        ...restingColumns(changes),
+      }),
+      // It waits for itself: what it sets free is for another of its stages.
+      ...(woken.includes(id) && { wake_at: now.getTime() }),
+    });
+  if (raised === 0) {
+    throw conflict(id);
+  }
+  try {
+    await insertingTogether(tx, () => writeChanges(tx, id, changes, now));
+    await prune(tx, id, changes, now);
+    if (changes.forgeReports) {
+      await saveForgeReports(tx, { id, revision }, changes.forgeReports);
+    }
+  } catch (error) {
+    throw isUniqueViolation(error) ? conflict(id, error) : error;
+  }
+  await wakePipelines(
+    tx,
+    now,
+    woken.filter(other => other !== id),
+  );
+  const again = woken.includes(id) || isReached(changes.wakeAt, now);
+  const { stepsWoken = [] } = changes;
+  markDue(tx, [
+    ...(stepsWoken.length > 0 ? await wakeSteps(tx, id, stepsWoken) : []),
+    ...(again ? [{ kind: 'pipeline' as const, id }] : []),
+    ...workToLookAt(changes),
+  ]);
+}
+
+function restingColumns({ wakeAt, restsUntil }: PipelineChanges) {
+  return {
+    expiry_at: restsUntil === undefined ? null : toOptionalMillis(wakeAt),
+    rests_until: toOptionalMillis(restsUntil),
+  };
+}
+
+function isReached(instant: string | null | undefined, now: Date): boolean {
+  return instant ? Date.parse(instant) <= now.getTime() : false;
+}
+
+/** Promotions and tasks that a worker is to begin, or to end. */
+function workToLookAt({
+  promotions = [],
+  tasks = [],
+}: PipelineChanges): WorkRef[] {
+  const started = promotions.filter(
+    ({ before, after }) =>
+      after?.phase === 'Running' &&
+      (before?.phase !== 'Running' ||
+        before.abortRequestedBy !== after.abortRequestedBy),
+  );
+  // Also those that are ended by it: whoever works on them is to stop.
+  const open = tasks.filter(
+    ({ before, after }) =>
+      !before || before.abortRequestedBy !== after?.abortRequestedBy,
+  );
+  return [
+    ...started.flatMap(({ after }) => after ?? []).map(refTo('promotion')),
+    ...open.flatMap(({ after }) => after ?? []).map(refTo('task')),
+  ];
+}
+
+function refTo(kind: WorkRef['kind']) {
+  return ({ id }: { id: string }): WorkRef => ({ kind, id });
+}
+
+async function writeChanges(
+  tx: Knex,
+  id: string,
+  changes: PipelineChanges,
+  now: Date,
+): Promise<void> {
+  const { appended } = changes;
+  if (changes.holder) {
+    await assertHeld(tx, changes.holder);
+  }
+  await saveFreight(tx, id, changes.freight ?? []);
+  await saveStays(tx, id, changes.stays ?? [], appended?.stays ?? [], now);
+  await saveKept(tx, id, changes);
+  await recordDeployments(tx, id, changes, now);
+  await saveTasks(tx, id, changes.tasks ?? [], appended?.tasks ?? []);
+  await savePromotions(
+    tx,
+    id,
+    changes.promotions ?? [],
+    appended?.promotions ?? [],
+  );
+  await replacePlans(tx, changes.replanned ?? []);
+  await savePinnedInputs(tx, changes.pinnedInputs ?? []);
+  await savePlanParts(tx, id, changes.planParts ?? []);
+  await saveLocks(tx, id, changes.locks ?? []);
+  await saveWaits(tx, id, changes.waits ?? [], now);
+  await settleEvents(tx, appended?.events ?? [], now);
+  await appendTransitions(tx, id, appended?.transitions ?? [], now);
+  const entries = await appendTimeline(tx, id, appended?.timeline ?? [], now);
+  const begun = (changes.waits ?? []).flatMap(({ after }) => after ?? []);
+  const released = (changes.runs ?? []).flatMap(({ before, after }) =>
+    after?.state === 'Succeeded' &&
+    before?.state !== 'Succeeded' &&
+    !after.firstSucceededAt
+      ? after
+      : [],
+  );
+  await writeOutbox(tx, [{ pipelineId: id, entries, begun, released }], now);
+}
+
+/** @internal */
+export function conflict(id: string, cause?: unknown): RevisionConflictError {
+  return new RevisionConflictError(
+    `Pipeline ${id} was changed by somebody else in the meantime.`,
+    { cause },
+  );
+}

@@ -1,0 +1,167 @@
+import {
+  FreightStatus,
+  FreightWithStatus,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  finalStages,
+  hasPromotionEnded,
+  PipelineSnapshot,
+  Wait,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineChanges } from '../types';
+import {
+  Changed,
+  FACT_NAMES,
+  Facts,
+  ItemOf,
+  TableChanges,
+  TableName,
+  TABLES,
+} from '../tables';
+import { Stay } from '../tables/stays';
+import { Table } from '../tables/Table';
+
+/** All of a pipeline that is stored. */
+export type StoredState = PipelineSnapshot & { waits: Wait[] };
+
+/**
+ * What is to be written so that a pipeline that is like the one snapshot
+ * becomes like the other; nothing where they do not differ.
+ */
+export function changesBetween(
+  before: StoredState,
+  after: StoredState,
+): PipelineChanges {
+  const touched = touchedFreight(before, after);
+  const old = itemsOf(before, touched);
+  const fresh = itemsOf(after, touched);
+  const changes: TableChanges = {};
+  for (const name of Object.keys(TABLES) as TableName[]) {
+    const table = TABLES[name] as unknown as Table<object>;
+    const changed = table.compare(old[name], fresh[name]);
+    if (changed.length > 0) {
+      changes[name] = changed as never;
+    }
+  }
+  const stages = movedStages(changes.promotions ?? []);
+  const stored = new Set(before.planParts);
+  const planParts = after.planParts?.filter(part => !stored.has(part)) ?? [];
+  return {
+    ...changes,
+    ...(planParts.length > 0 && { planParts }),
+    ...(stages.length > 0 && {
+      moved: { entityRef: after.entityRef, stages },
+    }),
+    ...(changes.runs && { finalStages: finalStages(after.pipeline) }),
+    ...(after.appended && { appended: after.appended }),
+  };
+}
+
+/** Whether a promotion ends by the change. */
+export function isEnding({ before, after }: Changed<Promotion>): boolean {
+  return (
+    after !== undefined &&
+    hasPromotionEnded(after) &&
+    !(before && hasPromotionEnded(before))
+  );
+}
+
+/** Ids of what differs, or stands for a stage. Mostly few of thousands. */
+function touchedFreight(before: StoredState, after: StoredState): Set<string> {
+  if (before.freight === after.freight && before.current === after.current) {
+    return new Set();
+  }
+  const same = new Set(before.freight);
+  return new Set([
+    ...after.freight.filter(one => !same.has(one)).map(({ id }) => id),
+    ...[...before.current, ...after.current].map(({ freight }) => freight),
+  ]);
+}
+
+function itemsOf(
+  snapshot: StoredState,
+  touched: ReadonlySet<string>,
+): { [Name in TableName]: ItemOf<Name>[] } {
+  const freight =
+    touched.size > 0 ? snapshot.freight.filter(f => touched.has(f.id)) : [];
+  return {
+    ...factsOf(snapshot),
+    freight,
+    stays: staysOf(snapshot, freight),
+    verifications: ofEach(freight, ({ verifiedIn }) => byStage(verifiedIn)),
+    clearings: ofEach(freight, ({ clearedFor }) => byStage(clearedFor)),
+    rejections: ofEach(freight, ({ rejections }) => rejections),
+    liftedRejections: ofEach(
+      freight,
+      ({ liftedRejections = [] }) => liftedRejections,
+    ),
+    rollbackMarks: ofEach(freight, ({ rolledBackFrom = {} }) =>
+      byStage(rolledBackFrom),
+    ),
+    runs: snapshot.runs,
+    tasks: snapshot.tasks,
+    promotions: snapshot.promotions,
+    // Of others there are only those that this pipeline wants.
+    locks: snapshot.locks.filter(
+      ({ pipelineId }) => pipelineId === snapshot.pipelineId,
+    ),
+    targets: snapshot.targets,
+    waits: snapshot.waits,
+  };
+}
+
+function factsOf(snapshot: Partial<Facts>): Facts {
+  return Object.fromEntries(
+    FACT_NAMES.map(name => [name, snapshot[name] ?? []]),
+  ) as Facts;
+}
+
+function ofEach<Item>(
+  freight: FreightWithStatus[],
+  list: (status: FreightStatus) => Item[],
+): Array<Item & { freight: string }> {
+  return freight.flatMap(({ id, status }) =>
+    list(status).map(item => ({ ...item, freight: id })),
+  );
+}
+
+function byStage<Item>(
+  record: Record<string, Item>,
+): Array<Item & { stage: string }> {
+  return Object.entries(record).map(([stage, item]) => ({ ...item, stage }));
+}
+
+function staysOf(
+  { current }: StoredState,
+  freight: FreightWithStatus[],
+): Stay[] {
+  return freight.flatMap(({ id, origin, status }) =>
+    Object.entries(status.currentlyIn).map(([stage, { since }]) => {
+      const shown = current.find(
+        entry => entry.stage === stage && entry.freight === id,
+      );
+      return {
+        ...shown,
+        stage,
+        origin,
+        freight: id,
+        since,
+        current: shown !== undefined,
+      };
+    }),
+  );
+}
+
+/** Where promotions began or ended. */
+function movedStages(changed: Changed<Promotion>[]): string[] {
+  return [
+    ...new Set(
+      changed.flatMap(({ before, after }) =>
+        after && after.phase !== 'Pending' && after.phase !== before?.phase
+          ? after.stage
+          : [],
+      ),
+    ),
+  ];
+}

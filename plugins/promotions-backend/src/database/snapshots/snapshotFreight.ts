@@ -1,0 +1,98 @@
+import {
+  Freight,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { isControlFlow } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { keyIn } from '../sql/dialect';
+import { NEWEST_FIRST, newestFreight, toFreight } from '../freight/freight';
+import { Part, sortedBy } from '../sql/batchedReads';
+import { TABLES } from '../tables';
+import { freight } from '../tables/freight';
+import { Row } from '../tables/Table';
+
+/** @internal */
+export function partOfNewest(
+  tx: Knex,
+  pipelineId: string,
+  limit: number,
+): Part<Row> {
+  const columns = [...freight.columns, 'sort_key'];
+  const newest = newestFreight(tx, pipelineId, limit)
+    .select(columns)
+    .as('newest_freight');
+  return { columns, rows: tx.from(newest) };
+}
+
+/**
+ * What was found by {@link partOfNewest}, newest first, and what else is asked
+ * for; and whether it is all that the pipeline has.
+ *
+ * @param always - ids
+ * @param names - ids or aliases
+ * @internal
+ */
+export async function toSnapshotFreight(
+  tx: Knex,
+  pipelineId: string,
+  found: Row[],
+  limit: number,
+  always: () => Promise<string[]>,
+  names: string[] = [],
+): Promise<{ freight: Freight[]; whole: boolean }> {
+  const whole = found.length < limit;
+  const known = new Set(found.map(row => row.id));
+  const wanted = whole ? [] : [...(await always()), ...names];
+  const missing = wanted.filter(name => !known.has(name));
+  const older =
+    missing.length === 0
+      ? []
+      : await tx<Row>(freight.name)
+          .where({ pipeline_id: pipelineId })
+          .where(named =>
+            named
+              .where(keyIn(tx, 'id', missing))
+              .orWhere(keyIn(tx, 'alias', names)),
+          )
+          .orderBy(NEWEST_FIRST)
+          .select('*');
+  const newest = sortedBy(found, ['sort_key', 'id']).reverse();
+  return {
+    freight: await inTurns(
+      eachInTurn(
+        [...newest, ...older.filter(({ id }) => !known.has(id))],
+        toFreight,
+      ),
+    ),
+    whole,
+  };
+}
+
+/**
+ * What has passed a stage while that ran nothing, and leaves with the next
+ * promotion since it does now.
+ *
+ * @internal
+ */
+export function partOfPassed(
+  tx: Knex,
+  pipelineId: string,
+  { stages }: Pipeline,
+): Part<Row> {
+  const running = stages.filter(stage => !isControlFlow(stage));
+  return {
+    columns: ['freight_id'],
+    rows: TABLES.stays
+      .of(tx, pipelineId)
+      .rows.whereNull('left_at')
+      .whereRaw('not is_current')
+      .where(
+        keyIn(
+          tx,
+          'stage',
+          running.map(({ name }) => name),
+        ),
+      ),
+  };
+}

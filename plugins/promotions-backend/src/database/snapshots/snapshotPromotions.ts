@@ -1,0 +1,127 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { keyIn, tableOfKeys } from '../sql/dialect';
+import { INLINE_LIMIT } from '../sql/keptStatements';
+import { IS_SET } from '../promotions/promotions';
+import { Part } from '../sql/batchedReads';
+import { promotions } from '../tables/promotions';
+import { Row } from '../tables/Table';
+
+const IN_FLIGHT = "phase in ('Pending', 'Running')";
+const ENDED = "phase not in ('Pending', 'Running')";
+const ENDED_ROLLBACK = `${ENDED} and rollback_of is not null`;
+const SUCCEEDED = "phase = 'Succeeded'";
+const INTERRUPTED = 'desired_state is not null';
+
+/** Number of earlier releases of each stage that a snapshot always has. */
+const EARLIER_RELEASES = 3;
+
+/** @internal */
+export function partOfInFlight(tx: Knex, pipelineId: string): Part<Row> {
+  const { columns, rows } = promotions.of(tx, pipelineId);
+  return { columns, rows: rows.whereRaw(IN_FLIGHT) };
+}
+
+/**
+ * Ended promotions that decisions need. Of each stage: the newest, and the newest
+ * automatic rollback, interrupted promotion and success. Of each stage and freight
+ * (the freight given, or all): the newest. Sets are not found by their members, so
+ * as many of the newest are read as there is freight.
+ *
+ * @internal
+ */
+export function partOfEnded(
+  tx: Knex,
+  pipelineId: string,
+  stages: string[],
+  freight: string[] | undefined,
+  mayHaveSets = false,
+): Part<Row> {
+  const ofEachFreight = tx('promotions')
+    .where({ pipeline_id: pipelineId })
+    .whereRaw(ENDED)
+    .groupBy('stage', 'freight_key')
+    .max({ id: 'id' })
+    .as('of_each_freight');
+  if (freight) {
+    ofEachFreight.where(keyIn(tx, 'freight_key', freight));
+  }
+  const sets =
+    freight && mayHaveSets
+      ? [
+          tx
+            .from(
+              tx('promotions')
+                .where({ pipeline_id: pipelineId })
+                .whereRaw(`${ENDED} and ${IS_SET}`)
+                .orderBy('id', 'desc')
+                .limit(freight.length * stages.length)
+                .select('id')
+                .as('sets'),
+            )
+            .select('id'),
+        ]
+      : [];
+  const ofEachStage = (which: string) =>
+    tx
+      .from(tableOfKeys(tx, 'each_stage', stages))
+      .select(
+        tx('promotions as newest')
+          .where('newest.pipeline_id', pipelineId)
+          .whereRaw('newest.stage = each_stage.value')
+          .whereRaw(which)
+          .orderBy('newest.id', 'desc')
+          .limit(1, INLINE_LIMIT)
+          .select('newest.id')
+          .as('id'),
+      );
+  return {
+    columns: promotions.columns,
+    rows: tx(promotions.name).whereIn(
+      'id',
+      tx
+        .from(ofEachFreight)
+        .select('id')
+        .union([
+          ofEachStage(ENDED),
+          ofEachStage(ENDED_ROLLBACK),
+          ofEachStage(INTERRUPTED),
+          ofEachStage(SUCCEEDED),
+          ...sets,
+        ]),
+    ),
+  };
+}
+
+/** Newest first. @internal */
+export function toEnded(rows: Row[]): Promotion[] {
+  return promotions.fromRows(rows).reverse();
+}
+
+/**
+ * Returns the ids of the freight that each stage received before its latest
+ * promotion, so that it can be rolled back however old that freight is.
+ *
+ * @internal
+ */
+export async function readEarlierReleases(
+  tx: Knex,
+  pipelineId: string,
+  stages: string[],
+): Promise<string[]> {
+  const releases = Array.from({ length: EARLIER_RELEASES }, (_, n) =>
+    tx('promotions as earlier')
+      .where('earlier.pipeline_id', pipelineId)
+      .whereRaw('earlier.stage = each_stage.value')
+      .whereRaw("earlier.finished_at is not null and phase = 'Succeeded'")
+      .orderByRaw('earlier.finished_at desc, earlier.id desc')
+      .limit(1, INLINE_LIMIT)
+      .offset(n + 1, INLINE_LIMIT)
+      .select('earlier.freight_key')
+      .as(`release_${n}`),
+  );
+  const rows: Array<Record<string, string | null>> = await tx
+    .from(tableOfKeys(tx, 'each_stage', stages))
+    .select(releases);
+  return rows.flatMap(Object.values).flatMap(key => key?.split(',') ?? []);
+}

@@ -1,0 +1,69 @@
+import { Knex } from 'knex';
+import { inBatches } from './rows';
+import { Changed, FACT_NAMES, TableChanges, TABLES } from '../tables';
+import { Table } from '../tables/Table';
+import { add } from './batchedInserts';
+
+/** What is simply kept by its key. */
+const KEPT = [
+  ...FACT_NAMES,
+  'verifications',
+  'clearings',
+  'rejections',
+  'liftedRejections',
+  'rollbackMarks',
+  'runs',
+  'targets',
+] as const;
+
+/** Writes what has changed of the things that are kept by their keys. @internal */
+export async function saveKept(
+  tx: Knex,
+  pipelineId: string,
+  changes: Pick<TableChanges, (typeof KEPT)[number]>,
+): Promise<void> {
+  for (const name of KEPT) {
+    const changed: Changed<object>[] = changes[name] ?? [];
+    await saveChanged(
+      tx,
+      pipelineId,
+      TABLES[name] as unknown as Table<object>,
+      changed,
+    );
+  }
+}
+
+async function saveChanged(
+  tx: Knex,
+  pipelineId: string,
+  table: Table<object>,
+  changed: Changed<object>[],
+): Promise<void> {
+  await deleteGone(tx, pipelineId, table, changed);
+  const rows = changed.flatMap(({ after }) =>
+    after ? [{ ...table.toRow(after), pipeline_id: pipelineId }] : [],
+  );
+  // What has an id is known by it in all pipelines.
+  const key = table.keyColumns.includes('id')
+    ? ['id']
+    : ['pipeline_id', ...table.keyColumns];
+  for (const batch of inBatches(rows)) {
+    await add(tx, tx(table.name).insert(batch).onConflict(key).merge());
+  }
+}
+
+/** @internal */
+export async function deleteGone<Item extends object>(
+  tx: Knex,
+  pipelineId: string,
+  table: Table<Item>,
+  changed: Changed<Item>[],
+): Promise<void> {
+  for (const { before, after } of changed) {
+    if (before && !after) {
+      await tx(table.name)
+        .where({ ...table.keyOf(before), pipeline_id: pipelineId })
+        .delete();
+    }
+  }
+}

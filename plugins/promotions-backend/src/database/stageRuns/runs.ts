@@ -1,0 +1,147 @@
+import {
+  Page,
+  StageRun,
+  StageTask,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import { keyIn, tableOfKeys } from '../sql/dialect';
+import { INLINE_LIMIT } from '../sql/keptStatements';
+import { fromCursor, toPage } from '../sql/paging';
+import { openRuns } from './openRuns';
+import { Part, sortedBy } from '../sql/batchedReads';
+import { Row } from '../tables/Table';
+import { runs } from '../tables/runs';
+import { listTasks } from './tasks';
+
+/*
+ * Literal, since a partial index is only used where the database can see that
+ * its predicate holds.
+ */
+const FAILED =
+  "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed' or promotion_tasks = 'Failed')";
+
+const NEWEST_FIRST = [
+  { column: 'started_at', order: 'desc' },
+  { column: 'id', order: 'desc' },
+];
+
+/**
+ * The runs that matter now: of what is current, those in progress, the newest
+ * of each stage, and those that failed where the freight has had none in that
+ * stage since.
+ *
+ * @param freight - ids of the freight whose failed runs are asked about; left
+ * out: all
+ * @internal
+ */
+export function partOfRuns(
+  tx: Knex,
+  pipelineId: string,
+  stages: string[],
+  freight: string[] | undefined,
+): Part<Row> {
+  const newestOfEach = tx.from(tableOfKeys(tx, 'each_stage', stages)).select(
+    tx('stage_runs as newest')
+      .where('newest.pipeline_id', pipelineId)
+      .whereRaw('newest.stage = each_stage.value')
+      .orderBy([
+        { column: 'newest.started_at', order: 'desc' },
+        { column: 'newest.id', order: 'desc' },
+      ])
+      .limit(1, INLINE_LIMIT)
+      .select('newest.id')
+      .as('id'),
+  );
+  const failed = tx('stage_runs as failed')
+    .where('failed.pipeline_id', pipelineId)
+    .whereRaw(FAILED)
+    .whereNotExists(
+      tx('stage_runs as later')
+        .whereRaw(
+          'later.pipeline_id = failed.pipeline_id and later.stage = failed.stage and later.freight_id = failed.freight_id',
+        )
+        .whereRaw(
+          '(later.started_at, later.id) > (failed.started_at, failed.id)',
+        )
+        .select(tx.raw('1')),
+    )
+    .select('failed.id');
+  if (freight) {
+    failed.where(keyIn(tx, 'failed.freight_id', freight));
+  }
+  return {
+    columns: runs.columns,
+    rows: tx(runs.name).whereIn(
+      'id',
+      openRuns(tx, pipelineId).union([newestOfEach, failed]),
+    ),
+  };
+}
+
+/** Newest first. @internal */
+export function toRuns(rows: Row[]): StageRun[] {
+  return sortedBy(rows, ['started_at', 'id'])
+    .reverse()
+    .map(row => runs.fromRow(row));
+}
+
+/** With the tasks of all its rounds. @internal */
+export async function getRun(
+  tx: Knex,
+  id: string,
+): Promise<
+  { pipelineId: string; run: StageRun; tasks: StageTask[] } | undefined
+> {
+  const row = await tx(runs.name).where({ id }).first();
+  return (
+    row && {
+      pipelineId: row.pipeline_id,
+      run: runs.fromRow(row),
+      tasks: await listTasks(tx, id),
+    }
+  );
+}
+
+/** Newest first. @internal */
+export async function listRuns(
+  tx: Knex,
+  pipelineId: string,
+  query: {
+    stage?: string;
+    stages?: string[];
+    freight?: string;
+    promotionId?: string;
+    limit: number;
+    cursor?: string;
+  },
+): Promise<Page<StageRun>> {
+  const select = tx(runs.name)
+    .where({ pipeline_id: pipelineId })
+    .orderBy(NEWEST_FIRST)
+    .limit(query.limit + 1)
+    .select('*');
+  if (query.stage !== undefined) {
+    select.where({ stage: query.stage });
+  }
+  if (query.stages !== undefined) {
+    select.where(keyIn(tx, 'stage', query.stages));
+  }
+  if (query.freight !== undefined) {
+    select.where({ freight_id: query.freight });
+  }
+  if (query.promotionId !== undefined) {
+    select.where({ promotion_id: query.promotionId });
+  }
+  if (query.cursor !== undefined) {
+    select.whereRaw(
+      '(started_at, id) < (?, ?)',
+      fromCursor(query.cursor, ['number', 'string']),
+    );
+  }
+  return toPage<Row, StageRun>({
+    rows: await select,
+    limit: query.limit,
+    key: row => [Number(row.started_at), String(row.id)],
+    items: rows => rows.map(row => runs.fromRow(row)),
+  });
+}

@@ -1,0 +1,200 @@
+import {
+  ConditionWatch,
+  CurrentFreight,
+  Page,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  EarlierStay,
+  EndedStay,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { keyIn, tableOfRows } from '../sql/dialect';
+import { newId } from '../sql/ids';
+import { fromCursor, toPage } from '../sql/paging';
+import { fromJson, toIso, toMillis } from '../sql/rows';
+import { StageHealthChecks } from '../types';
+import { Changed } from '../tables';
+import { Stay, stays } from '../tables/stays';
+import { Row } from '../tables/Table';
+import { Part, sortedBy } from '../sql/batchedReads';
+import { add } from '../sql/batchedInserts';
+
+/** What each stage runs, or let pass last, of each origin. @internal */
+export function partOfCurrent(tx: Knex, pipelineId: string): Part<Row> {
+  const { columns, rows } = stays.of(tx, pipelineId);
+  return { columns, rows: rows.whereRaw('is_current') };
+}
+
+/** @internal */
+export function toCurrent(rows: Row[]): CurrentFreight[] {
+  return sortedBy(rows, ['stage', 'origin']).map(row => {
+    const { current: _current, ...entry } = stays.fromRow(row);
+    return entry;
+  });
+}
+
+interface EarlierRow {
+  stage: string;
+  freight_id: string;
+  longest: number;
+  left_at: number;
+}
+
+/**
+ * Earlier stays of freight where it may be verified next: where it is current,
+ * or is being promoted to.
+ *
+ * @internal
+ */
+export function partOfEarlierStays(
+  tx: Knex,
+  pipelineId: string,
+  places: Array<{ stage: string; freight: string }>,
+): Part<EarlierRow> {
+  const rows = tx
+    .from(
+      tableOfRows(
+        tx,
+        'places',
+        ['stage', 'freight'],
+        places.map(({ stage, freight }) => [stage, freight]),
+      ),
+    )
+    .join('stays as s', join =>
+      join
+        .onVal('s.pipeline_id', pipelineId)
+        .on('s.freight_id', 'places.freight')
+        .on('s.stage', 'places.stage'),
+    )
+    .whereNotNull('s.left_at')
+    .groupBy('s.stage', 's.freight_id')
+    .select('s.stage', 's.freight_id')
+    .select(tx.raw('max(s.left_at - s.since) as longest'))
+    .max({ left_at: 's.left_at' })
+    .as('earlier');
+  return {
+    columns: ['stage', 'freight_id', 'longest', 'left_at'],
+    rows: tx.from(rows),
+  };
+}
+
+/** @internal */
+export function toEarlierStays(rows: EarlierRow[]): EarlierStay[] {
+  return rows.map(row => ({
+    stage: row.stage,
+    freight: row.freight_id,
+    longestMs: row.longest,
+    leftAt: toIso(row.left_at),
+  }));
+}
+
+interface WatchedRow {
+  id: string;
+  pipeline_id: string;
+  stage: string;
+  origin: string;
+  health_checks: string;
+}
+
+/**
+ * What steps have asked to be watched for freight that is current, of
+ * pipelines that are not archived; within a pipeline, what entered last comes
+ * last.
+ *
+ * @internal
+ */
+export async function listHealthChecks(
+  tx: Knex,
+  query: { pipelineIds?: string[]; limit: number; cursor?: string },
+): Promise<Page<StageHealthChecks>> {
+  const select = tx('stays as s')
+    .join('pipelines as p', 'p.id', 's.pipeline_id')
+    .whereRaw('s.is_current and s.health_checks is not null')
+    .whereNot('p.state', 'Archived')
+    .orderBy(['s.pipeline_id', 's.id'])
+    .limit(query.limit + 1)
+    .select<WatchedRow[]>('s.*');
+  if (query.pipelineIds !== undefined) {
+    select.where(keyIn(tx, 's.pipeline_id', query.pipelineIds));
+  }
+  if (query.cursor !== undefined) {
+    const after = fromCursor(query.cursor, ['string', 'string']);
+    select.whereRaw('(s.pipeline_id, s.id) > (?, ?)', after);
+  }
+  return toPage({
+    rows: await select,
+    limit: query.limit,
+    key: row => [row.pipeline_id, row.id],
+    items: rows =>
+      rows.map(row => ({
+        pipelineId: row.pipeline_id,
+        stay: row.id,
+        stage: row.stage,
+        origin: row.origin,
+        healthChecks: fromJson<ConditionWatch[]>(row.health_checks),
+      })),
+  });
+}
+
+/**
+ * What ends comes first, so that a stage never runs two of one origin. Of what
+ * is not current any more the row keeps how it came.
+ *
+ * @internal
+ */
+export async function saveStays(
+  tx: Knex,
+  pipelineId: string,
+  changed: Changed<Stay>[],
+  ended: EndedStay[],
+  now: Date,
+): Promise<void> {
+  const open = new Set(
+    changed.flatMap(({ before }) => before ?? []).map(keyOf),
+  );
+  const isNew = (stay: Stay) => !open.has(keyOf(stay));
+  const rowsOf = ({ stage, freight }: { stage: string; freight: string }) =>
+    tx(stays.name)
+      .where({ pipeline_id: pipelineId, stage, freight_id: freight })
+      .whereNull('left_at');
+  const begun: Stay[] = [];
+  for (const stay of ended) {
+    if (open.delete(keyOf(stay))) {
+      await rowsOf(stay).update({
+        left_at: toMillis(stay.leftAt),
+        is_current: false,
+      });
+    } else {
+      begun.push({ ...stay, current: false });
+    }
+  }
+  for (const { before, after } of changed) {
+    if (after && before && !isNew(after)) {
+      await rowsOf(after).update(
+        after.current
+          ? stays.changedColumns(before, after)
+          : { is_current: false },
+      );
+    } else if (after) {
+      begun.push(after);
+    }
+  }
+  for (const stay of begun) {
+    await add(
+      tx,
+      tx(stays.name).insert({
+        ...stays.toRow(stay),
+        id: newId(now),
+        pipeline_id: pipelineId,
+      }),
+    );
+  }
+}
+
+function keyOf({
+  stage,
+  freight,
+  since,
+}: Pick<Stay, 'stage' | 'freight' | 'since'>): string {
+  return JSON.stringify([stage, freight, toMillis(since)]);
+}

@@ -1,0 +1,144 @@
+import {
+  StageTask,
+  StepRecord,
+  TaskPhase,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  isUnfinished,
+  NewTask,
+  TaskPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { compact, fromJson, NOT_HELD, toJson } from '../sql/rows';
+import { openRuns } from './openRuns';
+import { createSteps, readSteps } from '../promotions/steps';
+import { Changed } from '../tables';
+import { Row } from '../tables/Table';
+import { tasks } from '../tables/tasks';
+import { Part } from '../sql/batchedReads';
+import { add } from '../sql/batchedInserts';
+
+/**
+ * What workers run. Literal, since a partial index is only used where the
+ * database can see that its predicate holds.
+ *
+ * @internal
+ */
+export const TASK_IS_OPEN = "state in ('Pending', 'Progressing')";
+
+/**
+ * Changes only what differs, since who claims a task changes it as well. Who is
+ * asked to abort is to be worked on at once, however long it wanted to wait.
+ * One in its place already fails by the unique index.
+ *
+ * @internal
+ */
+export async function saveTasks(
+  tx: Knex,
+  pipelineId: string,
+  changed: Changed<StageTask>[],
+  created: NewTask[],
+): Promise<void> {
+  const made = new Map(created.map(one => [one.task.id, one]));
+  for (const { before, after } of changed) {
+    const fresh = after && made.get(after.id);
+    if (after && before) {
+      const columns = tasks.changedColumns(before, after);
+      await tx(tasks.name)
+        .where({ id: after.id, pipeline_id: pipelineId })
+        .update({
+          ...columns,
+          ...(columns.abort_requested_by && { wake_at: null }),
+          ...(!isUnfinished(after) && NOT_HELD),
+        });
+    } else if (fresh) {
+      await add(
+        tx,
+        tx(tasks.name).insert({
+          ...tasks.toRow(after),
+          pipeline_id: pipelineId,
+          plan: toJson(fresh.plan),
+          fence: 0,
+        }),
+      );
+      await createSteps(tx, { kind: 'task', id: after.id }, fresh.steps);
+    }
+  }
+}
+
+/**
+ * Of the runs that can still change, and of what is current, those of the
+ * present round.
+ *
+ * @internal
+ */
+export function partOfTasks(tx: Knex, pipelineId: string): Part<Row> {
+  return {
+    columns: tasks.columns,
+    rows: tx(tasks.name)
+      .whereIn('run_id', openRuns(tx, pipelineId))
+      .whereRaw(
+        'round = (select round from stage_runs where stage_runs.id = tasks.run_id)',
+      ),
+  };
+}
+
+/** Newest round first, then by phase and place. @internal */
+export function toTasks(rows: Row[]): StageTask[] {
+  return rows.map(row => tasks.fromRow(row)).sort(byPlace);
+}
+
+/** @internal */
+export async function getTask(
+  tx: Knex,
+  id: string,
+): Promise<
+  | {
+      pipelineId: string;
+      task: StageTask;
+      plan: TaskPlan;
+      steps: StepRecord[];
+    }
+  | undefined
+> {
+  const row = await tx(tasks.name).where({ id }).first();
+  return (
+    row && {
+      pipelineId: row.pipeline_id,
+      task: tasks.fromRow(row),
+      plan: fromJson<TaskPlan>(row.plan),
+      steps: await readSteps(tx, { kind: 'task', id }),
+    }
+  );
+}
+
+/** Newest round first, then by phase and place. @internal */
+export async function listTasks(
+  tx: Knex,
+  runId: string,
+  query: { phase?: TaskPhase; round?: number } = {},
+): Promise<StageTask[]> {
+  const rows = await tx(tasks.name)
+    .where(compact({ run_id: runId, phase: query.phase, round: query.round }))
+    .select([...tasks.columns]);
+  return toTasks(rows);
+}
+
+/** Verification comes before the promotion phase. */
+const PHASES: TaskPhase[] = ['verification', 'promotionTasks'];
+
+function byPlace(a: StageTask, b: StageTask): number {
+  return (
+    compare(a.runId, b.runId) ||
+    b.round - a.round ||
+    PHASES.indexOf(a.phase) - PHASES.indexOf(b.phase) ||
+    a.position - b.position
+  );
+}
+
+function compare(a: string, b: string): number {
+  if (a === b) {
+    return 0;
+  }
+  return a < b ? -1 : 1;
+}

@@ -1,0 +1,173 @@
+import {
+  DocumentError,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { pipelineNamesOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isTemplateRef } from '../identity/matching/locations';
+import { Database } from '../database';
+import { keyIn } from '../sql/dialect';
+import { archivePipelines } from '../pipelines/documents';
+import { saveOnlyDocuments } from '../pipelines/batchedDocuments';
+import { PipelineRow } from '../pipelines/pipelines';
+import { fromJson, optional } from '../sql/rows';
+import { PipelineDocumentUpdate } from '../types';
+
+const USES = 'template_uses';
+
+interface UseRow {
+  entity_ref: string;
+  pipeline_id: string;
+  template: string;
+  in_force: string | null;
+  is_broken: boolean | number;
+  inputs: string;
+  wave: string;
+}
+
+/** An entity whose pipeline comes from a template. */
+export interface TemplateUse {
+  /** Of the pipeline. */
+  id: string;
+  entityRef: string;
+  template: string;
+  /** The last good one, as in `service@1`. */
+  inForce?: string;
+  isBroken: boolean;
+  /** Hash of all that the pipeline was made of. */
+  inputs: string;
+  wave: string;
+}
+
+/** A pipeline that was made of a template, or why none could be. */
+export type MadePipeline = Pick<
+  TemplateUse,
+  'template' | 'inForce' | 'inputs' | 'wave'
+> & { update: PipelineDocumentUpdate };
+
+/** The pipelines that come from templates. */
+export class TemplateUses {
+  constructor(private readonly database: Database) {}
+
+  /**
+   * By entity; all, where none are named. A replica that knew an older entity
+   * may have archived a pipeline: that one is left out, and so is made again.
+   */
+  async list(entityRefs?: string[]): Promise<Map<string, TemplateUse>> {
+    const rows = await this.database.single(async tx => {
+      const all = tx<UseRow>(USES)
+        .whereExists(
+          tx('pipelines')
+            .where('id', tx.ref(`${USES}.pipeline_id`))
+            .whereNull('archived_at'),
+        )
+        .orderBy('entity_ref');
+      return entityRefs ? all.where(keyIn(tx, 'entity_ref', entityRefs)) : all;
+    });
+    return new Map(
+      rows.map(row => [
+        row.entity_ref,
+        {
+          id: row.pipeline_id,
+          entityRef: row.entity_ref,
+          template: row.template,
+          inForce: optional(row.in_force),
+          isBroken: Boolean(row.is_broken),
+          inputs: row.inputs,
+          wave: row.wave,
+        },
+      ]),
+    );
+  }
+
+  /** By the id of the pipeline. */
+  async documents(ids: string[]) {
+    const rows = await this.database.single(async tx =>
+      tx<PipelineRow>('pipelines')
+        .where(keyIn(tx, 'id', ids))
+        .select('id', 'source', 'document_errors'),
+    );
+    return new Map(
+      rows.map(row => [
+        row.id,
+        {
+          source: optional(row.source),
+          errors: fromJson<DocumentError[]>(row.document_errors),
+        },
+      ]),
+    );
+  }
+
+  save(
+    made: MadePipeline[],
+    now: Date,
+    wakeAt?: Date,
+  ): Promise<PipelineSummary[]> {
+    return this.database.write(async tx => {
+      const updates = made.map(({ update }) => update);
+      const saved = await saveOnlyDocuments(
+        tx,
+        updates,
+        continued,
+        now,
+        wakeAt,
+      );
+      await tx<UseRow>(USES)
+        .insert(
+          made.map(({ update, template, inForce, inputs, wave }, index) => ({
+            ...{ template, inputs, wave },
+            entity_ref: update.entityRef,
+            pipeline_id: saved[index].id,
+            in_force: inForce ?? null,
+            is_broken: !update.pipeline,
+          })),
+        )
+        .onConflict('entity_ref')
+        .merge();
+      return saved;
+    });
+  }
+
+  /** The wave changes nothing for them. */
+  async reached(entityRefs: string[], wave: string): Promise<void> {
+    await this.database.single(async tx =>
+      tx<UseRow>(USES)
+        .where(keyIn(tx, 'entity_ref', entityRefs))
+        .update({ wave }),
+    );
+  }
+
+  /** The entity has no pipeline any more. */
+  archive(entityRef: string, now: Date): Promise<void> {
+    return this.database.write(async tx => {
+      await archivePipelines(tx, entityRef, [], now);
+      await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
+    });
+  }
+
+  /** The entity has a document of its own now. */
+  async release(entityRef: string): Promise<void> {
+    await this.database.single(async tx =>
+      tx<UseRow>(USES).where({ entity_ref: entityRef }).delete(),
+    );
+  }
+}
+
+/**
+ * The pipeline that a template continues. Of those that were in use last: that
+ * of a template, or the one of the same name, or else the oldest.
+ */
+function continued(
+  rows: PipelineRow[],
+  { entity }: PipelineDocumentUpdate,
+): PipelineRow | undefined {
+  const until = (row: PipelineRow) => Number(row.archived_at ?? Infinity);
+  const real = rows.filter(({ document }) => document !== null);
+  const candidates = real.length > 0 ? real : rows;
+  const last = Math.max(...candidates.map(until));
+  const latest = candidates.filter(row => until(row) === last);
+  return (
+    latest.find(({ ref }) => isTemplateRef(ref)) ??
+    latest.find(({ name }) => name === pipelineNamesOf(entity).name) ??
+    latest[0]
+  );
+}

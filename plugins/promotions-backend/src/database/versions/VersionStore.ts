@@ -1,0 +1,207 @@
+import {
+  Page,
+  PipelineName,
+  VersionPlace,
+} from '@promotions/backstage-plugin-promotions-common';
+import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { Database } from '../database';
+import { keyIn, tableOfRows } from '../sql/dialect';
+import { FreightRow, NEWEST_FIRST, toFreight } from '../freight/freight';
+import { fromCursor, toPage } from '../sql/paging';
+import { fromJson, Millis } from '../sql/rows';
+import { TABLES } from '../tables';
+import { rejections } from '../tables/freightStatus';
+import { Row } from '../tables/Table';
+import { addMissingTerms, withoutTerms } from './terms';
+
+export interface FreightKey {
+  pipelineId: string;
+  freight: string;
+}
+
+export type StoredPlace = FreightKey &
+  Omit<VersionPlace, 'environment'> & {
+    /** The one that has reported it. */
+    target?: string;
+  };
+
+type PlaceRow = FreightKey & { stage: string; since?: Millis | null };
+
+const PLACE = {
+  pipelineId: 'pipeline_id',
+  freight: 'freight_id',
+  stage: 'stage',
+};
+
+/** Sorts after every character. */
+const LAST = '\u{10FFFF}';
+
+/** Finds freight in all pipelines; no call asks more often for more of them. */
+export class VersionStore {
+  constructor(private readonly database: Database) {}
+
+  /** Makes more freight of an earlier release findable; false if there is none. */
+  async indexMore(): Promise<boolean> {
+    const isLeft = await this.database.single(async tx =>
+      Boolean(await withoutTerms(tx).first()),
+    );
+    if (isLeft) {
+      await this.database.write(addMissingTerms);
+    }
+    return isLeft;
+  }
+
+  /** Those with freight that is found, by name. */
+  async pipelines(
+    search: VersionSearch,
+    query: { limit: number; cursor?: string; entityRefs?: string[] },
+  ): Promise<Page<PipelineName>> {
+    const { limit, cursor, entityRefs } = query;
+    const rows: PipelineName[] = await this.database.single(async knex => {
+      const select = knex('pipelines')
+        .whereIn('id', termsFound(knex, search).select('pipeline_id'))
+        .whereNull('archived_at')
+        .orderBy(['name', 'id'])
+        .limit(limit + 1)
+        .select('id', 'name', 'title', { entityRef: 'entity_ref' });
+      if (entityRefs) {
+        select.where(keyIn(knex, 'entity_ref', entityRefs));
+      }
+      if (cursor !== undefined) {
+        select.whereRaw(
+          '(name, id) > (?, ?)',
+          fromCursor(cursor, ['string', 'string']),
+        );
+      }
+      return select;
+    });
+    return toPage({
+      rows,
+      limit,
+      key: ({ name, id }) => [name, id],
+      items: shown =>
+        shown.map(row => ({ ...row, title: row.title ?? undefined })),
+    });
+  }
+
+  /** What is found in the pipelines, newest first. */
+  found(search: VersionSearch, pipelineIds: string[]): Promise<FreightKey[]> {
+    return this.database.single(async tx =>
+      tx('freight')
+        .whereIn(
+          ['pipeline_id', 'id'],
+          termsFound(tx, search)
+            .where(keyIn(tx, 'pipeline_id', pipelineIds))
+            .select('pipeline_id', 'freight_id'),
+        )
+        .orderBy(NEWEST_FIRST)
+        .select({ pipelineId: 'pipeline_id', freight: 'id' }),
+    );
+  }
+
+  /** Where any freight of the pipelines is now; what matters most comes first. */
+  places(pipelineIds: string[]): Promise<StoredPlace[]> {
+    return this.database.read(async tx => {
+      const theirs = keyIn(tx, 'pipeline_id', pipelineIds);
+      const stays: PlaceRow[] = await tx('stays')
+        .where(theirs)
+        .whereRaw('is_current')
+        .select({ ...PLACE, since: 'since' });
+      const open: Array<PlaceRow & { phase: string }> = await tx('promotions')
+        .where(theirs)
+        .whereRaw("phase in ('Pending', 'Running')")
+        .select({
+          ...PLACE,
+          freight: 'freight',
+          since: 'created_at',
+          phase: 'phase',
+        });
+      const waits: PlaceRow[] = await tx('waits').where(theirs).select(PLACE);
+      const targets: Row[] = await tx(TABLES.targets.name).where(theirs);
+      const promoted = (phase: string, state: StoredPlace['state']) =>
+        open
+          .filter(row => row.phase === phase)
+          .flatMap(row =>
+            fromJson<string[]>(row.freight).map(freight =>
+              toPlace({ ...row, freight }, state),
+            ),
+          );
+      return [
+        ...stays.map(row => toPlace(row, 'runs')),
+        ...promoted('Running', 'arrives'),
+        ...targets.flatMap(toReported),
+        ...promoted('Pending', 'waits'),
+        ...waits.map(row => toPlace(row, 'waits')),
+      ];
+    });
+  }
+
+  /** The freight, newest first, with the stages that it has left and its rejections. */
+  async details(keys: FreightKey[]) {
+    return this.database.read(async tx => {
+      const pairs = keys.map(({ pipelineId, freight }) => [
+        pipelineId,
+        freight,
+      ]);
+      const of = (table: string, column = 'freight_id') =>
+        tx(table).whereIn(
+          ['pipeline_id', column],
+          tx
+            .from(tableOfRows(tx, 'wanted', ['p', 'f'], pairs))
+            .select('p', 'f'),
+        );
+      const freight: FreightRow[] = await of('freight', 'id').orderBy(
+        NEWEST_FIRST,
+      );
+      const left: PlaceRow[] = await of('stays')
+        .groupBy(Object.values(PLACE))
+        .select(PLACE, tx.raw('max(left_at) as since'));
+      const rejected: FreightRow[] = await of(rejections.name);
+      return {
+        freight: freight.map(row => ({
+          ...toFreight(row),
+          pipelineId: row.pipeline_id,
+        })),
+        places: left.map(row => toPlace(row, 'ran')),
+        rejections: rejected.map(row => ({
+          ...rejections.fromRow(row),
+          pipelineId: row.pipeline_id,
+        })),
+      };
+    });
+  }
+}
+
+/** @internal */
+export function termsFound(knex: Knex, { terms, prefixes }: VersionSearch) {
+  return knex('freight_terms').where(any => {
+    any.where(keyIn(knex, 'term', terms));
+    for (const prefix of prefixes) {
+      any.orWhereBetween('term', [prefix, prefix + LAST]);
+    }
+  });
+}
+
+function toReported(row: Row): StoredPlace[] {
+  const {
+    stage,
+    target,
+    reports = [],
+    ...newest
+  } = TABLES.targets.fromRow(row);
+  const pipelineId = String(row.pipeline_id);
+  return [newest, ...reports].flatMap(({ freight, at: since }) =>
+    freight
+      ? { pipelineId, freight, stage, target, state: 'reported', since }
+      : [],
+  );
+}
+
+function toPlace(
+  { pipelineId, freight, stage, since }: PlaceRow,
+  state: StoredPlace['state'],
+): StoredPlace {
+  const at = since ? new Date(Number(since)).toISOString() : undefined;
+  return { pipelineId, freight, stage, state, since: at };
+}

@@ -1,0 +1,52 @@
+import { Artifact } from '@promotions/backstage-plugin-promotions-common';
+import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { isPostgres, tableOfRows } from '../sql/dialect';
+import { fromJson } from '../sql/rows';
+
+/** So much freight gets its terms in one transaction. */
+const AT_ONCE = 500;
+
+/** @internal */
+export async function saveTerms(
+  tx: Knex,
+  freight: Array<{ pipelineId: string; id: string; artifacts: Artifact[] }>,
+): Promise<void> {
+  const rows = freight.flatMap(({ pipelineId, id, artifacts }) =>
+    artifacts.flatMap(artifactTerms).map(term => [pipelineId, id, term]),
+  );
+  // Without a `where`, SQLite takes `on` for part of a join.
+  await tx.raw(
+    'insert into ?? (pipeline_id, freight_id, term) select * from ? where true on conflict do nothing',
+    ['freight_terms', tableOfRows(tx, 'added', ['p', 'f', 't'], rows)],
+  );
+}
+
+/** Freight that an earlier release has written. @internal */
+export function withoutTerms(tx: Knex): Knex.QueryBuilder {
+  return tx('freight')
+    .whereRaw('not has_terms')
+    .orderBy(['pipeline_id', 'id'])
+    .select('pipeline_id', 'id');
+}
+
+/** For the next part of {@link withoutTerms}. @internal */
+export async function addMissingTerms(tx: Knex): Promise<void> {
+  const next = withoutTerms(tx).limit(AT_ONCE);
+  const rows: Array<Record<string, string>> = await tx('freight')
+    // This lock lets the engine go on writing rows that refer to the freight.
+    .whereIn(
+      ['pipeline_id', 'id'],
+      isPostgres(tx) ? next.forNoKeyUpdate() : next,
+    )
+    .update({ has_terms: true })
+    .returning(['pipeline_id', 'id', 'artifacts']);
+  await saveTerms(
+    tx,
+    rows.map(row => ({
+      pipelineId: row.pipeline_id,
+      id: row.id,
+      artifacts: fromJson<Artifact[]>(row.artifacts),
+    })),
+  );
+}

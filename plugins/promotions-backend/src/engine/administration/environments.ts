@@ -1,0 +1,202 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  Environment,
+  EnvironmentRequest,
+  Page,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  isFreezeOver,
+  listed,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { ulid } from 'ulid';
+import { parseEnvironment } from './schemas';
+import { environmentsNamedBy } from '../../outbound/environments/currentNames';
+import { Environments } from '../../outbound/environments/Environments';
+import { shadowWarnings } from '../../outbound/environments/shadowWarnings';
+import { PipelineAccess } from '../changePipeline';
+import { Actor } from '../callers';
+import {
+  assertNameIsFree,
+  assertNotConfigured,
+  assertPosition,
+  found,
+  Made,
+  orThrow,
+} from './declarations';
+
+/* Environments that administrators declare by API, beside those of the configuration. */
+
+const PAGE_SIZE = 100;
+
+/** All of them: there are few. */
+export async function listEnvironments({
+  configured: { environments = [] },
+  store,
+}: PipelineAccess): Promise<Page<Environment>> {
+  const declared = await store.listEnvironments();
+  return {
+    items: [
+      ...environments,
+      ...declared.map(one => withWarnings(one, environments)),
+    ],
+  };
+}
+
+/**
+ * @throws InputError with the fields that are wrong
+ * @throws ConflictError for a name that is taken
+ */
+export async function createEnvironment(
+  access: PipelineAccess,
+  request: EnvironmentRequest,
+  actor: Actor,
+): Promise<Environment> {
+  const now = access.now();
+  return save(access, request, {
+    id: ulid(now.getTime()),
+    createdBy: actor.ref,
+    createdAt: now.toISOString(),
+  });
+}
+
+/** @throws NotFoundError, and as {@link createEnvironment} */
+export async function updateEnvironment(
+  access: PipelineAccess,
+  id: string,
+  request: EnvironmentRequest,
+  actor: Actor,
+): Promise<Environment> {
+  const {
+    createdBy,
+    createdAt,
+    name,
+    formerNames = [],
+  } = await stored(access, id);
+  // Only ever appended to: plans refer to the environment by its first name.
+  const names =
+    name === request.name ? formerNames : [...new Set([...formerNames, name])];
+  return save(access, request, {
+    id,
+    ...(names.length > 0 && { formerNames: names }),
+    createdBy,
+    createdAt,
+    updatedBy: actor.ref,
+    updatedAt: access.now().toISOString(),
+  });
+}
+
+/** @throws NotFoundError, ConflictError if it is configured or in use */
+export async function deleteEnvironment(
+  access: PipelineAccess,
+  id: string,
+): Promise<void> {
+  const environment = await stored(access, id);
+  const users = await usersOf(access, environment);
+  if (users.length > 0) {
+    throw new ConflictError(
+      `The environment ${environment.name} is used by ${listed(
+        users,
+      )}. Change or delete ${users.length > 1 ? 'them' : 'it'} first.`,
+    );
+  }
+  const isGone = await access.store.deleteEnvironment(id, access.now());
+  found(isGone || undefined, 'environment', id);
+  access.environments?.forget();
+}
+
+async function save(
+  access: PipelineAccess,
+  { position = 0, ...fields }: EnvironmentRequest,
+  made: Made & Pick<Environment, 'formerNames'>,
+): Promise<Environment> {
+  assertPosition(position);
+  const environment: Environment = {
+    ...orThrow(parseEnvironment(fields)),
+    ...made,
+    position,
+    source: 'database',
+  };
+  const { environments: configured = [] } = access.configured;
+  assertNameIsFree(environment, configured);
+  const renamed = (await access.store.listEnvironments()).find(
+    ({ id, name, formerNames }) =>
+      id !== made.id &&
+      name !== environment.name &&
+      formerNames?.includes(environment.name),
+  );
+  if (renamed) {
+    throw new ConflictError(
+      `name: ${environment.name} is a former name of the environment ${renamed.name} and still refers to it. Choose another name.`,
+    );
+  }
+  await access.store.saveEnvironment(environment, access.now());
+  access.environments?.forget();
+  return withWarnings(environment, configured);
+}
+
+function withWarnings(
+  environment: Environment,
+  configured: readonly Environment[],
+): Environment {
+  const warnings = shadowWarnings(environment, configured);
+  return warnings.length > 0 ? { ...environment, warnings } : environment;
+}
+
+/** Returns the rules that name the environment, such as `the policy release`. */
+async function usersOf(
+  { configured, store, now }: PipelineAccess,
+  environment: Environment,
+): Promise<string[]> {
+  const policies = await allPages(query => store.listPolicies(query));
+  const freezes = await allPages(query => store.listFreezes(query));
+  const rules = {
+    policy: [...configured.policies, ...policies],
+    freeze: [...configured.freezes, ...freezes]
+      .filter(freeze => !isFreezeOver(freeze, now()))
+      .map(({ name, environments = [], selection }) => ({
+        name,
+        environments: [...environments, ...(selection?.environments ?? [])],
+      })),
+    grant: configured.grants ?? [],
+    'chat channel': configured.chat ?? [],
+  };
+  const known = new Environments([
+    ...(configured.environments ?? []),
+    environment,
+  ]);
+  return Object.entries(rules).flatMap(([kind, list]) =>
+    list
+      .filter(rule =>
+        environmentsNamedBy(rule).some(
+          name => known.find(name) === environment,
+        ),
+      )
+      .map(({ name }) => `the ${kind} ${name}`),
+  );
+}
+
+async function allPages<T>(
+  list: (query: { limit: number; cursor?: string }) => Promise<Page<T>>,
+): Promise<T[]> {
+  const items: T[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await list({ limit: PAGE_SIZE, cursor });
+    items.push(...page.items);
+    cursor = page.nextCursor;
+  } while (cursor !== undefined);
+  return items;
+}
+
+async function stored(
+  { configured, store }: PipelineAccess,
+  id: string,
+): Promise<Environment> {
+  assertNotConfigured(id, configured.environments ?? [], 'environment');
+  const all = await store.listEnvironments();
+  return found(
+    all.find(environment => environment.id === id),
+    'environment',
+    id,
+  );
+}

@@ -1,0 +1,16 @@
+import { InputError } from '@backstage/errors';
+import { z } from 'zod';
+import { errorsOf, sentenceOf } from './parse';
+
+/** @throws InputError that names the key which is wrong */
+export function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
+  const result = schema.safeParse(value);
+  if (!result.success) {
+    throw new InputError(
+      `The configuration is wrong: ${errorsOf(key, result.error)
+        .map(sentenceOf)
+        .join('; ')}`,
+    );
+  }
+  return result.data;
+}

@@ -1,0 +1,49 @@
+import {
+  ClearFreightRequest,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  tell,
+  withClearing,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { findFreight, findStage } from '../../lookUp';
+
+/** Lets freight into a stage past upstream and soak (not past its gates). */
+export async function clearFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: ClearFreightRequest,
+  actor: Actor,
+): Promise<void> {
+  const { reason } = request;
+  await changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const stage = findStage(snapshot, request.stage).name;
+      const freight = findFreight(snapshot, request.freight);
+      const at = now.toISOString();
+      const where = { stage, freight: freight.id };
+      const after = withClearing(snapshot, where, {
+        by: actor.ref,
+        at,
+        reason,
+      });
+      return {
+        next: tell(after, {
+          at,
+          kind: 'freight.cleared',
+          actor: actor.ref,
+          ...where,
+          message: `${freightVersion(freight)} was cleared for ${stage}.${
+            reason ? ` ${reason}` : ''
+          }`,
+        }),
+        result: undefined,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}

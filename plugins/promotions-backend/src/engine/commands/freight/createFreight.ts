@@ -1,0 +1,185 @@
+import { ConflictError, InputError } from '@backstage/errors';
+import {
+  Artifact,
+  CreateFreightRequest,
+  defaultArtifactName,
+  Freight,
+  TimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  freeAlias,
+  freightCreatedEntry,
+  freightId,
+  moveFreight,
+  PipelineSnapshot,
+  placeFreight,
+  tell,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { withoutStatus } from '../../lookUp';
+
+/** Freight, and whether it is new. */
+export interface MadeFreight {
+  freight: Freight;
+  created: boolean;
+}
+
+/**
+ * Makes freight, or gives back the one that there is: its id is the hash of
+ * origin and artifacts.
+ *
+ * @throws InputError for an origin that the pipeline does not have, or artifacts without a name
+ * @throws ConflictError when the alias is taken
+ */
+export async function createFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: CreateFreightRequest,
+  actor: Actor,
+): Promise<MadeFreight> {
+  const [made] = await createAllFreight(access, pipelineId, [request], actor);
+  return made;
+}
+
+/**
+ * As {@link createFreight}, for freight that came at once: policies see all of
+ * it, and take the newest.
+ *
+ * @param requests - in the order in which they came
+ * @param told - what else the timeline is to say
+ */
+export async function createAllFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  requests: CreateFreightRequest[],
+  actor: Pick<Actor, 'ref'>,
+  told: Array<Omit<TimelineEntry, 'id' | 'at'>> = [],
+): Promise<MadeFreight[]> {
+  return changePipeline(access, pipelineId, async (snapshot, now) => {
+    const at = now.toISOString();
+    const result: MadeFreight[] = [];
+    let next = tell(snapshot, ...told.map(entry => ({ at, ...entry })));
+    for (const [index, request] of requests.entries()) {
+      // A millisecond apart, so that their order is kept.
+      const cameAt = now.getTime() - (requests.length - 1 - index);
+      const made = await makeFreight(access, next, request, {
+        createdAt: new Date(cameAt).toISOString(),
+        createdBy: actor.ref,
+      });
+      result.push(made);
+      if (made.created) {
+        const { freight } = made;
+        next = tell(
+          moveFreight(next, { created: [freight] }),
+          freightCreatedEntry(freight),
+        );
+      }
+    }
+    return { next, result };
+  });
+}
+
+async function makeFreight(
+  access: PipelineAccess,
+  snapshot: PipelineSnapshot,
+  request: CreateFreightRequest,
+  made: Pick<Freight, 'createdAt' | 'createdBy'>,
+): Promise<MadeFreight> {
+  const { pipelineId } = snapshot;
+  const origin = findOrigin(snapshot, request.origin);
+  const artifacts = nameArtifacts(request.artifacts);
+  const id = freightId(origin, artifacts);
+  const existing =
+    snapshot.freight.find(f => f.id === id) ??
+    (await access.store.getFreight(pipelineId, id));
+  if (existing) {
+    return { freight: withoutStatus(existing), created: false };
+  }
+  if (request.alias) {
+    await assertAliasIsFree(access, pipelineId, request.alias);
+  }
+  const freight = placeFreight(
+    {
+      id,
+      origin,
+      alias: request.alias ?? (await aliasFor(access, snapshot, id)),
+      artifacts,
+      metadata: request.metadata ?? {},
+      labels: request.labels ?? {},
+      ...made,
+    },
+    snapshot.freight,
+  );
+  return { freight, created: true };
+}
+
+/** @throws InputError */
+function findOrigin(snapshot: PipelineSnapshot, name?: string): string {
+  const { origins } = snapshot.pipeline;
+  if (name === undefined && origins.length === 1) {
+    return origins[0].name;
+  }
+  const names = origins.map(origin => origin.name).join(', ');
+  if (name === undefined) {
+    throw new InputError(
+      `origin: the pipeline has several origins, so name one of ${names}.`,
+    );
+  }
+  if (!origins.some(origin => origin.name === name)) {
+    throw new InputError(
+      `origin: the pipeline has no origin ${name}; it has ${names}.`,
+    );
+  }
+  return name;
+}
+
+/** @throws InputError when two artifacts of one kind have the same name */
+function nameArtifacts(
+  artifacts: CreateFreightRequest['artifacts'],
+): Artifact[] {
+  const seen = new Set<string>();
+  return artifacts.map((artifact, index) => {
+    const name = artifact.name ?? defaultArtifactName(artifact);
+    const key = `${artifact.kind}/${name}`;
+    if (!name || seen.has(key)) {
+      throw new InputError(
+        `artifacts[${index}].name: ${
+          name
+            ? `two artifacts of kind ${artifact.kind} are called ${name}; give one of them another name.`
+            : 'the artifact needs a name.'
+        }`,
+      );
+    }
+    seen.add(key);
+    return { ...artifact, name } as Artifact;
+  });
+}
+
+/** A generated alias that nothing in the pipeline has, also not what is too old for the snapshot. */
+async function aliasFor(
+  { store }: PipelineAccess,
+  { freight, pipelineId }: PipelineSnapshot,
+  id: string,
+): Promise<string> {
+  const taken = new Set(freight.map(({ alias }) => alias));
+  for (;;) {
+    const alias = freeAlias(id, taken);
+    if ((await store.takenFreightNames(pipelineId, [alias])).length === 0) {
+      return alias;
+    }
+    taken.add(alias);
+  }
+}
+
+async function assertAliasIsFree(
+  access: PipelineAccess,
+  pipelineId: string,
+  alias: string,
+) {
+  if (await access.store.getFreight(pipelineId, alias)) {
+    throw new ConflictError(
+      `alias: ${alias} is taken by other freight of the pipeline.`,
+    );
+  }
+}

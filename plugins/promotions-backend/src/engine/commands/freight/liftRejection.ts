@@ -1,0 +1,50 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
+import { NotFoundError } from '@backstage/errors';
+import {
+  tell,
+  withoutRejection,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { findFreight } from '../../lookUp';
+
+/** @throws NotFoundError when there is no such rejection */
+export async function liftRejection(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: { stage?: string; freight: string },
+  actor: Actor,
+): Promise<void> {
+  const { stage } = request;
+  await changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const freight = findFreight(snapshot, request.freight);
+      const about = stage ? ` for ${stage}` : '';
+      if (!freight.status.rejections.some(r => r.stage === stage)) {
+        throw new NotFoundError(
+          `${freightVersion(
+            freight,
+          )} has no rejection of its own${about}. Name the version and the stage that were rejected.`,
+        );
+      }
+      const at = now.toISOString();
+      const lifted = { stage, by: actor.ref, at };
+      return {
+        next: tell(withoutRejection(snapshot, freight.id, lifted), {
+          at,
+          kind: 'freight.rejectionLifted',
+          actor: actor.ref,
+          stage,
+          freight: freight.id,
+          message: `The rejection of ${freightVersion(
+            freight,
+          )}${about} was withdrawn.`,
+        }),
+        result: undefined,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}

@@ -1,0 +1,68 @@
+import {
+  freightVersion,
+  RejectFreightRequest,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  tell,
+  withRejection,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { findFreight, findStage } from '../../lookUp';
+
+/** Keeps freight out of one stage and its environment, or out of all. */
+export async function rejectFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: RejectFreightRequest,
+  actor: Actor,
+): Promise<void> {
+  const { stage, reason } = request;
+  await changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const freight = findFreight(snapshot, request.freight);
+      const stages =
+        stage === undefined
+          ? snapshot.pipeline.stages
+          : [findStage(snapshot, stage)];
+      const isRepeated = freight.status.rejections.some(
+        it => it.stage === stage && it.by === actor.ref && it.reason === reason,
+      );
+      if (isRepeated) {
+        return { result: undefined };
+      }
+      const at = now.toISOString();
+      // It replaces an earlier one for the same stage, and must not narrow that.
+      const earlier = freight.status.rejections.find(it => it.stage === stage);
+      const environments = [
+        ...new Set([
+          ...(earlier?.environments ?? []),
+          ...stages.flatMap(({ environment }) => environment ?? []),
+        ]),
+      ];
+      const rejection = {
+        stage,
+        ...(environments.length > 0 && { environments }),
+        reason,
+        by: actor.ref,
+        at,
+      };
+      return {
+        next: tell(withRejection(snapshot, freight.id, rejection), {
+          at,
+          kind: 'freight.rejected',
+          actor: actor.ref,
+          stage,
+          freight: freight.id,
+          message: `${freightVersion(freight)} was rejected${
+            stage ? ` for ${stage}` : ''
+          }. ${reason}`,
+        }),
+        result: undefined,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}

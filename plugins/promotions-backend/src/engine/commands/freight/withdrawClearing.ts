@@ -1,0 +1,50 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
+import { NotFoundError } from '@backstage/errors';
+import {
+  tell,
+  withoutClearing,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { findFreight } from '../../lookUp';
+
+/**
+ * Takes a clearing back; freight that has entered since stays there. The stage
+ * may be gone since: what was said about it can still be undone.
+ *
+ * @throws NotFoundError when there is no such clearing
+ */
+export async function withdrawClearing(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: { stage: string; freight: string },
+  actor: Actor,
+): Promise<void> {
+  const { stage } = request;
+  await changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const freight = findFreight(snapshot, request.freight);
+      if (!Object.hasOwn(freight.status.clearedFor, stage)) {
+        throw new NotFoundError(
+          `${freightVersion(freight)} is not cleared for ${stage}.`,
+        );
+      }
+      const where = { stage, freight: freight.id };
+      return {
+        next: tell(withoutClearing(snapshot, where), {
+          at: now.toISOString(),
+          kind: 'freight.clearingWithdrawn',
+          actor: actor.ref,
+          ...where,
+          message: `The clearing of ${freightVersion(
+            freight,
+          )} for ${stage} was withdrawn.`,
+        }),
+        result: undefined,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}

@@ -1,0 +1,206 @@
+import {
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  Approval,
+  ApprovalGate,
+  ApproveRequest,
+  Decision,
+  freightVersion,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  currentPlan,
+  findApproval,
+  findStepApproval,
+  hasApprovalExpired,
+  setNameIn,
+  StageGate,
+  StepApproval,
+  tell,
+  withApproval,
+  withEnvironment,
+  withPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  notKnown,
+  refusalOf,
+  stepRefusalOf,
+} from '../../approvals/approvalRefusals';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../changePipeline';
+import { decideAsked } from '../../queries/decideAsked';
+import { Actor } from '../../callers';
+import { promotionOf } from '../../queries/inbox';
+import {
+  assertActive,
+  assertRequested,
+  findFreight,
+  findGate,
+  findStage,
+  freightNamed,
+  otherMembers,
+} from '../../lookUp';
+import { planChangedError } from '../../approvals/reviewedPlans';
+
+/**
+ * Approves, or rejects, what one approval gate, or a step under way, asks
+ * about. What follows from it, such as the start of the promotion that waited
+ * for it, happens in the same change.
+ *
+ * @returns the decision as it is then
+ * @throws InputError for a stage, freight or gate that there is not, or a gate that asks nobody
+ * @throws NotAllowedError for a service, and for somebody whom the gate does not name, or who asks for the promotion
+ * @throws ConflictError where the plan has changed, the freight can never enter the stage, a step asks about another set, or the pipeline is archived
+ * @throws ServiceUnavailableError while it is not known whom the gate asks
+ */
+export async function approve(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: ApproveRequest,
+  actor: Actor,
+): Promise<Decision> {
+  if (actor.kind === 'service') {
+    throw new NotAllowedError(
+      `Only people can approve, and ${actor.ref} is a service. Use the credentials of a user.`,
+    );
+  }
+  const { decision } = request;
+  const comment = request.comment?.trim() || undefined;
+  return changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const stage = findStage(snapshot, request.stage);
+      const freight = findFreight(snapshot, request.freight);
+      const key = {
+        stage: stage.name,
+        freight: freight.id,
+        gate: request.gate,
+        by: actor.ref,
+      };
+      const asked = findStepApproval(snapshot, key);
+      const gate =
+        asked?.gate ??
+        asApproval(stage, findGate(snapshot, stage, request.gate));
+      assertActive(snapshot);
+      if (!asked) {
+        // A promotion that runs keeps the document as of its creation.
+        assertRequested(stage, freight);
+      }
+      const unknown = notKnown(snapshot, gate);
+      if (unknown) {
+        throw new ServiceUnavailableError(unknown);
+      }
+      const who = { by: actor.ref, decision };
+      const refused = asked
+        ? stepRefusalOf(snapshot, asked, freight, who)
+        : refusalOf(snapshot, stage, freight, gate, who);
+      if (refused) {
+        throw new NotAllowedError(refused);
+      }
+      if (asked && request.with) {
+        assertSameSet(snapshot, asked, request.with);
+      }
+      const current = decideAsked(snapshot, stage, freight, now, asked);
+      if (
+        decision === 'approve' &&
+        request.plan !== undefined &&
+        request.plan !== current.plan
+      ) {
+        throw planChangedError(stage, freight);
+      }
+      const plan =
+        decision === 'approve' && !asked
+          ? currentPlan(snapshot, stage, freight)
+          : undefined;
+      const said = findApproval(snapshot, key);
+      if (
+        said?.stage === stage.name &&
+        said.decision === decision &&
+        said.comment === comment &&
+        said.plan === plan?.digest &&
+        !hasApprovalExpired(gate, said, now) &&
+        !(asked && said.at < asked.since)
+      ) {
+        return { result: current };
+      }
+      const at = now.toISOString();
+      const approval: Approval = {
+        ...key,
+        decision,
+        at,
+        comment,
+        ...(plan && { plan: plan.digest }),
+      };
+      const after = withApproval(
+        plan ? withPlan(snapshot, plan) : snapshot,
+        withEnvironment(snapshot, approval),
+      );
+      const result = decideAsked(after, stage, freight, now, asked);
+      const what = `${freightVersion(freight)} for ${stage.name}`;
+      return {
+        next: tell(after, {
+          at,
+          kind: decision === 'approve' ? 'gate.approved' : 'gate.rejected',
+          actor: actor.ref,
+          stage: stage.name,
+          freight: freight.id,
+          message: `${
+            decision === 'approve' ? 'Approved' : 'Rejected'
+          } ${what} at ${asked ? 'the step' : 'the gate'} ${
+            asked?.step ?? request.gate
+          }.${comment ? ` ${comment}` : ''}`,
+          data: { gate: request.gate, comment, decision: result },
+        }),
+        result,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}
+
+/**
+ * A step asks under the name of the first member, which may have come back with
+ * others since the person looked.
+ *
+ * @throws ConflictError
+ */
+function assertSameSet(
+  snapshot: EngineSnapshot,
+  asked: StepApproval,
+  seen: string[],
+): void {
+  const set = promotionOf(snapshot, asked)?.freight ?? [asked.freight];
+  const others = otherMembers(snapshot, set, asked.freight);
+  const named = seen.map(name => freightNamed(snapshot, name));
+  if (
+    others.length !== named.length ||
+    !others.every(other => named.includes(other))
+  ) {
+    throw new ConflictError(
+      `The step now asks about ${setNameIn(
+        snapshot,
+        set,
+      )}. Look at it again before you decide.`,
+    );
+  }
+}
+
+/** @throws InputError */
+function asApproval(stage: Stage, { id, gate, kind }: StageGate): ApprovalGate {
+  if (gate?.kind !== 'approval') {
+    throw new InputError(
+      `gate: ${id} of ${stage.name} is ${
+        gate ? `a ${kind} gate` : 'a freeze'
+      }, which takes no approvals.`,
+    );
+  }
+  return gate;
+}

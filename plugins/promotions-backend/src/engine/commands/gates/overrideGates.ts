@@ -1,0 +1,218 @@
+import { InputError } from '@backstage/errors';
+import {
+  formatDuration,
+  freightVersion,
+  FreightWithStatus,
+  Override,
+  OverrideRequest,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  createDecider,
+  currentPlan,
+  instantName,
+  PipelineSnapshot,
+  tell,
+  withOverrides,
+  withPlan,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { ulid } from 'ulid';
+import {
+  Change,
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../changePipeline';
+import { Actor } from '../../callers';
+import {
+  assertActive,
+  assertRequested,
+  findGate,
+  findMembers,
+  findStage,
+  namedIn,
+} from '../../lookUp';
+import {
+  assertPlanUnchanged,
+  AVAILABILITY,
+} from '../../approvals/reviewedPlans';
+
+/**
+ * Passes over gates and freezes for freight, or a set, in one stage. Each override
+ * is bound to the gate and the plan as they are now.
+ *
+ * @throws InputError for what there is not, for availability, and for a reason or an expiry that cannot be
+ * @throws ConflictError if the plan has changed since the caller reviewed it
+ */
+export async function overrideGates(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: OverrideRequest,
+  actor: Actor,
+): Promise<Override[]> {
+  return changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      assertPlanUnchanged(snapshot, request);
+      return withGatesOverridden(snapshot, {
+        request,
+        actor,
+        now,
+        maxDurationMs: access.configured.overrides.maxDurationMs,
+      });
+    },
+    { freight: namedIn(request) },
+  );
+}
+
+interface Overriding {
+  request: OverrideRequest;
+  actor: Actor;
+  now: Date;
+  maxDurationMs: number;
+  /** What the request calls the gates. */
+  field?: string;
+  /** The one promotion that it is for. */
+  promotionId?: string;
+}
+
+/** As {@link overrideGates}, to be written with whatever else is decided. */
+export function withGatesOverridden(
+  snapshot: EngineSnapshot,
+  options: Overriding,
+): Change<Override[]> {
+  const stage = findStage(snapshot, options.request.stage);
+  const members = findMembers(snapshot, stage, options.request);
+  const together = members.length > 1 ? members.map(({ id }) => id) : undefined;
+  return members.reduce<Change<Override[]>>(
+    ({ next, result }, freight) => {
+      const own = overrideMember(
+        next ?? snapshot,
+        { stage, freight, together },
+        options,
+      );
+      return { next: own.next ?? next, result: [...result, ...own.result] };
+    },
+    { result: [] },
+  );
+}
+
+function overrideMember(
+  snapshot: EngineSnapshot,
+  member: { stage: Stage; freight: FreightWithStatus; together?: string[] },
+  options: Overriding,
+): Change<Override[]> {
+  const { stage, freight, together } = member;
+  const { request, actor, now, maxDurationMs, promotionId } = options;
+  const { field = 'gates' } = options;
+  const reason = request.reason.trim();
+  if (reason === '') {
+    throw new InputError('reason: say why the gates are overridden.');
+  }
+  const expiresAt = expiryOf(request.expiresAt, maxDurationMs, now);
+  const fingerprints = fingerprintsOf(snapshot, stage, request.gates, field);
+  assertActive(snapshot);
+  assertRequested(stage, freight);
+  const at = now.toISOString();
+  const plan = currentPlan(snapshot, stage, freight);
+  const wanted = [...fingerprints].map(
+    ([gate, fingerprint]): Override => ({
+      id: ulid(now.getTime()),
+      stage: stage.name,
+      freight: freight.id,
+      gate,
+      fingerprint,
+      plan: plan.digest,
+      by: actor.ref,
+      reason,
+      at,
+      expiresAt,
+      ...(promotionId && { promotionId }),
+    }),
+  );
+  const result = wanted.map(
+    fresh => snapshot.overrides.find(known => isSame(known, fresh)) ?? fresh,
+  );
+  const fresh = wanted.filter(override => result.includes(override));
+  if (fresh.length === 0) {
+    return { result };
+  }
+  const gates = fresh.map(({ gate }) => gate);
+  return {
+    next: tell(withOverrides(withPlan(snapshot, plan), fresh), {
+      at,
+      kind: 'gate.overridden',
+      actor: actor.ref,
+      stage: stage.name,
+      freight: freight.id,
+      promotionId,
+      message: `${gates.join(', ')} of ${stage.name} is overridden for ${
+        promotionId ? 'this promotion of ' : ''
+      }${freightVersion(freight)} until ${instantName(expiresAt)}${
+        promotionId ? ' at the latest' : ''
+      }. ${reason}`,
+      data: {
+        gates,
+        overrides: fresh.map(({ id }) => id),
+        reason,
+        expiresAt,
+        // As it was: what the override passes over.
+        decision: createDecider({ ...snapshot, together }, now)(stage, freight),
+      },
+    }),
+    result,
+  };
+}
+
+/** @throws InputError */
+function fingerprintsOf(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  gates: string[],
+  list: string,
+): Map<string, string> {
+  if (gates.length === 0) {
+    throw new InputError(`${list}: name at least one gate or freeze.`);
+  }
+  return new Map(
+    gates.map((id, index) => {
+      const field = `${list}[${index}]`;
+      if (Object.hasOwn(AVAILABILITY, id)) {
+        throw new InputError(
+          `${field}: ${id} is not a gate and cannot be overridden. ${AVAILABILITY[id]}`,
+        );
+      }
+      return [id, findGate(snapshot, stage, id, field).fingerprint];
+    }),
+  );
+}
+
+/** @throws InputError */
+function expiryOf(text: string, maxDurationMs: number, now: Date): string {
+  const at = Date.parse(text);
+  if (!(at > now.getTime())) {
+    throw new InputError('expiresAt: must be a time in the future.');
+  }
+  if (at - now.getTime() > maxDurationMs) {
+    throw new InputError(
+      `expiresAt: is too far ahead. An override lasts at most ${formatDuration(
+        maxDurationMs,
+      )}.`,
+    );
+  }
+  return new Date(at).toISOString();
+}
+
+function isSame(a: Override, b: Override): boolean {
+  return (
+    a.stage === b.stage &&
+    a.freight === b.freight &&
+    a.gate === b.gate &&
+    a.fingerprint === b.fingerprint &&
+    a.plan === b.plan &&
+    a.by === b.by &&
+    a.reason === b.reason &&
+    a.expiresAt === b.expiresAt
+  );
+}

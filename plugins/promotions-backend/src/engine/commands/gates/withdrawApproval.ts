@@ -1,0 +1,71 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  Decision,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  findApproval,
+  findStepApproval,
+  tell,
+  withoutApproval,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { decideAsked } from '../../queries/decideAsked';
+import { Actor } from '../../callers';
+import { findFreight, findStage } from '../../lookUp';
+
+/**
+ * Takes one's own approval or rejection back, also where the gate is gone.
+ *
+ * @returns the decision as it is then
+ * @throws NotFoundError where there is none
+ */
+export async function withdrawApproval(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: { stage: string; freight: string; gate: string },
+  actor: Actor,
+): Promise<Decision> {
+  return changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const stage = findStage(snapshot, request.stage);
+      const freight = findFreight(snapshot, request.freight);
+      const key = {
+        stage: stage.name,
+        freight: freight.id,
+        gate: request.gate,
+        by: actor.ref,
+      };
+      const said = findApproval(snapshot, key);
+      if (!said) {
+        throw new NotFoundError(
+          `You have not approved or rejected ${freightVersion(
+            freight,
+          )} at the gate ${request.gate} of ${stage.name}.`,
+        );
+      }
+      const after = withoutApproval(snapshot, said);
+      const asked = findStepApproval(snapshot, key);
+      const result = decideAsked(after, stage, freight, now, asked);
+      return {
+        next: tell(after, {
+          at: now.toISOString(),
+          kind: 'gate.approvalWithdrawn',
+          actor: actor.ref,
+          stage: stage.name,
+          freight: freight.id,
+          message: `Withdrew the ${
+            said.decision === 'approve' ? 'approval' : 'rejection'
+          } of ${freightVersion(freight)} for ${stage.name} at ${
+            asked ? 'the step' : 'the gate'
+          } ${asked?.step ?? request.gate}.`,
+          data: { gate: request.gate, decision: result },
+        }),
+        result,
+      };
+    },
+    { freight: [request.freight] },
+  );
+}

@@ -1,0 +1,83 @@
+import {
+  freightVersion,
+  FreightWithStatus,
+  Hold,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  originName,
+  selectCandidates,
+  tell,
+  withHolds,
+  withoutHold,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EngineSnapshot } from '../../changePipeline';
+import { Actor } from '../../callers';
+
+/**
+ * A person who promotes something else than what the policy would promote sets
+ * a hold for that origin; promoting the candidate clears it.
+ */
+export function holdAfter(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+  freight: FreightWithStatus,
+  actor: Actor,
+  now: Date,
+): EngineSnapshot {
+  // Where nothing is promoted on its own there is nothing to keep back.
+  const isAutomatic =
+    !stage.promotion.manual &&
+    snapshot.autoPromotion[stage.name]?.enabled === true;
+  if (actor.kind !== 'person' || !isAutomatic) {
+    return snapshot;
+  }
+  const key = { stage: stage.name, origin: freight.origin };
+  const lifted = withoutHold(snapshot, key);
+  const candidate = selectCandidates({ snapshot: lifted, stage, now }).find(
+    c => c.origin === freight.origin,
+  );
+  if (candidate?.candidate !== freight.id) {
+    return hold(snapshot, {
+      ...key,
+      by: actor.ref,
+      at: now.toISOString(),
+      reason: `${freightVersion(freight)} was promoted manually.`,
+    });
+  }
+  return lifted.holds.length === snapshot.holds.length
+    ? snapshot
+    : resume(snapshot, key, actor, now);
+}
+
+/** Sets it, and tells. One that is there is replaced. */
+export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
+  const { stage, origin, by, at, reason } = set;
+  return tell(withHolds(snapshot, [set]), {
+    at,
+    kind: 'hold.set',
+    actor: by,
+    stage,
+    message: `There is a hold on ${stage}: policies do not promote versions of ${originName(
+      origin,
+    )} there.${reason ? ` ${reason}` : ''}`,
+  });
+}
+
+/** Lifts it, and tells. */
+export function resume(
+  snapshot: EngineSnapshot,
+  { stage, origin }: Pick<Hold, 'stage' | 'origin'>,
+  actor: Actor,
+  now: Date,
+): EngineSnapshot {
+  return tell(withoutHold(snapshot, { stage, origin }), {
+    at: now.toISOString(),
+    kind: 'hold.lifted',
+    actor: actor.ref,
+    stage,
+    message: `The hold on ${stage} was lifted: policies may promote versions of ${originName(
+      origin,
+    )} there.`,
+  });
+}

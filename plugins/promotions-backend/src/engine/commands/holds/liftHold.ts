@@ -1,0 +1,24 @@
+import { NotFoundError } from '@backstage/errors';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { resume } from './holds';
+
+/** @throws NotFoundError when there is no such hold */
+export async function liftHold(
+  access: PipelineAccess,
+  pipelineId: string,
+  { stage, origin }: { stage: string; origin: string },
+  actor: Actor,
+): Promise<void> {
+  await changePipeline(access, pipelineId, (snapshot, now) => {
+    if (!snapshot.holds.some(h => h.stage === stage && h.origin === origin)) {
+      throw new NotFoundError(
+        `Stage ${stage} has no hold for origin ${origin}.`,
+      );
+    }
+    return {
+      next: resume(snapshot, { stage, origin }, actor, now),
+      result: undefined,
+    };
+  });
+}

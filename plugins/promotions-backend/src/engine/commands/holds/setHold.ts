@@ -1,0 +1,43 @@
+import { InputError } from '@backstage/errors';
+import {
+  Hold,
+  HoldRequest,
+} from '@promotions/backstage-plugin-promotions-common';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { assertActive, findStage } from '../../lookUp';
+import { hold } from './holds';
+
+/**
+ * Keeps policies from promoting an origin's freight into a stage. One that is
+ * there is replaced.
+ *
+ * @throws InputError for an origin that the stage does not take freight of
+ */
+export async function setHold(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: HoldRequest,
+  actor: Actor,
+): Promise<Hold> {
+  return changePipeline(access, pipelineId, (snapshot, now) => {
+    const stage = findStage(snapshot, request.stage);
+    assertActive(snapshot);
+    const origins = stage.freight.map(({ origin }) => origin);
+    if (!origins.includes(request.origin)) {
+      throw new InputError(
+        `origin: ${stage.name} takes no freight of ${
+          request.origin
+        }; it takes that of ${origins.join(', ')}.`,
+      );
+    }
+    const result: Hold = {
+      stage: stage.name,
+      origin: request.origin,
+      by: actor.ref,
+      at: now.toISOString(),
+      reason: request.reason?.trim() || undefined,
+    };
+    return { next: hold(snapshot, result), result };
+  });
+}

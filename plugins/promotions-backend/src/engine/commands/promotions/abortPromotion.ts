@@ -1,0 +1,69 @@
+import { ConflictError, NotFoundError } from '@backstage/errors';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  abortedBy,
+  hasPromotionEnded,
+  tell,
+  withPromotionUpdates,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { endedEntry } from './endedEntry';
+
+/**
+ * Asks for a promotion to be ended. A pending one ends at once, a running one
+ * as soon as its step lets it.
+ *
+ * @throws ConflictError when it has ended already
+ */
+export async function abortPromotion(
+  access: PipelineAccess,
+  promotionId: string,
+  actor: Actor,
+): Promise<Promotion> {
+  const found = await access.store.getPromotion(promotionId);
+  if (!found) {
+    throw new NotFoundError(`There is no promotion ${promotionId}.`);
+  }
+  return changePipeline(access, found.promotion.pipelineId, (snapshot, now) => {
+    const promotion = snapshot.promotions.find(p => p.id === promotionId);
+    if (!promotion || hasPromotionEnded(promotion)) {
+      throw new ConflictError('The promotion has already ended.');
+    }
+    if (promotion.abortRequestedBy) {
+      return { result: promotion };
+    }
+    const at = now.toISOString();
+    const ends = promotion.phase === 'Pending';
+    const message = abortedBy(actor.ref);
+    const abort: Partial<Promotion> = {
+      abortRequestedBy: actor.ref,
+      ...(ends && { phase: 'Aborted', finishedAt: at, message }),
+    };
+    const after = withPromotionUpdates(snapshot, [
+      { id: promotionId, ...abort },
+    ]);
+    return {
+      next: tell(
+        after,
+        ends
+          ? endedEntry(snapshot, promotion, {
+              phase: 'Aborted',
+              actor: actor.ref,
+              at,
+              message,
+            })
+          : {
+              at,
+              kind: 'promotion.abortRequested',
+              actor: actor.ref,
+              stage: promotion.stage,
+              freight: promotion.freight[0],
+              promotionId,
+              message: `The abort of the promotion to ${promotion.stage} was requested.`,
+            },
+      ),
+      result: { ...promotion, ...abort },
+    };
+  });
+}

@@ -1,0 +1,251 @@
+import {
+  CreatePromotionRequest,
+  CreatePromotionResponse,
+  Decision,
+  freightVersion,
+  FreightWithStatus,
+  PromotionRefusedError,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  decideTogether,
+  mayNotEnter,
+  memberDecisions,
+  memberName,
+  newPromotion,
+  promotionSteps,
+  setName,
+  tell,
+  withNewPromotions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { ulid } from 'ulid';
+import {
+  Change,
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../changePipeline';
+import { Actor } from '../../callers';
+import {
+  assertActive,
+  assertHasSteps,
+  findFreight,
+  findMembers,
+  findStage,
+  namedIn,
+} from '../../lookUp';
+import { withOutcomes } from '../../queries/outcomes';
+import { withPlanDigest } from '../../approvals/reviewedPlans';
+import { breakGlass } from './breakGlass';
+import {
+  assertNonePending,
+  openPromotion,
+  promotionOfId,
+  promotionOfKey,
+} from './existingPromotion';
+import { assertSeen, doneMeanwhile } from '../unseen';
+import { holdAfter } from '../holds/holds';
+import { rollbackIntent } from './rollbackIntent';
+
+/**
+ * Asks for freight to be promoted into a stage. The road is the same for
+ * everybody; see domain.md, Promotion.
+ *
+ * @throws PromotionRefusedError when the decision is not Eligible; of a request, when it is Blocked
+ * @throws InputError for a stage or freight that the pipeline does not have
+ * @throws ConflictError when the idempotency key was used for something else, the stage does not run what is to be replaced, or the pipeline is archived
+ */
+export async function createPromotion(
+  access: PipelineAccess,
+  pipelineId: string,
+  request: CreatePromotionRequest,
+  actor: Actor,
+  givenKey?: string,
+): Promise<CreatePromotionResponse> {
+  // Of the one who gave it: nobody can use up the keys of others.
+  const idempotencyKey = givenKey && `${actor.ref} ${givenKey}`;
+  const decideOn = async (
+    before: EngineSnapshot,
+    now: Date,
+  ): Promise<Change<CreatePromotionResponse>> => {
+    const stage = findStage(before, request.stage);
+    const members = findMembers(before, stage, request);
+    assertHasSteps(stage);
+    const wanted = { stage: stage.name, freight: members.map(({ id }) => id) };
+    const doneBy = doneMeanwhile(before, members, request);
+    const retried = request.dryRun
+      ? undefined
+      : (await promotionOfKey(access, before, wanted, idempotencyKey)) ??
+        (await promotionOfId(access, doneBy));
+    const existing = retried ?? openPromotion(before, wanted);
+    const promotionId = existing?.id ?? ulid(now.getTime());
+    // What was asked for once is not overridden again.
+    const snapshot = retried
+      ? before
+      : breakGlass(access, before, { request, actor, now, promotionId });
+    const decision = decideTogether({
+      snapshot,
+      stage,
+      members,
+      // A member may be running in a promotion of somebody else.
+      requestedBy: existing ? undefined : actor.ref,
+      now,
+      actor: actor.ref,
+    });
+    const steps = promotionSteps(stage).map(({ id, uses, name, target }) => ({
+      id,
+      uses,
+      name,
+      target,
+    }));
+    if (request.dryRun) {
+      return {
+        result: {
+          outcome: 'dryRun',
+          decision: withPlanDigest(snapshot, decision),
+          steps,
+        },
+      };
+    }
+    if (existing) {
+      const isHelped = snapshot !== before && existing.phase === 'Pending';
+      if (isHelped) {
+        assertAccepted(members, decision, request);
+      }
+      return {
+        ...(isHelped && { next: snapshot }),
+        result: { outcome: 'existing', promotion: existing, decision, steps },
+      };
+    }
+    assertActive(snapshot);
+    assertNonePending(snapshot, stage.name, members);
+    assertSeen(
+      snapshot,
+      findFreight(snapshot, request.freight),
+      members,
+      request,
+    );
+    assertAccepted(members, decision, request);
+    return create({
+      id: promotionId,
+      snapshot,
+      stage,
+      members,
+      decision,
+      steps,
+      request,
+      actor,
+      idempotencyKey,
+      now,
+    });
+  };
+  const response = await changePipeline(access, pipelineId, decideOn, {
+    freight: namedIn(request),
+  }).catch(error => {
+    if (error instanceof PromotionRefusedError) {
+      count(access, error.decision);
+    }
+    throw error;
+  });
+  count(access, response.decision);
+  // It may have started in the same transaction.
+  const started =
+    response.promotion &&
+    (await access.store.getPromotion(response.promotion.id));
+  if (!started) {
+    return response;
+  }
+  const [promotion] = await withOutcomes(access.store, pipelineId, [
+    started.promotion,
+  ]);
+  return { ...response, promotion };
+}
+
+function count({ telemetry }: PipelineAccess, { verdict }: Decision): void {
+  telemetry?.count('decisions', { verdict });
+}
+
+function create(options: {
+  id: string;
+  snapshot: EngineSnapshot;
+  stage: Stage;
+  members: FreightWithStatus[];
+  decision: Decision;
+  steps: CreatePromotionResponse['steps'];
+  request: CreatePromotionRequest;
+  actor: Actor;
+  idempotencyKey?: string;
+  now: Date;
+}): Change<CreatePromotionResponse> {
+  const { snapshot, stage, members, decision, actor, now } = options;
+  const [freight, ...others] = members;
+  const created = newPromotion({
+    id: options.id,
+    pipelineId: snapshot.pipelineId,
+    stage,
+    freight,
+    with: others,
+    current: snapshot.current,
+    decision,
+    trigger: actor.kind,
+    requestedBy: actor.ref,
+    reason: options.request.reason,
+    rollback: rollbackIntent(snapshot, members, options.request),
+    now,
+  });
+  const after = withNewPromotions(snapshot, [
+    { ...created, idempotencyKey: options.idempotencyKey },
+  ]);
+  const { reason } = options.request;
+  const told = tell(after, {
+    at: now.toISOString(),
+    kind: 'promotion.created',
+    actor: actor.ref,
+    stage: stage.name,
+    freight: freight.id,
+    promotionId: created.promotion.id,
+    message:
+      decision.verdict === 'Eligible'
+        ? `The promotion of ${setName(members)} to ${stage.name} was requested.`
+        : `The promotion of ${setName(members)} to ${
+            stage.name
+          } was requested. It starts as soon as ${
+            others.length > 0 ? 'all of them' : 'the version'
+          } may enter.`,
+    data: { reason, decision, rollback: created.promotion.rollback },
+  });
+  return {
+    next: members.reduce(
+      (next, member) => holdAfter(next, stage, member, actor, now),
+      told,
+    ),
+    result: {
+      outcome: 'created',
+      promotion: created.promotion,
+      decision,
+      steps: options.steps,
+    },
+  };
+}
+
+/**
+ * A request may wait for time and for people; for anything else it is refused.
+ *
+ * @throws PromotionRefusedError
+ */
+function assertAccepted(
+  members: FreightWithStatus[],
+  decision: Decision,
+  { request }: CreatePromotionRequest,
+): void {
+  const { verdict } = decision;
+  if (verdict !== 'Eligible' && !(request === true && verdict === 'Waiting')) {
+    const nameOf = members.length > 1 ? memberName : freightVersion;
+    const why = members.flatMap(member =>
+      memberDecisions(decision)
+        .filter(own => own.freight === member.id && own.verdict !== 'Eligible')
+        .map(own => mayNotEnter(nameOf(member), own)),
+    );
+    throw new PromotionRefusedError(why.join(' '), decision);
+  }
+}

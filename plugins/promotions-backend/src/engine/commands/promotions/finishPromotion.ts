@@ -1,0 +1,136 @@
+import {
+  ConditionWatch,
+  Promotion,
+  PromotionPhase,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  authorizeTasks,
+  moveFreight,
+  tell,
+  withHealthChecks,
+  withPromotionUpdates,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../changePipeline';
+import { readFacts, withPinnedInputs } from '../../work/facts';
+import { ofPromotion } from '../../work/work';
+import { checksAfter } from '../../healthChecks';
+import { endedEntry } from './endedEntry';
+
+/**
+ * Ends a promotion for the worker that holds it: freight whose steps have
+ * succeeded becomes current in the stage.
+ *
+ * @param healthChecks - what is watched from its success on, for as long as
+ * its freight is in the stage
+ * @throws LeaseLostError when the worker does not hold it any more
+ */
+export async function finishPromotion(
+  access: PipelineAccess,
+  promotion: Promotion,
+  fence: number,
+  phase: PromotionPhase,
+  message?: string,
+  healthChecks: ConditionWatch[] = [],
+  desiredState?: Promotion['desiredState'],
+): Promise<void> {
+  const { id, pipelineId } = promotion;
+  const stored =
+    phase === 'Succeeded' && promotion.environment !== undefined
+      ? await access.store.getPromotion(id)
+      : undefined;
+  const facts =
+    stored &&
+    withPinnedInputs(await readFacts(access.store, ofPromotion(stored)));
+  const finish = (snapshot: EngineSnapshot, now: Date) => {
+    const at = now.toISOString();
+    // As it is now: the abort may have come while the steps ran.
+    const known = snapshot.promotions.find(p => p.id === id);
+    const after = withPromotionUpdates(snapshot, [
+      {
+        id,
+        phase,
+        finishedAt: at,
+        desiredState,
+        // It may have succeeded before it could be superseded.
+        message: message ?? (known?.message ? '' : undefined),
+      },
+    ]);
+    const entry = endedEntry(snapshot, promotion, {
+      phase,
+      actor: known?.abortRequestedBy ?? promotion.requestedBy,
+      at,
+      message,
+    });
+    const entered =
+      phase === 'Succeeded' ? enter(after, promotion, at, healthChecks) : after;
+    const members = snapshot.freight.filter(
+      one =>
+        promotion.freight.includes(one.id) &&
+        !isInFirstRound(snapshot, promotion.stage, one.id),
+    );
+    const next = stored
+      ? authorizeTasks(entered, stored.plan.stage, members, facts)
+      : entered;
+    return { next: tell(next, entry), result: undefined };
+  };
+  await changePipeline(access, pipelineId, finish, {
+    holder: { ref: { kind: 'promotion', id }, fence },
+  });
+}
+
+/**
+ * Whether an earlier promotion of the current freight may still start tasks.
+ * They read that promotion's inputs, so they must keep its authorization.
+ */
+function isInFirstRound(
+  { current, runs }: EngineSnapshot,
+  stage: string,
+  freight: string,
+): boolean {
+  const promotionId = current.find(
+    entry => entry.stage === stage && entry.freight === freight,
+  )?.promotionId;
+  return (
+    promotionId !== undefined &&
+    runs.some(
+      run =>
+        run.promotionId === promotionId &&
+        run.freight === freight &&
+        run.round === 1 &&
+        run.state !== 'Succeeded',
+    )
+  );
+}
+
+/** What the stage runs already has not entered it again: its stay goes on. */
+function enter(
+  snapshot: EngineSnapshot,
+  { id: promotionId, stage, freight: promoted }: Promotion,
+  since: string,
+  asked: ConditionWatch[],
+): EngineSnapshot {
+  let next = snapshot;
+  for (const { id: freight, origin } of snapshot.freight) {
+    if (promoted.includes(freight)) {
+      const healthChecks = checksAfter(snapshot, { stage, origin }, asked);
+      const entry = {
+        stage,
+        origin,
+        freight,
+        since,
+        promotionId,
+        healthChecks,
+      };
+      next = snapshot.current.some(
+        current => current.stage === stage && current.freight === freight,
+      )
+        ? withHealthChecks(next, entry, healthChecks)
+        : moveFreight(next, { entered: [entry] });
+    }
+  }
+  return next;
+}

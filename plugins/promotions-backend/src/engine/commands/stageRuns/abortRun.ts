@@ -1,0 +1,24 @@
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
+import {
+  abortRun as abortionOf,
+  canAbort,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { assertPossible, changeRun } from './changeRun';
+
+/**
+ * Ends the tasks under way, and the run with them.
+ *
+ * @throws ConflictError where it has ended already
+ */
+export async function abortRun(
+  access: PipelineAccess,
+  runId: string,
+  actor: Actor,
+): Promise<StageRun> {
+  return changeRun(access, runId, (snapshot, run, now) => {
+    assertPossible(canAbort({ snapshot, run }));
+    return abortionOf({ snapshot, run, actor: actor.ref, now });
+  });
+}

@@ -1,0 +1,51 @@
+import { ConflictError } from '@backstage/errors';
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
+import {
+  leadingRun,
+  Possible,
+  RunChanges,
+  tell,
+  withRuns,
+  withTaskUpdates,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../changePipeline';
+import { findRun } from '../../queries/getRun';
+
+/**
+ * Changes a run. The pass sees it at once: it makes the tasks, or draws
+ * conclusions.
+ *
+ * @param decide - may return a changed `snapshot` to apply its changes to
+ * @throws NotFoundError
+ */
+export async function changeRun(
+  access: PipelineAccess,
+  runId: string,
+  decide: (
+    snapshot: EngineSnapshot,
+    run: StageRun,
+    now: Date,
+  ) => RunChanges & { snapshot?: EngineSnapshot },
+): Promise<StageRun> {
+  const { run: stored, pipelineId } = await findRun(access, runId);
+  await changePipeline(access, pipelineId, (snapshot, now) => {
+    // What the snapshot does not have is over, and does not change any more.
+    const run = snapshot.runs.find(({ id }) => id === runId) ?? stored;
+    const changes = decide(snapshot, leadingRun(snapshot, run), now);
+    const { snapshot: base = snapshot, runs, tasksUpdated, timeline } = changes;
+    const after = withTaskUpdates(withRuns(base, runs), tasksUpdated);
+    return { next: tell(after, ...timeline), result: undefined };
+  });
+  return (await findRun(access, runId)).run;
+}
+
+/** @throws ConflictError */
+export function assertPossible({ possible, reason }: Possible): void {
+  if (!possible) {
+    throw new ConflictError(reason);
+  }
+}

@@ -1,0 +1,93 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  RerunRequest,
+  Stage,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  authorizeTasks,
+  canRerun,
+  decideTogether,
+  planTasks,
+  rerunRun,
+  waitingFor,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { NO_ENVIRONMENTS } from '../../../outbound/environments/Environments';
+import { stagesOf } from '../../../outbound/createOutbounds';
+import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
+import { Actor } from '../../callers';
+import { assertActive, findStage } from '../../lookUp';
+import { writesToEnvironment } from '../../work/knownWrites';
+import { assertPossible, changeRun } from './changeRun';
+
+/**
+ * Runs a phase of a run again, and those after it. If the freight could be
+ * promoted to the stage now, this authorizes the tasks of the current document.
+ *
+ * @param permitted - the stage for which the caller's permission was checked
+ * @throws ConflictError if the run is not current, its tasks are running, or a
+ * task of the phase is read-only and certain to write
+ */
+export async function rerun(
+  access: PipelineAccess,
+  runId: string,
+  { phase = 'verification' }: RerunRequest,
+  actor: Actor,
+  permitted?: Pick<Stage, 'environment'>,
+): Promise<StageRun> {
+  const environments =
+    (await access.environments?.current()) ?? NO_ENVIRONMENTS;
+  return changeRun(access, runId, (before, run, now) => {
+    assertActive(before);
+    assertPossible(canRerun({ snapshot: before, run, phase }));
+    const stage = findStage(before, run.stage);
+    if (permitted && permitted.environment !== stage.environment) {
+      throw new ConflictError(
+        `The environment of ${stage.name} has just changed. Try again.`,
+      );
+    }
+    const members = membersOf(before, run);
+    const decision = decideTogether({
+      snapshot: before,
+      stage,
+      members,
+      now,
+      requestedBy: actor.ref,
+    });
+    const isEligible = decision.verdict === 'Eligible';
+    const snapshot = isEligible
+      ? authorizeTasks(before, stage, members)
+      : before;
+    const changes = rerunRun({ snapshot, run, phase, actor: actor.ref, now });
+    const [again] = changes.runs;
+    const { pipeline } = stagesOf(snapshot);
+    const refused = planTasks({ snapshot, stage, run: again, phase, now }).find(
+      ({ plan, readOnly }) =>
+        readOnly && writesToEnvironment(environments, plan.stage, pipeline),
+    );
+    if (refused) {
+      const { id, name = id } = refused.definition;
+      throw new ConflictError(
+        `The task ${name} writes to the environment ${
+          stage.environment
+        }, so it cannot run until the stage's requirements are met. ${waitingFor(
+          decision,
+        )}`,
+      );
+    }
+    return { ...changes, snapshot };
+  });
+}
+
+/** The freight of the run, and whatever was promoted together with it. */
+function membersOf({ freight, current }: EngineSnapshot, run: StageRun) {
+  return freight.filter(
+    ({ id }) =>
+      id === run.freight ||
+      (run.promotionId !== undefined &&
+        current.some(
+          entry =>
+            entry.freight === id && entry.promotionId === run.promotionId,
+        )),
+  );
+}

@@ -1,0 +1,163 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  Board,
+  FreightWithStatus,
+  OriginNote,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
+import { isStale } from '@promotions/backstage-plugin-promotions-common/engine';
+import { firstPageOf } from '../../database/freight/freight';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { Store } from '../../database/Store';
+import { buildStage } from './boardStage';
+import {
+  EngineSnapshot,
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../changePipeline';
+import { BoardPermissions, Viewer } from '../callers';
+import { withApprovals } from './freightApprovals';
+import { namedFreight } from './namedFreight';
+
+/** @throws NotFoundError */
+export async function readBoard(
+  access: PipelineAccess,
+  pipelineId: string,
+  query: { freightLimit: number; freightCursor?: string },
+  permissions: BoardPermissions,
+  /** Decisions are those for a promotion that the viewer asks for. */
+  viewer: Viewer,
+): Promise<Board> {
+  const { store, now } = access;
+  const snapshot = await readSnapshotIfDeclared(access, pipelineId, {
+    toShow: true,
+  });
+  if (!snapshot) {
+    const undeclared = await store.getPipeline(pipelineId);
+    if (!undeclared) {
+      throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
+    }
+    return emptyBoard(undeclared, permissions, now());
+  }
+  return inTurns(
+    buildBoard({
+      snapshot,
+      freight: await readBoardFreight(store, snapshot, {
+        limit: query.freightLimit,
+        cursor: query.freightCursor,
+      }),
+      originNotes: await readOriginNotes(store, snapshot),
+      permissions,
+      now: now(),
+      viewer,
+    }),
+  );
+}
+
+/** What a board shows beside what follows from the snapshot. */
+export interface BoardFreight {
+  items: FreightWithStatus[];
+  total: number;
+  nextCursor?: string;
+}
+
+/**
+ * A page of the pipeline's freight. What the snapshot has is not read again,
+ * and is shown as the decisions beside it see it.
+ */
+export async function readBoardFreight(
+  store: Store,
+  { pipelineId, freight, isWhole }: EngineSnapshot,
+  query: { limit: number; cursor?: string },
+): Promise<BoardFreight> {
+  if (isWhole && query.cursor === undefined) {
+    return { ...firstPageOf(freight, query.limit), total: freight.length };
+  }
+  const page = await store.listFreightIds(pipelineId, query);
+  const total = await store.countFreight(pipelineId);
+  const known = new Map(freight.map(one => [one.id, one]));
+  const items = page.items.flatMap(id => known.get(id) ?? []);
+  return items.length === page.items.length
+    ? { ...page, items, total }
+    : { ...(await store.listFreight(pipelineId, query)), total };
+}
+
+/** What subscriptions of the document in force have to say. */
+export async function readOriginNotes(
+  store: Store,
+  { pipelineId, pipeline }: EngineSnapshot,
+): Promise<OriginNote[]> {
+  const subscribed = new Map(
+    pipeline.origins.map(({ name, subscriptions }) => [
+      name,
+      subscriptions.length,
+    ]),
+  );
+  if (![...subscribed.values()].some(Boolean)) {
+    return [];
+  }
+  const states = await store.readSubscriptions(pipelineId);
+  return states
+    .filter(({ origin, index }) => index < (subscribed.get(origin) ?? 0))
+    .flatMap(({ origin, error, message }) => {
+      const told = error ?? message;
+      return told === undefined
+        ? []
+        : [{ origin, message: told, failed: error !== undefined }];
+    });
+}
+
+/**
+ * The board of a pipeline; see `Board` of promotions-common. It gives way after
+ * each stage.
+ */
+export function* buildBoard(options: {
+  snapshot: EngineSnapshot;
+  freight: BoardFreight;
+  originNotes: OriginNote[];
+  permissions: BoardPermissions;
+  now: Date;
+  viewer: Pick<Viewer, 'ref' | 'hidden'>;
+}): Generator<void, Board> {
+  const { snapshot, freight, originNotes, permissions, now } = options;
+  const stages = yield* eachInTurn(snapshot.pipeline.stages, stage =>
+    buildStage({ ...options, stage }),
+  );
+  const approvals = yield* eachInTurn(snapshot.approvals, approval =>
+    isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
+  );
+  return {
+    ...emptyBoard(snapshot.summary, permissions, now),
+    origins: snapshot.pipeline.origins.map(origin => origin.name),
+    ...(originNotes.length > 0 && { originNotes }),
+    stages,
+    freight: withApprovals(freight.items, approvals),
+    namedFreight: withApprovals(
+      namedFreight(stages, freight.items, snapshot.freight),
+      approvals,
+    ),
+    freightTotal: freight.total,
+    nextFreightCursor: freight.nextCursor,
+  };
+}
+
+/** The board of a pipeline whose document has never been good. */
+export function emptyBoard(
+  summary: PipelineSummary,
+  permissions: BoardPermissions,
+  now: Date,
+): Board {
+  return {
+    pipeline: summary,
+    at: now.toISOString(),
+    origins: [],
+    stages: [],
+    freight: [],
+    freightTotal: 0,
+    permissions: {
+      createFreight: permissions.createFreight,
+      refresh: permissions.refresh,
+      reject: permissions.reject,
+    },
+  };
+}

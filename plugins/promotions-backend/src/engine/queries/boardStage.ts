@@ -1,0 +1,251 @@
+import {
+  AutoPromotionView,
+  AutoRollbackView,
+  BoardGate,
+  BoardStage,
+  formatDuration,
+  freightVersion,
+  Promotion,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  comparePending,
+  createDecider,
+  decideStepApproval,
+  hasPromotionEnded,
+  healthTypes,
+  instantName,
+  isControlFlow,
+  overridesInForce,
+  releaseOutcome,
+  selectCandidates,
+  stageFailures,
+  stageGates,
+  stepApprovals,
+  suggestFreight,
+  suggestRollback,
+  toldHere,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EngineSnapshot } from '../changePipeline';
+import { withPlanDigest } from '../approvals/reviewedPlans';
+import { BoardPermissions, Viewer } from '../callers';
+import { newestFirst } from '../lookUp';
+
+/** One stage as the board shows it. */
+export function buildStage(options: {
+  snapshot: EngineSnapshot;
+  stage: Stage;
+  permissions: BoardPermissions;
+  now: Date;
+  viewer: Pick<Viewer, 'ref' | 'hidden'>;
+}): BoardStage {
+  const { snapshot, stage, permissions, now, viewer } = options;
+  const { hidden } = viewer;
+  const here = <T extends { stage: string }>(items: T[]) =>
+    items.filter(item => item.stage === stage.name);
+  const promotions = here(snapshot.promotions);
+  const run = here(snapshot.runs).sort((a, b) =>
+    b.startedAt.localeCompare(a.startedAt),
+  )[0];
+  const controlFlow = isControlFlow(stage);
+  // Nothing that ended later has taken the stage back from the last one.
+  const withOutcome = (promotion: Promotion): Promotion => ({
+    ...promotion,
+    outcome: releaseOutcome({
+      promotion,
+      run: snapshot.runs.find(
+        ({ promotionId }) => promotionId === promotion.id,
+      ),
+    }),
+  });
+  const [running] = promotions.filter(p => p.phase === 'Running');
+  const [last] = promotions.filter(hasPromotionEnded).sort(byEnd);
+  const suggestion = controlFlow
+    ? undefined
+    : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
+  return {
+    name: stage.name,
+    description: stage.description,
+    labels: stage.labels,
+    ...environmentOf(snapshot, stage),
+    controlFlow,
+    requests: stage.freight,
+    upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
+    targets: stage.targets.map(target => ({
+      ...target,
+      state: here(snapshot.targets).find(s => s.target === target.name),
+    })),
+    requiredTargets: stage.requiredTargets,
+    gates: gatesOf(snapshot, stage),
+    freezes: of(snapshot.freezes, stage) ?? [],
+    current: here(snapshot.current),
+    run,
+    tasks: snapshot.tasks.filter(task => task.runId === run?.id),
+    conditions: here(snapshot.conditions),
+    healthy: healthTypes(
+      stage,
+      here(snapshot.current).flatMap(({ healthChecks = [] }) => healthChecks),
+    ),
+    promotion: running && withOutcome(running),
+    queue: promotions
+      .filter(p => p.phase === 'Pending')
+      .sort(comparePending)
+      .map(withOutcome),
+    lastPromotion: last && withOutcome(last),
+    ...asksOf(snapshot, stage, now),
+    autoPromotion: controlFlow
+      ? passingView({ snapshot, stage, now, hidden })
+      : autoPromotionView({ snapshot, stage, now, hidden }),
+    autoRollback: autoRollbackView(snapshot, stage, controlFlow),
+    holds: here(snapshot.holds),
+    overrides: overridesInForce(snapshot, stage, now),
+    suggestion: suggestion && withPlanDigest(snapshot, suggestion),
+    ...(!controlFlow && {
+      rollback: suggestRollback({ snapshot, stage, now, actor: viewer.ref }),
+      ...failuresOf(snapshot, stage),
+    }),
+    permissions: permissions.stage(stage),
+  };
+}
+
+/** So many are shown of a stage. */
+const MAX_FAILURES = 20;
+
+function failuresOf(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+): Pick<BoardStage, 'failures'> {
+  const failures = stageFailures(snapshot, stage).slice(0, MAX_FAILURES);
+  return failures.length > 0 ? { failures } : {};
+}
+
+function environmentOf(
+  { memberships }: EngineSnapshot,
+  stage: Stage,
+): Pick<BoardStage, 'environment'> {
+  const found = memberships?.get(stage.name);
+  if (!found) {
+    return {};
+  }
+  const { name, title, color, entityRef, owners } = found.environment;
+  const { reason } = found;
+  return { environment: { name, title, color, entityRef, owners, reason } };
+}
+
+function gatesOf(snapshot: EngineSnapshot, stage: Stage): BoardGate[] {
+  return stageGates(snapshot, stage).flatMap(({ id, gate, policy }) =>
+    gate ? [{ id, gate, policy }] : [],
+  );
+}
+
+function asksOf(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+  now: Date,
+): Pick<BoardStage, 'asks'> {
+  const asks = stepApprovals(snapshot)
+    .filter(asked => asked.stage === stage.name)
+    .map(asked => decideStepApproval(snapshot, asked, now));
+  return asks.length > 0 ? { asks } : {};
+}
+
+/** What is asked about automatic promotion. */
+interface AutomaticOptions {
+  snapshot: EngineSnapshot;
+  stage: Stage;
+  now: Date;
+  hidden: Viewer['hidden'];
+}
+
+/** Freight passes on its own; where some does not, why, and until when. */
+function passingView(options: AutomaticOptions): AutoPromotionView {
+  const { snapshot, stage, now, hidden } = options;
+  const waiting = newestFirst(snapshot.freight).find(
+    freight =>
+      stage.freight.some(({ origin }) => origin === freight.origin) &&
+      !Object.hasOwn(freight.status.verifiedIn, stage.name),
+  );
+  if (!waiting) {
+    return {
+      enabled: false,
+      message: 'Versions pass through as soon as their requirements are met.',
+    };
+  }
+  const { verdict, requirements, eligibleAt } = createDecider(snapshot, now, {
+    hidden,
+  })(stage, waiting);
+  if (verdict === 'Eligible') {
+    return {
+      enabled: false,
+      message: `${freightVersion(waiting)} passes through automatically.`,
+    };
+  }
+  const open = requirements.find(
+    ({ status }) => status === 'Unmet' || status === 'Waiting',
+  );
+  return {
+    enabled: false,
+    candidate: waiting.id,
+    reason: 'none',
+    message: `${freightVersion(waiting)} cannot pass through yet. ${
+      open ? toldHere(open) : ''
+    }${eligibleAt ? ` It passes through at ${instantName(eligibleAt)}.` : ''}`,
+  };
+}
+
+function autoPromotionView(options: AutomaticOptions): AutoPromotionView {
+  const { snapshot, stage } = options;
+  const policy = of(snapshot.autoPromotion, stage);
+  const candidates = selectCandidates(options);
+  const acting = candidates.find(c => c.promote !== null) ?? candidates[0];
+  return {
+    enabled: policy?.enabled === true && !stage.promotion.manual,
+    policy: policy?.policy,
+    candidate: acting?.promote ?? undefined,
+    reason: acting?.reason,
+    message: acting?.message ?? 'The stage takes no versions.',
+  };
+}
+
+function autoRollbackView(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+  controlFlow: boolean,
+): AutoRollbackView {
+  if (controlFlow) {
+    return {
+      enabled: false,
+      message: 'There is no version to roll back.',
+    };
+  }
+  const {
+    enabled = false,
+    policy,
+    gracePeriod = 0,
+  } = of(snapshot.autoRollback, stage) ?? {};
+  if (enabled) {
+    const lasting =
+      gracePeriod > 0 ? ` for ${formatDuration(gracePeriod)}` : '';
+    return {
+      enabled,
+      policy,
+      gracePeriod,
+      message: `If a release fails or is unhealthy${lasting}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
+    };
+  }
+  return {
+    enabled,
+    policy,
+    message: policy
+      ? `The policy ${policy} disables automatic rollback of ${stage.name}.`
+      : `No policy rolls ${stage.name} back automatically.`,
+  };
+}
+
+function of<T>(record: Record<string, T>, stage: Stage): T | undefined {
+  return Object.hasOwn(record, stage.name) ? record[stage.name] : undefined;
+}
+
+function byEnd(a: Promotion, b: Promotion): number {
+  return (b.finishedAt ?? '').localeCompare(a.finishedAt ?? '');
+}

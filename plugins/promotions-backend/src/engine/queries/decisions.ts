@@ -1,0 +1,52 @@
+import { NotFoundError } from '@backstage/errors';
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
+import { createDecider } from '@promotions/backstage-plugin-promotions-common/engine';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { PipelineAccess, readSnapshot } from '../changePipeline';
+import { Actor } from '../callers';
+import { findFreight } from '../lookUp';
+import { withPlanDigest } from '../approvals/reviewedPlans';
+
+/**
+ * The decisions for a promotion that the actor would ask for: of one stage or
+ * all of them, for one freight or all that is looked at.
+ *
+ * @throws NotFoundError for a stage that there is not
+ * @throws InputError for freight that there is not
+ */
+export async function decisions(
+  access: PipelineAccess,
+  pipelineId: string,
+  query: { stage?: string; freight?: string },
+  actor: Actor,
+): Promise<{ at: string; items: Decision[] }> {
+  const snapshot = await readSnapshot(access, pipelineId, {
+    freight: query.freight === undefined ? [] : [query.freight],
+    toShow: true,
+  });
+  const about =
+    query.freight === undefined
+      ? snapshot.freight
+      : [findFreight(snapshot, query.freight)];
+  const stages = snapshot.pipeline.stages.filter(
+    stage => query.stage === undefined || stage.name === query.stage,
+  );
+  if (query.stage !== undefined && stages.length === 0) {
+    throw new NotFoundError(`The pipeline has no stage ${query.stage}.`);
+  }
+  const now = access.now();
+  const decide = createDecider(snapshot, now, { actor: actor.ref });
+  const asked = stages.flatMap(stage =>
+    about.map(one => ({ stage, freight: one })),
+  );
+  const items = await inTurns(
+    eachInTurn(asked, ({ stage, freight }) => {
+      const decision = decide(stage, freight);
+      access.telemetry?.count('decisions', { verdict: decision.verdict });
+      return query.freight === undefined
+        ? decision
+        : withPlanDigest(snapshot, decision);
+    }),
+  );
+  return { at: now.toISOString(), items };
+}

@@ -1,0 +1,125 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  Decision,
+  Freight,
+  Promotion,
+  PromotionDetails,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  APPROVAL_STEP,
+  decideStepApproval,
+  decideTogether,
+  isPassedOver,
+  plannedWork,
+  planToRun,
+  releaseOutcome,
+  stepApprovals,
+  withoutSealedOutput,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineAccess, readSnapshotIfDeclared } from '../changePipeline';
+import { withoutStatus } from '../lookUp';
+import { pipelineName } from './getRun';
+import { withRunningPlan } from '../approvals/reviewedPlans';
+
+/**
+ * A promotion with its steps, and with what followed from it.
+ *
+ * @throws NotFoundError
+ */
+export async function getPromotion(
+  access: PipelineAccess,
+  promotionId: string,
+): Promise<Omit<PromotionDetails, 'permissions'>> {
+  const { store } = access;
+  const found = await store.getPromotion(promotionId);
+  const pipeline =
+    found && (await store.getPipeline(found.promotion.pipelineId));
+  if (!found || !pipeline) {
+    throw new NotFoundError(`There is no promotion ${promotionId}.`);
+  }
+  const { promotion, plan, steps } = found;
+  const load = async (ids: string[]): Promise<Freight[]> =>
+    (
+      await Promise.all(ids.map(id => store.getFreight(pipeline.id, id)))
+    ).flatMap(f => (f ? [withoutStatus(f)] : []));
+  const followed = await store.readFollowed(pipeline.id, [promotion]);
+  const { run, rollback } = followed.get(promotion.id) ?? {};
+  const asks = await asksOf(access, promotion, steps);
+  const passedOver = steps
+    .filter(
+      ({ index, state }) =>
+        (state === 'Failed' || state === 'Errored') &&
+        isPassedOver(plan.stage.promotion.steps[index]),
+    )
+    .map(({ id }) => id);
+  return {
+    ...promotion,
+    outcome: releaseOutcome({ promotion, run, rollback }),
+    ...(asks.length > 0 && { asks }),
+    steps:
+      (await approvedSteps(access, promotion)) ??
+      steps.map(withoutSealedOutput),
+    ...(passedOver.length > 0 && { passedOver }),
+    pipeline: pipelineName(pipeline),
+    ...(run && { run }),
+    tasks: run ? await store.listTasks(run.id, { round: run.round }) : [],
+    freightDetails: await load(promotion.freight),
+    replaces: await load(plan.replaces),
+  };
+}
+
+/** The steps of a pending promotion, if it would start with a newer plan. */
+async function approvedSteps(
+  access: PipelineAccess,
+  promotion: Promotion,
+): Promise<StepRecord[] | undefined> {
+  const snapshot =
+    promotion.phase === 'Pending'
+      ? await readSnapshotIfDeclared(access, promotion.pipelineId, {
+          toShow: true,
+        })
+      : undefined;
+  const stage = snapshot?.pipeline.stages.find(s => s.name === promotion.stage);
+  if (!snapshot || !stage) {
+    return undefined;
+  }
+  const members = snapshot.freight.filter(f =>
+    promotion.freight.includes(f.id),
+  );
+  const decision = decideTogether({
+    snapshot,
+    stage,
+    members,
+    now: access.now(),
+  });
+  return planToRun(stage, promotion, decision) === 'current'
+    ? plannedWork(stage).steps
+    : undefined;
+}
+
+/** What its steps ask people now. */
+async function asksOf(
+  access: PipelineAccess,
+  promotion: Promotion,
+  steps: StepRecord[],
+): Promise<Decision[]> {
+  const { id, pipelineId, phase } = promotion;
+  const asks = steps.some(
+    ({ uses, state }) => uses === APPROVAL_STEP && state === 'Running',
+  );
+  const snapshot =
+    asks && phase === 'Running'
+      ? await readSnapshotIfDeclared(access, pipelineId)
+      : undefined;
+  return snapshot
+    ? Promise.all(
+        stepApprovals(snapshot)
+          .filter(({ work }) => work.id === id)
+          .map(asked => decideStepApproval(snapshot, asked, access.now()))
+          .map(asked =>
+            withRunningPlan(access.store, snapshot, promotion, asked),
+          ),
+      )
+    : [];
+}

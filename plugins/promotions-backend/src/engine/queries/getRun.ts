@@ -1,0 +1,110 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  PipelineName,
+  PipelineSummary,
+  StageRun,
+  StageRunDetails,
+  TaskDetails,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  canAbort,
+  canRerun,
+  TASK_PHASES,
+  withoutSealedOutput,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineAccess, readSnapshotIfDeclared } from '../changePipeline';
+
+/**
+ * A run with the tasks of all its rounds. Its permissions are what is possible
+ * now, for whoever may.
+ *
+ * @throws NotFoundError
+ */
+export async function getRun(
+  access: PipelineAccess,
+  runId: string,
+): Promise<StageRunDetails> {
+  const { run, tasks, pipelineId } = await findRun(access, runId);
+  const pipeline = await findPipeline(access, pipelineId, () => noRun(runId));
+  return {
+    ...run,
+    tasks,
+    pipeline: pipelineName(pipeline),
+    permissions: await possibleOf(access, pipeline, run),
+  };
+}
+
+/** @throws NotFoundError */
+export async function getTask(
+  access: PipelineAccess,
+  taskId: string,
+): Promise<TaskDetails> {
+  const found = await access.store.getTask(taskId);
+  if (!found) {
+    throw noTask(taskId);
+  }
+  const pipeline = await findPipeline(access, found.pipelineId, () =>
+    noTask(taskId),
+  );
+  return {
+    ...found.task,
+    steps: found.steps.map(withoutSealedOutput),
+    pipeline: pipelineName(pipeline),
+  };
+}
+
+async function possibleOf(
+  access: PipelineAccess,
+  pipeline: PipelineSummary,
+  run: StageRun,
+): Promise<StageRunDetails['permissions']> {
+  const snapshot = await readSnapshotIfDeclared(access, pipeline.id, {
+    freightLimit: 1,
+  });
+  if (!snapshot) {
+    return { rerun: [], abort: false };
+  }
+  const now = snapshot.runs.find(({ id }) => id === run.id) ?? run;
+  const isActive = pipeline.state !== 'Archived';
+  return {
+    rerun: TASK_PHASES.filter(
+      phase => isActive && canRerun({ snapshot, run: now, phase }).possible,
+    ),
+    abort: canAbort({ snapshot, run: now }).possible,
+  };
+}
+
+/** @throws NotFoundError */
+export async function findRun({ store }: PipelineAccess, runId: string) {
+  const found = await store.getRun(runId);
+  if (!found) {
+    throw noRun(runId);
+  }
+  return found;
+}
+
+async function findPipeline(
+  { store }: PipelineAccess,
+  pipelineId: string,
+  missing: () => Error,
+): Promise<PipelineSummary> {
+  const pipeline = await store.getPipeline(pipelineId);
+  if (!pipeline) {
+    throw missing();
+  }
+  return pipeline;
+}
+
+/** What names the pipeline of something that is shown by itself. */
+export function pipelineName(pipeline: PipelineSummary): PipelineName {
+  const { id, entityRef, name, title } = pipeline;
+  return { id, entityRef, name, title };
+}
+
+function noRun(runId: string): Error {
+  return new NotFoundError(`There is no stage run ${runId}.`);
+}
+
+function noTask(taskId: string): Error {
+  return new NotFoundError(`There is no task ${taskId}.`);
+}

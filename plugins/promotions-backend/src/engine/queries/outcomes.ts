@@ -1,0 +1,16 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Store } from '../../database/Store';
+
+/** Promotions of one pipeline, each with how its whole release goes or ended. */
+export async function withOutcomes<P extends Promotion>(
+  store: Pick<Store, 'readFollowed'>,
+  pipelineId: string,
+  promotions: readonly P[],
+): Promise<P[]> {
+  const followed = await store.readFollowed(pipelineId, promotions);
+  return promotions.map(promotion => ({
+    ...promotion,
+    outcome: releaseOutcome({ promotion, ...followed.get(promotion.id) }),
+  }));
+}

@@ -1,0 +1,168 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  ADA,
+  aPolicy,
+  boardStages,
+  createTestEngine,
+  linearPipeline,
+  TestEngine,
+} from '@promotions/testkit/engine';
+import { withOutcomes } from '../queries/outcomes';
+
+/** Promotes to dev, whose target then reports what became of it. */
+async function release(
+  setup: TestEngine,
+  freight: string,
+  version: string,
+  phase: 'Succeeded' | 'Failed' = 'Succeeded',
+) {
+  setup.advanceSeconds(1);
+  const { promotion } = await setup.engine.createPromotion(
+    setup.id,
+    { stage: 'dev', freight },
+    ADA,
+  );
+  await setup.finish('dev');
+  await setup.event(`${promotion!.id}-${phase}`, 'dev', version, phase);
+  return promotion!.id;
+}
+
+/** As the list of promotions tells it. */
+async function outcomes({ store, id, promotions }: TestEngine) {
+  const told = await withOutcomes(store, id, await promotions('dev'));
+  return Object.fromEntries(told.map(one => [one.id, one.outcome?.state]));
+}
+
+const boardOf = async (setup: TestEngine) =>
+  (await boardStages(setup)).find(({ name }) => name === 'dev');
+
+describeEachDatabase('a release', databases => {
+  it('that failed after its steps had succeeded says so, is not offered again, and leads back to the last good version', async () => {
+    const setup = await createTestEngine(databases);
+    const good = await setup.freight('1.0.0');
+    const first = await release(setup, good, '1.0.0');
+    const bad = await setup.freight('2.0.0');
+    const second = await release(setup, bad, '2.0.0', 'Failed');
+
+    const failed = { state: 'Failed', runId: expect.any(String) };
+    expect(await setup.engine.getPromotion(second)).toMatchObject({
+      phase: 'Succeeded',
+      outcome: { ...failed, message: 'The deployment failed in dev.' },
+    });
+    expect(await outcomes(setup)).toEqual({
+      [first]: 'Succeeded',
+      [second]: 'Failed',
+    });
+    expect(await boardOf(setup)).toMatchObject({
+      lastPromotion: { id: second, phase: 'Succeeded', outcome: failed },
+      failures: [{ freight: bad, promotionId: second, what: 'deployment' }],
+      rollback: { freight: good, verdict: 'Eligible' },
+    });
+
+    const fixed = await setup.freight('3.0.0');
+    expect((await boardOf(setup))?.suggestion?.freight).toBe(fixed);
+    await release(setup, fixed, '3.0.0');
+    const healed = await boardOf(setup);
+    expect(healed?.lastPromotion?.outcome?.state).toBe('Succeeded');
+    expect(healed?.rollback?.freight).toBe(good);
+  });
+
+  it('that was taken back says so, and no earlier release of the same version does', async () => {
+    const setup = await createTestEngine(databases, {
+      policies: [
+        aPolicy('safe', {
+          stages: ['dev'],
+          autoRollback: true,
+          rollbackGracePeriod: 0,
+        }),
+      ],
+    });
+    const good = await setup.freight('1.0.0');
+    const bad = await setup.freight('2.0.0');
+    const newest = await setup.freight('3.0.0');
+    const first = await release(setup, bad, '2.0.0');
+    const second = await release(setup, newest, '3.0.0');
+    const manual = await release(setup, good, '1.0.0');
+    const third = await release(setup, bad, '2.0.0', 'Failed');
+    await setup.settle();
+    const [{ id: back }] = await setup.promotions('dev');
+    expect(await outcomes(setup)).toMatchObject({
+      [third]: 'Failed',
+      [back]: 'Promoting',
+    });
+
+    await setup.finish('dev');
+    expect(await outcomes(setup)).toEqual({
+      [first]: 'Succeeded',
+      // A person went from it to an older version.
+      [second]: 'RolledBack',
+      [manual]: 'Succeeded',
+      [third]: 'RolledBack',
+      [back]: 'Deploying',
+    });
+    expect((await setup.engine.getPromotion(third)).outcome).toMatchObject({
+      state: 'RolledBack',
+      message: expect.stringContaining('failed to deploy to dev'),
+    });
+  });
+
+  it.each([
+    ['Succeeded', 'It was rolled back by ada.'],
+    ['Failed', 'The deployment failed in dev. It was rolled back by ada.'],
+  ] as const)(
+    'that a person took back after it had %s says so, once the older version is promoted',
+    async (phase, message) => {
+      const setup = await createTestEngine(databases);
+      const good = await setup.freight('1.0.0');
+      const bad = await setup.freight('2.0.0');
+      const first = await release(setup, good, '1.0.0');
+      const second = await release(setup, bad, '2.0.0', phase);
+      await setup.engine.createPromotion(
+        setup.id,
+        { stage: 'dev', freight: good },
+        ADA,
+      );
+      await setup.finish('dev', 'Failed');
+      expect(await outcomes(setup)).toMatchObject({ [second]: phase });
+
+      const back = await release(setup, good, '1.0.0');
+      expect(await outcomes(setup)).toMatchObject({
+        [first]: 'Succeeded',
+        [second]: 'RolledBack',
+        [back]: 'Succeeded',
+      });
+      expect((await setup.engine.getPromotion(second)).outcome).toMatchObject({
+        state: 'RolledBack',
+        message,
+      });
+    },
+  );
+
+  it('is taken back only by older freight of its own origin', async () => {
+    const pipeline = linearPipeline();
+    const [dev] = pipeline.stages;
+    pipeline.origins.push({ ...pipeline.origins[0], name: 'config' });
+    dev.freight.push({ ...dev.freight[0], origin: 'config' });
+    const setup = await createTestEngine(databases, { pipeline });
+    const make = async (origin: string, version: string) => {
+      setup.advanceSeconds(1);
+      const { freight } = await setup.engine.createFreight(
+        setup.id,
+        { origin, artifacts: [{ kind: 'generic', name: origin, version }] },
+        ADA,
+      );
+      return freight.id;
+    };
+    const old = await make('app', '1.0.0');
+    const config = await make('config', '1.5.0');
+    const first = await release(setup, await make('app', '2.0.0'), '2.0.0');
+    const second = await release(setup, config, '1.5.0');
+    expect(await outcomes(setup)).toMatchObject({ [first]: 'Succeeded' });
+
+    await release(setup, old, '1.0.0');
+    expect(await outcomes(setup)).toMatchObject({
+      [first]: 'RolledBack',
+      [second]: 'Succeeded',
+    });
+  });
+});

@@ -1,0 +1,214 @@
+import {
+  createMockDirectory,
+  mockServices,
+} from '@backstage/backend-test-utils';
+import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
+import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
+import { readdirSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { describeSqlite } from '@promotions/testkit/databases';
+import {
+  ADA,
+  outboundTo,
+  startStage,
+  TestEngine,
+} from '@promotions/testkit/engine';
+import { createRegistry } from '../../engine/registry';
+import { builtInSteps } from '../steps';
+import { Previewer } from './Previewer';
+
+const directory = createMockDirectory();
+const workDirBase = directory.resolve('previews');
+
+/** As a module brings it that knows how a file was before. */
+const openRunner = createStepRunner({
+  uses: 'open',
+  description: 'Knows the file "version"',
+  schema: { config: z.strictObject({}) },
+  buildsWorkDir: true,
+  preview: true,
+  run: async () => ({ status: 'Succeeded' }),
+  changedFiles: async ({ workDir }) => [
+    {
+      repository: 'here',
+      path: 'version',
+      diff: await readFile(join(workDir, 'version'), 'utf8'),
+    },
+  ],
+});
+
+const hangRunner = createStepRunner({
+  uses: 'hang',
+  description: 'Never ends by itself',
+  schema: { config: z.strictObject({}) },
+  preview: true,
+  run: ({ signal }) =>
+    new Promise((_, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason));
+    }),
+});
+
+describeSqlite('a preview', databases => {
+  let setup: TestEngine;
+  afterEach(() => setup.stop());
+
+  const previewOf = async (
+    promotion: StageDocument['promotion'],
+    more: Partial<StageDocument> = {},
+    others: string[] = [],
+    longestMs?: number,
+  ) => {
+    setup = await startStage(databases, {
+      origins: ['app', ...others],
+      stage: { ...more, promotion },
+    });
+    const registry = createRegistry();
+    registry.addStepRunner(...builtInSteps, openRunner, hangRunner);
+    const previewer = new Previewer({
+      access: setup.access,
+      store: setup.store,
+      registry,
+      outboundFor: () => outboundTo(),
+      secretsFor: async () => ({
+        values: new Map([['token', 'very-secret-value']]),
+        refusal: () => undefined,
+      }),
+      now: () => new Date(),
+      logger: mockServices.logger.mock(),
+      workDirBase,
+      uiBaseUrl: 'http://localhost:3000',
+      longestMs,
+    });
+    for (const origin of ['app', ...others]) {
+      await setup.engine.createFreight(
+        setup.id,
+        {
+          origin,
+          alias: origin,
+          artifacts: [{ kind: 'generic', name: origin, version: '1.4.2' }],
+        },
+        ADA,
+      );
+    }
+    const answer = await previewer.preview(
+      setup.id,
+      { stage: 'dev', freight: 'app', with: others },
+      ADA,
+    );
+    expect(readdirSync(workDirBase)).toEqual([]);
+    return answer;
+  };
+  const write = (content: string) => ({
+    uses: 'file-write',
+    with: { path: 'version', content },
+  });
+  const file = { repository: 'here', path: 'version' };
+
+  it('runs steps up to the first that acts outside, unless that is skipped', async () => {
+    const answer = await previewOf({
+      steps: [
+        { uses: 'open' },
+        { uses: 'http', if: 'false', with: { url: 'https://example.com' } },
+        write('${{ freight.version }} ${{ secrets.token }}'),
+        { id: 'call', uses: 'http', with: { url: 'https://example.com' } },
+        write('later'),
+      ],
+    });
+
+    expect(answer).toEqual({
+      files: [{ ...file, diff: '1.4.2 ***' }],
+      stoppedBefore: 'call',
+    });
+  });
+
+  it('sees every member of a set', async () => {
+    const steps = [
+      { uses: 'open' },
+      write('${{ freight.alias }} ${{ freight.origins.chart.version }}'),
+    ];
+    expect(await previewOf({ steps }, {}, ['chart'])).toEqual({
+      files: [{ ...file, diff: 'app 1.4.2' }],
+    });
+  });
+
+  it('goes on for each target', async () => {
+    const answer = await previewOf(
+      {
+        forEachTarget: true,
+        steps: [
+          { uses: 'open' },
+          write('${{ target.name }}'),
+          { id: 'call', uses: 'http', with: { url: 'https://example.com' } },
+        ],
+      },
+      { targets: [{ name: 'eu' }, { name: 'us' }] },
+    );
+
+    expect(answer).toEqual({
+      files: [
+        { ...file, diff: 'eu' },
+        { ...file, diff: 'us' },
+      ],
+      stoppedBefore: 'call@eu',
+    });
+  });
+
+  it('says which step does not succeed, and shows what is known until then', async () => {
+    const answer = await previewOf({
+      steps: [
+        { uses: 'open' },
+        write('1'),
+        { name: 'Check', uses: 'fail', with: { message: 'It is Friday.' } },
+      ],
+    });
+
+    expect(answer).toEqual({
+      files: [{ ...file, diff: '1' }],
+      message: "Step 'Check': It is Friday.",
+    });
+  });
+
+  it('tells of a file once, also where a step has left the folder in disorder', async () => {
+    const answer = await previewOf({
+      steps: [
+        { uses: 'open' },
+        write('1'),
+        {
+          uses: 'delete',
+          with: { path: 'nothing', mustExist: true },
+          continueOnError: true,
+        },
+        write('2'),
+      ],
+    });
+
+    expect(answer).toEqual({ files: [{ ...file, diff: '2' }] });
+  });
+
+  it('cuts what is too long to read', async () => {
+    const { files } = await previewOf({
+      steps: [{ uses: 'open' }, write('+ line\n'.repeat(50_000))],
+    });
+
+    expect(files).toEqual([
+      { ...file, diff: expect.stringMatching(/line\n$/), truncated: true },
+    ]);
+    expect(files[0].diff.length).toBeLessThanOrEqual(100_000);
+  });
+
+  it('ends in time', async () => {
+    const answer = await previewOf(
+      { steps: [{ uses: 'hang' }] },
+      {},
+      [],
+      4_000,
+    );
+
+    expect(answer).toEqual({
+      files: [],
+      message: expect.stringMatching(/^The preview took too long/),
+    });
+  });
+});

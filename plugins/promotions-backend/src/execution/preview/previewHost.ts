@@ -1,0 +1,138 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import {
+  StepContext,
+  StepRunner,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { readFacts } from '../../engine/work/facts';
+import { LogSink } from '../logs/LogSink';
+import { WorkHost } from '../worker/pass';
+import { Work } from '../../engine/work/work';
+import { WorkSurroundings } from '../worker/workHost';
+
+/** What running a preview needs of the rest of the backend. */
+export type PreviewSurroundings = Pick<
+  WorkSurroundings,
+  | 'limits'
+  | 'logger'
+  | 'now'
+  | 'outboundFor'
+  | 'secretsFor'
+  | 'uiBaseUrl'
+  | 'workDirBase'
+> & {
+  store: Pick<WorkSurroundings['store'], 'readWorkFacts'>;
+  registry: Pick<WorkSurroundings['registry'], 'steps'>;
+};
+
+/** What is known of the steps of a preview. */
+export interface Seen {
+  steps: StepRecord[];
+  /** Steps that cannot run in a preview, where one target or the other stopped. */
+  stopped: Set<string>;
+  /**
+   * Steps that know how files have changed, with what they were told. By their
+   * ids, since they are run again where the working directory is built anew.
+   */
+  asked: Map<string, { runner: StepRunner; context: StepContext<unknown> }>;
+}
+
+/** Replaces every secret, so that no diff can show one in any form. */
+const SECRET_PLACEHOLDER = 'secret-placeholder';
+
+/** Longer than any preview. */
+const FOR_EVER = 60 * 60_000;
+
+/** Runs the steps of work as a worker does, but stores and changes nothing. */
+export function previewHost(
+  surroundings: PreviewSurroundings,
+  parts: Pick<WorkHost, 'finish' | 'graceMs' | 'halt'> & { work: Work },
+): { host: WorkHost; seen: Seen } {
+  const { store, registry, now } = surroundings;
+  const logger = surroundings.logger.child({ preview: true });
+  const { work, ...given } = parts;
+  const seen: Seen = {
+    steps: [...work.steps],
+    stopped: new Set(),
+    asked: new Map(),
+  };
+  const reachedBy = { planned: work.plan.stage };
+  const host: WorkHost = {
+    ...given,
+    now,
+    runner: uses => {
+      const runner = registry.steps.get(uses);
+      return (
+        runner &&
+        (runner.preview ? noting(runner, seen) : stopper(runner, seen))
+      );
+    },
+    facts: () => readFacts(store, work),
+    outbound: ({ entity, pipeline }, beforeEffect) =>
+      surroundings.outboundFor(entity, {
+        for: { ...reachedBy, pipeline },
+        beforeEffect,
+      }),
+    secrets: async () => {
+      const { entity, pipeline } = await readFacts(store, work);
+      const granted = await surroundings.secretsFor(entity, {
+        ...reachedBy,
+        pipeline,
+      });
+      const names = [...granted.values.keys()];
+      return {
+        values: new Map(names.map(name => [name, SECRET_PLACEHOLDER])),
+        refusal: name => granted.refusal(name),
+      };
+    },
+    watches: () => [],
+    saveSteps: async steps => {
+      steps.forEach(step => {
+        seen.steps[step.index] = step;
+      });
+    },
+    report: async () => {},
+    beforeEffect: async () => {
+      throw new TerminalError('A preview changes nothing outside.');
+    },
+    log: new LogSink({ append: async () => {}, now, logger }),
+    limits: surroundings.limits,
+    workDirBase: surroundings.workDirBase,
+    uiBaseUrl: surroundings.uiBaseUrl,
+    logger,
+  };
+  return { host, seen };
+}
+
+function noting(runner: StepRunner, { asked }: Seen): StepRunner {
+  const { uses, description, schema, defaults, buildsWorkDir } = runner;
+  return {
+    ...{ uses, description, schema, defaults, buildsWorkDir },
+    secretFields: runner.secretFields,
+    files: runner.files?.bind(runner),
+    run: async context => {
+      const result = await runner.run(context);
+      if (runner.changedFiles && result.status === 'Succeeded') {
+        asked.set(context.alias, { runner, context });
+      }
+      return result;
+    },
+  };
+}
+
+/** In place of a step that must not run: what comes after it does not, either. */
+function stopper(
+  { uses, description }: StepRunner,
+  { stopped }: Seen,
+): StepRunner {
+  return {
+    uses,
+    description,
+    schema: { config: z.unknown() },
+    run: async ({ alias }) => {
+      stopped.add(alias);
+      return { status: 'Running', retryAfterMs: FOR_EVER };
+    },
+  };
+}

@@ -1,0 +1,68 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import {
+  endAttempt,
+  endStep,
+  pointlessWaits,
+  skippableWaits,
+  stepLimits,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { haltOf } from '../worker/halt';
+import { saveAll, WorkPass } from '../worker/pass';
+import { performStep } from '../retries/performStep';
+import { definitionOf } from '../../engine/work/work';
+
+/**
+ * Stops waiting for the remaining pull requests once enough targets have
+ * succeeded. The health check of `git-open-pr` tracks them from then on.
+ *
+ * @returns false if the promotion still needs them and nothing was done
+ */
+export async function leaveRequestsOpen(pass: WorkPass): Promise<boolean> {
+  const { host, plan, steps } = pass;
+  const waits = skippableWaits(plan.stage, steps);
+  // Poll once more, so that a request that was just merged or closed is not
+  // reported as open.
+  for (const { index, state } of waits) {
+    if (state === 'Running' && !haltOf(host.halt)) {
+      await performStep(pass, index);
+    }
+  }
+  if (!haltOf(host.halt)) {
+    await saveAll(
+      pass,
+      skippableWaits(plan.stage, steps).map(step =>
+        endStep(
+          step,
+          'Skipped',
+          'Not awaited: enough targets succeeded. The pull request was left open and is tracked on the stage.',
+          host.now(),
+        ),
+      ),
+    );
+  }
+  return waits.length > 0;
+}
+
+/**
+ * Fails the steps that wait for a merge after the promotion has failed in
+ * another target, so that it ends and closes their pull requests.
+ *
+ * @returns whether there were any
+ */
+export async function cancelPointlessWaits(pass: WorkPass): Promise<boolean> {
+  const cancelled = pointlessWaits(pass.plan.stage, pass.steps).map(
+    ({ step, failedTarget }): StepRecord =>
+      endAttempt(
+        step,
+        {
+          status: 'Failed',
+          message: `Stopped waiting because ${failedTarget} failed.`,
+          terminal: true,
+        },
+        stepLimits(definitionOf(pass, step.index)),
+        pass.host.now(),
+      ),
+  );
+  await saveAll(pass, cancelled);
+  return cancelled.length > 0;
+}

@@ -1,0 +1,166 @@
+import { createMockDirectory } from '@backstage/backend-test-utils';
+import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
+import { Bench } from '../worker/__testUtils__/bench';
+import { StepSpec } from '../worker/__testUtils__/work';
+
+const bench = new Bench(createMockDirectory());
+beforeEach(() => bench.clear());
+
+const STEPS: StepSpec[] = [
+  { uses: 'propose', with: { branch: 'change' } },
+  { uses: 'running' },
+  { uses: 'propose', id: 'later' },
+];
+
+/** A step that leaves a request open, and closes it when it is told to. */
+function proposing(close: () => void = () => {}) {
+  const told: Array<Withdrawal & { step: string; config: unknown }> = [];
+  const propose = bench.runner('propose', undefined, {
+    withdraw: async (context, withdrawal) => {
+      await context.beforeEffect();
+      const { alias: step, config } = context;
+      told.push({ ...withdrawal, step, config });
+      close();
+      return [{ type: 'PullRequestOpen', status: 'False' }];
+    },
+  });
+  return { told, propose };
+}
+
+describe('what steps have left open', () => {
+  it('is taken back when the promotion is aborted, with who did it', async () => {
+    const { told, propose } = proposing();
+    const host = bench.host(STEPS, { runners: [propose] });
+    await host.advance();
+    host.work.abortRequestedBy = 'user:default/ada';
+    expect(await host.advance()).toEqual({ phase: 'Aborted' });
+    expect(told).toEqual([
+      {
+        step: 'propose',
+        config: { branch: 'change' },
+        message: 'Aborted by ada.',
+        url: `http://localhost:3000/promotions/runs/${host.work.ref.id}`,
+      },
+    ]);
+    expect(host.reported).toEqual([
+      { step: 'propose', type: 'PullRequestOpen', status: 'False' },
+    ]);
+  });
+
+  it('is taken back with the name of what supersedes it', async () => {
+    const { told, propose } = proposing();
+    const by = {
+      abortRequestedBy: 'promotion:p2',
+      message: 'Superseded by brave-fox (2.0.0).',
+    };
+    const host = bench.host(STEPS, { runners: [propose] });
+    await host.advance();
+    host.work.abortRequestedBy = by.abortRequestedBy;
+    Object.assign(host.work.promotion!, by);
+    await host.advance();
+    expect(host.finished).toEqual({ phase: 'Aborted', message: by.message });
+    expect(told).toMatchObject([
+      {
+        message: by.message,
+        url: 'http://localhost:3000/promotions/runs/p2',
+      },
+    ]);
+  });
+
+  it('is taken back with that name also where another target had failed', async () => {
+    const { told, propose } = proposing();
+    const closed = new Set<string>();
+    const merged = bench.runner('git-wait-for-pr', ({ target }) =>
+      closed.has(target!.name)
+        ? { status: 'Failed' }
+        : { status: 'Running', retryAfterMs: 60_000 },
+    );
+    const targets = ['eu', 'us'];
+    const host = bench.host(
+      targets.flatMap(target => [
+        { uses: 'propose', id: `propose@${target}`, target },
+        { uses: merged.uses, id: `merged@${target}`, target },
+      ]),
+      {
+        runners: [propose, merged],
+        stage: {
+          targets: targets.map(name => ({ name, labels: {} })),
+          requiredTargets: 2,
+        },
+      },
+    );
+    await host.advance();
+    closed.add('eu');
+    host.time += 60_000;
+    await host.advance();
+    const message = 'Superseded by brave-fox (2.0.0).';
+    host.work.abortRequestedBy = 'promotion:p2';
+    Object.assign(host.work.promotion!, {
+      abortRequestedBy: 'promotion:p2',
+      message,
+    });
+    expect(await host.advance()).toEqual({ phase: 'Failed' });
+    expect(new Set(told.map(one => one.message))).toEqual(new Set([message]));
+  });
+
+  it('waits until it is known who aborts', async () => {
+    const { told, propose } = proposing();
+    const host = bench.host(STEPS, { runners: [propose] });
+    await host.advance();
+    host.halt('abort');
+    expect(await host.advance()).toMatchObject({ phase: 'Running' });
+    host.work.abortRequestedBy = 'user:default/ada';
+    expect(await host.advance()).toEqual({ phase: 'Aborted' });
+    expect(told).toMatchObject([{ message: 'Aborted by ada.' }]);
+  });
+
+  it('is taken back when the promotion fails, without what others said', async () => {
+    const { told, propose } = proposing();
+    const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
+      runners: [propose],
+    });
+    expect(await host.advance()).toEqual({ phase: 'Failed' });
+    expect(told[0].message).toBe('The promotion no longer needs this.');
+  });
+
+  it('is taken back for the target alone that has failed', async () => {
+    const { told, propose } = proposing();
+    const merge = bench.runner('git-merge-pr', ({ target }) => ({
+      status: target?.name === 'eu' ? 'Succeeded' : 'Failed',
+    }));
+    const targets = ['eu', 'us'];
+    const host = bench.host(
+      targets.flatMap(target => [
+        { uses: 'propose', id: `propose@${target}`, target },
+        { uses: merge.uses, id: `merge@${target}`, target },
+      ]),
+      {
+        runners: [propose, merge],
+        stage: { targets: targets.map(name => ({ name, labels: {} })) },
+      },
+    );
+    expect(await host.advance()).toEqual({ phase: 'Succeeded' });
+    expect(told.map(({ step }) => step)).toEqual(['propose@us']);
+  });
+
+  it('stays when it succeeds', async () => {
+    const { told, propose } = proposing();
+    const host = bench.host([{ uses: 'propose' }], { runners: [propose] });
+    expect(await host.advance()).toEqual({ phase: 'Succeeded' });
+    expect(told).toEqual([]);
+  });
+
+  it('is tried again, and does not keep the promotion from ending', async () => {
+    const { told, propose } = proposing(() => {
+      throw new Error('The forge is away.');
+    });
+    const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
+      runners: [propose],
+    });
+    expect(await host.advance()).toEqual({ phase: 'Failed' });
+    expect(told).toHaveLength(3);
+    expect(host.log.map(({ message }) => message)).toContain(
+      'What it left open could not be cleaned up: The forge is away.',
+    );
+  });
+});

@@ -1,0 +1,127 @@
+import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { targetPhases } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../lib/messageOf';
+import { contextOf, renderConfig } from '../stepContext/context';
+import { haltOf, throwIfLost } from '../worker/halt';
+import { EndPhase, WorkHost, WorkPass } from '../worker/pass';
+
+/** How often one step tries, and for how long in all; milliseconds. */
+const TRIES = 3;
+const PAUSE_MS = 1_000;
+const LONGEST_MS = 30_000;
+
+/**
+ * The steps that may have left something open which nobody is to carry out any
+ * more: those that were started for what has failed, be it one target alone.
+ */
+export function toWithdraw(
+  pass: Pick<WorkPass, 'host' | 'plan' | 'steps'>,
+  phase: EndPhase,
+): StepRecord[] {
+  const { host, plan, steps } = pass;
+  const failed = targetPhases(plan.stage.promotion.steps, steps).filter(
+    target => target.phase !== 'Succeeded',
+  );
+  return steps.filter(
+    ({ uses, attempts, target }) =>
+      attempts > 0 &&
+      host.runner(uses)?.withdraw !== undefined &&
+      (phase !== 'Succeeded' || failed.some(one => one.target === target)),
+  );
+}
+
+/** The page of a promotion, for the comment on what is withdrawn. */
+export function promotionUrl(
+  { uiBaseUrl }: Pick<WorkHost, 'uiBaseUrl'>,
+  id: string,
+): string {
+  return `${uiBaseUrl}/promotions/runs/${encodeURIComponent(id)}`;
+}
+
+/**
+ * Has steps of work that ends take back what they have left open outside. What
+ * cannot be taken back in time is left to people, and told in the log of the
+ * step: the end of the work does not depend on it.
+ *
+ * @throws LeaseLostError when somebody else holds the work
+ */
+export async function withdraw(
+  pass: WorkPass,
+  steps: StepRecord[],
+  withdrawal: Withdrawal,
+): Promise<void> {
+  const { host } = pass;
+  const stop = new AbortController();
+  const timer = setTimeout(
+    () => stop.abort(new Error('It took too long.')),
+    LONGEST_MS,
+  );
+  // That it is aborted is no reason to leave off, but why this is done.
+  const onHalt = () => {
+    const halt = haltOf(host.halt);
+    if (halt && halt.kind !== 'abort') {
+      stop.abort(halt);
+    }
+  };
+  host.halt.addEventListener('abort', onHalt);
+  onHalt();
+  try {
+    for (const { index } of steps) {
+      await withdrawStep(pass, index, withdrawal, stop.signal);
+    }
+  } finally {
+    clearTimeout(timer);
+    host.halt.removeEventListener('abort', onHalt);
+  }
+  await host.log.flush();
+}
+
+async function withdrawStep(
+  pass: WorkPass,
+  index: number,
+  withdrawal: Withdrawal,
+  signal: AbortSignal,
+): Promise<void> {
+  const { host } = pass;
+  const step = pass.steps[index];
+  const runner = host.runner(step.uses);
+  for (let tried = 1; runner?.withdraw; tried++) {
+    try {
+      const rendered = await renderConfig(pass, index, runner);
+      const { mask, flow } = rendered;
+      const context = contextOf(pass, {
+        ...rendered,
+        index,
+        signal,
+        replay: false,
+        trace: pass.plan.trace,
+        withdrawing: true,
+      });
+      const conditions = await runner
+        .withdraw(context, withdrawal)
+        .catch(error => {
+          throw flow.error(mask.error(error));
+        });
+      if (conditions?.length) {
+        await host.report(step, flow.conditions(mask.json(conditions)));
+      }
+      return;
+    } catch (error) {
+      throwIfLost(host.halt);
+      if (haltOf(host.halt)?.kind === 'stop') {
+        return;
+      }
+      if (tried >= TRIES || signal.aborted) {
+        host.log
+          .loggerFor(step, host.logger)
+          .warn(
+            `What it left open could not be cleaned up: ${messageOf(error)}`,
+          );
+        return;
+      }
+      await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+    }
+  }
+}

@@ -1,0 +1,130 @@
+import {
+  AttemptResult,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  HealthCheck,
+  isTerminal,
+  OutsideRevision,
+  StepCondition,
+  StepRunner,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { messageOf, shorten } from '../../lib/messageOf';
+import { formatIssues, isPlainObject, toPlainJson } from '../stepContext/json';
+import type { Mask } from '../secrets/Mask';
+import {
+  parseConditions,
+  parseHealthChecks,
+  parseLeft,
+} from '../stepContext/reports';
+
+/** Bytes of JSON that the output of a step may have. */
+const MAX_OUTPUT = 64 * 1024;
+
+/** How an attempt ended, and what it tells about the stage. */
+export type StepAnswer = AttemptResult & {
+  conditions?: StepCondition[];
+  healthChecks?: HealthCheck[];
+  left?: OutsideRevision[];
+  redoFrom?: string;
+};
+
+const answer = z.union([
+  z.object({
+    status: z.enum(['Succeeded', 'Skipped', 'Failed', 'Errored']),
+    message: z.string().optional(),
+    output: z.unknown().optional(),
+    conditions: z.unknown().optional(),
+    healthChecks: z.unknown().optional(),
+    left: z.unknown().optional(),
+    terminal: z.boolean().optional(),
+  }),
+  z.object({
+    status: z.literal('Running'),
+    message: z.string().optional(),
+    output: z.unknown().optional(),
+    conditions: z.unknown().optional(),
+    left: z.unknown().optional(),
+    retryAfterMs: z.number().nonnegative(),
+    redoFrom: z.string().optional(),
+  }),
+]);
+
+/**
+ * What a runner returned, if it is a result: of the right form, with an output
+ * that is JSON, as its schema says, and not larger than it may be.
+ *
+ * @param mask - takes out secrets, before anything is cut off within one
+ * @param protect - removes secrets from the output. Defaults to masking them
+ * @throws Error that says what is wrong with it
+ */
+export function parseStepResult(
+  value: unknown,
+  runner: StepRunner,
+  mask?: Pick<Mask, 'text' | 'json'>,
+  maxOutputBytes: number = MAX_OUTPUT,
+  protect = (output: Record<string, unknown>) => mask?.json(output) ?? output,
+): StepAnswer {
+  const parsed = answer.safeParse(value);
+  if (!parsed.success) {
+    throw new Error(
+      `The runner of '${runner.uses}' did not return a valid result.`,
+    );
+  }
+  const { message, output, conditions, left, ...rest } = parsed.data;
+  const text = message && (mask?.text(message) ?? message);
+  const json =
+    output === undefined
+      ? undefined
+      : parseOutput(output, runner, maxOutputBytes);
+  const told = parseConditions(conditions, runner.uses);
+  const revisions = parseLeft(left, runner.uses);
+  const common = {
+    ...(text !== undefined && { message: shorten(withoutMarks(text)) }),
+    ...(json !== undefined && { output: protect(json) }),
+    ...(told && { conditions: mask?.json(told) ?? told }),
+    ...(revisions && { left: mask?.json(revisions) ?? revisions }),
+  };
+  if (rest.status === 'Running') {
+    return { ...rest, ...common };
+  }
+  const { healthChecks, ...ended } = rest;
+  const watched = parseHealthChecks(healthChecks, runner.uses, mask);
+  return { ...ended, ...common, ...(watched && { healthChecks: watched }) };
+}
+
+function parseOutput(
+  output: unknown,
+  runner: StepRunner,
+  maxBytes: number,
+): Record<string, unknown> {
+  const wrong = (why: string) =>
+    new Error(`The output of '${runner.uses}' ${why}.`);
+  let json: unknown;
+  try {
+    json = toPlainJson(output);
+  } catch (error) {
+    throw wrong((error as Error).message);
+  }
+  if (!isPlainObject(json)) {
+    throw wrong('is not an object');
+  }
+  if (Buffer.byteLength(JSON.stringify(json)) > maxBytes) {
+    throw wrong(`has more than ${maxBytes / 1024} KiB`);
+  }
+  const checked = runner.schema.output?.safeParse(json);
+  if (checked && !checked.success) {
+    throw wrong(`does not match its schema: ${formatIssues(checked.error)}`);
+  }
+  return json;
+}
+
+/** What a runner threw, which may be anything, as a result. */
+export function resultOfError(error: unknown): AttemptResult {
+  return {
+    status: 'Errored',
+    message: withoutMarks(messageOf(error)),
+    terminal: isTerminal(error),
+  };
+}

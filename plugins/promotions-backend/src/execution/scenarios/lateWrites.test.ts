@@ -1,0 +1,126 @@
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  StageOptions,
+  startStage,
+  TestEngine,
+} from '@promotions/testkit/engine';
+import { WorkRef } from '../../database/Store';
+
+let setup: TestEngine | undefined;
+afterEach(async () => {
+  jest.restoreAllMocks();
+  await setup?.stop();
+  setup = undefined;
+});
+
+const STEPS = [
+  { uses: 'set-metadata', with: { set: { scan: 'late' } } },
+  { uses: 'set-alias', with: { alias: 'late' } },
+  { uses: 'notify', with: { message: 'Late.' } },
+  { uses: 'publish-event', with: { topic: 'late' } },
+];
+
+describeEachDatabase(
+  'what a step writes to its pipeline after its worker was overtaken',
+  databases => {
+    /** A stage whose worker pauses just before it writes for the step. */
+    async function stopped(stage: StageOptions['stage']) {
+      const here = await startStage(databases, {
+        stage,
+        topics: ['late'],
+      });
+      setup = here;
+      const applyChanges = here.store.applyChanges.bind(here.store);
+      let arrive = () => {};
+      const arrived = new Promise<void>(resolve => {
+        arrive = resolve;
+      });
+      let go = () => {};
+      const gone = new Promise<void>(resolve => {
+        go = resolve;
+      });
+      let written: Promise<void> | undefined;
+      jest
+        .spyOn(here.store, 'applyChanges')
+        .mockImplementation(async (...args) => {
+          const [, , { appended }] = args;
+          const isOfStep = appended?.timeline.some(
+            ({ kind }) =>
+              kind === 'freight.updated' || kind.startsWith('step.'),
+          );
+          if (!isOfStep) {
+            return applyChanges(...args);
+          }
+          arrive();
+          await gone;
+          const writing = applyChanges(...args);
+          written = writing;
+          return writing;
+        });
+      return {
+        here,
+        arrived,
+        goOn: async () => {
+          go();
+          while (!written) {
+            await new Promise(resolve => setTimeout(resolve, 5));
+          }
+          return written;
+        },
+      };
+    }
+
+    async function takeOver({ knex, store }: TestEngine, work: WorkRef) {
+      let taken: unknown;
+      // Its worker may extend its lease in between.
+      while (!taken) {
+        await knex(`${work.kind}s`)
+          .where({ id: work.id })
+          .update({ lease_until: 0 });
+        taken = await store.claimWork(work, 'other', new Date(), 60_000);
+      }
+    }
+
+    async function expectNothingWritten(here: TestEngine, freight: string) {
+      const stored = await here.store.getFreight(here.id, freight);
+      expect(stored?.metadata).toEqual({});
+      expect(stored?.alias).not.toBe('late');
+      for (const kind of [
+        'freight.updated',
+        'step.notified',
+        'step.published',
+      ]) {
+        expect(await here.timelineEntries(kind)).toEqual([]);
+      }
+    }
+
+    it.each(STEPS)('is refused: $uses of a promotion', async step => {
+      const { here, arrived, goOn } = await stopped({
+        promotion: { steps: [step] },
+      });
+      const { id, freight } = await here.promote('1.0.0');
+      await arrived;
+      await takeOver(here, { kind: 'promotion', id });
+
+      await expect(goOn()).rejects.toMatchObject({ name: 'LeaseLostError' });
+
+      await expectNothingWritten(here, freight[0]);
+    });
+
+    it('is refused: that of a task', async () => {
+      const { here, arrived, goOn } = await stopped({
+        targets: [],
+        promotion: { steps: [{ uses: 'compose-output' }] },
+        verification: { tasks: [STEPS[0]] },
+      });
+      const { freight } = await here.promote('1.0.0');
+      await arrived;
+      const { id } = await here.knex('tasks').first('id');
+      await takeOver(here, { kind: 'task', id });
+
+      await expect(goOn()).rejects.toMatchObject({ name: 'LeaseLostError' });
+
+      await expectNothingWritten(here, freight[0]);
+    });
+  },
+);

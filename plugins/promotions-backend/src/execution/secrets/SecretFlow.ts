@@ -1,0 +1,138 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  isTerminal,
+  StepCondition,
+  StepRunner,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import { isDeepStrictEqual } from 'node:util';
+import { StepAnswer } from '../retries/result';
+import { SecretPaths } from './SecretPaths';
+import { StepSecrets } from './secrets';
+
+/** Replaces a message that may quote something computed from a secret. */
+export const HIDDEN =
+  'The details are hidden because they may reveal a secret.';
+
+/**
+ * Tracks where secrets flow during one attempt at a step.
+ *
+ * `Mask` recognizes only whole secrets. A step is *exposed* if it can see or
+ * compute anything else: it is given a secret output, reads a file that may
+ * contain a secret, or processes a file together with a secret. The messages
+ * and logs of an exposed step are hidden, and its files and outputs are secret.
+ */
+export class SecretFlow {
+  #exposed: boolean;
+  /** Set for a runner that does not declare its files. */
+  #undeclared?: SecretPaths;
+  #writesFiles = false;
+
+  constructor(
+    private readonly runner: StepRunner,
+    private readonly config: unknown,
+    private readonly secrets: Pick<StepSecrets, 'fields' | 'readsOutputs'>,
+  ) {
+    this.#exposed = secrets.readsOutputs;
+  }
+
+  /** Call before the step runs, once the working directory is built. */
+  trackFiles(paths: SecretPaths): void {
+    const files = this.runner.files?.(this.config);
+    if (!files) {
+      this.#undeclared = paths;
+      return;
+    }
+    const { reads = [], writes = [] } = files;
+    this.#exposed ||= reads.some(
+      path => this.#hasInput || paths.overlaps(path),
+    );
+    this.#writesFiles = writes.length > 0;
+    if (this.#exposed || this.#hasInput) {
+      writes.forEach(path => paths.add(path));
+    }
+  }
+
+  /** A runner that uses the directory without declaring files may use them all. */
+  onWorkDirAccess(): void {
+    const paths = this.#undeclared;
+    this.#undeclared = undefined;
+    if (paths) {
+      this.#exposed ||= paths.overlaps('.');
+      if (this.runner.buildsWorkDir && (this.#exposed || this.#hasInput)) {
+        paths.add('.');
+      }
+    }
+  }
+
+  /** Which members of the step's output are secret. */
+  secretKeys(output: Record<string, unknown>): string[] {
+    if (this.#writesFiles) {
+      return [];
+    }
+    const { pure } = this.runner;
+    if (pure && isDeepStrictEqual(output, this.config)) {
+      return this.secrets.fields;
+    }
+    return this.#exposed || (pure && this.#hasInput) ? Object.keys(output) : [];
+  }
+
+  /** Removes from a result, except its output, what may reveal a secret. */
+  answer(answer: StepAnswer): StepAnswer {
+    if (!this.#exposed) {
+      return answer;
+    }
+    const { readsOutputs } = this.secrets;
+    if (readsOutputs && (answer.healthChecks?.length || answer.left?.length)) {
+      return {
+        status: 'Errored',
+        terminal: true,
+        message: `The step '${this.runner.uses}' stores revisions or health checks, so it cannot use a value that was computed from a secret.`,
+      };
+    }
+    const isAboutConfig =
+      answer.status === 'Succeeded' &&
+      this.runner.files !== undefined &&
+      !readsOutputs;
+    return {
+      ...answer,
+      ...(answer.message && !isAboutConfig && { message: HIDDEN }),
+      ...(answer.conditions && {
+        conditions: this.conditions(answer.conditions),
+      }),
+    };
+  }
+
+  conditions(conditions: StepCondition[]): StepCondition[] {
+    return this.secrets.readsOutputs ? [] : conditions;
+  }
+
+  error(error: Error): Error {
+    if (!this.#exposed) {
+      return error;
+    }
+    return isTerminal(error) ? new TerminalError(HIDDEN) : new Error(HIDDEN);
+  }
+
+  /** A logger that is silent while the step is exposed. */
+  logger(logger: LoggerService): LoggerService {
+    const write =
+      (level: 'error' | 'warn' | 'info' | 'debug'): LoggerService['info'] =>
+      (message, meta) => {
+        if (!this.#exposed) {
+          logger[level](message, meta);
+        }
+      };
+    return {
+      error: write('error'),
+      warn: write('warn'),
+      info: write('info'),
+      debug: write('debug'),
+      child: meta => this.logger(logger.child(meta)),
+    };
+  }
+
+  get #hasInput(): boolean {
+    return this.secrets.fields.length > 0;
+  }
+}

@@ -1,0 +1,141 @@
+import {
+  conditionReadsSecretOutput,
+  decideStart,
+  ExpressionError,
+  fieldsWithSecretOutputs,
+  fieldsWithSecrets,
+  secretFieldRefusal,
+  StartDecision,
+  stepSecrets,
+  StepWork,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
+import { RenderError } from '../stepContext/errors';
+import { Mask } from './Mask';
+import { WorkPass } from '../worker/pass';
+import { OutputSealer } from './OutputSealer';
+import { HIDDEN } from './SecretFlow';
+import { definitionOf, Work } from '../../engine/work/work';
+
+/** The secrets that go into a step. */
+export interface StepSecrets {
+  /** The secrets that the step names, by name. */
+  values: Record<string, string>;
+  /** The keys of `with` that contain a secret or a secret output. */
+  fields: string[];
+  /** Whether `with` reads a secret output of an earlier step. */
+  readsOutputs: boolean;
+  /** The work to render `with` against. */
+  work: StepWork;
+  mask: Mask;
+  sealer: OutputSealer;
+}
+
+/**
+ * Resolves the secrets of a step, as they are granted now. Those of the other
+ * steps are masked as well.
+ *
+ * @throws ExpressionError if the step transforms a secret; RenderError if one
+ * is not granted, or is in a field that accepts none
+ */
+export async function secretsOf(
+  pass: WorkPass,
+  index: number,
+  runner: StepRunner,
+): Promise<StepSecrets> {
+  const definition = definitionOf(pass, index);
+  const names = stepSecrets(definition);
+  const derived = fieldsWithSecretOutputs(pass, index);
+  const fields = [...new Set([...fieldsWithSecrets(definition), ...derived])];
+  for (const field of fields) {
+    const refusal = secretFieldRefusal(runner, field);
+    if (refusal !== undefined) {
+      throw new RenderError(
+        derived.includes(field)
+          ? `${refusal} It uses an output that was computed from a secret, or read from a file that contains one.`
+          : refusal,
+      );
+    }
+  }
+  const { granted, refusal, sealer } = await grantedSecrets(pass);
+  const values = [...names].map(name => {
+    const value = granted.get(name);
+    if (value === undefined) {
+      throw new RenderError(
+        refusal(name) ?? `The secret ${name} is not granted.`,
+      );
+    }
+    return [name, value];
+  });
+  const readsOutputs = derived.length > 0;
+  const outputs = readsOutputs
+    ? pass.steps.flatMap(step => textsIn(sealer.secretOutputs(step)))
+    : [];
+  return {
+    values: Object.fromEntries(values),
+    fields,
+    readsOutputs,
+    work: readsOutputs ? withOpenOutputs(pass, sealer) : pass,
+    mask: new Mask([...pass.masked, ...outputs]),
+    sealer,
+  };
+}
+
+/** Evaluates the `if` of a step, which may read secret outputs. */
+export async function decideStartWithSecrets(
+  pass: WorkPass,
+  index: number,
+): Promise<StartDecision> {
+  if (!conditionReadsSecretOutput(pass, index)) {
+    return decideStart(pass, index);
+  }
+  const { sealer } = await grantedSecrets(pass);
+  const decision = decideStart(withOpenOutputs(pass, sealer), index);
+  return !decision.start && decision.state === 'Errored'
+    ? { ...decision, message: `The condition is not valid. ${HIDDEN}` }
+    : decision;
+}
+
+/** The granted secrets among those that any step of the work names. */
+async function grantedSecrets(pass: WorkPass) {
+  const names = secretNames(pass);
+  const all =
+    names.length > 0 ? await pass.host.secrets(pass.task?.readOnly) : undefined;
+  const granted = new Map(
+    [...(all?.values ?? [])].filter(([name]) => names.includes(name)),
+  );
+  granted.forEach(value => pass.masked.add(value));
+  return {
+    granted,
+    refusal: (name: string) => all?.refusal(name),
+    sealer: new OutputSealer(pass.ref.id, granted),
+  };
+}
+
+function withOpenOutputs(work: StepWork, sealer: OutputSealer): StepWork {
+  return { ...work, steps: work.steps.map(step => sealer.open(step)) };
+}
+
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null) {
+    return Object.values(value).flatMap(textsIn);
+  }
+  return typeof value === 'string' ? [value] : [];
+}
+
+/** Returns the names of the secrets that the steps of the work use. */
+export function secretNames(work: Work): string[] {
+  return work.steps.flatMap(step => namedBy(work, step.index));
+}
+
+/** A step that cannot be rendered is never given a secret. */
+function namedBy(work: Work, index: number): string[] {
+  try {
+    return [...stepSecrets(definitionOf(work, index))];
+  } catch (error) {
+    if (error instanceof ExpressionError) {
+      return [];
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,98 @@
+import {
+  FREIGHT_FIELDS,
+  sourceVariables,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  ConditionReport,
+  createConditionSource,
+} from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { shownUrl } from '../../../outbound/urls';
+import {
+  answerContext,
+  answerToKeep,
+  decide,
+  expectField,
+  expressionField,
+  headersField,
+  isExpected,
+  urlField,
+} from '../../../lib/httpAnswer';
+import {
+  answeredInstead,
+  answeredTo,
+  freightValues,
+  wantedBy,
+} from '../../../lib/httpWords';
+
+/** The watch has a timeout of its own, which is in the signal. */
+const LONGEST_MS = 5 * 60 * 1000;
+
+/**
+ * `http`: the condition is `True` while an address answers as expected, and
+ * `False` while it answers otherwise. An address that does not answer says
+ * nothing: the condition is `Unknown`.
+ */
+export const httpConditionSource = createConditionSource({
+  uses: 'http',
+  description: 'Sends a request and checks the status or body of the answer',
+  schema: z.strictObject({
+    url: urlField,
+    method: z.enum(['GET', 'HEAD']).default('GET').describe('HTTP method'),
+    headers: headersField,
+    expect: expectField,
+    expression: expressionField({
+      variables: ['response', 'freight', 'stage', 'target'],
+      members: { freight: FREIGHT_FIELDS },
+    })
+      .optional()
+      .describe(
+        'CEL expression over `response`, `freight`, `stage` and `target` that must also be true',
+      ),
+  }),
+  secretFields: ['url', 'headers'],
+  needs: ({ url }) => ({ urls: [url] }),
+  async probe(context): Promise<ConditionReport> {
+    const { config, logger, outbound, signal } = context;
+    const { url, method, headers, expect, expression } = config;
+    const response = await outbound
+      .fetch(url, { method, headers, signal, timeoutMs: LONGEST_MS })
+      .catch(error => {
+        logger.debug(`${method} ${shownUrl(url)} failed`);
+        throw error;
+      });
+    // Where it is, its reader may not know, and has in `url`.
+    const found = { url, response: answerToKeep(response) };
+    // Without `expect`, an expression may make sense of any status.
+    const byStatus = expect !== undefined || expression === undefined;
+    if (byStatus && !isExpected(response.status, expect)) {
+      return {
+        status: 'False',
+        reason: 'UnexpectedStatus',
+        message: `The check ${answeredInstead(response.status, expect)}.`,
+        ...found,
+      };
+    }
+    if (expression !== undefined) {
+      const variables = sourceVariables(context);
+      if (!decide(expression, { ...variables, ...answerContext(response) })) {
+        const answered = answeredTo(expression, response);
+        const values = freightValues(expression, variables.freight);
+        return {
+          status: 'False',
+          reason: 'ExpressionFalse',
+          message: values
+            ? `The check ${answered}; ${values}.`
+            : `The check ${answered}. ${wantedBy(expression)}.`,
+          ...found,
+        };
+      }
+    }
+    return {
+      status: 'True',
+      reason: 'AsExpected',
+      message: `The check answered ${response.status}.`,
+      ...found,
+    };
+  },
+});

@@ -1,0 +1,213 @@
+import {
+  StepRecord,
+  TraceContext,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  ExpressionError,
+  renderForgeText,
+  renderTemplate,
+  stepOutputs,
+  stepVariables,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  StepContext,
+  StepRunner,
+} from '@promotions/backstage-plugin-promotions-node';
+import { RenderError } from './errors';
+import { formatIssues } from './json';
+import { setHolder } from '../../engine/work/holder';
+import { Mask } from '../secrets/Mask';
+import { WorkPass } from '../worker/pass';
+import { parseStepResult, StepAnswer } from '../retries/result';
+import { OutputSealer } from '../secrets/OutputSealer';
+import { HIDDEN, SecretFlow } from '../secrets/SecretFlow';
+import { secretsOf } from '../secrets/secrets';
+import { definitionOf, idempotencyKeyOf } from '../../engine/work/work';
+
+/** The configuration of a step, which is nowhere stored. */
+export interface RenderedConfig {
+  config: unknown;
+  /** For all that the step lets out. */
+  mask: Mask;
+  flow: SecretFlow;
+  sealer: OutputSealer;
+}
+
+/**
+ * The configuration of a step: its expressions filled in, also with secrets,
+ * then checked against the runner's schema.
+ *
+ * @throws ExpressionError or RenderError with a sentence for a person
+ */
+export async function renderConfig(
+  pass: WorkPass,
+  index: number,
+  runner: StepRunner,
+): Promise<RenderedConfig> {
+  const secrets = await secretsOf(pass, index, runner);
+  const { mask, sealer } = secrets;
+  const { with: declared } = definitionOf(pass, index);
+  try {
+    const variables = stepVariables(secrets.work, index, secrets.values);
+    const { with: rendered } = renderTemplate(
+      { with: declared },
+      variables,
+    ) as {
+      with: Record<string, unknown>;
+    };
+    for (const [key, format] of Object.entries(runner.forgeTextFields ?? {})) {
+      const template = declared[key];
+      if (typeof template === 'string' && typeof rendered[key] === 'string') {
+        rendered[key] = renderForgeText(template, variables, format);
+      }
+    }
+    const config = await parseConfig(rendered, runner);
+    const flow = new SecretFlow(runner, config, secrets);
+    return { config, mask, flow, sealer };
+  } catch (error) {
+    throw secrets.readsOutputs
+      ? new RenderError(`The configuration of the step is not valid. ${HIDDEN}`)
+      : masked(error, mask);
+  }
+}
+
+/** What is wrong with a configuration may tell what stands in it. */
+function masked(error: unknown, mask: Mask): unknown {
+  if (error instanceof RenderError) {
+    return new RenderError(mask.text(error.message));
+  }
+  if (error instanceof ExpressionError) {
+    return new ExpressionError(mask.text(error.message));
+  }
+  return mask.error(error);
+}
+
+async function parseConfig(
+  rendered: unknown,
+  runner: StepRunner,
+): Promise<unknown> {
+  const parsed = await runner.schema.config.safeParseAsync(rendered);
+  if (!parsed.success) {
+    throw new RenderError(
+      `The configuration of the step is not valid for '${
+        runner.uses
+      }': ${formatIssues(parsed.error)}`,
+    );
+  }
+  return parsed.data;
+}
+
+/**
+ * Asks a runner once. Whatever comes out of it holds no secrets.
+ *
+ * @throws what the runner throws, or Error when it gives no result
+ */
+export async function runStep(
+  pass: WorkPass,
+  options: RunOptions & { runner: StepRunner },
+): Promise<StepAnswer> {
+  const { runner, mask, flow, sealer, index } = options;
+  const { host, plan } = pass;
+  const ask = async (trace: TraceContext | undefined) => {
+    try {
+      flow.trackFiles(pass.workDirs.of(pass.steps[index]).secretPaths);
+      const result = await runner.run(contextOf(pass, { ...options, trace }));
+      const answer = parseStepResult(
+        result,
+        runner,
+        mask,
+        host.limits?.stepOutputBytes,
+        output => sealer.seal(output, flow.secretKeys(output), mask),
+      );
+      return flow.answer(answer);
+    } catch (error) {
+      throw flow.error(mask.error(error));
+    }
+  };
+  return host.traced ? host.traced(pass.steps[index], ask) : ask(plan.trace);
+}
+
+interface RunOptions extends RenderedConfig {
+  index: number;
+  signal: AbortSignal;
+  replay: boolean;
+  /** The work has ended; an abort, too, lets it take back what it left open. */
+  withdrawing?: boolean;
+}
+
+/** Runners get copies, so that they change nothing but the outside world. */
+export function contextOf(
+  pass: WorkPass,
+  options: RunOptions & { trace: TraceContext | undefined },
+): StepContext<unknown> {
+  const { promotion, task, plan, facts, host } = pass;
+  const { stage } = plan;
+  const step = pass.steps[options.index];
+  // A runner that goes on although its time is over changes nothing any more.
+  const beforeEffect = async () => {
+    options.signal.throwIfAborted();
+    await host.beforeEffect(options.withdrawing);
+    options.signal.throwIfAborted();
+  };
+  const copies = structuredClone({
+    state: stepOutputs(
+      stage.promotion.steps,
+      pass.steps,
+      options.index,
+    ) as StepContext<unknown>['state'],
+    pipeline: facts.pipeline,
+    entity: facts.entity,
+    stage,
+    promotion,
+    task,
+    target: stage.targets.find(({ name }) => name === step.target),
+    trace: options.trace,
+    freightRequests: stage.freight,
+    freight: facts.freight,
+    left: pass.steps
+      .slice(0, options.index)
+      .filter(({ target }) => !target || !step.target || target === step.target)
+      .flatMap(({ left = [] }) => left),
+  });
+  const outbound = host.outbound(facts, beforeEffect, task?.readOnly);
+  const context: StepContext<unknown> = {
+    ...copies,
+    config: options.config,
+    alias: step.id,
+    get workDir() {
+      options.flow.onWorkDirAccess();
+      return pass.workDirs.of(step).path;
+    },
+    uiBaseUrl: host.uiBaseUrl,
+    logger: options.flow.logger(loggerOf(pass, step, options.mask)),
+    signal: options.signal,
+    idempotencyKey: idempotencyKeyOf(pass, step),
+    attempt: step.attempts,
+    startedAt: step.startedAt ?? host.now().toISOString(),
+    ...(step.consecutiveErrors === 0 && {
+      lastOutput: structuredClone(options.sealer.open(step).output),
+    }),
+    now: () => host.now(),
+    withoutSecrets: value => options.mask.json(value),
+    replay: options.replay,
+    beforeEffect,
+    outbound,
+    commitsIn: async query => {
+      const { signal, logger } = context;
+      const found = await Promise.all(
+        (host.histories ?? []).map(history =>
+          history.held({ ...query, outbound, signal, logger }),
+        ),
+      );
+      return found.flat();
+    },
+  };
+  setHolder(context, host.holder);
+  return context;
+}
+
+/** Secrets are taken out first, whoever reads what is written. */
+function loggerOf({ ref, host }: WorkPass, step: StepRecord, mask: Mask) {
+  const own = host.logger.child({ [ref.kind]: ref.id, step: step.id });
+  return mask.logger(host.log.loggerFor(step, own));
+}

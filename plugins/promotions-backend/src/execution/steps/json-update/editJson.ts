@@ -1,0 +1,220 @@
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import { Node } from 'jsonc-parser';
+import { isDeepStrictEqual } from 'node:util';
+import { addWithin, Span } from '../files/brackets';
+import { inTurns } from '../../../lib/inTurns';
+import { membersOf, readJson, valueOf } from '../files/json';
+import { formatKey, KeySegment } from '../files/keyPath';
+import {
+  around,
+  noSuchKey,
+  refuseBareDots,
+  refuseGap,
+} from '../files/missingKeys';
+import { placeOf } from '../files/mistakes';
+import { Setting } from '../files/updates';
+import { Value } from '../files/value';
+import { JsonStyle, styleOfJson, writeJson } from './writeJson';
+
+/**
+ * Sets values in the text of a JSON file, one after the other. Nothing else of
+ * the text changes: neither order, blanks nor comments. It is read anew only
+ * where a value is about one that was set before, or was added.
+ *
+ * @throws TerminalError when the text is not JSON, or a key does not exist
+ */
+export async function editJson(
+  text: string,
+  settings: Setting[],
+): Promise<string> {
+  return inTurns(edited(text, settings));
+}
+
+function* edited(before: string, settings: Setting[]): Generator<void, string> {
+  const style = styleOfJson(before);
+  let text = before;
+  let root = readJson(text);
+  let replaced: Replacement[] = [];
+  for (const { key, value, create } of settings) {
+    yield;
+    let place = locate(text, root, key);
+    if (
+      place.rest.length > 0 ||
+      replaced.some(each => meet(each, place.last))
+    ) {
+      text = withAll(text, replaced);
+      replaced = [];
+      root = readJson(text);
+      place = locate(text, root, key);
+    }
+    const { rest, last } = place;
+    if (rest.length > 0) {
+      refuseMissing(key, place, create);
+      text = added(text, last, rest, value, style);
+      root = readJson(text);
+    } else if (!isDeepStrictEqual(valueOf(text, last), value)) {
+      const isShort = last.type === 'array' || last.type === 'object';
+      const column =
+        isShort && last.children?.length && !textOf(text, last).includes('\n')
+          ? undefined
+          : columnOf(text, last);
+      const written = writeJson(value, style, column);
+      replaced.push({ ...spanOf(last), written });
+    }
+  }
+  return withAll(text, replaced);
+}
+
+interface Replacement extends Span {
+  written: string;
+}
+
+function meet(a: Span, node: Node): boolean {
+  const { start, end } = spanOf(node);
+  return a.start < end && start < a.end;
+}
+
+function spanOf({ offset, length }: Node): Span {
+  return { start: offset, end: offset + length };
+}
+
+function textOf(text: string, { offset, length }: Node): string {
+  return text.slice(offset, offset + length);
+}
+
+function withAll(text: string, replaced: Replacement[]): string {
+  const parts: string[] = [];
+  let position = 0;
+  for (const { start, end, written } of [...replaced].sort(
+    (a, b) => a.start - b.start,
+  )) {
+    parts.push(text.slice(position, start), written);
+    position = end;
+  }
+  return parts.join('') + text.slice(position);
+}
+
+interface Place {
+  /** What of the key does not exist. */
+  rest: KeySegment[];
+  /** What the key leads to, or the last that exists on the way. */
+  last: Node;
+}
+
+function locate(text: string, root: Node, key: KeySegment[]): Place {
+  let last = root;
+  for (const [position, segment] of key.entries()) {
+    const here = formatKey(key.slice(0, position)) || 'the document';
+    const next = stepInto(text, last, segment, here);
+    if (!next) {
+      return { rest: key.slice(position), last };
+    }
+    last = next;
+  }
+  return { rest: [], last };
+}
+
+/** Undefined when there is no such member. */
+function stepInto(
+  text: string,
+  node: Node,
+  { key, index }: KeySegment,
+  here: string,
+): Node | undefined {
+  if (node.type === 'array') {
+    if (!/^\d+$/.test(key)) {
+      throw new TerminalError(
+        `'${here}' is a list. Name an element by its number, as in ${here}[0].`,
+      );
+    }
+    return node.children?.[Number(key)];
+  }
+  if (node.type !== 'object') {
+    throw new TerminalError(
+      `'${here}' is a plain value and has no key '${key}'.`,
+    );
+  }
+  if (index) {
+    throw new TerminalError(
+      `'${here}' is not a list and has no element [${key}].`,
+    );
+  }
+  const found = membersOf(node).filter(member => member.key === key);
+  if (found.length > 1) {
+    throw new TerminalError(
+      `'${here}' has the key '${key}' twice, again ${placeOf(
+        text,
+        found[1].value?.offset ?? node.offset,
+      )}. Remove one of them.`,
+    );
+  }
+  return found[0]?.value;
+}
+
+function refuseMissing(
+  key: KeySegment[],
+  { rest, last }: Place,
+  create: boolean,
+) {
+  const exists = key.length - rest.length;
+  const length = last.children?.length ?? 0;
+  const present =
+    last.type === 'array' ? length : membersOf(last).map(member => member.key);
+  refuseBareDots(key, exists, present);
+  if (!create) {
+    throw noSuchKey(key, exists, present);
+  }
+  refuseGap(length, last.type === 'array' ? Number(rest[0].key) : undefined);
+}
+
+/** The text with what does not exist of a key added to the last that does. */
+function added(
+  text: string,
+  node: Node,
+  [{ key }, ...inner]: KeySegment[],
+  value: Value,
+  style: JsonStyle,
+): string {
+  const name =
+    node.type === 'array'
+      ? ''
+      : `${JSON.stringify(key)}:${style.isWide ? ' ' : ''}`;
+  const write = (column?: string) =>
+    name + writeJson(around(value, inner), style, column);
+  const { start, end } = spanOf(node);
+  const items = (node.children ?? []).map(spanOf);
+  if (items.length > 0) {
+    return addWithin(
+      text,
+      { start, end, items },
+      { write, comment: /\/\/[^\n]*|\/\*[^]*?\*\// },
+    );
+  }
+  const inside = text.slice(start + 1, end - 1);
+  const comments = inside.trimEnd();
+  const blank = inside.slice(comments.length);
+  const column = columnOf(text, node);
+  const hasLines = column !== undefined || blank.includes('\n');
+  const innerColumn = hasLines ? (column ?? '') + style.indent : undefined;
+  return [
+    text.slice(0, start + 1),
+    comments,
+    hasLines ? style.lineBreak + innerColumn : '',
+    write(innerColumn),
+    blank.includes('\n') ? blank : '',
+    hasLines && !blank.includes('\n') ? style.lineBreak + column : '',
+    text.slice(end - 1),
+  ].join('');
+}
+
+/**
+ * The blanks before the line that a value stands on with nothing but its key;
+ * undefined where there is more.
+ */
+function columnOf(text: string, node: Node): string | undefined {
+  const { offset } = node.parent?.type === 'property' ? node.parent : node;
+  const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
+  return line.replace(/^\uFEFF/, '').trim() === ''
+    ? line.replace(/^\uFEFF/, '')
+    : undefined;
+}

@@ -1,0 +1,275 @@
+import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  ADA,
+  RITA,
+  startStage,
+  TestEngine,
+  UMA,
+  until,
+} from '@promotions/testkit/engine';
+import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
+import { readSnapshot } from '../../../engine/changePipeline';
+import { tellByStep } from '../../../engine/commands/stepEffects';
+import { toDecide } from '../../../fleet/bulk/proposals';
+import { notifyRunner } from './notify';
+
+let setup: TestEngine | undefined;
+let recorder: OutboxRecorder | undefined;
+afterEach(async () => {
+  await recorder?.stop();
+  await setup?.stop();
+  setup = undefined;
+});
+
+describeEachDatabase('what steps tell', databases => {
+  async function setUp(
+    steps: Array<{ uses: string; with: Record<string, unknown> }>,
+    gates: StageDocument['gates'] = [],
+  ) {
+    const here = await startStage(databases, {
+      stage: {
+        gates,
+        promotion: {
+          steps: steps.map((step, index) => ({ id: `s${index}`, ...step })),
+        },
+      },
+      people: {
+        owners: ['group:default/team'],
+        members: { 'group:default/team': [RITA.ref] },
+      },
+      topics: ['deployments.podinfo'],
+    });
+    setup = here;
+    const told = new OutboxRecorder(here.access);
+    recorder = told;
+    return {
+      here,
+      messages: () => told.of('pipeline-message'),
+      events: () => told.events.filter(({ topic }) => topic !== 'promotions'),
+      published: told.events,
+    };
+  }
+
+  it('reaches people, once for each step, however often that is run', async () => {
+    const { here, messages } = await setUp([
+      {
+        uses: 'notify',
+        with: {
+          message: '${{ freight.alias }} is on its way',
+          to: ['owners', 'requester', 'Group:Release'],
+          severity: 'high',
+        },
+      },
+    ]);
+    const promotion = await here.promote('1.0.0');
+    const { freightDetails } = await here.waitForEnd(promotion);
+    await until(async () => messages().length > 0);
+    const [message] = messages();
+    expect(message).toMatchObject({
+      recipients: {
+        type: 'entity',
+        entityRef: [
+          'component:default/podinfo',
+          ADA.ref,
+          'group:default/release',
+        ],
+      },
+      payload: {
+        description: `${freightDetails[0].alias} is on its way`,
+        severity: 'high',
+        link: `/promotions/runs/${promotion.id}`,
+        scope: expect.stringContaining(`${promotion.id}/s0`),
+      },
+    });
+    // Its worker may have ended right after it had written that down.
+    await tellByStep(
+      here.access,
+      {
+        pipelineId: here.id,
+        stage: 'dev',
+        freight: promotion.freight[0],
+        promotionId: promotion.id,
+        key: `${promotion.id}/s0`,
+        startedAt: promotion.createdAt,
+      },
+      { kind: 'step.notified', message: 'Again.', data: {} },
+    );
+    expect(await here.timelineEntries('step.notified')).toHaveLength(1);
+  });
+
+  it('reaches those whom the approval gates of the stage name, and nobody twice', async () => {
+    const { here, messages } = await setUp(
+      [
+        {
+          uses: 'notify',
+          with: { message: 'Look.', to: ['approvers', 'owners'] },
+        },
+      ],
+      [
+        { name: 'team', approval: { from: ['owner', 'group:release'] } },
+        { name: 'uma', approval: { from: [UMA.ref] } },
+        { expression: 'true' },
+      ],
+    );
+    const freight = await here.freight('1.0.0');
+    const { promotion } = await here.engine.createPromotion(
+      here.id,
+      { stage: 'dev', freight, request: true },
+      ADA,
+    );
+    for (const [gate, who] of [
+      ['team', RITA],
+      ['uma', UMA],
+    ] as const) {
+      const decision = 'approve';
+      await here.engine.approve(
+        here.id,
+        { stage: 'dev', freight, gate, decision },
+        who,
+      );
+    }
+    expect(await here.waitForEnd(promotion!)).toMatchObject({
+      phase: 'Succeeded',
+    });
+    await until(async () => messages().length > 0);
+    expect(messages().map(({ recipients }) => recipients)).toEqual([
+      {
+        type: 'entity',
+        entityRef: [
+          'component:default/podinfo',
+          'group:default/release',
+          UMA.ref,
+        ],
+      },
+    ]);
+  });
+
+  it('names every member of a set: to approvers, in a step and in a task', async () => {
+    const origins = ['app', 'chart'];
+    const notify = { uses: 'notify', with: { message: 'Look.' } };
+    const here = await startStage(databases, {
+      origins,
+      stage: {
+        promotion: { steps: [{ uses: 'wait-for-approval' }, notify] },
+        verification: { tasks: [notify] },
+      },
+    });
+    setup = here;
+    const told = new OutboxRecorder(here.access);
+    recorder = told;
+    for (const origin of origins) {
+      await here.engine.createFreight(
+        here.id,
+        {
+          origin,
+          alias: origin,
+          artifacts: [{ kind: 'generic', name: origin, version: '1.0.0' }],
+        },
+        ADA,
+      );
+    }
+    const about = { stage: 'dev', freight: 'app' };
+    await here.engine.createPromotion(
+      here.id,
+      { ...about, with: ['chart'] },
+      ADA,
+    );
+    await until(async () => told.of('approval-wanted').length > 0);
+    expect(told.of('approval-wanted')[0].payload.title).toContain(
+      'promotion of app 1.0.0 and chart 1.0.0 to dev needs approval.',
+    );
+    const [item] = await here.engine.inboxOf(here.id, ['dev'], RITA);
+    expect(item.with).toMatchObject([{ freight: { origin: 'chart' } }]);
+    const snapshot = await readSnapshot(here.access, here.id);
+    const [stage] = snapshot.pipeline.stages;
+    expect(
+      toDecide({ snapshot, stage, now: here.access.now(), actor: RITA.ref }, [
+        item,
+      ]),
+    ).toMatchObject([
+      {
+        with: [item.with?.[0].freight.id],
+        message: 'You decide about app 1.0.0 and chart 1.0.0.',
+      },
+    ]);
+    const approveWith = (seen: string[]) =>
+      here.engine.approve(
+        here.id,
+        { ...about, with: seen, gate: item.gates[0], decision: 'approve' },
+        RITA,
+      );
+    // As from the card of an earlier promotion of the same app.
+    for (const seen of [[], ['older-chart'], ['chart', 'more']]) {
+      await expect(approveWith(seen)).rejects.toThrow(
+        'now asks about app 1.0.0 and chart 1.0.0',
+      );
+    }
+    await approveWith(['chart']);
+    await until(async () => told.of('pipeline-message').length > 1);
+    for (const { payload } of told.of('pipeline-message')) {
+      expect(payload.title).toContain('app 1.0.0 and chart 1.0.0 in dev.');
+    }
+  });
+
+  it('is published to a topic that is granted, with what it is known by', async () => {
+    const { here, events, published } = await setUp([
+      {
+        uses: 'publish-event',
+        with: {
+          topic: 'deployments.podinfo',
+          payload: { version: '${{ freight.version }}', long: 'x'.repeat(999) },
+        },
+      },
+    ]);
+    const promotion = await here.promote('1.0.0');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Succeeded',
+    });
+    await until(async () => events().length > 0);
+    const [entry] = await here.timelineEntries('step.published');
+    expect(events()).toEqual([
+      {
+        topic: 'deployments.podinfo',
+        eventPayload: { version: '1.0.0', long: 'x'.repeat(999) },
+        metadata: {
+          id: entry.id,
+          'promotions-pipeline': here.id,
+          'promotions-entity': 'component:default/podinfo',
+        },
+      },
+    ]);
+    // Whoever hears of the pipeline does not hear what it says elsewhere.
+    const own = published.filter(({ topic }) => topic === 'promotions');
+    expect(JSON.stringify(own)).not.toContain('xxx');
+  });
+
+  it('is not published to a topic that nobody has granted', async () => {
+    const { here } = await setUp([
+      {
+        uses: 'publish-event',
+        with: { topic: 'catalog.${{ stage.name }}' },
+      },
+    ]);
+    const promotion = await here.promote('1.0.0');
+    expect(await here.waitForEnd(promotion)).toMatchObject({
+      phase: 'Errored',
+      steps: [{ message: 'catalog.dev is not granted.', attempts: 1 }],
+    });
+    expect(await here.timelineEntries('step.published')).toEqual([]);
+  });
+});
+
+describe('notify', () => {
+  const { schema } = notifyRunner({ access: {} as never });
+
+  it.each<[object, RegExp]>([
+    [{}, /message/],
+    [{ message: 'Hello', to: 'everybody' }, /cannot be notified/],
+    [{ message: 'Hello', to: ['component:x'] }, /cannot be notified/],
+    [{ message: 'Hello', to: [] }, /to/],
+  ])('refuses %j', (config, problem) => {
+    const { error } = schema.config.safeParse(config);
+    expect(JSON.stringify(error?.issues)).toMatch(problem);
+  });
+});

@@ -1,0 +1,52 @@
+import { StepContext } from '@promotions/backstage-plugin-promotions-node';
+import { ActingStep } from '../../engine/commands/stepEffects';
+import { inputsOwner } from '../../engine/work/facts';
+import { holderOf } from '../../engine/work/holder';
+import {
+  Freight,
+  Promotion,
+  StageTask,
+} from '@promotions/backstage-plugin-promotions-common';
+
+/**
+ * The freight that a promotion brings, or that a task is about, and not what
+ * the stage keeps of other origins.
+ */
+export function movedFreight(context: {
+  freight: Freight[];
+  promotion?: Promotion;
+  task?: StageTask;
+}): Freight[] {
+  const { freight, promotion, task } = context;
+  const ids = task ? [task.freight] : promotion?.freight ?? [];
+  return ids.flatMap(id => freight.find(one => one.id === id) ?? []);
+}
+
+/** Who acts, for what a step writes to its pipeline. */
+export function actingStep(
+  context: Pick<
+    StepContext<unknown>,
+    | 'pipeline'
+    | 'stage'
+    | 'promotion'
+    | 'task'
+    | 'idempotencyKey'
+    | 'startedAt'
+    | 'signal'
+  >,
+  freight: string,
+): ActingStep {
+  const { pipeline, stage, promotion, idempotencyKey, startedAt, signal } =
+    context;
+  return {
+    pipelineId: pipeline.id,
+    stage: stage.name,
+    freight,
+    promotionId: promotion?.id,
+    inputsOf: inputsOwner(context),
+    key: idempotencyKey,
+    startedAt,
+    holder: holderOf(context),
+    signal,
+  };
+}

@@ -1,0 +1,80 @@
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { durationField } from '../../../lib/durationField';
+
+const SHORTEST_MS = 1_000;
+/** A year: whoever waits longer has forgotten a unit. */
+const LONGEST_MS = 365 * 24 * 60 * 60 * 1000;
+
+const config = z
+  .strictObject({
+    duration: durationField(
+      'How long to wait, from the first start of the step.',
+      {
+        shortest: SHORTEST_MS,
+        longest: LONGEST_MS,
+      },
+    ).optional(),
+    until: z.iso
+      .datetime({
+        offset: true,
+        message: 'must be a time such as 2026-09-01T12:00:00Z',
+      })
+      .optional()
+      .describe('End of the wait, in ISO 8601'),
+  })
+  .refine(
+    ({ duration, until }) => (duration === undefined) !== (until === undefined),
+    { message: 'Write either `duration` or `until`.' },
+  );
+
+/**
+ * `wait`: lets time pass. It counts from the first start of the step, however
+ * often that is looked at again, and by whom.
+ */
+export const waitRunner = createStepRunner({
+  uses: 'wait',
+  description: 'Waits for some time, or until a certain time',
+  secretFields: [],
+  schema: {
+    config,
+    output: z.object({
+      until: z.string().describe('End of the wait, in ISO 8601'),
+    }),
+  },
+  // At that instant it is given up before it is asked once more.
+  problems: ({ duration }, { timeout }) =>
+    duration !== undefined && timeout !== undefined && duration >= timeout
+      ? [
+          {
+            path: ['duration'],
+            message: `The step times out after ${formatDuration(
+              timeout,
+            )}, so it cannot wait for ${formatDuration(
+              duration,
+            )}. Shorten the wait, or raise the timeout.`,
+          },
+        ]
+      : [],
+  async run({ config: { duration, until }, startedAt, now }) {
+    const end =
+      until === undefined
+        ? Date.parse(startedAt) + (duration ?? 0)
+        : Date.parse(until);
+    const left = end - now().getTime();
+    const instant = new Date(end).toISOString();
+    return left > 0
+      ? {
+          status: 'Running',
+          message: `Waits until ${instantName(instant)}.`,
+          retryAfterMs: left,
+        }
+      : {
+          status: 'Succeeded',
+          message: `Waited until ${instantName(instant)}.`,
+          output: { until: instant },
+        };
+  },
+});

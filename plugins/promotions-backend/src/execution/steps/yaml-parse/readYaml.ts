@@ -1,0 +1,221 @@
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
+import {
+  Document,
+  isAlias,
+  isCollection,
+  isNode,
+  isPair,
+  Node,
+  YAMLMap,
+  YAMLSeq,
+} from 'yaml';
+import { inTurns } from '../../../lib/inTurns';
+import {
+  asNode,
+  BYTE_ORDER_MARK,
+  emptyDocument,
+  NotYaml,
+  parseDocument,
+  repeatedKey,
+} from '../yaml-update/document';
+import { isOrdinary } from '../yaml-update/isOrdinary';
+import { alone, documentsIn, openItem, partsOf } from '../yaml-update/parts';
+
+/** No file has as many, unless its aliases multiply them. */
+const MOST_VALUES = 1_000_000;
+
+/** Characters that are read at once. */
+const PIECE = 16 * 1024;
+
+/**
+ * The values of all YAML documents of a text; one that is empty is null.
+ *
+ * @throws TerminalError with line and column of what is wrong
+ */
+export async function readYamlDocuments(text: string): Promise<unknown[]> {
+  const contents = await inTurns(read(text, parsed));
+  const document = emptyDocument();
+  return contents.map(content => {
+    document.contents = content;
+    return asJson(valueOf(document));
+  });
+}
+
+/**
+ * Makes sure that a text is YAML.
+ *
+ * @throws TerminalError with line and column of what is wrong
+ */
+export function* checkYaml(text: string): Generator<void, void> {
+  yield* read(text, piece => (isOrdinary(piece.text) ? null : parsed(piece)));
+}
+
+/** Reads a file piece by piece, so that others get their turn in between. */
+function* read(
+  text: string,
+  parse: Parse,
+): Generator<void, Array<Node | null>> {
+  if (text.includes('\r') && !text.includes('\n')) {
+    throw new TerminalError(
+      'The lines of the file end with a carriage return (CR) alone, which few tools support. Save the file with LF or CRLF line endings.',
+    );
+  }
+  const contents: Array<Node | null> = [];
+  let offset = text.startsWith(BYTE_ORDER_MARK) ? 1 : 0;
+  try {
+    for (const part of documentsIn(text.slice(offset))) {
+      contents.push(yield* readPieces({ text: part, offset }, parse));
+      offset += part.length;
+    }
+  } catch (error) {
+    throw error instanceof NotYaml ? error.in(text) : error;
+  }
+  return contents;
+}
+
+/** A part of a file, and where it begins there. */
+interface Piece {
+  text: string;
+  offset: number;
+}
+
+type Parse = (piece: Piece) => Node | null;
+
+function* readPieces(piece: Piece, parse: Parse): Generator<void, Node | null> {
+  const parts = piece.text.length > PIECE ? partsOf(piece.text) : undefined;
+  if (!parts) {
+    yield;
+    return parse(piece);
+  }
+  const collection = parts.names ? new YAMLMap() : new YAMLSeq();
+  const [bracket, comma] = parts.brackets ? [1, 1] : [0, 0];
+  let offset = piece.offset + (parts.brackets?.[0].length ?? 0);
+  let group: string[] = [];
+  let groupStart = offset;
+  let length = 0;
+  const endGroup = () => {
+    const text = alone(parts, group);
+    const node = parse({ text, offset: groupStart - bracket });
+    collection.items.push(...itemsOf(node));
+    group = [];
+    groupStart = offset;
+    length = 0;
+  };
+  const seen = new Set<string>();
+  for (const [index, text] of parts.texts.entries()) {
+    const head = parts.heads[index];
+    const name = parts.names?.[index];
+    if (name !== undefined && name !== '<<' && seen.has(name)) {
+      throw repeatedKey(name, offset + head);
+    }
+    seen.add(name ?? '');
+    const opened =
+      text.length > PIECE ? openItem(text, head, parts) : undefined;
+    if (opened || length + text.length > PIECE) {
+      endGroup();
+      yield;
+    }
+    if (opened) {
+      collection.items.push(yield* readLong({ text, offset }, opened, parse));
+    } else {
+      group.push(text);
+      length += text.length;
+    }
+    offset += text.length + comma;
+    if (opened) {
+      groupStart = offset;
+    }
+  }
+  endGroup();
+  return collection;
+}
+
+function* readLong(
+  { offset }: Piece,
+  { header, rest }: { header: string; rest: string },
+  parse: Parse,
+): Generator<void, any> {
+  const value = yield* readPieces(
+    { text: rest, offset: offset + header.length },
+    parse,
+  );
+  const [pair] = header === '' ? [] : itemsOf(parse({ text: header, offset }));
+  if (!pair) {
+    return value;
+  }
+  if (value && !isAlias(value)) {
+    value.anchor = pair.value?.anchor;
+  }
+  pair.value = value;
+  return pair;
+}
+
+function itemsOf(node: Node | null): any[] {
+  return isCollection(node) ? node.items : [];
+}
+
+function parsed({ text, offset }: Piece): Node | null {
+  try {
+    return asNode(parseDocument(text).contents) ?? null;
+  } catch (error) {
+    throw error instanceof NotYaml
+      ? new NotYaml(error.message, offset + error.offset)
+      : error;
+  }
+}
+
+function valueOf(document: Document): unknown {
+  if (sizeOf(document.contents) > MOST_VALUES) {
+    throw new TerminalError(
+      `The file cannot be read: with its aliases (*name) written out, it has more than ${MOST_VALUES} values.`,
+    );
+  }
+  try {
+    return document.toJS({ maxAliasCount: -1 });
+  } catch (error) {
+    throw new TerminalError(
+      `The file cannot be read: ${(error as Error).message}`,
+      { cause: error },
+    );
+  }
+}
+
+/** How many values there are, also by aliases. */
+function sizeOf(node: unknown, anchors = new Map<string, number>()): number {
+  if (isAlias(node)) {
+    return anchors.get(node.source) ?? 1;
+  }
+  if (isPair(node)) {
+    return sizeOf(node.key, anchors) + sizeOf(node.value, anchors);
+  }
+  let size = 1;
+  if (isCollection(node)) {
+    for (const item of node.items) {
+      size += sizeOf(item, anchors);
+    }
+  }
+  if (isNode(node) && node.anchor) {
+    anchors.set(node.anchor, size);
+  }
+  return size;
+}
+
+/** What JSON can hold; whole numbers beyond that are text with all digits. */
+function asJson(value: unknown): unknown {
+  if (typeof value === 'bigint') {
+    const number = Number(value);
+    return Number.isSafeInteger(number) ? number : value.toString();
+  }
+  if (typeof value === 'number' && !Number.isFinite(value)) {
+    return String(value);
+  }
+  if (Array.isArray(value)) {
+    return value.map(asJson);
+  }
+  if (typeof value === 'object' && value !== null) {
+    return Object.fromEntries(
+      Object.entries(value).map(([key, member]) => [key, asJson(member)]),
+    );
+  }
+  return value ?? null;
+}

@@ -1,0 +1,210 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  DocumentReach,
+  StepRecord,
+  TraceContext,
+} from '@promotions/backstage-plugin-promotions-common';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LRUCache } from 'lru-cache';
+import { Outbounds } from '../../outbound';
+import { Store, WorkLease } from '../../database/Store';
+import { Engine } from '../../engine/createEngine';
+import { Registry } from '../../engine/registry';
+import { readFacts, withPinnedInputs } from '../../engine/work/facts';
+import { secretNames } from '../secrets/secrets';
+import { writeUntilStored } from './writeUntilStored';
+import { LeaseKeeper } from '../leases/LeaseKeeper';
+import { LogSink } from '../logs/LogSink';
+import { WorkEnd, WorkHost, WorkLimits } from './pass';
+import {
+  EarlierWorkStore,
+  findEarlierWork,
+} from '../pullRequests/staleRequests';
+import { watchesOf } from './watches';
+import { Work, workOf } from '../../engine/work/work';
+
+/** A step that waits reports the same conditions at every poll; warn only once. */
+const warned = new LRUCache<string, true>({ max: 10_000 });
+
+/** What running work needs of the rest of the backend. */
+export interface WorkSurroundings {
+  store: Pick<
+    Store,
+    'appendLog' | 'markWroteToEnvironment' | 'readWorkFacts' | 'saveSteps'
+  > &
+    EarlierWorkStore;
+  engine: Pick<Engine, 'finishPromotion' | 'finishTask' | 'reportFromStep'>;
+  registry: Pick<Registry, 'steps' | 'conditionSources'> &
+    Partial<Pick<Registry, 'commitHistories'>>;
+  /** What steps may reach. */
+  outboundFor: Outbounds['outboundFor'];
+  /** The same, for what is watched later. */
+  reachFor(entity: Record<string, unknown>): DocumentReach;
+  secretsFor: Outbounds['secretsFor'];
+  /** Called after something of the pipeline's work was stored. */
+  changed?(pipelineId: string): void;
+  /** Runs an attempt at a step within a span of its own. */
+  traced?<T>(
+    work: Work,
+    step: StepRecord,
+    run: (trace: TraceContext | undefined) => Promise<T>,
+  ): Promise<T>;
+  /** How much is kept; what is left out is as by default. */
+  limits?: WorkLimits;
+  now(): Date;
+  logger: LoggerService;
+  /** Absolute; not shared with other processes. */
+  workDirBase: string;
+  uiBaseUrl: string;
+  /** Milliseconds in which a step that is told to stop may clean up; default 5,000. */
+  graceMs?: number;
+}
+
+/** How the steps of work that is held by this process reach everything else. */
+export function workHost(
+  surroundings: WorkSurroundings,
+  parts: { work: Work; lease: WorkLease; keeper: LeaseKeeper; log: LogSink },
+  draining: () => boolean,
+): WorkHost {
+  const { store, engine, registry, now, logger, traced } = surroundings;
+  const { work, lease, keeper, log } = parts;
+  const holder = { ref: workOf(lease).ref, fence: lease.fence };
+  const held = { halt: keeper.signal, logger };
+  // Grants apply to the entity as it is now, not as it was pinned.
+  let current: PromotionFacts | undefined;
+  let attemptedOwnedWrite = false;
+  const allowedSecrets = work.plan.keepsSecrets ? secretNames(work) : [];
+  return {
+    now,
+    runner: uses => registry.steps.get(uses),
+    facts: async () => {
+      current = await readFacts(store, work);
+      return withPinnedInputs(current);
+    },
+    outbound: (facts, beforeEffect, readOnly) => {
+      const { entity, pipeline } = current ?? facts;
+      return surroundings.outboundFor(entity, {
+        for: { pipeline, planned: work.plan.stage, readOnly, allowedSecrets },
+        beforeEffect,
+        onOwnedWrite: () => {
+          attemptedOwnedWrite = work.ref.kind === 'promotion';
+        },
+      });
+    },
+    histories: registry.commitHistories,
+    secrets: async readOnly => {
+      const { entity, pipeline } = await readFacts(store, work);
+      return surroundings.secretsFor(entity, {
+        pipeline,
+        planned: work.plan.stage,
+        readOnly,
+        allowedSecrets,
+      });
+    },
+    watches: (facts, checks) =>
+      watchesOf(checks, {
+        sources: registry.conditionSources,
+        reach: surroundings.reachFor((current ?? facts).entity),
+        stage: work.plan.stage,
+      }),
+    saveSteps: async steps => {
+      if (attemptedOwnedWrite && hasWritten(steps[0])) {
+        await writeUntilStored(
+          () => store.markWroteToEnvironment(work.ref.id),
+          held,
+        );
+      }
+      attemptedOwnedWrite = false;
+      await writeUntilStored(
+        () => store.saveSteps(work.ref, lease.fence, steps),
+        held,
+      );
+      surroundings.changed?.(work.pipelineId);
+    },
+    report: async (step, conditions) => {
+      const reporting = {
+        ...holder,
+        pipelineId: work.pipelineId,
+        stage: work.plan.stage.name,
+        freight: work.freight,
+      };
+      const refused = await writeUntilStored(
+        () => engine.reportFromStep(reporting, step.uses, conditions),
+        held,
+      );
+      for (const sentence of refused) {
+        const key = `${work.ref.id} ${sentence}`;
+        if (!warned.get(key)) {
+          warned.set(key, true);
+          log.loggerFor(step, logger).warn(sentence);
+        }
+      }
+    },
+    finish: end => finish(engine, lease, end),
+    beforeEffect: despiteAbort =>
+      despiteAbort ? keeper.confirmHeld() : keeper.confirm(),
+    holder,
+    earlierWork: {
+      find: (origins, isCandidate) =>
+        findEarlierWork(store, work, origins, isCandidate),
+      hostFor: earlier =>
+        workHost(
+          surroundings,
+          { ...parts, work: earlier, log: logOf(surroundings, earlier) },
+          draining,
+        ),
+    },
+    ...(traced && {
+      traced: (step, run) => traced(work, step, run),
+    }),
+    limits: surroundings.limits,
+    log,
+    halt: keeper.signal,
+    draining,
+    workDirBase: surroundings.workDirBase,
+    uiBaseUrl: surroundings.uiBaseUrl,
+    logger,
+    graceMs: surroundings.graceMs,
+  };
+}
+
+/** A step that failed, or found nothing to change, has not written. */
+function hasWritten({ state, left, consecutiveErrors }: StepRecord): boolean {
+  return (
+    (state === 'Succeeded' || (state === 'Running' && !consecutiveErrors)) &&
+    (left?.some(({ unchanged }) => !unchanged) ?? true)
+  );
+}
+
+/** The sink for the step logs of the work. */
+export function logOf(
+  { store, now, logger, limits }: WorkSurroundings,
+  { ref }: Work,
+): LogSink {
+  return new LogSink({
+    append: lines => store.appendLog(ref, lines),
+    now,
+    logger,
+    limits,
+  });
+}
+
+async function finish(
+  engine: WorkSurroundings['engine'],
+  lease: WorkLease,
+  { phase, message, healthChecks, desiredState }: WorkEnd,
+): Promise<void> {
+  if (lease.kind === 'promotion') {
+    const { promotion, fence } = lease;
+    await engine.finishPromotion(
+      promotion,
+      fence,
+      phase,
+      message,
+      healthChecks,
+      desiredState,
+    );
+  } else {
+    await engine.finishTask(lease, phase, message, healthChecks);
+  }
+}

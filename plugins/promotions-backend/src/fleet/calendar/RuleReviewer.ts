@@ -1,0 +1,130 @@
+import {
+  Freeze,
+  matchesGlob,
+  Policy,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  didYouMean,
+  fleetEnvironment,
+  isFreezeOver,
+  matchingStages,
+  timeZoneWarnings,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  environmentsNamedBy,
+  ruleWithCurrentNames,
+} from '../../outbound/environments/currentNames';
+import { Environments } from '../../outbound/environments/Environments';
+import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
+import { RuledPipelines } from './RuledPipelines';
+import { Fleet } from '../scope';
+import { Caller } from '../../permissions/Caller';
+import { CalendarStore } from '../../database/calendar/CalendarStore';
+
+type Rule = Policy | Freeze;
+
+/** The result of comparing rules with the stages that a caller can see. */
+interface Scan {
+  matched: Set<Rule>;
+  stages: Set<string>;
+  /** Environments, and the names of stages that have none. */
+  columns: Set<string>;
+}
+
+/** Prepares policies and freezes for their authors: current names, and warnings. */
+export class RuleReviewer {
+  readonly #pipelines: RuledPipelines;
+
+  constructor(private readonly fleet: Fleet, private readonly now: () => Date) {
+    this.#pipelines = new RuledPipelines(new CalendarStore(fleet.database));
+  }
+
+  /** @param request - Has time zones that are lost when a rule is parsed. */
+  async review<T extends Rule>(
+    caller: Caller,
+    stored: readonly T[],
+    request?: unknown,
+  ): Promise<T[]> {
+    const known = await this.fleet.environments.current();
+    const rules = stored.map(rule => ruleWithCurrentNames(known, rule));
+    const active = rules.filter(rule => !this.#isOver(rule));
+    const scan = await this.#scan(caller, active);
+    return rules.map(rule => {
+      const warnings = [
+        ...unknownEnvironmentWarnings(known, environmentsNamedBy(rule)),
+        ...scopeWarnings(rule, scan, known),
+        ...timeZoneWarnings([rule, request]),
+      ];
+      return active.includes(rule) && warnings.length > 0
+        ? { ...rule, warnings }
+        : rule;
+    });
+  }
+
+  #isOver(rule: Rule): boolean {
+    return 'windows' in rule && isFreezeOver(rule, this.now());
+  }
+
+  async #scan(caller: Caller, rules: readonly Rule[]): Promise<Scan> {
+    const scan: Scan = {
+      matched: new Set(),
+      stages: new Set(),
+      columns: new Set(),
+    };
+    if (rules.length === 0) {
+      return scan;
+    }
+    const scope = await this.fleet.scope(caller, {});
+    for await (const batch of this.#pipelines.within(scope)) {
+      for (const { entity, stages } of batch) {
+        for (const stage of stages) {
+          scan.stages.add(stage.name);
+          scan.columns.add(fleetEnvironment(stage));
+        }
+        rules
+          .filter(
+            rule =>
+              !scan.matched.has(rule) &&
+              matchingStages(rule, entity, stages).length > 0,
+          )
+          .forEach(rule => scan.matched.add(rule));
+      }
+    }
+    return scan;
+  }
+}
+
+function scopeWarnings(
+  rule: Rule,
+  { matched, stages, columns }: Scan,
+  known: Environments,
+): string[] {
+  // Nothing to compare with, as for a token that cannot read pipelines.
+  if (stages.size === 0) {
+    return [];
+  }
+  const names = [...stages];
+  const selected = ('selection' in rule && rule.selection?.environments) || [];
+  return [
+    ...rule.stages
+      .filter(pattern => !names.some(name => matchesGlob(pattern, name)))
+      .map(
+        pattern =>
+          `Unknown stage \`${pattern}\`.${
+            known.find(pattern)
+              ? ' To select the environment, use `environments`.'
+              : didYouMean(pattern, names)
+          }`,
+      ),
+    ...selected
+      .filter(name => !columns.has(name) && !known.find(name))
+      .map(
+        name =>
+          `Unknown environment or stage \`${name}\`.${didYouMean(
+            name,
+            columns,
+          )}`,
+      ),
+    ...(matched.has(rule) ? [] : ['Matches no stage that you can see.']),
+  ];
+}

@@ -1,0 +1,84 @@
+import {
+  ArtifactChanges,
+  FreightChanges,
+} from '@promotions/backstage-plugin-promotions-common';
+import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
+import { findFreight, findStage } from '../../engine/lookUp';
+import {
+  changedArtifacts,
+  ChangedArtifact,
+  commitsOf,
+  isSame,
+  repositoryOf,
+  versionsOf,
+  withCommits,
+} from './artifactChanges';
+import { Comparer } from './Comparer';
+
+/** Commits of each repository that are told. */
+const MOST_COMMITS = 250;
+
+/** What {@link freightChanges} needs. */
+export interface ChangesAccess {
+  access: PipelineAccess;
+  comparer: Pick<Comparer, 'compare'>;
+  /** Type of the integration that administrators have configured for an address. */
+  forgeOf(repository: string): string | undefined;
+}
+
+/**
+ * What comes to a stage with freight, or is taken back, compared with what it
+ * has of the same origin.
+ *
+ * @throws InputError for a stage or freight that the pipeline does not have
+ */
+export async function freightChanges(
+  { access, comparer, forgeOf }: ChangesAccess,
+  pipelineId: string,
+  query: { stage: string; freight: string },
+): Promise<FreightChanges> {
+  const snapshot = await readSnapshot(access, pipelineId, {
+    freight: [query.freight],
+    toShow: true,
+  });
+  const stage = findStage(snapshot, query.stage);
+  const after = findFreight(snapshot, query.freight);
+  const current = snapshot.current.find(
+    each => each.stage === stage.name && each.origin === after.origin,
+  );
+  const before = snapshot.freight.find(({ id }) => id === current?.freight);
+  const stillRead = new Set<string>();
+  const changesOf = async (
+    changed: ChangedArtifact,
+  ): Promise<ArtifactChanges> => {
+    const forge = forgeOf(repositoryOf(changed.after));
+    const versions = versionsOf(changed, forge);
+    if (isSame(changed)) {
+      return { ...versions, direction: 'forward' };
+    }
+    const commits = commitsOf(changed, after);
+    if (!('from' in commits)) {
+      return { ...versions, ...commits };
+    }
+    const comparison = await comparer.compare({
+      snapshot,
+      repository: commits.to.repository,
+      from: commits.from.commit,
+      to: commits.to.commit,
+      limit: MOST_COMMITS,
+    });
+    if ('unfinished' in comparison) {
+      stillRead.add(commits.to.repository);
+    }
+    return withCommits(versions, commits, comparison, forge);
+  };
+  const repositories = await Promise.all(
+    changedArtifacts(before, after).map(changesOf),
+  );
+  return {
+    ...(before && { from: before.id }),
+    to: after.id,
+    repositories,
+    ...(stillRead.size > 0 && { unfinished: true }),
+  };
+}

@@ -1,0 +1,173 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { Answer, Asked, TestServer } from '@promotions/testkit/net';
+import { createTestApi, withSteps } from '@promotions/testkit/api';
+import { SenderAsker } from '../polling/SenderAsker';
+import { AskConfig, KnownSender } from '../Sender';
+import { ALERT } from './bodies';
+
+export const HOUR = 3_600_000;
+
+const json = (body: unknown): Answer => ({
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify(body),
+});
+
+/** As Argo CD lists it with the fields that are asked for. */
+export function application(
+  revision: string,
+  { phase = 'Succeeded', health = 'Healthy', ...metadata } = {},
+) {
+  return {
+    metadata: {
+      annotations: { ...ALERT, 'other.example.com/a': '{"b":[1]}' },
+      name: 'podinfo-dev',
+      namespace: 'argocd',
+      deletionTimestamp: null,
+      ...metadata,
+    },
+    operation: phase === 'Running' ? { sync: { revision } } : undefined,
+    status: {
+      health: { status: health },
+      operationState: {
+        phase,
+        operation: {
+          sync: phase === 'Running' ? null : { revision, resources: [] },
+        },
+      },
+      summary: { images: [`ghcr.io/a/podinfo:${revision}`] },
+      sync: { status: 'Synced', revision },
+    },
+  };
+}
+
+export const applications = (...items: object[]) =>
+  json({ metadata: { resourceVersion: '7' }, items });
+
+export const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
+
+/** As the Kubernetes API has it. */
+export function kustomization(
+  [status, reason]: [string, string],
+  {
+    tried = `main@sha1:${COMMIT}`,
+    applied = tried,
+  }: { tried?: string; applied?: string } = {},
+) {
+  return {
+    apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
+    kind: 'Kustomization',
+    metadata: { name: 'podinfo-dev', namespace: 'apps', uid: 'u-1' },
+    status: {
+      conditions: [
+        { type: 'Reconciling', status: 'True', reason: 'Progressing' },
+        { type: 'Ready', status, reason, message: `It is ${reason}.` },
+      ],
+      lastAppliedRevision: applied,
+      lastAttemptedRevision: tried,
+    },
+  };
+}
+
+export function helmRelease(
+  [status, reason]: [string, string],
+  tried: string,
+  ...history: string[]
+) {
+  return {
+    ...kustomization([status, reason]),
+    kind: 'HelmRelease',
+    status: {
+      conditions: [{ type: 'Ready', status, reason, message: 'Told.' }],
+      lastAttemptedRevision: tried,
+      history: history.map((chartVersion, index) => ({
+        version: history.length - index,
+        chartVersion,
+        appVersion: `${chartVersion}-app`,
+        status: index === 0 ? 'deployed' : 'superseded',
+      })),
+    },
+  };
+}
+
+export const podinfoAlert = {
+  metadata: { name: 'podinfo', namespace: 'apps' },
+  spec: {
+    eventMetadata: ALERT,
+    eventSources: [
+      { kind: 'Kustomization', name: 'podinfo-dev' },
+      { kind: 'HelmRelease', name: '*' },
+    ],
+  },
+};
+
+/** A Kubernetes API with these lists; the others it does not know. */
+export function cluster(lists: Record<string, object[]>) {
+  return ({ path: asked }: Asked): Answer => {
+    const url = new URL(asked, 'http://cluster');
+    const items = lists[url.pathname.split('/').pop() ?? ''];
+    if (!items) {
+      return { status: 404, body: '404 page not found' };
+    }
+    const start = Number(url.searchParams.get('continue') ?? 0);
+    const more = start + 1 < items.length ? String(start + 1) : '';
+    // One a page, however many were asked for.
+    return json({
+      apiVersion: 'v1',
+      items: items.slice(start, start + 1),
+      kind: 'List',
+      metadata: { continue: more, resourceVersion: '9' },
+    });
+  };
+}
+
+const servers: TestServer[] = [];
+
+/** After each test. */
+export async function stopServers(): Promise<void> {
+  await Promise.all(servers.splice(0).map(server => server.stop()));
+}
+
+/** Dev waits for what runs there, and a controller can be asked. */
+export async function askable(
+  database: Parameters<typeof createTestApi>[0],
+  format: 'argocd' | 'flux',
+  answer: (asked: Asked) => Answer | undefined | Promise<Answer>,
+  options: { ask?: Partial<AskConfig>; sender?: Partial<KnownSender> } = {},
+) {
+  const server = await TestServer.start(asked => answer(asked));
+  servers.push(server);
+  const api = await createTestApi(database, {
+    pipeline: { ...withSteps(), stages: withSteps().stages.slice(0, 1) },
+    senders: {
+      cluster: {
+        format,
+        ask: {
+          url: `${server.url}/root`,
+          token: 'the-token',
+          namespaces: [],
+          every: HOUR,
+          timeout: 60_000,
+          ...options.ask,
+        },
+        ...options.sender,
+      },
+    },
+  });
+  const logger = mockServices.logger.mock();
+  const asker = new SenderAsker({ ...api, now: () => api.state.now, logger });
+  const sender = api.senders.get('cluster')!;
+  const target = async () => (await api.store.readSnapshot(api.id))?.targets[0];
+  return {
+    ...api,
+    server,
+    logger,
+    target,
+    ask: async (thisTime: Partial<AskConfig> = {}) => {
+      await asker.ask({ ...sender, ask: { ...sender.ask!, ...thisTime } });
+      await api.settle();
+      const known = await target();
+      return known && `${known.phase} ${known.revision}`;
+    },
+    revision: async () => (await api.store.getPipeline(api.id))!.revision,
+  };
+}

@@ -1,0 +1,177 @@
+import { ServiceUnavailableError } from '@backstage/errors';
+import {
+  argoCdDeployment,
+  argoCdState,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { z } from 'zod';
+import { parseAs } from '../../../lib/http/parse';
+import { EventRefusedError } from '../errors';
+import { KnownSender } from '../Sender';
+import type { Reading } from '.';
+import { placeOf } from './place';
+import { messageOf, stableId } from './text';
+
+/** What Kubernetes allows. */
+const objectName = z.string().min(1).max(253);
+
+/** Templates write what there is not as an empty text, or as null. */
+const text = z.string().nullish();
+const texts = z.array(z.string()).nullish();
+const flag = z.boolean().nullish();
+
+/** How long after a sync the comparison that follows it is expected. */
+const COMPARISON_MS = 30_000;
+
+/** Only a real sync ends with this message. A dry run has "no more tasks". */
+const APPLIED = 'successfully synced (all tasks run)';
+
+/** The body of the documented template. Older templates send fewer fields. */
+const argoCdEvent = z.looseObject({
+  application: objectName,
+  namespace: objectName.default('argocd'),
+  at: z.string(),
+  phase: text,
+  message: text,
+  finishedAt: text,
+  revision: text,
+  revisions: texts,
+  dryRun: flag,
+  partial: flag,
+  results: z
+    .array(
+      z.object({
+        status: text,
+        images: texts,
+        hookType: text,
+        hookPhase: text,
+      }),
+    )
+    .nullish(),
+  requested: flag,
+  sync: text,
+  comparedRevisions: texts,
+  reconciledAt: text,
+  health: text,
+  healthSince: text,
+  images: texts,
+  repositories: texts,
+  conditions: z.array(z.object({ type: z.string(), message: text })).nullish(),
+  hydrator: z
+    .object({
+      lastSuccessfulOperation: z
+        .object({ drySHA: text, hydratedSHA: text })
+        .nullish(),
+      currentOperation: z
+        .object({ phase: text, message: text, drySHA: text })
+        .nullish(),
+    })
+    .nullish(),
+  url: text,
+  metadata: z.record(z.string(), z.string().nullish()).nullish(),
+});
+
+type ArgoCdEvent = z.output<typeof argoCdEvent>;
+
+/**
+ * Reads a notification of Argo CD.
+ *
+ * @throws ServiceUnavailableError if Argo CD has to send it again
+ */
+export function readArgoCd(body: unknown, sender: KnownSender): Reading {
+  const event = parseAs(argoCdEvent, body);
+  const { application: name, namespace, finishedAt, at } = event;
+  const isJustSynced =
+    Date.parse(at) - Date.parse(finishedAt ?? '') < COMPARISON_MS;
+  const state = argoCdState({
+    ...event,
+    // Older templates lack `dryRun`. Right after a sync, OutOfSync may only mean
+    // that the health is still that of the previous revision.
+    dryRun:
+      event.dryRun ??
+      (event.message === APPLIED && !isJustSynced ? false : undefined),
+    // Older templates do not say when Argo CD assessed the health.
+    healthSince: event.reconciledAt ? event.healthSince : at,
+  });
+  // No trigger fires again when such a state is decided.
+  const isUndecided = state.deployment
+    ? state.undecidedUntil && !event.reconciledAt
+    : event.phase === 'Succeeded' &&
+      typeof event.dryRun !== 'boolean' &&
+      isJustSynced;
+  if (isUndecided) {
+    throw new ServiceUnavailableError(
+      `Application ${name} has just been synced. Send the event again when Argo CD has assessed it.`,
+    );
+  }
+  if (!state.deployment) {
+    return {
+      ignored: `Application ${name} reports no deployment: it ${state.description}`,
+    };
+  }
+  const { revisionFrom, ...place } = placeOf(
+    sender,
+    { kind: 'Application', namespace, name },
+    given(event.metadata ?? {}),
+  );
+  const { deployment, unclear } = argoCdDeployment(state, revisionFrom);
+  if (unclear?.from.startsWith('image:')) {
+    throw imageError(name, unclear.from.replace('image:', ''), unclear.found);
+  }
+  const { revisions = [], suspects, sources } = deployment ?? {};
+  const revision = revisions[0] ?? suspects?.[0] ?? sources?.[0]?.revision;
+  if (!deployment || !revision) {
+    return { ignored: `Application ${name} reports no revision.` };
+  }
+  const { phase } = deployment;
+  return {
+    event: {
+      ...place,
+      id: idOf(event, phase),
+      at,
+      revision,
+      phase,
+      // Without `argocdUrl` in the context there is only the path.
+      url: URL.canParse(event.url ?? '') ? event.url! : undefined,
+      message:
+        messageOf(
+          phase === 'Failed'
+            ? `Application ${name} ${state.description}`
+            : event.message ?? '',
+        ) || undefined,
+    },
+    ...((suspects || sources) && { candidates: deployment }),
+  };
+}
+
+/** A repeated notification keeps its id, if it says since when its state holds. */
+function idOf(event: ArgoCdEvent, phase: string): string {
+  return stableId(
+    event.healthSince
+      ? { ...event, at: undefined, reconciledAt: undefined }
+      : event,
+    phase,
+  );
+}
+
+function given(
+  metadata: Record<string, string | null | undefined>,
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(metadata).filter((entry): entry is [string, string] =>
+      Boolean(entry[1]),
+    ),
+  );
+}
+
+function imageError(name: string, repository: string, versions: string[]) {
+  return versions.length === 0
+    ? new EventRefusedError(
+        `Application ${name} runs no image ${repository} with a tag or digest, which the mapping needs for the revision.`,
+        422,
+      )
+    : new ServiceUnavailableError(
+        `Application ${name} still runs ${versions.join(
+          ' and ',
+        )} of image ${repository}. Send the event again when only one is left.`,
+      );
+}

@@ -1,0 +1,137 @@
+import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
+import {
+  FluxMeaning,
+  fluxMeaning,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { z } from 'zod';
+import { parseAs } from '../../../lib/http/parse';
+import { EventRefusedError } from '../errors';
+import { KnownSender } from '../Sender';
+import type { Reading } from '.';
+import { placeOf } from './place';
+import { messageOf, stableId } from './text';
+
+/** What Kubernetes allows. */
+const objectName = z.string().min(1).max(253);
+
+/** The event of Flux's notification controller, as far as it matters here. */
+const fluxEvent = z.looseObject({
+  involvedObject: z.looseObject({
+    kind: objectName,
+    namespace: objectName.default('default'),
+    name: objectName,
+    uid: z.string().optional(),
+  }),
+  severity: z.string(),
+  timestamp: z.string(),
+  message: z.string().default(''),
+  reason: z.string(),
+  metadata: z.record(z.string(), z.string()).nullish(),
+});
+
+/** Prefixes that controllers give their keys; the notification controller strips them. */
+const OF_CONTROLLER = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
+const OF_ANNOTATION = /^event\.toolkit\.fluxcd\.io\//;
+
+/** An event does not say whether its revision is new, so `unhealthy` is a failure too. */
+const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
+  succeeded: 'Succeeded',
+  progressing: 'Started',
+  failed: 'Failed',
+  unhealthy: 'Failed',
+};
+
+/** What a Kustomization tells of each object that goes with it. */
+const GONE = / (deleted|skipped)$/;
+const DELETION_FAILED =
+  /^(pruning for deleted resource failed|failed to wait for resources termination|unable to prune objects)/;
+
+/**
+ * Reads an event of Flux, which it sends signed with its provider
+ * `generic-hmac`.
+ */
+export function readFlux(body: unknown, sender: KnownSender): Reading {
+  const event = parseAs(fluxEvent, body);
+  const { involvedObject, severity, reason, timestamp } = event;
+  const phase = phaseOf(event);
+  const metadata = metadataOf(event.metadata ?? {});
+  if (!phase || !metadata.revision) {
+    return { ignored: `${reason} of Flux does not report a deployment.` };
+  }
+  const { revisionFrom = 'revision', ...place } = placeOf(
+    sender,
+    involvedObject,
+    metadata,
+  );
+  return {
+    event: {
+      ...place,
+      id: stableId(
+        [involvedObject.kind, involvedObject.namespace, involvedObject.name],
+        [involvedObject.uid, severity, reason, timestamp, event.message],
+        Object.entries(metadata).sort(([a], [b]) => (a < b ? -1 : 1)),
+      ),
+      at: timestamp,
+      revision: revisionOf(metadata, revisionFrom),
+      phase,
+      message: messageOf(event.message) || undefined,
+    },
+  };
+}
+
+function phaseOf(
+  event: z.output<typeof fluxEvent>,
+): DeploymentEvent['phase'] | undefined {
+  const { severity, reason } = event;
+  if (severity === 'trace' || isDeletion(event)) {
+    return undefined;
+  }
+  // It names the restored release. Flux sends no event if that is requested again.
+  const phase =
+    reason === 'RollbackSucceeded' ? 'Succeeded' : PHASES[fluxMeaning(event)];
+  // A Kustomization sends unrelated events with the current reason of `Ready`.
+  return (phase === 'Failed') === (severity === 'error') ? phase : undefined;
+}
+
+/** A Kustomization that is deleted lists the removed objects, with its last reason. */
+function isDeletion({ reason, message }: z.output<typeof fluxEvent>): boolean {
+  return reason === 'ReconciliationSucceeded'
+    ? message.split('\n').every(line => GONE.test(line))
+    : DELETION_FAILED.test(message);
+}
+
+/**
+ * Keys without their prefixes. What the controller says goes before what the
+ * Alert says, and that before what annotations say.
+ */
+function metadataOf(
+  metadata: Readonly<Record<string, string>>,
+): Record<string, string> {
+  const of = (prefix: RegExp) =>
+    Object.entries(metadata).flatMap(([key, value]) =>
+      prefix.test(key) ? [[key.replace(prefix, ''), value] as const] : [],
+    );
+  return Object.fromEntries([
+    ...of(OF_ANNOTATION),
+    ...Object.entries(metadata),
+    ...of(OF_CONTROLLER),
+  ]);
+}
+
+/**
+ * As it was reported, but for what older releases called `main/…`: that is
+ * `main@sha1:…` today.
+ *
+ * @throws EventRefusedError where the mapping asks for what there is not
+ */
+function revisionOf(metadata: Record<string, string>, from: string): string {
+  if (!Object.hasOwn(metadata, from)) {
+    throw new EventRefusedError(
+      `The metadata of the event have no ${from}, which the mapping needs for the revision. They have ${Object.keys(
+        metadata,
+      ).join(', ')}.`,
+      422,
+    );
+  }
+  return metadata[from].replace(/^(.+)\/(?=[0-9a-f]{40}$)/, '$1@sha1:');
+}

@@ -1,0 +1,138 @@
+import { fluxOutcome } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { AskConfig } from '../Sender';
+import { addedTo, alertsIn } from './alerts';
+import { list, NoSuchListError } from './list';
+
+/** A Kustomization or HelmRelease, as far as it matters here. */
+const reconciled = z.looseObject({
+  metadata: z.looseObject({
+    name: z.string(),
+    namespace: z.string(),
+    uid: z.string().optional(),
+    labels: z.record(z.string(), z.string()).default({}),
+    annotations: z.record(z.string(), z.string()).default({}),
+    deletionTimestamp: z.string().optional(),
+  }),
+  status: z.unknown().optional(),
+});
+
+const KINDS = [
+  {
+    kind: 'Kustomization',
+    group: 'kustomize.toolkit.fluxcd.io',
+    path: ['v1', 'kustomizations'],
+  },
+  {
+    kind: 'HelmRelease',
+    group: 'helm.toolkit.fluxcd.io',
+    path: ['v2', 'helmreleases'],
+  },
+] as const;
+
+/** Of annotations that Flux adds to events. */
+const OF_EVENTS = 'event.toolkit.fluxcd.io/';
+
+/** Objects of one answer. */
+const PAGE = '500';
+
+/**
+ * What all Kustomizations and HelmReleases are like now, as the notification
+ * controller would tell it: with what their Alerts add.
+ */
+export async function askFlux(
+  ask: AskConfig,
+  at: string,
+  signal: AbortSignal,
+): Promise<unknown[]> {
+  const alerts = await listAll(
+    { ...ask, selector: undefined },
+    ['notification.toolkit.fluxcd.io', 'v1beta3', 'alerts'],
+    signal,
+  );
+  const adding = alertsIn(alerts ?? []);
+  const told: unknown[] = [];
+  let isThere = false;
+  for (const kind of KINDS) {
+    const items = await listAll(ask, [kind.group, ...kind.path], signal);
+    isThere ||= items !== undefined;
+    for (const item of items ?? []) {
+      told.push(...toldOf(item, kind, adding, at));
+    }
+  }
+  if (!isThere) {
+    throw new Error(
+      `The cluster at ${ask.url} has neither Kustomizations nor HelmReleases of Flux 2.3 or later. Check that \`url\` is the address of the Kubernetes API.`,
+    );
+  }
+  return told;
+}
+
+/** One event for each Alert, or none where nothing is to be told. */
+function toldOf(
+  item: unknown,
+  { kind, group }: (typeof KINDS)[number],
+  alerts: ReturnType<typeof alertsIn>,
+  at: string,
+): unknown[] {
+  const { data } = reconciled.safeParse(item);
+  const outcome = data && fluxOutcome(kind, data.status);
+  if (!outcome || data.metadata.deletionTimestamp) {
+    return [];
+  }
+  const { name, namespace, uid, annotations } = data.metadata;
+  const annotated = Object.entries(annotations).filter(([key]) =>
+    key.startsWith(OF_EVENTS),
+  );
+  return addedTo({ kind, ...data.metadata }, alerts).map(added => ({
+    involvedObject: { kind, namespace, name, uid },
+    severity: outcome.failed ? 'error' : 'info',
+    reason: outcome.reason,
+    message: outcome.message,
+    timestamp: at,
+    metadata: {
+      ...Object.fromEntries(annotated),
+      ...added,
+      ...Object.fromEntries(
+        Object.entries(outcome.revisions).map(([key, value]) => [
+          `${group}/${key}`,
+          value,
+        ]),
+      ),
+    },
+  }));
+}
+
+/** @returns undefined where the cluster knows no such objects */
+async function listAll(
+  ask: AskConfig,
+  [group, version, plural]: string[],
+  signal: AbortSignal,
+): Promise<unknown[] | undefined> {
+  const places =
+    ask.namespaces.length > 0
+      ? ask.namespaces.map(namespace => `namespaces/${namespace}/${plural}`)
+      : [plural];
+  const all: unknown[] = [];
+  try {
+    for (const place of places) {
+      let next: string | undefined;
+      do {
+        const page = await list(
+          ask,
+          `/apis/${group}/${version}/${place}`,
+          { limit: PAGE, continue: next, labelSelector: ask.selector },
+          signal,
+        );
+        all.push(...page.items);
+        next = page.next;
+      } while (next);
+    }
+    return all;
+  } catch (error) {
+    if (error instanceof NoSuchListError) {
+      return undefined;
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,55 @@
+import { DefaultSchedulerService } from '@backstage/backend-defaults/scheduler';
+import { mockServices } from '@backstage/backend-test-utils';
+import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { SharedJobs } from '../../../queue/SharedJobs';
+import { askable, applications, stopServers } from '../__testUtils__/askable';
+import { SenderAsker } from './SenderAsker';
+
+afterEach(stopServers);
+
+describeEachDatabase('replicas that start', databases => {
+  it('have the controller asked at once, by one of them', async () => {
+    const database = await databases.create();
+    // A replica that starts after the answer rightly asks again.
+    let allStarted = () => {};
+    const started = new Promise<void>(resolve => {
+      allStarted = resolve;
+    });
+    const api = await askable(database, 'argocd', async () => {
+      await started;
+      return applications();
+    });
+    const stops: Array<() => void> = [];
+    const replica = () =>
+      DefaultSchedulerService.create({
+        database: mockServices.database.mock({
+          getClient: async () => database.knex,
+        }),
+        logger: mockServices.logger.mock(),
+        metrics: metricsServiceMock.mock(),
+        pluginMetadata: { getId: () => 'promotions' },
+        httpRouter: mockServices.httpRouter.mock(),
+        rootLifecycle: mockServices.rootLifecycle.mock({
+          addShutdownHook: stop => stops.push(stop),
+        }),
+      });
+    const asker = new SenderAsker({
+      ...api,
+      now: () => api.state.now,
+      logger: api.logger,
+    });
+    for (const scheduler of [replica(), replica()]) {
+      const jobs = new SharedJobs({ ...api, scheduler });
+      await asker.schedule(jobs, api.senders.values());
+    }
+    allStarted();
+    for (let i = 0; i < 200 && api.server.asked.length === 0; i++) {
+      await sleep(100);
+    }
+    await sleep(1000);
+    stops.forEach(stop => stop());
+    expect(api.server.asked).toHaveLength(1);
+  });
+});

@@ -1,0 +1,74 @@
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ForgeReports } from '../../database/forges/reports';
+import { PipelineChanges } from '../../database/Store';
+import { Ticker } from '../watcher/Ticker';
+import { ReportOptions, ReportRound } from './ReportRound';
+import { reportsOf } from './reportsOf';
+
+/** Stages that one replica reports on at a time. */
+const LANES = 4;
+/** How often it looks for what is to be repeated, or others have left. */
+const POLL_MS = 5_000;
+
+/**
+ * Keeps the deployments of forges in step with stages. A change only notes that
+ * its stage is due, so no promotion ever waits for a forge.
+ */
+export class DeploymentReporter {
+  readonly #ticker = new Ticker(LANES);
+  readonly #stopped = new AbortController();
+
+  constructor(private readonly options: ReportOptions) {}
+
+  reportsOf(
+    after: PipelineSnapshot,
+    changes: PipelineChanges,
+  ): ForgeReports | undefined {
+    return reportsOf(after, changes, this.options.outbounds);
+  }
+
+  start() {
+    for (let lane = 0; lane < LANES; lane++) {
+      this.#ticker.set(`lane/${lane}`, async () => ({
+        nextInMs: (await this.reportNext()) ? 0 : POLL_MS,
+      }));
+    }
+  }
+
+  wake() {
+    this.#ticker.kick('lane/');
+  }
+
+  async stop() {
+    this.#stopped.abort();
+    await this.#ticker.stop();
+  }
+
+  /** Whether a stage was due. Never throws. */
+  async reportNext(): Promise<boolean> {
+    const { store, logger } = this.options;
+    const { signal } = this.#stopped;
+    try {
+      const held = await store.claim();
+      if (held) {
+        const { snapshot, reports } = await store.read(held);
+        const end = snapshot
+          ? await new ReportRound(
+              { ...this.options, signal },
+              held,
+              snapshot,
+              reports,
+            ).run()
+          : { failed: false, pauseMs: 0, finished: [] };
+        await store.release(held, end);
+      }
+      return held !== undefined;
+    } catch (error) {
+      logger.warn(
+        'Reporting deployments to a forge was interrupted; it is tried again',
+        error as Error,
+      );
+      return false;
+    }
+  }
+}

@@ -1,0 +1,244 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ForgeBusyError,
+  ForgeCall,
+  ForgeDeployment,
+  ForgeProvider,
+  isTerminal,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  escapeForgeText,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionLink } from '../notifications/links';
+import { within } from '../../lib/inTime';
+import { Outbounds, stagesOf } from '../../outbound';
+import {
+  HeldStage,
+  HOLD_MS,
+  HoldLostError,
+  Report,
+  ReportStore,
+  RoundEnd,
+} from '../../database/forges/ReportStore';
+import { WatchedSnapshot } from '../../database/Store';
+import { messageOf } from '../../lib/messageOf';
+import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
+
+const FIRST_RETRY_MS = 2_000;
+const LONGEST_RETRY_MS = 5 * 60_000;
+/** After a refusal: somebody may renew the credentials. */
+const REFUSED_RETRY_MS = 15 * 60_000;
+const GIVE_UP_MS = 7 * 24 * 60 * 60_000;
+/** Ends well before another replica may take over. */
+const CALL_MS = HOLD_MS / 2;
+
+export interface ReportOptions {
+  store: ReportStore;
+  forges: readonly ForgeProvider[];
+  outbounds: Pick<Outbounds, 'outboundFor' | 'forgeEnvironment'>;
+  uiBaseUrl: string;
+  now(): Date;
+  logger: LoggerService;
+}
+
+/**
+ * Brings the deployments of one stage into the states that their promotions
+ * have now, oldest first: forges take the newest for what runs.
+ */
+export class ReportRound {
+  readonly #end: RoundEnd = { failed: false, pauseMs: 0, finished: [] };
+  /** Repositories that did not answer. */
+  readonly #away = new Set<string>();
+
+  constructor(
+    private readonly options: ReportOptions & { signal: AbortSignal },
+    private readonly held: HeldStage,
+    private readonly snapshot: WatchedSnapshot,
+    private readonly reports: Report[],
+  ) {}
+
+  async run(): Promise<RoundEnd> {
+    const current = currentOf(
+      this.reports,
+      this.snapshot.current
+        .filter(({ stage }) => stage === this.held.stage)
+        .map(({ freight }) => freight),
+    );
+    for (const report of this.reports) {
+      const wanted = this.#isDropped(report)
+        ? undefined
+        : wantedOf(report, current.has(report));
+      if (
+        wanted &&
+        wanted.state !== report.progress.told &&
+        !this.#away.has(placeOf(report))
+      ) {
+        await this.#tell(report, wanted).catch(error =>
+          this.#failed(report, error),
+        );
+      }
+      if (!wanted || (wanted.state !== 'running' && !current.has(report))) {
+        this.#end.finished.push(report.subject.deployment.key);
+      }
+    }
+    return this.#end;
+  }
+
+  #isDropped(report: Report): boolean {
+    const { subject, progress } = report;
+    const isOvertaken =
+      !progress.id &&
+      this.reports
+        .slice(this.reports.indexOf(report) + 1)
+        .some(later => later.progress.id && placeOf(later) === placeOf(report));
+    return (
+      progress.givenUp ||
+      isOvertaken ||
+      !this.options.outbounds.forgeEnvironment(
+        this.snapshot.entity,
+        subject.stageEnvironment,
+        subject.repository,
+      )
+    );
+  }
+
+  async #tell(report: Report, wanted: Wanted): Promise<void> {
+    const { subject, progress } = report;
+    const forge = this.options.forges.find(one =>
+      one.handles(subject.repository),
+    )?.deployments;
+    if (!forge) {
+      throw new TerminalError(
+        'No installed module can report deployments there. Ask an administrator to install the module for its forge and to configure the integration of its host.',
+      );
+    }
+    // A forge that was away still learns that it had succeeded.
+    const states =
+      wanted.state === 'inactive' && progress.told !== 'success'
+        ? [SUCCESS, wanted]
+        : [wanted];
+    for (const state of states) {
+      const deployment = this.#deploymentOf(report, state);
+      if (!progress.id && progress.attempted) {
+        const found = await this.#call(report, call =>
+          forge.find(call, deployment),
+        );
+        progress.id = found.find(
+          id =>
+            !this.reports.some(
+              other =>
+                other.progress.id === id && placeOf(other) === placeOf(report),
+            ),
+        );
+      }
+      progress.attempted = true;
+      const id =
+        progress.id ??
+        (await this.#call(report, call => forge.create(call, deployment)));
+      progress.id = id;
+      // If the answer gets lost, the forge may have either state.
+      progress.told = state.state === 'inactive' ? progress.told : undefined;
+      await this.#call(report, call => forge.update(call, id, deployment));
+      progress.told = state.state;
+    }
+    const note = progress.failingSince
+      ? {
+          kind: 'forge.reported',
+          message: `${nameOf(report)} is up to date again.`,
+        }
+      : undefined;
+    delete progress.failingSince;
+    await this.options.store.save(this.held, report, note);
+  }
+
+  /** The progress is saved first, which only the holder of the stage can. */
+  async #call<T>(
+    report: Report,
+    ask: (call: ForgeCall) => Promise<T>,
+  ): Promise<T> {
+    const { store, outbounds } = this.options;
+    const { repository: url, stageEnvironment } = report.subject;
+    this.options.signal.throwIfAborted();
+    await store.save(this.held, report);
+    const outbound = outbounds.outboundFor(this.snapshot.entity, {
+      for: {
+        pipeline: stagesOf(this.snapshot).pipeline,
+        belongsTo: async () => new Set([stageEnvironment]),
+      },
+    });
+    const over = new AbortController();
+    const signal = AbortSignal.any([this.options.signal, over.signal]);
+    return within(CALL_MS, async () =>
+      ask({ repository: await outbound.repository(url), outbound, signal }),
+    ).finally(() => over.abort());
+  }
+
+  async #failed(report: Report, error: unknown): Promise<void> {
+    const { store, now, logger, signal } = this.options;
+    if (error instanceof HoldLostError) {
+      throw error;
+    }
+    const end = this.#end;
+    end.failed = true;
+    // What is refused, such as an unknown commit, holds nothing back.
+    if (!isTerminal(error)) {
+      this.#away.add(placeOf(report));
+      end.pauseMs = Math.max(
+        end.pauseMs,
+        error instanceof ForgeBusyError
+          ? error.retryAfterMs
+          : Math.min(
+              FIRST_RETRY_MS * 2 ** this.held.failures,
+              LONGEST_RETRY_MS,
+            ),
+      );
+    }
+    end.againInMs = this.#away.size > 0 ? end.pauseMs : REFUSED_RETRY_MS;
+    if (signal.aborted) {
+      return;
+    }
+    const { progress } = report;
+    const isFirst = !progress.failingSince;
+    progress.failingSince ??= now().toISOString();
+    progress.givenUp =
+      now().getTime() - Date.parse(progress.failingSince) >= GIVE_UP_MS;
+    if (isFirst || progress.givenUp) {
+      const message = `${nameOf(report)} could not be reported${
+        isFirst ? '; it is tried again' : ' for a week, and is given up'
+      }. ${messageOf(error).replaceAll('\0', '').slice(0, 1_000)}`;
+      logger.warn(`Pipeline ${this.held.pipelineId}: ${message}`);
+      await store.save(this.held, report, {
+        kind: 'forge.unreported',
+        message,
+      });
+    }
+  }
+
+  #deploymentOf(
+    { subject }: Report,
+    { state, words }: Wanted,
+  ): ForgeDeployment {
+    const version = escapeForgeText(subject.version, 'plain');
+    return {
+      ...subject.deployment,
+      state,
+      description: `${version.slice(0, 100)} ${words}`,
+      url:
+        this.options.uiBaseUrl.replace(/\/+$/, '') +
+        promotionLink(subject.promotionId),
+    };
+  }
+}
+
+function placeOf({ subject }: Report): string {
+  return repositoryKey(subject.repository);
+}
+
+function nameOf({ subject }: Report): string {
+  return `The deployment of ${
+    subject.version
+  } in the repository ${repositoryName(subject.repository)}`;
+}

@@ -1,0 +1,77 @@
+import { parseEntityRef } from '@backstage/catalog-model';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  finalStages,
+  freightVersion,
+  isControlFlow,
+  PipelineSnapshot,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hash } from 'node:crypto';
+import { Outbounds } from '../../outbound';
+import { ForgeReports, ReportSubject } from '../../database/forges/reports';
+import { PipelineChanges } from '../../database/Store';
+import { commitsOf } from './repositories';
+
+type Grants = Pick<Outbounds, 'forgeEnvironment'>;
+
+/** What forges are to hear of a change; nothing of most. */
+export function reportsOf(
+  snapshot: PipelineSnapshot,
+  { promotions = [], runs = [], stays = [] }: PipelineChanges,
+  grants: Grants,
+): ForgeReports | undefined {
+  const moved = promotions.filter(
+    ({ before, after }) => after?.startedAt && before?.phase !== after.phase,
+  );
+  const stages = [...moved, ...runs, ...stays].flatMap(
+    ({ before, after }) => (after ?? before)?.stage ?? [],
+  );
+  const started = moved.flatMap(({ before, after }) =>
+    after && !before?.startedAt ? subjectsOf(snapshot, after, grants) : [],
+  );
+  return stages.length > 0
+    ? { started, stages: [...new Set(stages)] }
+    : undefined;
+}
+
+function subjectsOf(
+  { pipeline, entity, entityRef, freight: all }: PipelineSnapshot,
+  promotion: Promotion,
+  grants: Grants,
+): ReportSubject[] {
+  const { id, stage, environment, startedAt = promotion.createdAt } = promotion;
+  if (pipeline.stages.some(one => one.name === stage && isControlFlow(one))) {
+    return [];
+  }
+  const promoted = all.filter(one => promotion.freight.includes(one.id));
+  return promoted.flatMap(freight =>
+    commitsOf(freight).flatMap(({ repository, commit, branch, tag }) => {
+      const pattern = grants.forgeEnvironment(entity, environment, repository);
+      if (!pattern) {
+        return [];
+      }
+      const place = hash('sha256', `${repositoryKey(repository)} ${commit}`);
+      return {
+        stage,
+        promotionId: id,
+        stageEnvironment: environment,
+        freight: freight.id,
+        version: freightVersion(freight),
+        repository,
+        deployment: {
+          key: `${id}-${place.slice(0, 12)}`,
+          environment: pattern
+            .replaceAll('{stage}', stage)
+            .replaceAll('{pipeline}', pipeline.name)
+            .replaceAll('{entity}', parseEntityRef(entityRef).name),
+          production: finalStages(pipeline).includes(stage),
+          commit,
+          branch,
+          tag,
+          startedAt,
+        },
+      };
+    }),
+  );
+}

@@ -1,0 +1,74 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { ConfigReader } from '@backstage/config';
+import { Answer, TestServer } from '@promotions/testkit/net';
+import { readConfig } from '../../service/config/readConfig';
+import { ChatChannel } from './ChatChannel';
+
+const read = (url: string) =>
+  readConfig(new ConfigReader({ promotions: { chat: [{ name: 'ops', url }] } }))
+    .chat[0];
+
+let server: TestServer | undefined;
+afterEach(async () => {
+  await server?.stop();
+  server = undefined;
+});
+
+async function chatThatAnswers(answer: Answer | undefined, timeoutMs = 30_000) {
+  server = await TestServer.start(() => answer);
+  const logger = mockServices.logger.mock();
+  const channel = new ChatChannel(read(`${server.url}/s3cret`), {
+    appUrl: '',
+    timeoutMs,
+    logger,
+  });
+  const send = () =>
+    channel.send({
+      recipients: { type: 'broadcast' },
+      payload: { title: 'Hello', link: '/' },
+    });
+  return { send, logger, asked: server.asked };
+}
+
+describe('a chat', () => {
+  it.each<[string, Answer]>([
+    ['410 channel_is_archived', { status: 410, body: 'channel_is_archived' }],
+    ['404', { status: 404, body: '<p>Cannot POST /s3cret</p>' }],
+    ['302', { status: 302, headers: { location: '/login' } }],
+  ])(
+    'that answers %s is not tried again, and its address is not logged',
+    async (said, answer) => {
+      const { send, logger } = await chatThatAnswers(answer);
+      await send();
+      expect(logger.error.mock.calls).toEqual([
+        [
+          `The chat ops answered ${said}. The message is dropped. Check its url in promotions.chat.`,
+        ],
+      ]);
+    },
+  );
+
+  it('is left alone for as long as it asks', async () => {
+    const { send, asked } = await chatThatAnswers({
+      status: 429,
+      headers: { 'retry-after': '600' },
+    });
+    await expect(send()).rejects.toThrow('answered 429');
+    await expect(send()).rejects.toThrow('is busy');
+    expect(asked).toHaveLength(1);
+  });
+
+  it('that is silent is not waited for with every message', async () => {
+    const { send } = await chatThatAnswers(undefined, 50);
+    await expect(send()).rejects.toThrow('did not answer');
+    await expect(send()).rejects.toThrow('is busy');
+  });
+
+  it.each(['s3cret', 'https://ada:s3cret@chat.example.com/hook'])(
+    'at %s is refused without showing that',
+    url => {
+      expect(() => read(url)).toThrow('promotions.chat[0].url');
+      expect(() => read(url)).not.toThrow('s3cret');
+    },
+  );
+});

@@ -1,0 +1,105 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { shorten } from '../../lib/messageOf';
+import { NotificationKind } from './kinds';
+import { asChatText } from './asText';
+import { Audience, Place } from './Audience';
+
+export interface ChatChannelConfig {
+  name: string;
+  url: string;
+  entities: EntityFilter;
+  environments?: string[];
+  kinds: NotificationKind[];
+}
+
+/** A chat that does not answer must not keep other messages waiting. */
+const SILENT_PAUSE_MS = 30_000;
+const LONGEST_PAUSE_MS = 3_600_000;
+
+/** An incoming webhook in the format of Slack. Its address is a secret. */
+export class ChatChannel implements Audience {
+  readonly id: string;
+  readonly kinds: Audience['kinds'];
+  #pausedUntil = 0;
+
+  constructor(
+    private readonly config: ChatChannelConfig,
+    private readonly options: {
+      appUrl: string;
+      timeoutMs: number;
+      logger: LoggerService;
+    },
+  ) {
+    this.id = `chat ${config.name}`;
+    this.kinds = config.kinds;
+  }
+
+  follows({ entity, environment = '', formerNames = [] }: Place): boolean {
+    const { entities, environments } = this.config;
+    return (
+      entities(entity) &&
+      (environments?.some(name =>
+        [environment, ...formerNames].includes(name),
+      ) ??
+        true)
+    );
+  }
+
+  async send({ payload }: NotificationSendOptions): Promise<void> {
+    if (performance.now() < this.#pausedUntil) {
+      throw new Error(`The ${this.id} is busy.`);
+    }
+    const response = await this.#post(this.#textOf(payload));
+    const body = await response.text().catch(() => '');
+    const { ok, status, headers } = response;
+    if (ok) {
+      return;
+    }
+    // Slack answers with a code. Pages of others may repeat the address.
+    const code = /^[a-z_]{1,60}$/.test(body) ? ` ${body}` : '';
+    const answer = `The ${this.id} answered ${status}${code}.`;
+    if (status === 408 || status === 429 || status >= 500) {
+      this.#pause(1000 * Number(headers.get('retry-after')) || 0);
+      throw new Error(answer);
+    }
+    this.options.logger.error(
+      `${answer} The message is dropped. Check its url in promotions.chat.`,
+    );
+  }
+
+  #textOf(payload: NotificationSendOptions['payload']): string {
+    const { title, description = '', link, topic } = payload;
+    const label =
+      topic === 'approval-wanted' ? 'Open the decision' : 'Open in Backstage';
+    return [
+      `*${asChatText(title)}*`,
+      asChatText(shorten(description)),
+      `<${this.options.appUrl.replace(/\/+$/, '')}${link}|${label}>`,
+    ].join('\n');
+  }
+
+  async #post(text: string): Promise<Response> {
+    try {
+      return await fetch(this.config.url, {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/json' },
+        body: JSON.stringify({ text, unfurl_links: false }),
+        redirect: 'manual',
+        signal: AbortSignal.timeout(this.options.timeoutMs),
+      });
+    } catch (error) {
+      this.#pause(SILENT_PAUSE_MS);
+      const { name, cause } = error as Error & { cause?: { code?: string } };
+      throw new Error(`The ${this.id} did not answer: ${cause?.code ?? name}.`);
+    }
+  }
+
+  #pause(ms: number) {
+    this.#pausedUntil = Math.max(
+      this.#pausedUntil,
+      performance.now() + Math.min(ms, LONGEST_PAUSE_MS),
+    );
+  }
+}

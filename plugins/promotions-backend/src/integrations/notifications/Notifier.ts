@@ -1,0 +1,121 @@
+import {
+  freightVersion,
+  PipelineName,
+  TimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common';
+import { AskedApproval } from '../../engine/approvals/askedApproval';
+import { Store } from '../../database/Store';
+import { Audience, Place } from './Audience';
+import { NotificationKind, notificationKind } from './kinds';
+import { messageFor } from './messages';
+
+export interface NotifierOptions {
+  audiences: Audience[];
+  placeOf(pipelineId: string, stage?: string): Promise<Place | undefined>;
+  store: Pick<
+    Store,
+    'getPipeline' | 'getPromotion' | 'getFreight' | 'readFollowed'
+  >;
+  asked: (
+    pipelineId: string,
+    stage: string,
+    freight: string,
+  ) => Promise<AskedApproval | undefined>;
+}
+
+/** Of which the promotion says whom to tell, or what it carries. */
+const WITH_PROMOTION: NotificationKind[] = [
+  'promotion-ended',
+  'stage-failed',
+  'rolled-back',
+];
+
+/** Tells people what concerns them. */
+export class Notifier {
+  readonly #kinds: ReadonlySet<NotificationKind>;
+
+  constructor(private readonly options: NotifierOptions) {
+    this.#kinds = new Set(options.audiences.flatMap(({ kinds }) => kinds));
+  }
+
+  /** Whether somebody may have to be told of it. */
+  concerns(entry: TimelineEntry): boolean {
+    const kind = notificationKind(entry);
+    return kind !== undefined && this.#kinds.has(kind);
+  }
+
+  async notify(
+    pipelineId: string,
+    entry: TimelineEntry,
+    reached: Set<string>,
+  ): Promise<void> {
+    const kind = notificationKind(entry);
+    const { store, audiences, placeOf } = this.options;
+    const pipeline = kind && (await store.getPipeline(pipelineId));
+    if (!pipeline) {
+      return;
+    }
+    const message = messageFor({
+      kind,
+      entry,
+      pipeline,
+      ...(await this.#about(pipeline, kind, entry)),
+    });
+    if (!message) {
+      return;
+    }
+    const left = audiences.filter(
+      ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
+    );
+    const place =
+      left.some(({ follows }) => follows) &&
+      (await placeOf(pipelineId, entry.stage));
+    const sending = left
+      .filter(
+        audience => !audience.follows || (place && audience.follows(place)),
+      )
+      .map(async audience => {
+        await audience.send(message);
+        reached.add(audience.id);
+      });
+    // The first failure is thrown once it is known who was reached.
+    await Promise.allSettled(sending);
+    await Promise.all(sending);
+  }
+
+  async #about(
+    { id }: PipelineName,
+    kind: NotificationKind,
+    { stage, freight, promotionId, data }: TimelineEntry,
+  ) {
+    const { store, asked } = this.options;
+    const found = freight && (await store.getFreight(id, freight));
+    const promoted =
+      promotionId && WITH_PROMOTION.includes(kind)
+        ? await store.getPromotion(promotionId)
+        : undefined;
+    const promotion = promoted?.promotion;
+    const followed =
+      kind === 'promotion-ended' && promotion
+        ? await store.readFollowed(id, [promotion])
+        : undefined;
+    const wanted =
+      kind === 'approval-wanted' && stage && freight
+        ? await asked(id, stage, freight)
+        : undefined;
+    // What fails in a stage may be only what is left of its promotion.
+    const ids =
+      data?.members ?? (kind !== 'stage-failed' && promotion?.freight);
+    const members =
+      Array.isArray(ids) && ids.length > 1
+        ? await Promise.all(ids.map(each => store.getFreight(id, String(each))))
+        : [found, ...(wanted?.with ?? [])];
+    return {
+      members: members.flatMap(member => member || []),
+      version: found ? freightVersion(found) : undefined,
+      promotion,
+      run: promotion && followed?.get(promotion.id)?.run,
+      asked: wanted,
+    };
+  }
+}

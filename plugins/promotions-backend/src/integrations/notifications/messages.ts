@@ -1,0 +1,267 @@
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import {
+  Freight,
+  PipelineName,
+  Promotion,
+  StageRun,
+  TimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  memberName,
+  personName,
+  setName,
+  withoutMarks,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { AskedApproval } from '../../engine/approvals/askedApproval';
+import { withoutTags } from './asText';
+import { NotificationKind } from './kinds';
+import { decisionLink, promotionLink, stageLink } from './links';
+import {
+  approvalText,
+  bodyOf,
+  driftText,
+  LONGEST_NAME,
+  notRolledBackText,
+  promotionEndedText,
+  rolledBackText,
+  stageFailedText,
+  stepApprovalText,
+  stepText,
+  Text,
+} from './texts';
+
+/** What is known of what somebody is told about. */
+export interface Subject {
+  kind: NotificationKind;
+  entry: TimelineEntry;
+  pipeline: PipelineName;
+  /** What people call the freight. */
+  version?: string;
+  /** The freight, and then the rest of its set. */
+  members?: Freight[];
+  promotion?: Promotion;
+  /** What followed from the promotion. */
+  run?: StageRun;
+  /** What still waits for people. */
+  asked?: AskedApproval;
+}
+
+const SEVERITIES = ['critical', 'high', 'normal', 'low'] as const;
+
+interface Told {
+  to: string[];
+  except?: string[];
+  text: Text;
+  /** Why it happened. */
+  why: string;
+  link: string;
+  severity: (typeof SEVERITIES)[number];
+  scope: string[];
+}
+
+const SEVERITY_OF_END: Partial<Record<Promotion['phase'], Told['severity']>> = {
+  Succeeded: 'low',
+  Aborted: 'normal',
+};
+
+const TOLD: Record<NotificationKind, (subject: Subject) => Told | undefined> = {
+  'approval-wanted': approvalWanted,
+  'promotion-ended': promotionEnded,
+  'stage-failed': subject => ({
+    ...toOwners(subject),
+    to: [subject.pipeline.entityRef, ...promoter(subject.promotion)],
+    text: textOf(stageFailedText, subject),
+    // The entry begins with the title for one member.
+    why: bodyOf(
+      { title: stageFailedText(versionOf(subject), subject.entry.stage).title },
+      subject.entry.message,
+    ),
+    severity: 'high',
+  }),
+  'rolled-back': subject => ({
+    ...toOwners(subject),
+    text: textOf(
+      subject.entry.kind === 'rollback.refused'
+        ? notRolledBackText
+        : rolledBackText,
+      subject,
+    ),
+    severity: 'high',
+  }),
+  'pipeline-message': byStep,
+  drift: subject => ({
+    ...toOwners(subject),
+    text: textOf(driftText, subject),
+    severity: 'normal',
+  }),
+};
+
+/** Who is told what; undefined where there is nobody to be told. */
+export function messageFor(
+  subject: Subject,
+): NotificationSendOptions | undefined {
+  const told = TOLD[subject.kind](subject);
+  if (!told) {
+    return undefined;
+  }
+  const { to, except = [], text, why, scope, ...payload } = told;
+  const recipients = [...new Set(to)].filter(ref => !except.includes(ref));
+  return recipients.length === 0
+    ? undefined
+    : {
+        recipients: {
+          type: 'entity',
+          entityRef: recipients,
+          ...(except.length > 0 && { excludeEntityRef: except }),
+        },
+        payload: {
+          ...payload,
+          title: `${titleOf(subject.pipeline)}: ${text.title}`,
+          description: withoutTags(withoutMarks(bodyOf(text, why))),
+          topic: subject.kind,
+          // Sent again, it takes the place of what was sent before.
+          scope: [subject.kind, ...scope].join(':'),
+        },
+      };
+}
+
+function approvalWanted(subject: Subject): Told | undefined {
+  const { asked, entry, pipeline, members = [] } = subject;
+  if (!asked || asked.requirements.length === 0) {
+    return undefined;
+  }
+  const people = asked.requirements
+    .flatMap(({ who = [] }) => who)
+    .filter(ref => !ref.startsWith('permission:'));
+  return {
+    // Who has the permission is not known where a gate names nobody.
+    to: people.length > 0 ? people : [pipeline.entityRef],
+    except: asked.except,
+    text: asked.step
+      ? textOf(stepApprovalText, subject)
+      : textOf(approvalText, subject, firstWithOthers),
+    why: [
+      asked.step?.message,
+      !asked.step &&
+        members.length > 1 &&
+        `You decide about ${memberName(
+          members[0],
+        )} only. Its approval also counts with other versions of the rest, or without them.`,
+      asked.promotion && requested(asked.promotion),
+      ...asked.requirements.map(({ message }) => message),
+    ]
+      .filter(Boolean)
+      .join(' '),
+    link: decisionLink(pipeline.id, entry.stage, entry.freight),
+    severity: 'normal',
+    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
+  };
+}
+
+/** What the author of the pipeline wants people to be told. */
+function byStep(subject: Subject): Told {
+  const { entry, pipeline } = subject;
+  const { to, key, severity, set } = entry.data ?? {};
+  return {
+    ...toOwners(subject),
+    to: typeof to === 'string' ? to.split(' ') : [pipeline.entityRef],
+    text: stepText(
+      typeof set === 'string' ? set : versionOf(subject),
+      entry.stage,
+    ),
+    severity: SEVERITIES.find(known => known === severity) ?? 'normal',
+    scope: [pipeline.id, String(key ?? entry.id)],
+  };
+}
+
+function requested({ requestedBy, reason }: Promotion): string {
+  return `Requested by ${personName(requestedBy)}${
+    reason ? `: ${reason}` : ''
+  }.`.replace(/\.\.$/, '.');
+}
+
+/**
+ * Who asked is told; where nobody did, the owners are told of what failed. It
+ * has succeeded only when what followed from it has.
+ */
+function promotionEnded(subject: Subject): Told | undefined {
+  const { promotion, entry, run } = subject;
+  if (!promotion) {
+    return undefined;
+  }
+  const succeeded = promotion.phase === 'Succeeded';
+  if (succeeded && run && entry.kind === 'promotion.succeeded') {
+    return undefined;
+  }
+  const waited =
+    promotion.startedAt !== promotion.createdAt ||
+    (run !== undefined && run.finishedAt !== run.startedAt);
+  const byPerson = promotion.trigger === 'person';
+  if (succeeded && !(byPerson && waited)) {
+    return undefined;
+  }
+  return {
+    to: byPerson ? [promotion.requestedBy] : [subject.pipeline.entityRef],
+    // Who ended it knows.
+    except: entry.kind === 'promotion.aborted' ? users([entry.actor]) : [],
+    text: textOf(promotionEndedText(promotion), subject),
+    why: promotion.message || entry.message,
+    link: promotionLink(promotion.id),
+    severity: SEVERITY_OF_END[promotion.phase] ?? 'high',
+    scope: [promotion.id],
+  };
+}
+
+/** Whoever brought the freight there wants to know what became of it. */
+function promoter(promotion: Promotion | undefined): string[] {
+  return promotion?.trigger === 'person' ? users([promotion.requestedBy]) : [];
+}
+
+function toOwners({ entry, pipeline }: Subject) {
+  return {
+    // The notifications plugin finds who owns it.
+    to: [pipeline.entityRef],
+    why: entry.message,
+    link: entry.promotionId
+      ? promotionLink(entry.promotionId)
+      : stageLink(pipeline, entry.stage),
+    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
+  };
+}
+
+function textOf(
+  text: (version: string, stage: string | undefined) => Text,
+  subject: Subject,
+  nameOf = setName,
+): Text {
+  const { members = [], entry } = subject;
+  if (members.length < 2) {
+    return text(versionOf(subject), entry.stage);
+  }
+  const name = nameOf(members);
+  if (name.length <= LONGEST_NAME) {
+    return text(name, entry.stage);
+  }
+  const { title, next = '' } = text(
+    `${memberName(members[0])} and ${members.length - 1} more`,
+    entry.stage,
+  );
+  return { title, next: `The set has ${setName(members)}. ${next}`.trim() };
+}
+
+function firstWithOthers([first, ...others]: readonly Freight[]): string {
+  return `${memberName(first)} (with ${others.map(memberName).join(', ')})`;
+}
+
+/** What a target reports may be unknown. */
+function versionOf({ version, entry }: Subject): string {
+  return version ?? entry.freight?.slice(0, 7) ?? 'An unknown version';
+}
+
+function users(refs: string[]): string[] {
+  return refs.filter(ref => ref.startsWith('user:'));
+}
+
+function titleOf({ title, name }: PipelineName): string {
+  return title ?? name;
+}

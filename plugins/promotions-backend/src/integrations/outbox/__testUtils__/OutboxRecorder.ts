@@ -1,0 +1,68 @@
+import { EventParams } from '@backstage/plugin-events-node';
+import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { PipelineAccess } from '../../../engine/changePipeline';
+import { createOutboxSender } from '../createOutboxSender';
+import {
+  NOTIFICATION_KINDS,
+  NotificationKind,
+} from '../../notifications/kinds';
+import { OutboxSender } from '../OutboxSender';
+
+/** Runs the real outbox sender, and records what it sends. */
+export class OutboxRecorder {
+  readonly notifications: NotificationSendOptions[] = [];
+  readonly events: EventParams[] = [];
+  /** Ids of pipelines. */
+  readonly signals: string[] = [];
+  readonly #sender: OutboxSender;
+
+  constructor(access: PipelineAccess) {
+    const { logger } = createMockStepContext({ config: {} });
+    this.#sender = createOutboxSender({
+      services: {
+        logger,
+        discovery: {
+          getBaseUrl: async () => '',
+          getExternalBaseUrl: async () => '',
+        },
+        signals: {
+          publish: async ({ message }) => {
+            this.signals.push(String(Object(message).pipelineId));
+          },
+        },
+        events: {
+          publish: async params => void this.events.push(params),
+          subscribe: async () => {},
+        },
+        notifications: {
+          send: async options => void this.notifications.push(options),
+        },
+      },
+      access,
+      config: {
+        outbox: {
+          batch: 50,
+          concurrency: 2,
+          leaseMs: 20_000,
+          pollMs: 50,
+          timeoutMs: 5_000,
+          giveUpAfterMs: 60_000,
+        },
+        notifications: { kinds: NOTIFICATION_KINDS },
+        chat: [],
+      },
+      appUrl: 'https://backstage.example.com',
+    });
+    this.#sender.start();
+  }
+
+  /** The notifications of one kind. */
+  of(kind: NotificationKind): NotificationSendOptions[] {
+    return this.notifications.filter(({ payload }) => payload.topic === kind);
+  }
+
+  stop(): Promise<void> {
+    return this.#sender.stop();
+  }
+}

@@ -1,0 +1,144 @@
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
+import { describeSqlite } from '@promotions/testkit/databases';
+import {
+  at,
+  freight,
+  pipeline,
+  stage,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
+import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
+import { RevisionMatcher } from './RevisionMatcher';
+
+const [OURS, NEXT, LATER, OTHER] = [...'abcd'].map(digit => digit.repeat(40));
+const repository = 'https://git.example.com/shop/deploy.git';
+const version = (n: number) =>
+  freight(n, {
+    artifacts: [{ kind: 'generic', name: 'shop', version: `${n}.0.0` }],
+  });
+const [first, second] = [1, 2].map(version);
+const minute = (n: number) =>
+  new Date(Date.parse(at(0)) + n * 60_000).toISOString();
+const pushed = (revision: string, { id }: { id: string }) => ({
+  promotionId: id,
+  stage: 'dev',
+  freight: id,
+  revision,
+  repository,
+});
+
+describeSqlite('a revision matcher', databases => {
+  /** The stage runs 1.0.0. The promotion of 2.0.0 pushed a commit and failed. */
+  async function setUp(more: Partial<PipelineSnapshot> = {}, minutes = 0) {
+    const { store, id } = await storeWithPipeline(databases);
+    const snapshot = {
+      ...(await store.readSnapshot(id)),
+      freight: [second, first],
+      current: [
+        { stage: 'dev', origin: first.origin, freight: first.id, since: at(0) },
+      ],
+      left: [pushed(NEXT, second), pushed(OURS, first)],
+      ...more,
+    } as PipelineSnapshot;
+    const searched: string[] = [];
+    const matcher = new RevisionMatcher({
+      snapshotOf: async () => snapshot,
+      pipelines: new DeclaredPipelines(store),
+      searchHistory: (_, { commit }) => searched.push(commit),
+      now: () => new Date(minute(minutes)),
+    });
+    const place = { pipelineId: id, stage: 'dev', target: 'dev' };
+    return {
+      searched,
+      select: (sources: DeployedSource[], revisions = ['any']) =>
+        matcher.select(place, { phase: 'Succeeded', sources, revisions }),
+      isCurrent: (revision: string) =>
+        matcher.isCurrent(place, [{ revision }], 1),
+      isOverdue: (revision: string, receivedAt: string) =>
+        matcher.isOverdue(place, {
+          revision,
+          phase: 'Succeeded',
+          at: receivedAt,
+          receivedAt,
+        }),
+    };
+  }
+  const sources = (...all: string[]) => all.map(revision => ({ revision }));
+
+  it('prefers the pushed commit to a chart with the version of some freight', async () => {
+    const { select } = await setUp();
+    expect(await select(sources('2.0.0', OURS))).toEqual([OURS]);
+    expect(await select(sources('2.0.0', LATER))).toEqual([LATER]);
+  });
+
+  it.each([
+    ['has been silent for long', '2.0.0', -5, 10, true],
+    ['still has time', '2.0.0', -5, 9, false],
+    ['reported during the promotion', OURS, -1, 60, false],
+    ['has reported drift since', '2.0.0', 1, 60, false],
+  ])('knows if a sender that %s is overdue', async (...row) => {
+    const [, revision, reported, now, expected] = row;
+    const { isOverdue } = await setUp({}, now);
+    expect(await isOverdue(revision, minute(reported))).toBe(expected);
+  });
+
+  it('finds a later commit by its repository', async () => {
+    const { select } = await setUp();
+    expect(
+      await select([
+        { revision: OTHER, repository: 'https://git.example.com/charts' },
+        { revision: LATER, repository: 'git@git.example.com:shop/deploy' },
+      ]),
+    ).toEqual([LATER]);
+  });
+
+  it('prefers the commit to an unrelated chart before the first push', async () => {
+    const dev = stage('dev');
+    const push = { id: 'push', uses: 'git-push', with: {} };
+    dev.promotion.steps = [{ ...push, continueOnError: false, retry: {} }];
+    const { select } = await setUp({
+      left: [],
+      pipeline: pipeline({ stages: [dev] }),
+    });
+    expect(await select(sources('2.0.0', OTHER))).toEqual([OTHER]);
+  });
+
+  it('prefers a promoted chart to the commit that asks for it', async () => {
+    const chart = { kind: 'chart', name: 'shop', repository } as const;
+    const { select } = await setUp({
+      freight: [second, first].map((one, index) => ({
+        ...one,
+        artifacts: [{ ...chart, version: `${2 - index}.0.0` }],
+      })) as PipelineSnapshot['freight'],
+    });
+    expect(await select(sources('1.0.0', NEXT))).toEqual(['1.0.0']);
+  });
+
+  it('selects the chart if steps push nothing', async () => {
+    const { select } = await setUp({ left: [] });
+    expect(await select(sources(OTHER, '2.0.0'))).toEqual(['2.0.0']);
+    expect(await select(sources('9.0.0', OTHER))).toEqual(['9.0.0']);
+  });
+
+  it('reports a hydrated commit only if a promotion left it', async () => {
+    const { select } = await setUp();
+    expect(await select(sources(OTHER), [])).toEqual([]);
+    expect(await select(sources(OURS), [])).toEqual([OURS]);
+  });
+
+  it.each([
+    ['contains the promoted one', [OURS], true],
+    ['contains a later promotion', [NEXT, OURS], false],
+    ['reverts the promoted one', [], false],
+  ])('takes a commit that %s as current: %j %s', async (_, held, expected) => {
+    const { isCurrent } = await setUp({ histories: { [LATER]: held } });
+    expect(await isCurrent(LATER)).toBe(expected);
+  });
+
+  it('searches the history of an unknown commit', async () => {
+    const { isCurrent, searched } = await setUp();
+    expect(await isCurrent(LATER)).toBeUndefined();
+    expect(searched).toEqual([LATER]);
+  });
+});

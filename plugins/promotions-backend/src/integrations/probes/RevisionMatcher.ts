@@ -1,0 +1,199 @@
+import {
+  HistoryQuestion,
+  meaningOf,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  DeployedSource,
+  SeenDeployment,
+} from '@promotions/backstage-plugin-promotions-node';
+import { LRUCache } from 'lru-cache';
+import { EventSender } from '../../engine/callers';
+import {
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../../engine/changePipeline';
+import { DeclaredPipelines } from '../../engine/events/DeclaredPipelines';
+import { judge } from '../../engine/events/judge';
+import type { SentEvent } from '../events/formats';
+import type { Reported } from '../../database/Store';
+import { failedAmong } from './failedAmong';
+import type { Histories } from './Histories';
+import { promotedSources } from './promotedSources';
+
+export type SeenRevisions = Omit<SeenDeployment, 'place'>;
+
+interface Place {
+  pipelineId: string;
+  stage: string;
+  target?: string;
+}
+
+/** Each match reads a snapshot, which is too slow to repeat for every probe. */
+const SOURCES_TTL_MS = 5 * 60_000;
+const CURRENT_TTL_MS = 60_000;
+const MAX_CACHED = 20_000;
+
+/** How long the last sender of a target has to report a new promotion. */
+const SENDER_GRACE_MS = 10 * 60_000;
+
+/** Matches the revisions that a controller reports with a stage's promotions. */
+export class RevisionMatcher {
+  readonly #cache = new LRUCache<string, { value: unknown; expires: number }>({
+    max: MAX_CACHED,
+  });
+
+  constructor(
+    private readonly options: {
+      snapshotOf(pipelineId: string): Promise<PipelineSnapshot | undefined>;
+      pipelines: Pick<DeclaredPipelines, 'find'>;
+      /** Starts a search, whose result appears in later snapshots. */
+      searchHistory(pipelineId: string, question: HistoryQuestion): void;
+      now(): Date;
+    },
+  ) {}
+
+  /** The revisions to report as deployed. */
+  async select(place: Required<Place>, seen: SeenRevisions): Promise<string[]> {
+    const { phase, revisions, suspects, sources } = seen;
+    if (phase === 'Failed' && suspects?.length) {
+      const snapshot = await this.options.snapshotOf(place.pipelineId);
+      const failed =
+        snapshot && failedAmong(snapshot, place, suspects, this.options.now());
+      return failed ? [failed] : [];
+    }
+    if (!sources?.length) {
+      return revisions;
+    }
+    const selected = await this.#cached(
+      [place, seen],
+      SOURCES_TTL_MS,
+      async () => {
+        const read = await this.#read(place);
+        const found = read && promotedSources(read.snapshot, read.at, seen);
+        return found?.length ? found : undefined;
+      },
+    );
+    return selected ?? [];
+  }
+
+  /** The event with the revision to report, or undefined if there is none. */
+  async selectFor(
+    sender: EventSender,
+    event: SentEvent,
+    seen: SeenRevisions,
+  ): Promise<SentEvent | undefined> {
+    const [found] = await this.options.pipelines.find([event]);
+    const judged = judge(event, sender, found);
+    if (judged.refused) {
+      // The intake refuses it with the reason.
+      return event;
+    }
+    const { stage, target } = event;
+    const [revision] = await this.select(
+      { pipelineId: judged.pipelineId, stage, target },
+      seen,
+    );
+    return revision ? { ...event, revision } : undefined;
+  }
+
+  /**
+   * Whether the sources deploy what the stage should run. A later commit counts
+   * unless it reverts the promoted one or contains a later promotion.
+   *
+   * @param version - changes when the stage should run something else
+   * @returns undefined while the history is being searched
+   */
+  isCurrent(
+    place: Place,
+    sources: DeployedSource[],
+    version: unknown,
+  ): Promise<boolean | undefined> {
+    return this.#cached([place, sources, version], CURRENT_TTL_MS, async () => {
+      const read = await this.#read(place);
+      if (!read || sources.length === 0) {
+        return false;
+      }
+      const { snapshot, at } = read;
+      const revisions = sources.map(({ revision }) => revision);
+      for (const one of promotedSources(snapshot, at, { sources, revisions })) {
+        const meaning = meaningOf(snapshot, at, one);
+        if (meaning.kind === 'open') {
+          this.options.searchHistory(place.pipelineId, meaning.question);
+          return undefined;
+        }
+        const id = meaning.kind === 'freight' ? meaning.freight.id : undefined;
+        if (
+          !snapshot.current.some(
+            ({ stage, freight }) => stage === place.stage && freight === id,
+          )
+        ) {
+          return false;
+        }
+      }
+      return true;
+    });
+  }
+
+  /** Whether the target's last sender has stayed silent about the latest promotion. */
+  async isOverdue(place: Place, last: Reported): Promise<boolean> {
+    const isOverdue = await this.#cached(
+      [place, last],
+      SOURCES_TTL_MS,
+      async () => {
+        const snapshot = await this.options.snapshotOf(place.pipelineId);
+        const promotedAt = Math.max(
+          ...(snapshot?.current ?? [])
+            .filter(({ stage }) => stage === place.stage)
+            .map(({ since }) => Date.parse(since)),
+        );
+        const sources = [{ revision: last.revision }];
+        return (
+          Date.parse(last.receivedAt) < promotedAt &&
+          this.options.now().getTime() - promotedAt >= SENDER_GRACE_MS &&
+          // A report can arrive while the promotion is still running.
+          (await this.isCurrent(place, sources, promotedAt)) === false
+        );
+      },
+    );
+    return isOverdue ?? false;
+  }
+
+  async #read({ pipelineId, stage: name, target = '' }: Place) {
+    const snapshot = await this.options.snapshotOf(pipelineId);
+    const stage = snapshot?.pipeline.stages.find(one => one.name === name);
+    return snapshot && stage && { snapshot, at: { stage, target } };
+  }
+
+  /** Does not cache `undefined`. */
+  async #cached<T>(
+    input: unknown,
+    ttlMs: number,
+    compute: () => Promise<T | undefined>,
+  ): Promise<T | undefined> {
+    const key = JSON.stringify(input);
+    const now = this.options.now().getTime();
+    const cached = this.#cache.get(key);
+    if (cached && cached.expires > now) {
+      return cached.value as T;
+    }
+    const value = await compute();
+    this.#cache.delete(key);
+    if (value !== undefined) {
+      this.#cache.set(key, { value, expires: now + ttlMs });
+    }
+    return value;
+  }
+}
+
+export function createRevisionMatcher(
+  access: PipelineAccess,
+  histories?: Pick<Histories, 'ask'>,
+): RevisionMatcher {
+  return new RevisionMatcher({
+    snapshotOf: id => readSnapshotIfDeclared(access, id, { withLeft: true }),
+    pipelines: new DeclaredPipelines(access.store),
+    searchHistory: (id, question) => histories?.ask(id, [question]),
+    now: access.now,
+  });
+}

@@ -1,0 +1,167 @@
+import { NotAllowedError } from '@backstage/errors';
+import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import { pipeline, stage } from '@promotions/testkit/fixtures';
+import { Reported } from '../../database/Store';
+import { SeenDeployments, withReporters } from './SeenDeployments';
+
+const watch = {
+  type: 'Healthy',
+  uses: 'seeing',
+  config: {},
+  every: 1,
+  timeout: 1,
+  ttl: 1,
+};
+const asked = { stage: 'dev', watch, askedBy: 'probe' as const };
+
+const source = () => ({ reportsDeployments: true } as ConditionSource);
+const twoTargets = pipeline({
+  stages: [
+    {
+      ...stage('dev'),
+      targets: ['eu', 'us'].map(name => ({ name, labels: {} })),
+    },
+  ],
+});
+
+function seen(revisions: string[]) {
+  const deployment = { place: 'here', phase: 'Succeeded' as const, revisions };
+  return {
+    askedAt: new Date(),
+    asked: { report: { status: 'True', deployment } },
+  };
+}
+
+function setUp(refusal?: Error) {
+  const told: Reported[] = [];
+  const deployments = new SeenDeployments(
+    { readReported: async () => [told.at(-1)] },
+    {
+      async observe({ name: sender }, { revision = '', phase, at }) {
+        if (refusal) {
+          throw refusal;
+        }
+        told.push({ revision, phase, at, receivedAt: at, sender });
+        return { status: 202, message: '' };
+      },
+    },
+    {
+      select: async (_, { revisions }) => revisions,
+      isCurrent: async (_, [{ revision }]) => revision === 'current',
+      isOverdue: async (_, { sender }) => sender === 'silent',
+    },
+  );
+  const see = async (cached: string[], real = cached) => {
+    await deployments.take(
+      { ...asked, pipelineId: 'shop', reportsFor: 'eu' },
+      async fresh => seen(fresh ? real : cached),
+    );
+    return told.map(({ revision }) => revision);
+  };
+  return { see, told, deployments };
+}
+
+describe('a deployment that a condition sees', () => {
+  it('is not undone by a cache that is behind', async () => {
+    const { see } = setUp();
+    await see(['2']);
+    expect(await see(['1'], ['2'])).toEqual(['2']);
+    expect(await see(['1'])).toEqual(['2', '1']);
+  });
+
+  it('is told once, though the target keeps only one of its revisions', async () => {
+    const { see } = setUp();
+    await see(['a', 'b']);
+    expect(await see(['a', 'b'])).toEqual(['a', 'b']);
+    expect(await see(['c', 'b'])).toContain('c');
+  });
+
+  it('is told again after another replica has reported something else of one origin', async () => {
+    const { see, told } = setUp();
+    await see(['a', 'b']);
+    told[1].reports = [
+      {
+        ...told[0],
+        revision: 'c',
+        origin: 'image',
+        drift: false,
+        sender: 'other',
+      },
+    ];
+    expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
+  });
+
+  it('asks for a target where the stage has several', async () => {
+    const { deployments, told } = setUp();
+    const [probe] = withReporters(twoTargets, [asked], { source });
+    const answer = await deployments.take(
+      { ...probe, pipelineId: 'shop' },
+      async () => seen(['a']),
+    );
+    expect(answer.asked).toMatchObject({
+      report: {
+        status: 'True',
+        message: expect.stringContaining('`target` to eu or us'),
+      },
+    });
+    expect(told).toEqual([]);
+  });
+
+  it('is reported by the condition of the document, and not by that of a step', () => {
+    const declared = { ...asked, watch: { ...watch, target: 'eu' } };
+    expect(
+      withReporters(twoTargets, [{ ...declared, askedBy: 'step' }, declared], {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual([undefined, 'eu']);
+  });
+
+  it('is reported by one condition for each target', () => {
+    const watches = ['eu', 'eu', 'us'].map(target => ({
+      ...asked,
+      watch: { ...watch, target },
+    }));
+    expect(
+      withReporters(pipeline({ stages: [stage('dev')] }), watches, {
+        source,
+      }).map(one => one.reportsFor),
+    ).toEqual(['eu', undefined, 'us']);
+  });
+});
+
+describe("a step's health check", () => {
+  const check = {
+    ...asked,
+    askedBy: 'step' as const,
+    pipelineId: 'shop',
+    reportsFor: 'eu',
+  };
+
+  it('reports for a target unless another sender does', async () => {
+    const { deployments, told } = setUp();
+    await deployments.take(check, async () => seen(['a']));
+    await deployments.take(check, async () => seen(['b']));
+    told[1].sender = 'ci';
+    await deployments.take(check, async () => seen(['c']));
+    told[1].sender = 'silent';
+    await deployments.take(check, async () => seen(['d']));
+    expect(told.map(({ revision }) => revision)).toEqual(['a', 'b', 'd']);
+  });
+
+  it('keeps its status if the environment accepts only other senders', async () => {
+    const { deployments } = setUp(new NotAllowedError());
+    const answer = await deployments.take(check, async () => seen(['a']));
+    expect(answer.asked).toMatchObject({ report: { status: 'True' } });
+  });
+
+  it.each([
+    ['current', 'False'],
+    ['other', 'Unknown'],
+  ])('about the %s revision is %s', async (revision, status) => {
+    const answer = await setUp().deployments.take(check, async () => ({
+      askedAt: new Date(),
+      asked: { report: { status: 'False', about: [{ revision }] } },
+    }));
+    expect(answer.asked).toMatchObject({ report: { status } });
+  });
+});

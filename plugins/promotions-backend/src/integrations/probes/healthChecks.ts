@@ -1,0 +1,66 @@
+import {
+  ConditionWatch,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { keyOf } from '../../engine/healthChecks';
+import { StageHealthChecks } from '../../database/Store';
+
+/** One condition that is watched in a stage, and who asked for that. */
+export interface StageWatch {
+  stage: string;
+  watch: ConditionWatch;
+  /** The document, or a step for as long as its freight is in the stage. */
+  askedBy: 'probe' | 'step';
+}
+
+/**
+ * All that is watched in the stages of a pipeline. A condition is watched in
+ * one way: what the document declares stands before what steps ask for, and of
+ * those what came last.
+ */
+export function stageWatches(
+  pipeline: Pipeline,
+  checks: ReadonlyArray<Pick<StageHealthChecks, 'stage' | 'healthChecks'>>,
+): StageWatch[] {
+  return pipeline.stages.flatMap(({ name: stage, conditions, targets }) => {
+    const byKey = new Map<string, StageWatch>();
+    for (const check of checks) {
+      for (const watch of check.stage === stage ? check.healthChecks : []) {
+        byKey.set(keyOf(watch), { stage, watch, askedBy: 'step' });
+      }
+    }
+    for (const watch of conditions) {
+      byKey.set(keyOf(watch), { stage, watch, askedBy: 'probe' });
+    }
+    return [...byKey.values()].filter(
+      ({ watch }) =>
+        watch.target === undefined ||
+        targets.some(({ name }) => name === watch.target),
+    );
+  });
+}
+
+/** The watches of the stored document and of the current freight. */
+export function currentWatches({
+  current,
+  pipeline,
+}: Pick<PipelineSnapshot, 'current' | 'pipeline'>): StageWatch[] {
+  const checks = [...current]
+    .sort((a, b) => Date.parse(a.since) - Date.parse(b.since))
+    .map(({ stage, healthChecks = [] }) => ({ stage, healthChecks }));
+  return stageWatches(pipeline, checks);
+}
+
+/** Whether the condition is watched for the same reason, in whatever way. */
+export function isStillWatched(
+  snapshot: Pick<PipelineSnapshot, 'current' | 'pipeline'>,
+  asked: StageWatch,
+): boolean {
+  return currentWatches(snapshot).some(
+    ({ stage, watch, askedBy }) =>
+      stage === asked.stage &&
+      askedBy === asked.askedBy &&
+      keyOf(watch) === keyOf(asked.watch),
+  );
+}

@@ -1,0 +1,101 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  Artifact,
+  CommitArtifact,
+} from '@promotions/backstage-plugin-promotions-common';
+import { withoutMarks } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  CommitHistory,
+  DiscoveredArtifact,
+  Outbound,
+} from '@promotions/backstage-plugin-promotions-node';
+import { Mask } from '../../execution/secrets/Mask';
+import { abortable } from '../../lib/abortable';
+import { masking } from '../watcher/masking';
+
+type Source = NonNullable<DiscoveredArtifact['builtFrom']>;
+type Details = Pick<CommitArtifact, 'subject' | 'author' | 'createdAt'>;
+
+/**
+ * Adds the commits that artifacts were built from. One that cannot be read is
+ * added all the same: the id of freight must not depend on a forge being up.
+ *
+ * @returns `unread`: sentences for the timeline
+ */
+export async function withSourceCommits(
+  found: DiscoveredArtifact[][],
+  context: {
+    histories?: readonly CommitHistory[];
+    outbound: Outbound;
+    logger: LoggerService;
+    timeoutMs: number;
+  },
+): Promise<{ sets: Artifact[][]; unread: string[] }> {
+  const { histories = [], timeoutMs } = context;
+  const mask = new Mask([]);
+  const tools = masking(mask, context.outbound, context.logger);
+  const unread: string[] = [];
+  const known = new Map<string, Details>();
+  let signal: AbortSignal | undefined;
+
+  async function read(source: Source): Promise<Details> {
+    signal ??= AbortSignal.timeout(timeoutMs);
+    let why = 'Install the git module.';
+    for (const history of histories) {
+      try {
+        signal.throwIfAborted();
+        const commit = await abortable(
+          Promise.resolve(history.describe?.({ ...source, ...tools, signal })),
+          signal,
+        );
+        if (commit) {
+          return {
+            subject: commit.subject,
+            author: commit.author,
+            createdAt: commit.at,
+          };
+        }
+        why = 'The repository does not have it.';
+      } catch (error) {
+        why = withoutMarks(mask.error(error).message);
+      }
+    }
+    unread.push(
+      `The commit ${source.commit.slice(
+        0,
+        8,
+      )} could not be read, so it does not count in the lead time. ${why}`,
+    );
+    return {};
+  }
+
+  const sets: Artifact[][] = [];
+  for (const artifacts of found) {
+    const set: Artifact[] = artifacts.map(({ builtFrom: _, ...rest }) => rest);
+    for (const artifact of artifacts) {
+      const { builtFrom } = artifact;
+      if (builtFrom) {
+        const key = JSON.stringify(builtFrom);
+        const details = known.get(key) ?? (await read(builtFrom));
+        known.set(key, details);
+        set.push({
+          kind: 'commit',
+          name: freeName(artifact, set),
+          ...builtFrom,
+          ...details,
+        });
+      }
+    }
+    sets.push(set);
+  }
+  return { sets, unread };
+}
+
+function freeName(
+  { name, kind }: Pick<Artifact, 'name' | 'kind'>,
+  set: Artifact[],
+): string {
+  return set.some(other => other.kind === 'commit' && other.name === name)
+    ? freeName({ name: `${name}-${kind}`, kind }, set)
+    : name;
+}

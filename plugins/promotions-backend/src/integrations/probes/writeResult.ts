@@ -1,0 +1,167 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  Condition,
+  ConditionWatch,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  conditionVersion,
+  conditionWhileEmpty,
+  findCondition,
+  isRollback,
+  withConditions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  changePipeline,
+  EngineSnapshot,
+  PipelineAccess,
+} from '../../engine/changePipeline';
+import { isOver } from '../../engine/healthChecks';
+import { WatchedSnapshot } from '../../database/Store';
+import { isStillWatched, StageWatch } from './healthChecks';
+
+export interface WriteContext {
+  access: PipelineAccess;
+  logger: LoggerService;
+  /** Evicts the cached probe input of a pipeline, which has proved outdated. */
+  forgetInput(pipelineId: string): void;
+}
+
+type Snapshot = Omit<WatchedSnapshot, 'watchRevision'>;
+
+/** An unchanged result that cannot be extended is written this often. */
+const REFRESH_MS = 60_000;
+
+/**
+ * Stores the result of a probe, if it is worth a write. The result is discarded
+ * if the version has changed since the request, because it could describe
+ * either version. The write that changed the version triggers a new probe.
+ *
+ * @param version - ID of the version that the request was about
+ * @param conditionFrom - gets the stored result, if it is about the same version
+ */
+export async function writeResult(
+  { access, logger, forgetInput }: WriteContext,
+  probe: StageWatch & { pipelineId: string },
+  version: string | undefined,
+  conditionFrom: (known: Condition | undefined) => Condition | undefined,
+): Promise<void> {
+  const { pipelineId, watch } = probe;
+  const toWrite = (snapshot: Snapshot, now: Date) => {
+    if (!isStillWatched(snapshot, probe) || isOver(snapshot, probe)) {
+      return undefined;
+    }
+    if (versionOf(snapshot, probe) !== version) {
+      forgetInput(pipelineId);
+      return undefined;
+    }
+    const known = findCondition(snapshot, { ...watch, stage: probe.stage });
+    const found = conditionFrom(known?.freight === version ? known : undefined);
+    if (!found) {
+      return undefined;
+    }
+    const condition = conditionWhileEmpty(snapshot, found);
+    return known &&
+      (known.observedAt > condition.observedAt ||
+        !isWorthWriting(snapshot, watch, { known, condition, now }))
+      ? undefined
+      : condition;
+  };
+  const snapshot = await access.store.readWatched(pipelineId);
+  if (!snapshot || !toWrite(snapshot, access.now())) {
+    return;
+  }
+  const write = (skipIfEventsPending: boolean) =>
+    changePipeline<Condition | 'skipped' | undefined>(
+      access,
+      pipelineId,
+      (fresh, now) => {
+        if (skipIfEventsPending && fresh.events.length > 0) {
+          return { result: 'skipped' };
+        }
+        const condition = toWrite(fresh, now);
+        const known = condition && findCondition(fresh, condition);
+        return {
+          ...(condition && { next: withResult(fresh, condition) }),
+          result: known?.status === condition?.status ? undefined : condition,
+        };
+      },
+    );
+  // Pending events may change the version. A skipped write applies them.
+  const first = await write(true);
+  const changed = first === 'skipped' ? await write(false) : first;
+  if (typeof changed === 'object') {
+    const { type, stage, status, message = '', url = '' } = changed;
+    logger.info(
+      `${type} of stage ${stage} of pipeline ${pipelineId} is now ${status}. ${message} ${url}`.trim(),
+    );
+  }
+}
+
+/** How long a status has lasted counts per version, even if it stays the same. */
+function withResult(
+  snapshot: EngineSnapshot,
+  result: Condition,
+): EngineSnapshot {
+  const known = findCondition(snapshot, result);
+  const conditions = snapshot.conditions.map(one =>
+    one === known && one.freight !== result.freight
+      ? { ...one, lastTransitionAt: result.observedAt }
+      : one,
+  );
+  return withConditions({ ...snapshot, conditions }, [result]);
+}
+
+function versionOf(
+  snapshot: Snapshot,
+  { stage: name, watch, askedBy }: StageWatch,
+): string | undefined {
+  const stage = snapshot.pipeline.stages.find(one => one.name === name);
+  const byStep = askedBy === 'step';
+  return stage && conditionVersion(snapshot, stage, { watch, byStep });
+}
+
+/**
+ * Whether the result has changed, would expire before the next write, or is
+ * awaited by the engine.
+ */
+function isWorthWriting(
+  snapshot: Snapshot,
+  watch: ConditionWatch,
+  {
+    known,
+    condition,
+    now,
+  }: { known: Condition; condition: Condition; now: Date },
+): boolean {
+  const age = now.getTime() - Date.parse(known.observedAt);
+  return (
+    known.freight !== condition.freight ||
+    known.status !== condition.status ||
+    known.reason !== condition.reason ||
+    known.message !== condition.message ||
+    known.url !== condition.url ||
+    (known.expiresAt === undefined) !== (condition.expiresAt === undefined) ||
+    age >= Math.min(REFRESH_MS, watch.ttl / 3) ||
+    isAwaited(snapshot, condition)
+  );
+}
+
+/**
+ * A run in progress needs every observation. So does a rollback in its grace
+ * period, which waits for one that confirms the failure.
+ */
+function isAwaited(
+  { runs, conditions }: Snapshot,
+  { stage, status }: Condition,
+): boolean {
+  return (
+    runs.some(run => run.stage === stage && run.state === 'Progressing') ||
+    (status === 'False' &&
+      conditions.some(
+        other =>
+          other.stage === stage &&
+          isRollback(other) &&
+          other.reason === 'GracePeriod',
+      ))
+  );
+}

@@ -1,0 +1,104 @@
+import { describeSqlite } from '@promotions/testkit/databases';
+import {
+  freight,
+  goodDocument,
+  pipeline,
+  stage,
+  storeWithPipeline,
+} from '@promotions/testkit/fixtures';
+import { Store } from '../../database/Store';
+import { WatchedPipelines } from './WatchedPipelines';
+
+const NOW = new Date('2026-11-21T12:00:00.000Z');
+const LATER = new Date('2026-11-21T12:01:00.000Z');
+
+describeSqlite('the watched pipelines', databases => {
+  it('are looked at once when the process starts, and left to the writer of any later document', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const { id } = await store.savePipelineDocument(
+      goodDocument({ pipeline: pipeline({ stages: [stage('dev')] }) }),
+      NOW,
+    );
+    const woken: string[] = [];
+    const watch = jest.fn();
+    const watched = new WatchedPipelines(
+      store,
+      { watch, forget: () => {} },
+      pipelineId => woken.push(pipelineId),
+      NOW,
+    );
+    await watched.sync();
+    await watched.sync();
+    expect(woken).toEqual([id]);
+
+    // As another replica would.
+    await store.savePipelineDocument(
+      goodDocument({
+        pipeline: pipeline({ stages: [stage('dev'), stage('prod')] }),
+      }),
+      LATER,
+    );
+    await watched.sync();
+    expect(woken).toEqual([id]);
+    expect(watch).toHaveBeenCalledTimes(2);
+  });
+
+  it('are watched anew when freight comes back that steps want watched as before', async () => {
+    const { store, id, change } = await storeWithPipeline(databases);
+    await change({ freightCreated: [freight(1), freight(2)] });
+    const check = {
+      type: 'Healthy',
+      uses: 'http',
+      config: {},
+      every: 60_000,
+      timeout: 1_000,
+      ttl: 180_000,
+    };
+    const enter = (number: number, at: Date) =>
+      change({
+        entered: [
+          {
+            stage: 'dev',
+            origin: 'app',
+            freight: freight(number).id,
+            since: at.toISOString(),
+            ...(number === 1 && { healthChecks: [check] }),
+          },
+        ],
+      });
+    const seen: unknown[] = [];
+    const watched = new WatchedPipelines(
+      store,
+      {
+        watch: (_id, _pipeline, asked) =>
+          seen.push(asked.map(({ healthChecks }) => healthChecks)),
+        forget: () => {},
+      },
+      () => {},
+    );
+    await enter(1, NOW);
+    await watched.sync();
+    await watched.sync();
+    expect(seen).toEqual([[[check]]]);
+    // Another replica promotes something else, and then the first again.
+    await enter(2, LATER);
+    await enter(1, new Date(LATER.getTime() + 60_000));
+    await watched.refresh(id);
+    expect(seen).toEqual([[[check]], [[check]]]);
+  });
+
+  it('are asked about together where something happens in many at once', async () => {
+    const { store, id } = await storeWithPipeline(databases);
+    const listHealthChecks = jest.spyOn(store, 'listHealthChecks');
+    const watched = new WatchedPipelines(
+      store,
+      { watch: () => {}, forget: () => {} },
+      () => {},
+    );
+    const ids = [id, ...Array.from({ length: 50 }, (_, n) => `other-${n}`)];
+    await Promise.all([...ids, ...ids].map(each => watched.refresh(each)));
+    expect(listHealthChecks).toHaveBeenCalledTimes(1);
+    expect(listHealthChecks.mock.calls[0][0].pipelineIds).toEqual(ids);
+  });
+});

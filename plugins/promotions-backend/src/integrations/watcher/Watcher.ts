@@ -1,0 +1,249 @@
+import {
+  Origin,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
+import DataLoader from 'dataloader';
+import { Observation, StageHealthChecks } from '../../database/Store';
+import { askCheck, CheckContext } from '../probes/checks';
+import { Gathering } from './Gathering';
+import { stageWatches } from '../probes/healthChecks';
+import { ProbeInputs } from '../probes/ProbeInputs';
+import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';
+import { withReporters } from '../probes/SeenDeployments';
+import { SharedLooks } from '../probes/SharedLooks';
+import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
+import { Ticker } from './Ticker';
+import { Turns } from './Turns';
+
+/** Beside the time for an answer, for what is read before and written after. */
+const SPARE_MS = 15_000;
+/** Others may take a look over at the end of its interval, unless that is longer. */
+const LONGEST_HOLD_MS = 60_000;
+
+/**
+ * Keeps an eye on what lies outside: the conditions that stages watch, and the
+ * places that origins subscribe to. Every replica runs one; each look is made
+ * by one of them.
+ */
+export class Watcher {
+  readonly #origins = new Map<string, Origin[]>();
+  readonly #ticker: Ticker;
+  readonly #shared: SharedLooks;
+  readonly #turns: Turns;
+  readonly #inputs: ProbeInputs;
+  readonly #probes: ProbeContext;
+
+  constructor(
+    private readonly options: {
+      /** For the conditions that are watched, and for checks. */
+      probes: CheckContext & Pick<ProbeContext, 'deployments'>;
+      discovery: DiscoveryContext;
+      /** Milliseconds between two looks at the subscriptions of an origin. */
+      discoveryIntervalMs: number;
+      concurrency: number;
+    },
+  ) {
+    const { probes, concurrency } = options;
+    const { store } = probes.access;
+    const gathering = new Gathering();
+    this.#ticker = new Ticker(concurrency);
+    this.#shared = new SharedLooks({ ...probes, gathering });
+    this.#turns = new Turns(concurrency, gathering);
+    this.#inputs = new ProbeInputs(store);
+    const extended = new DataLoader<Observation, boolean>(
+      found => store.extendConditions([...found]),
+      { cache: false, batchScheduleFn: gathering.schedule },
+    );
+    this.#probes = {
+      ...probes,
+      inTurn: ask => this.#inTurn(ask),
+      extend: found => extended.load(found),
+      forgetInput: pipelineId => this.#inputs.forget(pipelineId),
+    };
+  }
+
+  /**
+   * Watches what the pipeline's document asks for, and what steps asked to be
+   * watched for what is current, and nothing else of it.
+   */
+  watch(
+    pipelineId: string,
+    pipeline: Pipeline,
+    checks: ReadonlyArray<Pick<StageHealthChecks, 'stage' | 'healthChecks'>>,
+  ) {
+    const keys = new Set<string>();
+    const watches = stageWatches(pipeline, checks);
+    for (const asked of withReporters(pipeline, watches, this.#probes)) {
+      const probe: Probe = { pipelineId, ...asked };
+      const key = probeKey(probe);
+      keys.add(key);
+      this.#ticker.set(key, () => this.#probe(key, probe));
+    }
+    this.#origins.set(pipelineId, pipeline.origins);
+    for (const origin of pipeline.origins) {
+      if (origin.subscriptions.length > 0) {
+        const key = `${pipelineId}/origin/${origin.name}`;
+        keys.add(key);
+        this.#ticker.set(key, () => this.#discover(pipelineId, origin));
+      }
+    }
+    this.#ticker.keepOnly(`${pipelineId}/`, keys);
+  }
+
+  /** Stops watching anything of the pipeline. */
+  forget(pipelineId: string) {
+    this.#origins.delete(pipelineId);
+    this.#ticker.keepOnly(`${pipelineId}/`, new Set());
+    this.#inputs.forget(pipelineId);
+    this.#probes.deployments?.forget(pipelineId);
+  }
+
+  /** Looks at the conditions of a stage at once: something happened there. */
+  async probeStage(pipelineId: string, stage: string): Promise<void> {
+    const prefix = `${pipelineId}/stage/${stage}/`;
+    // Every replica watches the same: where nothing is, nobody has to know.
+    if (this.#ticker.has(prefix)) {
+      await this.#shared.wake(pipelineId, stage);
+      this.#ticker.kick(prefix);
+    }
+  }
+
+  /**
+   * Asks what checks want to know, each question once. Should it get lost, the
+   * pass that finds it unanswered asks again.
+   */
+  ask(pipelineId: string, asks: readonly CheckAsk[]) {
+    for (const ask of asks) {
+      const key = JSON.stringify([
+        'check',
+        pipelineId,
+        ask.stage,
+        ask.freight,
+        ask.gate,
+      ]);
+      this.#ticker.set(key, () => this.#ask(pipelineId, ask));
+    }
+  }
+
+  /** Looks at the origins of all pipelines that have such a subscription. */
+  async discoverWhere(
+    matches: (subscription: Origin['subscriptions'][number]) => boolean,
+  ): Promise<void> {
+    for (const [pipelineId, origins] of this.#origins) {
+      if (origins.some(({ subscriptions }) => subscriptions.some(matches))) {
+        await this.discover(pipelineId);
+      }
+    }
+  }
+
+  /** Looks at all origins of a pipeline at once. */
+  async discover(pipelineId: string): Promise<void> {
+    await this.#shared.wake(pipelineId, '');
+    this.#ticker.kick(`${pipelineId}/origin/`);
+  }
+
+  async stop() {
+    await this.#ticker.stop();
+  }
+
+  /** What is taken is asked soon: the quicker that is, the more is taken together. */
+  async #inTurn<T>(ask: () => Promise<T>): Promise<T> {
+    const result = await this.#turns.take(ask);
+    const { soon } = this.#turns;
+    this.#ticker.places = this.options.concurrency + soon;
+    this.#ticker.atOnce = Math.max(1, Math.floor(soon / 2));
+    return result;
+  }
+
+  async #probe(
+    key: string,
+    probe: Probe,
+  ): Promise<{ nextInMs: number } | undefined> {
+    const { pipelineId, stage, watch } = probe;
+    const nextMs = nextProbeIn(watch, 0);
+    const watched = { key, changed: () => this.probeStage(pipelineId, stage) };
+    const answerMs = watch.timeout + SPARE_MS;
+    return this.#shared.look(
+      {
+        pipelineId,
+        stage,
+        key,
+        asks: probe,
+        holdMs:
+          nextMs > LONGEST_HOLD_MS ? answerMs : Math.max(nextMs, answerMs),
+      },
+      async taken => {
+        let failures = taken.failures + 1;
+        try {
+          const input = await this.#inputs.find(probe, taken.watchRevision);
+          if (input === 'over') {
+            return undefined;
+          }
+          if (input && (await probeOnce(this.#probes, probe, input, watched))) {
+            failures = 0;
+          }
+        } catch (error) {
+          this.#probes.logger.warn(
+            `Checking ${watch.type} of stage ${stage} failed`,
+            error as Error,
+          );
+        }
+        return { failures, inMs: nextProbeIn(watch, failures) };
+      },
+    );
+  }
+
+  async #ask(pipelineId: string, ask: CheckAsk): Promise<undefined> {
+    const { probes } = this.options;
+    try {
+      await this.#inTurn(() => askCheck(probes, pipelineId, ask));
+    } catch (error) {
+      probes.logger.warn(
+        `The check ${ask.gate} of stage ${ask.stage} failed`,
+        error as Error,
+      );
+    }
+  }
+
+  async #discover(
+    pipelineId: string,
+    origin: Origin,
+  ): Promise<{ nextInMs: number } | undefined> {
+    const { discovery, discoveryIntervalMs } = this.options;
+    return this.#shared.look(
+      {
+        pipelineId,
+        stage: '',
+        key: `${pipelineId}/origin/${origin.name}`,
+        asks: origin,
+        holdMs: discovery.timeoutMs * origin.subscriptions.length + SPARE_MS,
+      },
+      async () => {
+        try {
+          const { store } = discovery.access;
+          const snapshot = await store.readWatched(pipelineId);
+          const fresh = snapshot?.pipeline.origins.find(
+            ({ name }) => name === origin.name,
+          );
+          if (snapshot && fresh) {
+            await this.#inTurn(() => discoverOnce(discovery, snapshot, fresh));
+          }
+        } catch (error) {
+          discovery.logger.warn(
+            `The search for freight of origin ${origin.name} failed`,
+            error as Error,
+          );
+        }
+        return { failures: 0, inMs: discoveryIntervalMs };
+      },
+    );
+  }
+}
+
+function probeKey(probe: Probe): string {
+  const { watch } = probe;
+  return `${probe.pipelineId}/stage/${probe.stage}/${watch.type}/${
+    watch.target ?? ''
+  }`;
+}

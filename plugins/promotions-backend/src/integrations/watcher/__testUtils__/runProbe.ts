@@ -1,0 +1,26 @@
+import { CheckContext } from '../../probes/checks';
+import { ProbeInputs } from '../../probes/ProbeInputs';
+import { Probe, probeOnce } from '../../probes/probes';
+
+/** Runs one probe as the watcher does, without its schedule, cache and batching. */
+export async function runProbe(
+  context: CheckContext,
+  probe: Probe,
+): Promise<boolean> {
+  const { store } = context.access;
+  const inputs = new ProbeInputs(store);
+  const input = await inputs.find(probe, 0);
+  if (!input || input === 'over') {
+    throw new Error(`${probe.watch.type} is not watched.`);
+  }
+  return probeOnce(
+    {
+      ...context,
+      inTurn: ask => ask(),
+      extend: async found => (await store.extendConditions([found]))[0],
+      forgetInput: id => inputs.forget(id),
+    },
+    probe,
+    input,
+  );
+}

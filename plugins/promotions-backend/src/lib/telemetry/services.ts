@@ -1,0 +1,82 @@
+import {
+  createServiceFactory,
+  createServiceRef,
+  ServiceRef,
+} from '@backstage/backend-plugin-api';
+import { toError } from '@backstage/errors';
+import { metrics, SpanStatusCode, trace } from '@opentelemetry/api';
+import {
+  metricsServiceRef,
+  MetricsService,
+  tracingServiceRef,
+} from '../../alpha';
+
+/** The part of Backstage's tracing service that is used here. */
+export interface Tracing {
+  startActiveSpan<T>(
+    name: string,
+    options: { attributes: Record<string, string | number> },
+    fn: (span: {
+      setAttribute(key: string, value: string): void;
+      setStatus(status: { code: 'error' }): void;
+    }) => Promise<T>,
+  ): Promise<T>;
+}
+
+/** What Backstage's services call themselves. */
+const SCOPE = 'backstage-plugin-promotions';
+
+const ownTracing: Tracing = {
+  startActiveSpan: (name, options, fn) =>
+    trace.getTracer(SCOPE).startActiveSpan(name, options, async span => {
+      const fail = (message?: string) =>
+        span.setStatus({ code: SpanStatusCode.ERROR, message });
+      try {
+        return await fn({
+          setAttribute: (key, value) => span.setAttribute(key, value),
+          setStatus: () => fail(),
+        });
+      } catch (error) {
+        span.recordException(toError(error));
+        fail(toError(error).message);
+        throw error;
+      } finally {
+        span.end();
+      }
+    }),
+};
+
+/** For a Backstage that has no such services yet. */
+export const openTelemetry = {
+  metrics: (): MetricsService => metrics.getMeter(SCOPE),
+  tracing: () => ownTracing,
+};
+
+function orOwn<T extends object>(
+  ref: ServiceRef<T, 'plugin', 'singleton'> | undefined,
+  id: string,
+  factory: () => T,
+): ServiceRef<T, 'plugin', 'singleton'> {
+  return (
+    ref ??
+    createServiceRef<T>({
+      id,
+      defaultFactory: async service =>
+        createServiceFactory({ service, deps: {}, factory }),
+    })
+  );
+}
+
+/** Since Backstage 1.49 its own. */
+export const metricsRef = orOwn(
+  metricsServiceRef,
+  'promotions.metrics',
+  openTelemetry.metrics,
+);
+
+/** Since Backstage 1.51 its own. */
+export const tracingRef = orOwn<Tracing>(
+  tracingServiceRef,
+  'promotions.tracing',
+  openTelemetry.tracing,
+);

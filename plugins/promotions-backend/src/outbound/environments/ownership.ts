@@ -1,0 +1,198 @@
+import {
+  ClusterPlace,
+  Environment,
+  matchesGlob,
+  OwnedRepository,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  canonicalUrl,
+  lenientPath,
+  NamedPlaces,
+  resolvedPath,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { minimatch } from 'minimatch';
+import { shownPlace, touchesCluster } from '../clusters';
+import { coversHost, mayCoverRepository } from '../patterns';
+import { coversTopic } from '../topics';
+
+type Owner = Pick<Environment, 'owns'>;
+
+/** A file on a branch; without a path, the branch or tag as a whole. */
+export interface RepositoryPart {
+  url: URL;
+  branch: string;
+  path?: string;
+}
+
+/**
+ * What of an environment's places a stage names, in words; undefined: nothing.
+ * Steps may learn more when they run: what they do then is checked again.
+ */
+export function placeNamed(
+  { owns }: Owner,
+  named: NamedPlaces,
+): string | undefined {
+  const target = named.targets.find(name =>
+    owns.targets.some(pattern => matchesGlob(pattern, name)),
+  );
+  if (target !== undefined) {
+    return `It deploys to the target ${target}`;
+  }
+  const secret = owns.secrets.find(name => named.secrets.has(name));
+  if (secret !== undefined) {
+    return `It uses the secret ${secret}`;
+  }
+  const place = named.clusters?.find(each => ownsCluster({ owns }, each));
+  if (place) {
+    return `It reaches the ${shownPlace(place)}`;
+  }
+  const texts = [...named.addresses];
+  const topic = texts.find(text => ownsTopic({ owns }, text));
+  if (topic !== undefined) {
+    return `It publishes to the topic ${topic}`;
+  }
+  const urls = texts.flatMap(text => urlOf(text) ?? []);
+  const called = urls.find(url => ownsUrl({ owns }, url));
+  if (called) {
+    return `It calls ${called.origin}${called.pathname}`;
+  }
+  for (const repository of owns.repositories) {
+    const url = urls.find(each => isOfRepository(repository, each));
+    const part = url && partNamed(repository, named);
+    if (part !== undefined) {
+      return `It works on ${part || 'the repository'} in ${url?.href}`;
+    }
+  }
+  return undefined;
+}
+
+/** Whether an address belongs to the environment. */
+export function ownsUrl({ owns }: Owner, url: URL): boolean {
+  return owns.hosts.some(
+    ({ host, paths }) =>
+      ownsHost(host, url) &&
+      (paths === undefined ||
+        paths.some(pattern => coversUrlPath(pattern, url))),
+  );
+}
+
+export function ownsCluster({ owns }: Owner, place: ClusterPlace): boolean {
+  return owns.clusters?.some(part => touchesCluster(part, place)) ?? false;
+}
+
+export function ownsTopic({ owns }: Owner, topic: string): boolean {
+  return owns.topics.some(pattern => coversTopic(pattern, topic));
+}
+
+/** Whether a repository belongs to the environment: all of it, or any part. */
+export function ownsRepository(
+  { owns }: Owner,
+  url: URL,
+  how: 'whole' | 'part',
+): boolean {
+  return owns.repositories.some(
+    repository =>
+      isOfRepository(repository, url) &&
+      (how === 'part' ||
+        (repository.branches === undefined && repository.paths === undefined)),
+  );
+}
+
+/** Whether a part of a repository belongs to the environment. */
+export function ownsPart(
+  { owns }: Owner,
+  { url, branch, path }: RepositoryPart,
+): boolean {
+  return owns.repositories.some(
+    repository =>
+      isOfRepository(repository, url) &&
+      coversBranch(repository, branch) &&
+      (path === undefined
+        ? repository.paths === undefined
+        : repository.paths?.some(pattern => coversPath(pattern, path)) ?? true),
+  );
+}
+
+/** Whether anything that is changed on the branch may belong to the environment. */
+export function ownsAnythingOn(
+  { owns }: Owner,
+  { url, branch }: RepositoryPart,
+): boolean {
+  return owns.repositories.some(
+    repository =>
+      isOfRepository(repository, url) && coversBranch(repository, branch),
+  );
+}
+
+/** What of an owned part a stage names; empty: the whole repository. */
+function partNamed(
+  owned: OwnedRepository,
+  { paths, branches }: NamedPlaces,
+): string | undefined {
+  // Without a branch it is the usual one, which only the repository knows.
+  const branch = [...branches].find(name => coversBranch(owned, name));
+  if (owned.branches && branches.size > 0 && branch === undefined) {
+    return undefined;
+  }
+  if (!owned.paths) {
+    return owned.branches ? branch ?? owned.branches[0] : '';
+  }
+  // Paths may begin with the folder of the clone, which is named as well.
+  const folders = new Set([...paths].map(resolvedPath));
+  return [...paths].find(text =>
+    [...below(resolvedPath(text), folders)].some(path =>
+      owned.paths?.some(pattern => coversPath(pattern, path)),
+    ),
+  );
+}
+
+function* below(path: string, folders: Set<string>) {
+  yield path;
+  for (let at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) {
+    if (folders.has(path.slice(0, at))) {
+      yield path.slice(at + 1);
+    }
+  }
+}
+
+function coversBranch({ branches }: OwnedRepository, branch: string): boolean {
+  return branches?.some(pattern => matchesGlob(pattern, branch)) ?? true;
+}
+
+/** Without a port, on whichever. */
+function ownsHost(pattern: string, url: URL): boolean {
+  if (/:\d+$/.test(pattern)) {
+    return coversHost(pattern, url);
+  }
+  const plain = new URL(url);
+  plain.port = '';
+  return coversHost(pattern, plain);
+}
+
+/** Servers differ in what they decode, so either reading counts. */
+function coversUrlPath(pattern: string, url: URL): boolean {
+  return [canonicalUrl(url).pathname, lenientPath(url)].some(path =>
+    coversPath(pattern, path),
+  );
+}
+
+/** A folder stands for everything in it, and `/` for all there is. */
+function coversPath(pattern: string, path: string): boolean {
+  const [owned, asked] = [resolvedPath(pattern), resolvedPath(path)];
+  const options = { dot: true, nocase: true };
+  return (
+    owned === '' ||
+    minimatch(asked, owned, options) ||
+    minimatch(asked, `${owned}/**`, options)
+  );
+}
+
+function isOfRepository({ url: pattern }: OwnedRepository, url: URL): boolean {
+  return mayCoverRepository(pattern, url);
+}
+
+function urlOf(text: string): URL | undefined {
+  return /^https?:\/\//i.test(text) && URL.canParse(text)
+    ? new URL(text)
+    : undefined;
+}

@@ -1,0 +1,130 @@
+import {
+  ArchivedRecord,
+  Board,
+  CreatePromotionResponse,
+  Decision,
+  FreightWithStatus,
+  InboxItem,
+  PipelineSummary,
+  Promotion,
+  PromotionDetails,
+  PromotionRefusedError,
+  TimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  hideStages,
+  IsHidden,
+  mayNotEnter,
+  waitingFor,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { StageView } from '../StageView';
+import { narrowBoard } from './board';
+import { mapDecisions } from './decisions';
+import { narrowFreight } from './freight';
+import { narrowSummary } from './summary';
+
+/**
+ * The one place that says what somebody is told who may not see all stages of
+ * a pipeline, or not all of what its decisions name in other pipelines. What
+ * may be seen is given back as it is.
+ *
+ * Data about hidden stages is left out, and sentences are made of what is left.
+ * What people and steps write is never changed.
+ */
+export class Narrowing {
+  constructor(
+    private readonly view: StageView,
+    /** Left out: nothing is. */
+    private readonly isHidden: IsHidden | undefined,
+  ) {}
+
+  summary(pipeline: PipelineSummary): PipelineSummary {
+    return this.view.everything ? pipeline : narrowSummary(pipeline);
+  }
+
+  board(board: Board): Board {
+    return {
+      ...narrowBoard(board, {
+        sees: stage => this.view.sees(stage),
+        isHidden: this.isHidden ?? (() => false),
+        promotion: promotion => this.promotion(promotion),
+        decision: decision => this.decision(decision),
+      }),
+      pipeline: this.summary(board.pipeline),
+    };
+  }
+
+  freight<F extends FreightWithStatus>(freight: F): F {
+    return narrowFreight(freight, stage => this.view.sees(stage));
+  }
+
+  decision(decision: Decision): Decision {
+    return this.isHidden ? hideStages(decision, this.isHidden) : decision;
+  }
+
+  promotion<P extends Promotion>(promotion: P): P {
+    const decision = this.decision(promotion.decision);
+    if (decision === promotion.decision) {
+      return promotion;
+    }
+    // What a pending one says is what its decision says.
+    const message = waitingFor(decision);
+    const { outcome } = promotion;
+    return promotion.phase === 'Pending'
+      ? {
+          ...promotion,
+          decision,
+          message,
+          ...(outcome && { outcome: { ...outcome, message } }),
+        }
+      : { ...promotion, decision };
+  }
+
+  details<P extends Omit<PromotionDetails, 'permissions'>>(details: P): P {
+    const { asks } = details;
+    return {
+      ...this.promotion(details),
+      ...(asks && { asks: asks.map(each => this.decision(each)) }),
+    };
+  }
+
+  /** Something of the history, as it was, of whatever kind. */
+  archived(archived: ArchivedRecord): ArchivedRecord {
+    return { ...archived, record: this.#within(archived.record) };
+  }
+
+  response(response: CreatePromotionResponse): CreatePromotionResponse {
+    const { promotion } = response;
+    return {
+      ...response,
+      ...(promotion && { promotion: this.promotion(promotion) }),
+      decision: this.decision(response.decision),
+    };
+  }
+
+  refusal(error: PromotionRefusedError): PromotionRefusedError {
+    const decision = this.decision(error.decision);
+    return decision === error.decision
+      ? error
+      : new PromotionRefusedError(mayNotEnter('It', decision), decision);
+  }
+
+  entry(entry: TimelineEntry): TimelineEntry {
+    const { data } = entry;
+    return data ? { ...entry, data: this.#within(data) } : entry;
+  }
+
+  inboxItem(item: InboxItem): InboxItem {
+    return {
+      ...item,
+      ...(item.promotion && { promotion: this.promotion(item.promotion) }),
+      decision: this.decision(item.decision),
+    };
+  }
+
+  #within<T>(value: T): T {
+    return this.isHidden
+      ? mapDecisions(value, decision => this.decision(decision))
+      : value;
+  }
+}

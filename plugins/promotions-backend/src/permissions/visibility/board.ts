@@ -1,0 +1,90 @@
+import {
+  Board,
+  BoardStage,
+  Decision,
+  Freeze,
+  matchesGlob,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  IsHidden,
+  stagesOfGate,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { namedFreight } from '../../engine/queries/namedFreight';
+import { narrowFreight } from './freight';
+
+interface NarrowBoardOptions {
+  sees: (stage: string) => boolean;
+  isHidden: IsHidden;
+  promotion: (promotion: Promotion) => Promotion;
+  decision: (decision: Decision) => Decision;
+}
+
+/** What of a board has decisions in it: they are looked for in nothing else. */
+export function toldOnBoard({ stages }: Board) {
+  return stages.map(
+    ({ suggestion, rollback, asks, promotion, queue, lastPromotion }) => [
+      suggestion,
+      rollback,
+      asks,
+      [promotion, lastPromotion, ...queue].map(each => each?.decision),
+    ],
+  );
+}
+
+/** A board with those stages that somebody may see. */
+export function narrowBoard(board: Board, options: NarrowBoardOptions): Board {
+  const stages = board.stages
+    .filter(stage => options.sees(stage.name))
+    .map(stage => narrowStage(stage, options));
+  // What only hidden stages name would tell what happens there.
+  const named =
+    board.namedFreight &&
+    namedFreight(stages, board.freight, board.namedFreight);
+  return {
+    ...board,
+    stages,
+    freight: board.freight.map(each => narrowFreight(each, options.sees)),
+    ...(named && {
+      namedFreight: named.map(each => narrowFreight(each, options.sees)),
+    }),
+  };
+}
+
+function narrowStage(
+  stage: BoardStage,
+  { sees, isHidden, promotion, decision }: NarrowBoardOptions,
+): BoardStage {
+  return {
+    ...stage,
+    requests: stage.requests.map(request => ({
+      ...request,
+      sources: {
+        ...request.sources,
+        stages: request.sources.stages.filter(sees),
+      },
+    })),
+    upstreams: stage.upstreams.filter(sees),
+    // Without the gate itself, what asks about a hidden stage is a requirement.
+    gates: stage.gates.filter(({ gate }) => !stagesOfGate(gate).some(isHidden)),
+    freezes: stage.freezes.map(freeze => narrowFreeze(freeze, stage.name)),
+    promotion: stage.promotion && promotion(stage.promotion),
+    queue: stage.queue.map(promotion),
+    lastPromotion: stage.lastPromotion && promotion(stage.lastPromotion),
+    ...(stage.asks && { asks: stage.asks.map(decision) }),
+    suggestion: stage.suggestion && decision(stage.suggestion),
+    ...(stage.rollback && { rollback: decision(stage.rollback) }),
+  };
+}
+
+/**
+ * What of a freeze matters to one stage. Its scope names entities and stages
+ * that have nothing to do with this one.
+ */
+function narrowFreeze(freeze: Freeze, stage: string): Freeze {
+  const { entities: _entities, selection: _selection, ...rest } = freeze;
+  return {
+    ...rest,
+    stages: freeze.stages.filter(pattern => matchesGlob(pattern, stage)),
+  };
+}

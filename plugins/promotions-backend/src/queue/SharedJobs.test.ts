@@ -1,0 +1,235 @@
+import { DefaultSchedulerService } from '@backstage/backend-defaults/scheduler';
+import { mockServices } from '@backstage/backend-test-utils';
+import { metricsServiceMock } from '@backstage/backend-test-utils/alpha';
+import { HumanDuration } from '@backstage/types';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { Store } from '../database/Store';
+import { SharedJobs } from './SharedJobs';
+
+/** Just before and just after a run, while the scheduler holds the job. */
+type Moment = 'reserved' | 'done';
+
+const LOOK_MS = 1000;
+
+describeEachDatabase('a job that one of several replicas runs', databases => {
+  const cleanups: Array<() => void> = [];
+
+  async function setUp(frequency: HumanDuration) {
+    const stops: Array<() => void> = [];
+    const stopAll = () => stops.splice(0).forEach(stop => stop());
+    cleanups.push(stopAll);
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const knex = await database.getClient();
+
+    /** A replica. Once it is gone, nothing of it reaches the database. */
+    async function start(options: { goesAt?: Moment; runsOn?: boolean } = {}) {
+      const logger = mockServices.logger.mock();
+      const replica = { runs: 0, isGone: false, warn: logger.warn };
+      const reach = (moment: Moment) => {
+        replica.isGone ||= moment === options.goesAt;
+      };
+      const whileThere = <T>(act: () => T): T => {
+        if (replica.isGone) {
+          throw new Error('Gone');
+        }
+        return act();
+      };
+      const scheduler = DefaultSchedulerService.create({
+        database: {
+          getClient: async () =>
+            new Proxy(knex, {
+              apply: (...call) => whileThere(() => Reflect.apply(...call)),
+            }),
+        },
+        logger: mockServices.logger.mock(),
+        metrics: metricsServiceMock.mock(),
+        pluginMetadata: { getId: () => 'promotions' },
+        httpRouter: mockServices.httpRouter.mock(),
+        rootLifecycle: mockServices.rootLifecycle.mock({
+          addShutdownHook: stop => stops.push(stop),
+        }),
+      });
+      const schedule = scheduler.scheduleTask.bind(scheduler);
+      scheduler.scheduleTask = task =>
+        schedule({
+          ...task,
+          fn: async signal => {
+            reach('reserved');
+            await task.fn(signal);
+            reach('done');
+          },
+        });
+      const jobs = new SharedJobs({
+        scheduler,
+        store: {
+          listRunning: () => store.listRunning(),
+          forgetRunning: async job =>
+            whileThere(() => store.forgetRunning(job)),
+          noteRunning: async job => whileThere(() => store.noteRunning(job)),
+        },
+        logger,
+        beatMs: 100,
+        lookMs: LOOK_MS,
+      });
+      await jobs.schedule({
+        id: 'read',
+        frequency,
+        timeout: { hours: 1 },
+        fn: async signal => {
+          replica.runs++;
+          while (options.runsOn && !signal.aborted) {
+            await sleep(50);
+          }
+        },
+      });
+      return Object.assign(replica, { watch: () => jobs.watch() });
+    }
+    return { start, stopAll };
+  }
+
+  // Concurrent, because Backstage's scheduler polls only every five seconds.
+  describe('on the real scheduler', () => {
+    afterAll(() => cleanups.forEach(cleanup => cleanup()));
+
+    it.concurrent(
+      'is started again when its process is gone, long before its timeout',
+      async () => {
+        const { start } = await setUp({ hours: 1 });
+        const first = await start({ runsOn: true });
+        await until(async () => first.runs > 0);
+        const other = await start();
+        await other.watch();
+        await sleep(3 * LOOK_MS);
+        expect(other.warn).not.toHaveBeenCalled();
+
+        first.isGone = true;
+
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
+
+    it.concurrent(
+      'is started again when its process stopped before it gave the job back',
+      async () => {
+        const { start, stopAll } = await setUp({ hours: 1 });
+        const first = await start({ runsOn: true, goesAt: 'done' });
+        await until(async () => first.runs > 0);
+        stopAll();
+        const other = await start();
+        await other.watch();
+
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
+
+    it.concurrent.each<Moment>(['reserved', 'done'])(
+      'has its next run when its process was killed as soon as it was %s',
+      async goesAt => {
+        const { start } = await setUp({ seconds: 1 });
+        const first = await start({ goesAt });
+        await until(async () => first.isGone);
+        const other = await start();
+        await other.watch();
+
+        expect(await until(async () => other.runs > 0)).toBe(true);
+      },
+    );
+
+    it.concurrent('is left alone between two runs', async () => {
+      const { start } = await setUp({ hours: 1 });
+      const only = await start();
+      await only.watch();
+      await until(async () => only.runs > 0);
+      await sleep(3 * LOOK_MS);
+
+      expect(only.runs).toBe(1);
+      expect(only.warn).not.toHaveBeenCalled();
+    });
+  });
+});
+
+describe('jobs get the time for their next beat', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  const BEATS = [{ job: 'read', beat: 'one' }];
+
+  async function setUp() {
+    const scheduler = mockServices.scheduler.mock();
+    const store = {
+      noteRunning: jest.fn(),
+      listRunning: jest.fn(async () => BEATS),
+      forgetRunning: jest.fn(),
+    };
+    const logger = mockServices.logger.mock();
+    const jobs = new SharedJobs({ scheduler, store, logger });
+    await jobs.schedule({
+      id: 'read',
+      frequency: { hours: 1 },
+      timeout: { hours: 1 },
+      fn: () => {},
+    });
+    await jobs.watch();
+    const [{ fn }] = scheduler.scheduleTask.mock.lastCall!;
+    const lookAfter = async (ms: number) => {
+      jest.advanceTimersByTime(ms);
+      await fn(new AbortController().signal);
+    };
+    return { store, lookAfter };
+  }
+
+  it('after a look that the database held up', async () => {
+    const { store, lookAfter } = await setUp();
+    store.listRunning.mockImplementation(async () => {
+      jest.advanceTimersByTime(10_000);
+      return BEATS;
+    });
+
+    await lookAfter(0);
+    await lookAfter(0);
+    expect(store.forgetRunning).not.toHaveBeenCalled();
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
+  });
+
+  it('after the database was away', async () => {
+    const { store, lookAfter } = await setUp();
+    await lookAfter(0);
+    store.listRunning.mockRejectedValueOnce(new Error('Away'));
+    await expect(lookAfter(10_000)).rejects.toThrow('Away');
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).not.toHaveBeenCalled();
+
+    await lookAfter(10_000);
+    expect(store.forgetRunning).toHaveBeenCalledTimes(1);
+  });
+});
+
+describe('work that is announced while its job ends', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  it('starts the job again', async () => {
+    const scheduler = mockServices.scheduler.mock();
+    scheduler.triggerTask.mockRejectedValueOnce(new Error('It is running.'));
+    const jobs = new SharedJobs({
+      scheduler,
+      store: {
+        noteRunning: jest.fn(),
+        listRunning: jest.fn(),
+        forgetRunning: jest.fn(),
+      },
+      logger: mockServices.logger.mock(),
+    });
+
+    await jobs.announceWork('read');
+    await jest.runAllTimersAsync();
+
+    expect(scheduler.triggerTask.mock.calls).toEqual([['read'], ['read']]);
+  });
+});

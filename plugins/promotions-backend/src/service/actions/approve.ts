@@ -1,0 +1,55 @@
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { approve } from '../router/calls';
+import { parseAs } from '../../lib/http/parse';
+import { ActionsRegistryService } from '../../alpha';
+import type { ActionContext } from './registerActions';
+import { decisionSchema, freightName, pipelineId, stageName } from './schemas';
+
+export function registerApprove(
+  registry: ActionsRegistryService,
+  context: ActionContext,
+): void {
+  registry.register({
+    name: 'approve',
+    title: 'Approve or reject freight at a gate',
+    description:
+      'Approves or rejects freight at an approval gate, in your name. You have to be an approver for the gate. A waiting promotion can start immediately after an approval. Only your latest decision counts.',
+    // A promotion may start, which replaces what runs; the same again changes
+    // nothing.
+    attributes: { readOnly: false, destructive: true, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          pipeline: pipelineId(z),
+          stage: stageName(z),
+          freight: freightName(z),
+          gate: z
+            .string()
+            .describe('Id of the requirement, from explain-decision'),
+          decision: z.enum(['approve', 'reject']),
+          comment: z.string().optional(),
+          plan: z
+            .string()
+            .optional()
+            .describe('From explain-decision; refuses if the plan has changed'),
+        }),
+      output: z => z.object({ decision: decisionSchema(z) }),
+    },
+    action: async ({ input, credentials }) => {
+      const { pipeline, ...fields } = input;
+      const { id } = parseAs(operations.approve.params, { id: pipeline });
+      const request = parseAs(operations.approve.body!, fields);
+      const caller = context.callerOf(credentials);
+      return {
+        output: {
+          decision: await context.audited(
+            'approve',
+            caller,
+            { id, ...request },
+            () => approve(context, caller, id, request),
+          ),
+        },
+      };
+    },
+  });
+}

@@ -1,0 +1,59 @@
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { listPipelines } from '../router/calls';
+import { parseAs } from '../../lib/http/parse';
+import { ActionsRegistryService } from '../../alpha';
+import type { ActionContext } from './registerActions';
+
+export function registerListPipelines(
+  registry: ActionsRegistryService,
+  context: ActionContext,
+): void {
+  registry.register({
+    name: 'list-pipelines',
+    title: 'List promotion pipelines',
+    description:
+      'Lists the promotion pipelines that you may see, with the catalog entity of each and the state of its document. The other actions of this plugin need the ids.',
+    attributes: { readOnly: true, destructive: false, idempotent: true },
+    schema: {
+      input: z =>
+        z.object({
+          entityRef: z
+            .string()
+            .optional()
+            .describe(
+              'Only pipelines of this entity, such as component:default/shop',
+            ),
+          state: z.enum(['Active', 'Broken', 'Archived']).optional(),
+          limit: z.number().int().min(1).max(100).optional(),
+          cursor: z
+            .string()
+            .optional()
+            .describe('nextCursor of the previous answer, for more items'),
+        }),
+      output: z =>
+        z.object({
+          items: z.array(
+            z.object({
+              id: z.string(),
+              entityRef: z.string(),
+              name: z.string(),
+              title: z.string().optional(),
+              description: z.string().optional(),
+              state: z.enum(['Active', 'Broken', 'Archived']),
+            }),
+          ),
+          nextCursor: z
+            .string()
+            .optional()
+            .describe('If present, there are more items'),
+        }),
+    },
+    action: async ({ input, credentials }) => ({
+      output: await listPipelines(
+        context,
+        context.callerOf(credentials),
+        parseAs(operations.listPipelines.query, input),
+      ),
+    }),
+  });
+}

@@ -1,0 +1,70 @@
+import { ConfigReader } from '@backstage/config';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { readDuration } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { DAY, MINUTE, SECOND } from './numbers';
+import { AskConfig } from '../../integrations/events/Sender';
+
+const file = z
+  .string()
+  .startsWith('/', 'must be the absolute path of a file')
+  .optional();
+
+const secret = z
+  .string()
+  .regex(
+    /^[\x21-\x7e]+$/,
+    'must contain only letters, digits and symbols, without white space',
+  );
+
+export const ask = z
+  .strictObject({
+    url: z.url({ protocol: /^https?$/ }).refine(url => !/[?#@]/.test(url), {
+      message:
+        'must be a URL without a user name, password, query or fragment. Put the credentials in token or tokenFile',
+    }),
+    token: secret.optional(),
+    tokenFile: file,
+    caFile: file,
+    namespaces: z
+      .array(
+        z
+          .string()
+          .regex(
+            /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/,
+            'must be the name of a Kubernetes namespace',
+          ),
+      )
+      .max(100)
+      .default([]),
+    selector: z.string().min(1).max(1000).optional(),
+    every: duration(10 * SECOND, DAY).default(MINUTE),
+    timeout: duration(SECOND, 10 * MINUTE).default(MINUTE),
+  })
+  .refine(({ token, tokenFile }) => !(token && tokenFile), {
+    path: ['tokenFile'],
+    message: 'cannot be used together with token',
+  });
+
+/** As all times of the configuration: a text, or an object as `{ minutes: 5 }`. */
+function duration(shortest: number, longest: number) {
+  return z
+    .unknown()
+    .transform((value, context) => {
+      try {
+        const config = new ConfigReader({ value: value as string });
+        return readDuration(config, 'value');
+      } catch {
+        context.addIssue({
+          code: 'custom',
+          message: "must be a duration such as '30s' or { minutes: 5 }",
+        });
+        return z.NEVER;
+      }
+    })
+    .refine(ms => ms >= shortest && ms <= longest, {
+      message: `must be between ${formatDuration(
+        shortest,
+      )} and ${formatDuration(longest)}`,
+    });
+}

@@ -1,0 +1,23 @@
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { z } from 'zod';
+import { entities } from '../../engine/administration/schemas';
+import { NOTIFICATION_KINDS } from '../../integrations/notifications/kinds';
+
+const name = z.string().min(1).max(100);
+
+const channel = z
+  .strictObject({
+    name,
+    url: z
+      .url({ protocol: /^https?$/ })
+      .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user or password'),
+    entities,
+    environments: z.array(name).min(1).optional(),
+    kinds: z
+      .array(z.enum(NOTIFICATION_KINDS))
+      .min(1)
+      .default(['approval-wanted']),
+  })
+  .transform(read => ({ ...read, entities: toEntityFilter(read.entities) }));
+
+export const chatChannels = z.array(channel);

@@ -1,0 +1,118 @@
+import { ConfigReader } from '@backstage/config';
+import fs from 'node:fs';
+import path from 'node:path';
+import ts from 'typescript';
+import { readConfig } from './readConfig';
+import { NOTIFICATION_KINDS } from '../../integrations/notifications/kinds';
+import { createRegistry } from '../../engine/registry';
+import { readTemplates } from '../../catalog/templates/config';
+import { HISTORY, LIMITS, OUTBOX } from './limits';
+import { EVENTS } from './senders';
+import { warnOfSuspiciousKeys } from './suspiciousKeys';
+
+const declared = fs.readFileSync(
+  path.join(__dirname, '../../config.d.ts'),
+  'utf8',
+);
+const page = (name: string) =>
+  fs.readFileSync(path.join(__dirname, '../../../../docs', name), 'utf8');
+const operations = page('operations/configuration.md');
+
+/** Paths of all keys that `config.d.ts` declares with a value of their own. */
+function declaredKeys(): string[] {
+  const source = ts.createSourceFile(
+    'config.d.ts',
+    declared,
+    ts.ScriptTarget.Latest,
+    true,
+  );
+  const keys: string[] = [];
+  const visit = (members: ts.NodeArray<ts.TypeElement>, prefix: string) => {
+    for (const member of members) {
+      if (ts.isPropertySignature(member) && member.type) {
+        const key = `${prefix}${member.name.getText()}`;
+        const nested =
+          ts.isTypeLiteralNode(member.type) &&
+          member.type.members.every(ts.isPropertySignature);
+        if (nested) {
+          visit((member.type as ts.TypeLiteralNode).members, `${key}.`);
+        } else {
+          keys.push(key);
+        }
+      }
+    }
+  };
+  for (const statement of source.statements) {
+    if (ts.isInterfaceDeclaration(statement)) {
+      visit(statement.members, '');
+    }
+  }
+  return keys;
+}
+
+/** A configuration in which that key alone has a value. */
+function withValue(key: string, value: unknown) {
+  return new ConfigReader(
+    key
+      .split('.')
+      .reduceRight<any>((inner, part) => ({ [part]: inner }), value),
+  );
+}
+
+const keys = declaredKeys();
+
+describe('the configuration that is declared', () => {
+  it.each(keys)('is read: %s', key => {
+    // Nothing that has a meaning anywhere.
+    const config = withValue(key, [{ no: 'sense' }]);
+    expect(() => {
+      readConfig(config);
+      readTemplates(config, createRegistry());
+    }).toThrow(key);
+  });
+
+  it('causes no warning, nor do the keys of modules', () => {
+    const all = [...keys, 'promotions.git.cache', 'promotions.spinnaker.url'];
+    expect(all.flatMap(key => warnOfSuspiciousKeys(withValue(key, 1)))).toEqual(
+      [],
+    );
+  });
+
+  it.each(keys.filter(key => key.split('.').length <= 3))(
+    'is suggested for a misspelling: %s',
+    key => {
+      expect(warnOfSuspiciousKeys(withValue(`${key}x`, 1))).toEqual([
+        `Unknown configuration key \`${key}x\` is ignored. Did you mean \`${key
+          .split('.')
+          .pop()}\`?`,
+      ]);
+    },
+  );
+
+  it('is checked for ambiguous time zones', () => {
+    const freezes = [{ windows: [{ from: '2026-12-24', timeZone: 'BST' }] }];
+    expect(
+      warnOfSuspiciousKeys(withValue('promotions.freezes', freezes)),
+    ).toEqual([expect.stringMatching(/^promotions.freezes: .*Europe\/London/)]);
+  });
+
+  it('has every limit that is read', () => {
+    const read = [
+      ...Object.keys(LIMITS).map(key => `promotions.limits.${key}`),
+      ...Object.keys(OUTBOX).map(key => `promotions.outbox.${key}`),
+      ...Object.keys(HISTORY).map(key => `promotions.history.${key}`),
+      ...Object.keys(EVENTS).map(key => `promotions.events.${key}`),
+    ];
+    expect(keys).toEqual(expect.arrayContaining(read));
+  });
+
+  it('has every kind of notification, and so has the page for administrators', () => {
+    const [, kinds] = /kinds\?: Array<([^>]+)>/.exec(declared) ?? [];
+    expect([...kinds.matchAll(/'([\w-]+)'/g)].map(([, kind]) => kind)).toEqual(
+      NOTIFICATION_KINDS,
+    );
+    for (const kind of NOTIFICATION_KINDS) {
+      expect(operations).toMatch(new RegExp(`^\\| \`${kind}\` `, 'm'));
+    }
+  });
+});

@@ -1,0 +1,209 @@
+import { Config } from '@backstage/config';
+import { InputError } from '@backstage/errors';
+import {
+  Environment,
+  Freeze,
+  Policy,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  ParseGatesOptions,
+  toEntityFilter,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
+import { z } from 'zod';
+import { PUSH_TOPICS } from '../../catalog/RepositoryPushes';
+import { check, entities, host } from '../../engine/administration/schemas';
+import { ChatChannelConfig } from '../../integrations/notifications/ChatChannel';
+import { chatChannels } from './chat';
+import { LimitsConfig, readLimits } from './limits';
+import { QueueConfig, readQueue } from './queue';
+import { PacesConfig, readPaces } from './paces';
+import {
+  configuredEnvironments,
+  configuredFreezes,
+  configuredPolicies,
+  refuseFormerKey,
+} from './rules';
+import {
+  secretName,
+  secrets,
+  withKnownSecrets,
+  withOwnedSecrets,
+} from './secrets';
+import {
+  assertHeard,
+  EventsConfig,
+  readEvents,
+  senders,
+  topics,
+  withOwnSecrets,
+} from './senders';
+import { grantedCluster } from '../../outbound/clusters';
+import { GRANTED_TOPIC_PATTERN, isOwnTopic } from '../../outbound/topics';
+import { SenderConfig } from '../../integrations/events/configuredSenders';
+import { GrantOptions } from '../../outbound/grants';
+import { builtInConditionSources } from '../../execution/sources';
+
+/** The configuration of the backend with all defaults; times in milliseconds. */
+export interface PromotionsConfig
+  extends GrantOptions,
+    LimitsConfig,
+    QueueConfig,
+    PacesConfig {
+  documents: PacesConfig['documents'] & {
+    /** Topics of the events service that tell of pushes to repositories. */
+    pushTopics: string[];
+  };
+  senders: SenderConfig[];
+  events: EventsConfig;
+  chat: ChatChannelConfig[];
+  /** The strictest last. */
+  environments: Environment[];
+  policies: Policy[];
+  freezes: Freeze[];
+  workingDirectory: string;
+}
+
+const name = z.string().min(1).max(100);
+
+const DEPLOYMENTS_HELP =
+  'must be true, false or a name such as `{entity}/{stage}`: letters, digits, `-_./`, {entity}, {pipeline} and at least {stage}';
+
+const deployments = z.union(
+  [
+    z.boolean().transform(on => (on ? '{stage}' : undefined)),
+    z
+      .string()
+      .max(100)
+      .regex(
+        /^(?=.*\{stage\})([\w./-]|\{(entity|pipeline|stage)\})+$/,
+        DEPLOYMENTS_HELP,
+      ),
+  ],
+  DEPLOYMENTS_HELP,
+);
+
+const grants = z.array(
+  z.strictObject({
+    name,
+    entities,
+    environments: z.array(name).min(1).optional(),
+    repositories: z
+      .array(
+        z.strictObject({
+          url: z.url({ protocol: /^https?$/ }),
+          deployments: deployments.optional(),
+          allowLoopback: z.boolean().default(false),
+          credentials: z
+            .strictObject({
+              username: z.string().min(1),
+              password: z.string().min(1),
+            })
+            .optional(),
+        }),
+      )
+      .default([]),
+    hosts: z
+      .array(
+        z.strictObject({
+          host,
+          allowLoopback: z.boolean().default(false),
+        }),
+      )
+      .default([]),
+    secrets: z.array(secretName).default([]),
+    clusters: z.array(grantedCluster).optional(),
+    topics: z
+      .array(
+        z
+          .string()
+          .regex(
+            GRANTED_TOPIC_PATTERN,
+            'must be a topic such as `deployments`, or `deployments.*` for all below it',
+          )
+          .refine(topic => !isOwnTopic(topic), {
+            message:
+              'must not be `promotions` or begin with `promotions.`, which this plugin uses itself',
+          }),
+      )
+      .optional(),
+  }),
+);
+
+const pushTopics = z.array(z.string().min(1).max(255));
+
+/** Read one by one, further down. */
+const rules = z.array(z.unknown());
+
+const builtIn: ParseGatesOptions['registry'] = {
+  conditionSources: new Map(
+    builtInConditionSources.map(source => [source.uses, source]),
+  ),
+};
+
+/**
+ * Reads `promotions` of the configuration.
+ *
+ * @param registry - what `check` gates of policies may ask
+ * @throws InputError that names the key which is wrong
+ */
+export function readConfig(
+  rootConfig: Config,
+  registry: ParseGatesOptions['registry'] = builtIn,
+): PromotionsConfig {
+  const config = rootConfig.getOptionalConfig('promotions');
+  refuseFormerKey(config?.getOptional('autoPromotion'));
+  const read = <T>(key: string, schema: z.ZodType<T>, fallback: unknown): T =>
+    check(`promotions.${key}`, schema, config?.getOptional(key) ?? fallback);
+  const values = new Map(Object.entries(read('secrets', secrets, {})));
+  const known = withOwnSecrets(unique('senders', read('senders', senders, [])));
+  const heard = read('events.topics', topics, []);
+  assertHeard(known, heard);
+  const paces = readPaces(config);
+  return {
+    ...paces,
+    documents: {
+      ...paces.documents,
+      pushTopics: read('documents.pushTopics', pushTopics, PUSH_TOPICS),
+    },
+    grants: withKnownSecrets(
+      unique('grants', read('grants', grants, [])),
+      values,
+    ).map(grant => ({ ...grant, entities: toEntityFilter(grant.entities) })),
+    secrets: values,
+    senders: known.map(sender => ({
+      ...sender,
+      entities: toEntityFilter(sender.entities),
+    })),
+    events: readEvents(config, heard),
+    chat: unique('chat', read('chat', chatChannels, [])),
+    environments: withOwnedSecrets(
+      unique(
+        'environments',
+        configuredEnvironments(read('environments', rules, [])),
+      ),
+      values,
+    ),
+    policies: unique(
+      'policies',
+      configuredPolicies(read('policies', rules, []), registry),
+    ),
+    freezes: unique('freezes', configuredFreezes(read('freezes', rules, []))),
+    workingDirectory: workingDirectory(rootConfig),
+    ...readLimits(config),
+    ...readQueue(config),
+  };
+}
+
+function unique<T extends { name: string }>(key: string, items: T[]): T[] {
+  const seen = new Set<string>();
+  for (const [index, item] of items.entries()) {
+    if (seen.has(item.name)) {
+      throw new InputError(
+        `The configuration is wrong: promotions.${key}[${index}].name: ${item.name} is used twice. Give each entry its own name`,
+      );
+    }
+    seen.add(item.name);
+  }
+  return items;
+}

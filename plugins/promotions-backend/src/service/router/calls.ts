@@ -1,0 +1,232 @@
+import {
+  ApproveRequest,
+  CreateFreightRequest,
+  CreatePromotionRequest,
+  CreatePromotionResponse,
+  Decision,
+  Freight,
+  FreightChanges,
+  freightCreatePermission,
+  gateApprovePermission,
+  gateOverridePermission,
+  Page,
+  PipelineSummary,
+  Preview,
+  PreviewRequest,
+  promotionCreatePermission,
+  PromotionRefusedError,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  ChangesAccess,
+  freightChanges,
+} from '../../integrations/comparison/freightChanges';
+import { Engine } from '../../engine/createEngine';
+import { Caller } from '../../permissions/Caller';
+import { Previewer } from '../../execution/preview/Previewer';
+import { eachInTurn, inTurns } from '../../lib/inTurns';
+import { canonicalRef } from '../../lib/entityRef';
+import { RouterStore } from './lookUp';
+import { pageOfVisible } from '../../permissions/visibility/paging';
+import { VisiblePipeline } from '../../permissions/visibility';
+
+/*
+ * What can be asked both over HTTP and by an action: each of these authorizes,
+ * asks the engine, and narrows what is answered, so that both are the same.
+ */
+
+/** What the calls need beside who makes them. */
+export interface CallSources {
+  engine: Engine;
+  store: RouterStore;
+}
+
+const DEFAULT_PAGE = 25;
+
+/** The pipelines that the caller may see. @throws InputError */
+export async function listPipelines(
+  { store }: CallSources,
+  caller: Caller,
+  query: {
+    entityRef?: string;
+    state?: PipelineSummary['state'];
+    limit?: number;
+    cursor?: string;
+  },
+): Promise<Page<PipelineSummary>> {
+  const { state, limit = DEFAULT_PAGE, cursor } = query;
+  const entityRef =
+    query.entityRef && canonicalRef(query.entityRef, 'query.entityRef');
+  // Those of one entity are few; otherwise the store looks only for what the
+  // caller may see, as far as that is known.
+  const entityRefs = entityRef ? undefined : await caller.readableEntities();
+  const page = await pageOfVisible({
+    limit,
+    cursor,
+    list: part =>
+      store.listPipelines({ ...part, entityRef, entityRefs, state }),
+    visible: items => caller.readable(items),
+  });
+  const items = await Promise.all(
+    page.items.map(pipeline => toldOf(store, caller, pipeline)),
+  );
+  return { ...page, items };
+}
+
+async function toldOf(
+  store: RouterStore,
+  caller: Caller,
+  summary: PipelineSummary,
+): Promise<PipelineSummary> {
+  if (await caller.seesEverything(summary)) {
+    return summary;
+  }
+  const pipeline = await VisiblePipeline.of(store, caller, summary);
+  const narrow = await pipeline.narrowing(undefined);
+  return narrow.summary(summary);
+}
+
+/** @throws NotFoundError */
+export async function getDecisions(
+  { engine, store }: CallSources,
+  caller: Caller,
+  pipelineId: string,
+  query: { stage?: string; freight?: string },
+): Promise<{ at: string; items: Decision[] }> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  if (query.stage !== undefined) {
+    pipeline.addressedStage(query.stage);
+  }
+  const { at, items } = await engine.decisions(
+    pipeline.id,
+    query,
+    caller.actor,
+  );
+  const told = items.filter(({ stage }) => pipeline.view.sees(stage));
+  const narrow = await pipeline.narrowing(told);
+  const narrowed = await inTurns(
+    eachInTurn(told, each => narrow.decision(each)),
+  );
+  return { at, items: narrowed };
+}
+
+/** @throws NotFoundError, InputError */
+export async function getChanges(
+  { changes, store }: Pick<CallSources, 'store'> & { changes: ChangesAccess },
+  caller: Caller,
+  pipelineId: string,
+  query: { stage: string; freight: string },
+): Promise<FreightChanges> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  pipeline.addressedStage(query.stage);
+  return freightChanges(changes, pipeline.id, query);
+}
+
+/** @throws NotAllowedError */
+export async function createFreight(
+  { engine, store }: CallSources,
+  caller: Caller,
+  pipelineId: string,
+  request: CreateFreightRequest,
+): Promise<{ freight: Freight; created: boolean }> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  await caller.assertInPipeline(freightCreatePermission, pipeline.summary);
+  return engine.createFreight(pipeline.id, request, caller.actor);
+}
+
+/** @throws NotAllowedError, PromotionRefusedError */
+export async function createPromotion(
+  { engine, store }: CallSources,
+  caller: Caller,
+  pipelineId: string,
+  request: CreatePromotionRequest,
+  idempotencyKey?: string,
+): Promise<CreatePromotionResponse> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  const stage = pipeline.stage(request.stage);
+  await caller.assertInStage(
+    promotionCreatePermission,
+    pipeline.summary,
+    stage,
+  );
+  if (request.override) {
+    await caller.assertInStage(gateOverridePermission, pipeline.summary, stage);
+  }
+  try {
+    const response = await engine.createPromotion(
+      pipeline.id,
+      request,
+      caller.actor,
+      idempotencyKey,
+    );
+    const narrow = await pipeline.narrowing(response);
+    return narrow.response(response);
+  } catch (error) {
+    if (error instanceof PromotionRefusedError) {
+      const narrow = await pipeline.narrowing(error.decision);
+      throw narrow.refusal(error);
+    }
+    throw error;
+  }
+}
+
+/**
+ * For those who may promote, and for approvers of what is in their inbox. No
+ * more than that: it runs steps, and shows lines of a repository that the
+ * approver may have no access to.
+ *
+ * @throws NotAllowedError
+ */
+export async function previewPromotion(
+  {
+    engine,
+    previewer,
+    store,
+  }: CallSources & { previewer: Pick<Previewer, 'preview'> },
+  caller: Caller,
+  pipelineId: string,
+  request: PreviewRequest,
+): Promise<Preview> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  const { id, summary } = pipeline;
+  const stage = pipeline.stage(request.stage);
+  const onlyApproves =
+    !(await caller.mayInStage(promotionCreatePermission, summary, stage)) &&
+    (await caller.mayInStage(gateApprovePermission, summary, stage));
+  const inbox = onlyApproves
+    ? await engine.inboxOf(id, [stage.name], caller.actor)
+    : [];
+  const asked = inbox.find(({ freight }) =>
+    [freight.id, freight.alias].includes(request.freight),
+  );
+  if (!asked) {
+    await caller.assertInStage(promotionCreatePermission, summary, stage);
+  }
+  const freight = asked?.freight.id ?? request.freight;
+  // An approver sees the set that was requested, and no other.
+  const others = asked
+    ? asked.promotion?.freight.filter(one => one !== freight)
+    : request.with;
+  return previewer.preview(
+    id,
+    { ...request, freight, with: others },
+    caller.actor,
+  );
+}
+
+/** @throws NotAllowedError */
+export async function approve(
+  { engine, store }: CallSources,
+  caller: Caller,
+  pipelineId: string,
+  request: ApproveRequest,
+): Promise<Decision> {
+  const pipeline = await VisiblePipeline.open(store, caller, pipelineId);
+  await caller.assertInStage(
+    gateApprovePermission,
+    pipeline.summary,
+    pipeline.stage(request.stage),
+  );
+  const decision = await engine.approve(pipeline.id, request, caller.actor);
+  const narrow = await pipeline.narrowing(decision);
+  return narrow.decision(decision);
+}

@@ -1,0 +1,117 @@
+import {
+  AuditorService,
+  HttpAuthService,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
+import { EngineHealth } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Operation,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import express, { Router } from 'express';
+import PromiseRouter from 'express-promise-router';
+import { ChangesAccess } from '../../integrations/comparison/freightChanges';
+import { Engine } from '../../engine/createEngine';
+import { Fleet } from '../../fleet/scope';
+import { Authorizer } from '../../permissions/Authorizer';
+import { Previewer } from '../../execution/preview/Previewer';
+import { Templates } from '../../catalog/templates/createTemplates';
+import { addAdministrationRoutes } from './routes/administration';
+import { addApprovalRoutes } from './routes/approvals';
+import { addBulkRoutes } from './routes/bulk';
+import { addDeliveryRoutes } from './routes/delivery';
+import { addCalendarRoutes } from './routes/calendar';
+import {
+  answerRefusedPromotions,
+  tellLostConnections,
+  tellUnreadableBodies,
+} from './errors';
+import { createEventRouter, EventRouterOptions } from './routes/events';
+import { addFreightRoutes } from './routes/freight';
+import { addIdentityRoutes } from './routes/identity';
+import { addLogRoutes } from './routes/logs';
+import { refuseHostileJson } from '../../lib/http/hostileJson';
+import { RouterStore } from './lookUp';
+import { addMatrixRoutes } from './routes/matrix';
+import { addPipelineRoutes } from './routes/pipelines';
+import { addPromotionRoutes } from './routes/promotions';
+import { addRunRoutes } from './routes/runs';
+import { addServiceRoutes } from './routes/service';
+import { addStageRoutes } from './routes/stages';
+import { addTemplateRoutes } from './routes/templates';
+
+/** What {@link createRouter} needs. */
+export interface RouterOptions {
+  engine: Engine;
+  store: RouterStore;
+  fleet: Fleet;
+  authorizer: Authorizer;
+  /** How it is found out what freight changes. */
+  changes: ChangesAccess;
+  previewer: Pick<Previewer, 'preview'>;
+  httpAuth: HttpAuthService;
+  auditor: AuditorService;
+  templates: Templates;
+  /** How deployment events come in. */
+  events: Pick<EventRouterOptions, 'senders' | 'receiver'>;
+  /** How far the engine is behind. */
+  health(): Promise<EngineHealth>;
+  /** Larger bodies are refused; default: 256 KiB. */
+  maxBodyBytes?: number;
+  /** Where the API is served, for its OpenAPI document. */
+  baseUrl?: string;
+  now?: () => Date;
+  logger?: LoggerService;
+}
+
+/**
+ * The REST API, to be mounted as the router of the plugin. Errors are left to
+ * the error middleware of Backstage. The paths of {@link authPolicies} must be
+ * open to requests without credentials.
+ */
+export function createRouter(options: RouterOptions): Router {
+  const { now = () => new Date() } = options;
+  const router = PromiseRouter();
+  router.use(
+    createEventRouter({ ...options.events, auditor: options.auditor, now }),
+  );
+  router.use(
+    express.json({
+      limit: options.maxBodyBytes ?? '256kb',
+      reviver: refuseHostileJson,
+    }),
+  );
+  router.use(tellUnreadableBodies());
+  addServiceRoutes(router, options);
+  addPipelineRoutes(router, options);
+  addIdentityRoutes(router, {
+    ...options,
+    identities: options.templates.identities,
+  });
+  addMatrixRoutes(router, options);
+  addFreightRoutes(router, options);
+  addPromotionRoutes(router, options);
+  addRunRoutes(router, options);
+  addLogRoutes(router, options);
+  addDeliveryRoutes(router, options);
+  addApprovalRoutes(router, options);
+  addBulkRoutes(router, options);
+  addStageRoutes(router, options);
+  addTemplateRoutes(router, options);
+  addCalendarRoutes(router, options);
+  addAdministrationRoutes(router, options);
+  router.use(answerRefusedPromotions());
+  router.use(tellLostConnections(options.logger));
+  return router;
+}
+
+/**
+ * What the HTTP router of the plugin must let through without credentials:
+ * what is public, and what carries a signature instead.
+ */
+export const authPolicies = Object.values<Operation>(operations)
+  .filter(operation => operation.access !== 'credentials')
+  .map(operation => ({
+    path: operation.path,
+    allow: 'unauthenticated' as const,
+  }));

@@ -1,0 +1,302 @@
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
+import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
+import { approvalGate } from '@promotions/testkit/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { brokenDocument, pendingEvent } from '@promotions/testkit/fixtures';
+import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
+import { Store } from '../../../database/Store';
+import { isPostgres, rowsOf } from '../../../database/sql/dialect';
+import { downTo } from '../../../database/__testUtils__/migrations';
+import { termsFound } from '../../../database/versions/VersionStore';
+import { bulkWorld } from '../__testUtils__/bulkWorld';
+
+describeEachDatabase('many pipelines at once', databases => {
+  const setUp = async (gates?: Gate[]) =>
+    bulkWorld(await databases.create(), gates);
+  const dev = { environment: 'dev' };
+  const staging = { environment: 'staging' };
+  const bad = { search: 'proxy:bad' };
+  const one = (pattern: RegExp) => [expect.stringMatching(pattern)];
+
+  it('tells where an image runs, ran and waits', async () => {
+    const { add, ship, post, where } = await setUp([approvalGate('ok')]);
+    await ship(await add('1', 'bad'));
+    const freight = await ship(await add('2', 'bad'));
+    await post('promotions', { stage: 'staging', freight, request: true });
+    await post('promotions', { stage: 'dev', freight: await add('3', 'bad') });
+    await add('4', 'badge', 'b');
+
+    expect(await where('proxy:bad')).toEqual([
+      '3, arrives dev',
+      '2, runs dev, waits staging',
+      '1, ran dev',
+    ]);
+    expect(await where('bbbbbbb')).toEqual(['4']);
+  });
+
+  it('shows what runs, however many newer versions are found', async () => {
+    const { add, ship, where } = await setUp();
+    await ship(await add('1', 'bad'));
+    for (let n = 2; n < 14; n++) {
+      await add(`${n}`, 'bad');
+    }
+    expect((await where('proxy')).slice(9)).toEqual(['4', '1, runs dev']);
+  });
+
+  it('pages over what the caller may see, without a query a row', async () => {
+    const { api, add, get } = await setUp();
+    let queries = 0;
+    api.knex.on(
+      'query',
+      ({ sql }) => (queries += Number(!sql.includes('environments'))),
+    );
+    const cost = async () => {
+      queries = 0;
+      await get('versions', bad);
+      return queries;
+    };
+    await add('1', 'bad');
+    const ofOne = await cost();
+    for (const name of ['a', 'b']) {
+      await add('1', 'bad', 'a', (await api.declare(name, component(name))).id);
+    }
+    expect(await cost()).toBe(ofOne);
+
+    api.state.hidden.set(BEN, 'component:default/a');
+    const first = await get('versions', { ...bad, limit: 1 }, BEN);
+    const rest = await get(
+      'versions',
+      { ...bad, cursor: first.nextCursor },
+      BEN,
+    );
+    expect([...first.items, ...rest.items].map(it => it.pipeline.name)).toEqual(
+      ['b', 'podinfo'],
+    );
+  });
+
+  it('finds freight of an earlier release, by an index', async () => {
+    const { api, database, add, where } = await setUp();
+    await add('1', 'bad');
+    await downTo(api.knex, '20261225000003_freight_terms.js');
+    await Store.create(database);
+    expect(await where('proxy:bad')).toEqual(['1']);
+
+    const steps = await api.knex.transaction(async tx => {
+      const query = termsFound(tx, new VersionSearch('9f2c1ab0'));
+      if (isPostgres(tx)) {
+        await tx.raw('set local enable_seqscan = off');
+      }
+      return rowsOf(
+        tx,
+        `explain ${isPostgres(tx) ? '' : 'query plan'} ${query}`,
+        [],
+      );
+    });
+    expect(JSON.stringify(steps)).toContain('freight_terms_term_idx');
+  });
+
+  it('goes back past all versions with the bad image, under any tag', async () => {
+    const { add, ship, plan, post } = await setUp();
+    const good = await ship(await add('1', 'good', 'b'));
+    await ship(await add('2', 'candidate'));
+    await ship(await add('3', 'bad'));
+    await ship(await add('4', 'bad'));
+
+    expect(await plan('rollBack', dev)).toEqual(['go dev 3']);
+    expect(await plan('rollBack', bad)).toEqual(['go dev 1']);
+    expect(await plan('reject', bad)).toEqual(['go 4', 'go 3', 'go 2']);
+    expect(await plan('rollBack', { search: 'proxy' })).toEqual(
+      one(/^refused dev No earlier/),
+    );
+    await post('promotions', { stage: 'dev', freight: good });
+    expect(await plan('rollBack', bad)).toEqual(one(/^nothing dev 1/));
+  });
+
+  it('does not keep quiet about a bad version on its way', async () => {
+    const { add, plan, post } = await setUp();
+    await post('promotions', { stage: 'dev', freight: await add('1', 'bad') });
+    expect(await plan('rollBack', bad)).toEqual(one(/^refused dev.*Abort it/));
+  });
+
+  it('tells of a bad version that is requested, or that only a target has', async () => {
+    const { api, add, ship, post, plan, where } = await setUp([
+      approvalGate('ok'),
+    ]);
+    const freight = await ship(await add('1', 'bad'));
+    await post('promotions', { stage: 'staging', freight, request: true });
+    await ship(await add('2', 'good', 'b'));
+    const at = api.state.now.toISOString();
+    const event = { at, receivedAt: at, stage: 'prod', target: 'prod' };
+    await api.store.takeEvents(
+      [pendingEvent(api.id, 1, { ...event, revision: 'bad' })],
+      api.state.now,
+    );
+    await api.settle();
+
+    expect(await where('proxy:bad')).toEqual([
+      '1, ran dev, waits staging, reported prod',
+    ]);
+    expect(await plan('rollBack', bad)).toEqual([
+      ...one(/^refused staging.*pending/),
+      ...one(/^refused prod.*last report of prod/),
+    ]);
+  });
+
+  it('finds what a replica of an earlier release adds meanwhile', async () => {
+    const { api, add, where } = await setUp();
+    await add('1', 'bad');
+    await api.knex('freight_terms').delete();
+    await api.knex('freight').update({ has_terms: false });
+    expect(await where('proxy:bad')).toEqual(['1']);
+  });
+
+  it('rejects versions that are older than the limit of freight', async () => {
+    const { api, add, plan } = await setUp();
+    await add('1', 'bad');
+    await add('2', 'good', 'b');
+    const read = api.store.readSnapshot.bind(api.store);
+    api.store.readSnapshot = (id, options) =>
+      read(id, { ...options, freightLimit: 1 });
+    expect(await plan('reject', bad)).toEqual(['go 1']);
+  });
+
+  it('does not name a pipeline after the place of a hidden document', async () => {
+    const { api, get } = await setUp();
+    const { id, entityRef } = await api.store.savePipelineDocument(
+      brokenDocument({ ref: 'url:https://git.example.com/hidden.yaml' }),
+      api.state.now,
+    );
+    api.state.policy = ({ name }) =>
+      name.endsWith('stage.read') ? DENY : ALLOW;
+    const { items } = await get('plan', {
+      action: 'promote',
+      pipeline: id,
+      ...dev,
+    });
+    expect(items).toMatchObject([{ pipeline: { name: entityRef } }]);
+  });
+
+  it('decides each row by gates, failures and permissions', async () => {
+    const { api, add, ship, plan, post } = await setUp([approvalGate('ok')]);
+    const freight = await add('1', 'bad');
+    expect(await plan('promote', dev)).toEqual(['go dev 1']);
+    expect(await plan('promote', staging)).toEqual(
+      one(/^refused.*may not enter/),
+    );
+    await ship(freight);
+    expect(await plan('promote', dev)).toEqual(one(/^nothing dev/));
+    expect(await plan('promote', staging)).toEqual(one(/^request staging 1/));
+    await post('promotions', { stage: 'staging', freight, request: true });
+    expect(await plan('approve', staging)).toEqual(one(/^nothing/));
+    expect(await plan('approve', staging, BEN)).toEqual(['go staging 1 ok']);
+    expect(await plan('reject', staging, BEN)).toEqual(['go staging 1 ok']);
+    expect(await plan('reject', staging)).toEqual(['go staging 1']);
+    await ship(await add('2', 'next', 'b'), 'Failed');
+    expect(await plan('promote', dev)).toEqual(one(/^refused dev 2.*failed/));
+
+    await add('3', 'next', 'b');
+    api.state.policy = ({ name }) => (name.endsWith('.read') ? ALLOW : DENY);
+    expect(await plan('promote', dev)).toEqual(
+      one(/^refused.*promotion.create/),
+    );
+    expect(await plan('approve', staging, BEN)).toEqual(
+      one(/^refused.*gate.approve/),
+    );
+    expect(await plan('reject', bad)).toEqual(one(/^refused.*freight.reject/));
+  });
+
+  it('does not replace a fix that came after the plan', async () => {
+    const { add, ship, post } = await setUp();
+    const back = { stage: 'dev', freight: await ship(await add('1', 'good')) };
+    const replaces = await ship(await add('2', 'bad'));
+    const fix = await ship(await add('3', 'fixed'));
+
+    const late = await post('promotions', { ...back, replaces }).expect(409);
+    expect(late.body.error.message).toMatch('it runs 3 now');
+    await post('promotions', { ...back, replaces: null }).expect(409);
+    await post('promotions', { ...back, replaces: fix }).expect(201);
+  });
+
+  it('does not replace what the caller has not seen', async () => {
+    const { add, ship, post } = await setUp();
+    const seen = [await ship(await add('1', 'good'))];
+    const next = { stage: 'dev', freight: await add('2', 'next') };
+    const fix = await ship(await add('3', 'fixed'));
+
+    const late = await post('promotions', { ...next, seen }).expect(409);
+    expect(late.body.error.message).toMatch('it runs 3 now');
+    await post('promotions', { ...next, seen: [fix] }).expect(201);
+  });
+
+  it('promotes again only what the caller has seen arrive', async () => {
+    const { add, ship, post } = await setUp();
+    const freight = await ship(await add('1', 'good'));
+    const again = { stage: 'dev', freight };
+
+    const late = await post('promotions', { ...again, seen: [] }).expect(200);
+    expect(late.body).toMatchObject({
+      outcome: 'existing',
+      promotion: { phase: 'Succeeded' },
+    });
+    await post('promotions', { ...again, seen: [freight] }).expect(201);
+  });
+
+  it('does not queue a rollback behind a fix that is on its way', async () => {
+    const { add, ship, post, plan } = await setUp();
+    const freight = await ship(await add('1', 'good', 'b'));
+    const replaces = await ship(await add('2', 'bad'));
+    const fix = await add('3', 'fix', 'c');
+    await post('promotions', { stage: 'dev', freight: fix });
+
+    expect(await plan('rollBack', bad)).toEqual(one(/^refused.*3 is being/));
+    await post('promotions', { stage: 'dev', freight, replaces }).expect(409);
+    const back = (...seen: string[]) =>
+      post('promotions', { stage: 'dev', freight, seen });
+    const { body } = await back(replaces).expect(409);
+    expect(body.error.message).toMatch('3 is being promoted to dev');
+
+    const queued = await add('4', 'better', 'c');
+    await post('promotions', { stage: 'dev', freight: queued });
+    await back(replaces, fix).expect(409);
+    await back(replaces, fix, queued).expect(201);
+  });
+
+  it('rolls back past a promotion that will never start', async () => {
+    const { api, add, ship, post, plan, moveDev } = await setUp();
+    const freight = await ship(await add('1', 'good', 'b'));
+    const replaces = await add('2', 'bad');
+    for (const id of [replaces, await add('3', 'fix', 'c')]) {
+      await post('promotions', { stage: 'dev', freight: id }).expect(201);
+    }
+    await moveDev('lab');
+    await api.finish(api.id, 'dev');
+    await api.settle();
+
+    expect(await plan('rollBack', bad)).toEqual(one(/^\w+ dev 1$/));
+    const back = { stage: 'dev', freight, replaces, seen: [replaces] };
+    const { body } = await post('promotions', back).expect(201);
+    expect(body.promotion.phase).toBe('Running');
+  });
+
+  it('rejects once when asked twice', async () => {
+    const { api, add, post, plan } = await setUp();
+    const body = { freight: await add('1', 'bad'), reason: 'Leaks.' };
+    await post('rejections', body).expect(204);
+    await post('rejections', body).expect(204);
+
+    const { items } = await api.store.listTimeline(api.id, { limit: 20 });
+    expect(items.filter(it => it.kind === 'freight.rejected')).toHaveLength(1);
+    expect(await plan('reject', bad)).toEqual(one(/^nothing 1/));
+  });
+
+  it.each([
+    ['action=promote', 'give an environment'],
+    ['action=promote&search=1', 'only reject and rollBack'],
+  ])('refuses a plan for %s', async (query, message) => {
+    const { api } = await setUp();
+    const { body } = await api
+      .call('get', `/fleet/plan?pipeline=${api.id}&${query}`)
+      .expect(400);
+    expect(body.error.message).toMatch(message);
+  });
+});

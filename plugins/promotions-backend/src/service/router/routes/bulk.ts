@@ -1,0 +1,37 @@
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Router } from 'express';
+import { PipelineAccess } from '../../../engine/changePipeline';
+import { findVersions } from '../../../fleet/bulk/findVersions';
+import { planBulk } from '../../../fleet/bulk/planBulk';
+import { Fleet } from '../../../fleet/scope';
+import { RouterStore } from '../lookUp';
+import { addRoute, RouteContext } from '../route';
+
+/** Where a version is, and what an action would do in many pipelines. */
+export function addBulkRoutes(
+  router: Router,
+  context: RouteContext & {
+    store: RouterStore;
+    fleet: Fleet;
+    changes: { access: PipelineAccess };
+  },
+): void {
+  const { store, fleet, changes } = context;
+
+  addRoute(
+    router,
+    context,
+    operations.findVersions,
+    async ({ caller, query }) => ({
+      status: 200,
+      body: await findVersions({ store, fleet }, caller, query),
+    }),
+  );
+
+  addRoute(router, context, operations.planBulk, async ({ caller, query }) => ({
+    status: 200,
+    body: {
+      items: await planBulk({ access: changes.access, fleet }, caller, query),
+    },
+  }));
+}

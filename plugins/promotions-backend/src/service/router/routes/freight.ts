@@ -1,0 +1,153 @@
+import {
+  freightApprovePermission,
+  freightCreatePermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Router } from 'express';
+import { Engine } from '../../../engine/createEngine';
+import { Caller } from '../../../permissions/Caller';
+import { createFreight } from '../calls';
+import { freightOf, RouterStore } from '../lookUp';
+import { addRoute, RouteContext } from '../route';
+import { VisiblePipeline } from '../../../permissions/visibility';
+import {
+  assertMayLift,
+  assertMayReject,
+} from '../../../permissions/rejections';
+
+const DEFAULT_PAGE = 50;
+
+export function addFreightRoutes(
+  router: Router,
+  context: RouteContext & { engine: Engine; store: RouterStore },
+): void {
+  const { engine, store } = context;
+
+  addRoute(
+    router,
+    context,
+    operations.listFreight,
+    async ({ caller, params, query }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      const page = await store.listFreight(pipeline.id, {
+        ...query,
+        limit: query.limit ?? DEFAULT_PAGE,
+      });
+      const narrow = await pipeline.narrowing(undefined);
+      return {
+        status: 200,
+        body: { ...page, items: page.items.map(each => narrow.freight(each)) },
+      };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.createFreight,
+    async ({ caller, params, body }) => {
+      const { freight, created } = await createFreight(
+        context,
+        caller,
+        params.id,
+        body,
+      );
+      return { status: created ? 201 : 200, body: freight };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.getFreight,
+    async ({ caller, params }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      const freight = await freightOf(store, pipeline.id, params.freight);
+      const narrow = await pipeline.narrowing(undefined);
+      return { status: 200, body: narrow.freight(freight) };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.updateFreight,
+    async ({ caller, params, body }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      await caller.assertInPipeline(freightCreatePermission, pipeline.summary);
+      return {
+        status: 200,
+        body: await engine.updateFreight(
+          pipeline.id,
+          params.freight,
+          body,
+          caller.actor,
+        ),
+      };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.clearFreight,
+    async ({ caller, params, body }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      await assertMayClear(caller, pipeline, body.stage);
+      await engine.clearFreight(pipeline.id, body, caller.actor);
+      return { status: 204 };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.withdrawClearing,
+    async ({ caller, params, query }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      await assertMayClear(caller, pipeline, query.stage);
+      await engine.withdrawClearing(pipeline.id, query, caller.actor);
+      return { status: 204 };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.rejectFreight,
+    async ({ caller, params, body }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      await assertMayReject(caller, pipeline, body.stage);
+      await engine.rejectFreight(pipeline.id, body, caller.actor);
+      return { status: 204 };
+    },
+  );
+
+  addRoute(
+    router,
+    context,
+    operations.liftRejection,
+    async ({ caller, params, query }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      const freight = await store.getFreight(pipeline.id, query.freight);
+      const rejection = freight?.status.rejections.find(
+        ({ stage }) => stage === query.stage,
+      );
+      await assertMayLift(caller, pipeline, query.stage, rejection);
+      await engine.liftRejection(pipeline.id, query, caller.actor);
+      return { status: 204 };
+    },
+  );
+}
+
+async function assertMayClear(
+  caller: Caller,
+  pipeline: VisiblePipeline,
+  stage: string,
+): Promise<void> {
+  await caller.assertInStage(
+    freightApprovePermission,
+    pipeline.summary,
+    pipeline.stage(stage),
+  );
+}

@@ -1,0 +1,104 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  promotionAbortPermission,
+  promotionCreatePermission,
+  Stage,
+  StagePermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Router } from 'express';
+import { Engine } from '../../../engine/createEngine';
+import { Caller } from '../../../permissions/Caller';
+import { freightOf, RouterStore } from '../lookUp';
+import { addRoute, RouteContext } from '../route';
+import { VisiblePipeline } from '../../../permissions/visibility';
+import { visibleRun, visibleTask } from '../visibleWork';
+
+const DEFAULT_PAGE = 25;
+
+/** What followed once freight was in a stage, and its tasks. */
+export function addRunRoutes(
+  router: Router,
+  context: RouteContext & { engine: Engine; store: RouterStore },
+): void {
+  const { engine, store } = context;
+
+  addRoute(
+    router,
+    context,
+    operations.listRuns,
+    async ({ caller, params, query }) => {
+      const pipeline = await VisiblePipeline.open(store, caller, params.id);
+      const freight =
+        query.freight && (await freightOf(store, pipeline.id, query.freight));
+      const page = await store.listRuns(pipeline.id, {
+        ...query,
+        freight: freight ? freight.id : undefined,
+        stages: pipeline.listed,
+        limit: query.limit ?? DEFAULT_PAGE,
+      });
+      return { status: 200, body: page };
+    },
+  );
+
+  addRoute(router, context, operations.getRun, async ({ caller, params }) => {
+    caller.prepare([promotionCreatePermission, promotionAbortPermission]);
+    const { pipeline, stage } = await visibleRun(store, caller, params.runId);
+    const may = async (permission: StagePermission) =>
+      stage !== undefined &&
+      caller.mayInStage(permission, pipeline.summary, stage);
+    const [details, mayRerun, mayAbort] = await Promise.all([
+      engine.getRun(params.runId),
+      may(promotionCreatePermission),
+      may(promotionAbortPermission),
+    ]);
+    const possible = details.permissions;
+    return {
+      status: 200,
+      body: {
+        ...details,
+        permissions: {
+          rerun: mayRerun ? possible.rerun : [],
+          abort: mayAbort && possible.abort,
+        },
+      },
+    };
+  });
+
+  addRoute(
+    router,
+    context,
+    operations.rerun,
+    async ({ caller, params, body }) => {
+      const { pipeline, stage } = await visibleRun(store, caller, params.runId);
+      await assertInStage(promotionCreatePermission, caller, pipeline, stage);
+      const run = await engine.rerun(params.runId, body, caller.actor, stage);
+      return { status: 200, body: run };
+    },
+  );
+
+  addRoute(router, context, operations.abortRun, async ({ caller, params }) => {
+    const { pipeline, stage } = await visibleRun(store, caller, params.runId);
+    await assertInStage(promotionAbortPermission, caller, pipeline, stage);
+    const run = await engine.abortRun(params.runId, caller.actor);
+    return { status: 200, body: run };
+  });
+
+  addRoute(router, context, operations.getTask, async ({ caller, params }) => {
+    await visibleTask(store, caller, params.taskId);
+    return { status: 200, body: await engine.getTask(params.taskId) };
+  });
+}
+
+/** @throws ConflictError where nothing is known of the stage any more */
+async function assertInStage(
+  permission: StagePermission,
+  caller: Caller,
+  pipeline: VisiblePipeline,
+  stage: Stage | undefined,
+): Promise<void> {
+  if (!stage) {
+    throw new ConflictError('The pipeline no longer has this stage.');
+  }
+  await caller.assertInStage(permission, pipeline.summary, stage);
+}

@@ -1,0 +1,121 @@
+import {
+  Board,
+  FreezePreview,
+} from '@promotions/backstage-plugin-promotions-common';
+import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { BEN } from '@promotions/testkit/api';
+import { calendarWorld } from '../__testUtils__/calendarWorld';
+import { expectAnswer } from '../__testUtils__/expectAnswer';
+
+const PREVIEW = '/fleet/freeze-preview';
+
+const others = (length: number) =>
+  Array.from(
+    { length },
+    (_, n) => `component:default/${`${n}`.padStart(63, 'x')}`,
+  );
+
+describeEachDatabase('a freeze of what was chosen', databases => {
+  const setUp = async () => calendarWorld(await databases.create());
+
+  it.each<[string, object, string[]]>([
+    [
+      'a component',
+      { selection: { entityRefs: ['Component:Pay'] } },
+      ['pay dev', 'pay prod'],
+    ],
+    [
+      'an owner',
+      { selection: { owners: ['group:web'] }, stages: ['d*'] },
+      ['cart dev', 'shop dev'],
+    ],
+    [
+      'both, in an environment',
+      {
+        selection: {
+          entityRefs: ['component:cart'],
+          owners: ['group:money'],
+          environments: ['live'],
+        },
+      },
+      ['cart prod', 'pay prod'],
+    ],
+    [
+      'stages without an environment',
+      {
+        selection: { environments: ['dev', 'prod'] },
+        entities: { 'metadata.name': 'shop' },
+      },
+      ['shop dev'],
+    ],
+    [
+      '2,000 components',
+      { selection: { entityRefs: [...others(1999), 'component:shop'] } },
+      ['shop dev', 'shop prod'],
+    ],
+  ])('holds and wakes what its preview shows: %s', async (_, scope, hit) => {
+    const { api, ids, freeze } = await setUp();
+    await api
+      .call('post', '/environments')
+      .send({ name: 'live', owns: { targets: ['prod'] } })
+      .expect(201);
+    await api.settle();
+
+    const answer = await api.call('post', PREVIEW).send(scope);
+    expectAnswer(answer, operations.previewFreeze, 200);
+    const { items }: FreezePreview = answer.body;
+    expect(
+      items.flatMap(({ name, stages }) => stages.map(one => `${name} ${one}`)),
+    ).toEqual(hit);
+
+    await freeze(scope);
+    expect((await api.store.duePipelines(api.state.now, 10)).sort()).toEqual(
+      items.map(({ id }) => id).sort(),
+    );
+    const frozen: string[] = [];
+    for (const [name, id] of Object.entries(ids)) {
+      const { body, text } = await api.call('get', `/pipelines/${id}/board`);
+      const { stages }: Board = body;
+      frozen.push(
+        ...stages
+          .filter(stage => stage.freezes.length > 0)
+          .map(stage => `${name} ${stage.name}`),
+      );
+      // It names components that the reader may not know of.
+      expect(text).not.toContain('entityRefs');
+    }
+    expect(frozen).toEqual(hit);
+  });
+
+  it('previews what is hidden like what does not exist', async () => {
+    const { api } = await setUp();
+    const entityRefs = ['cart', 'pay', 'none'].map(
+      name => `component:default/${name}`,
+    );
+    const { body } = await api
+      .call('post', PREVIEW, BEN)
+      .send({ selection: { entityRefs } });
+    expect(body).toMatchObject({
+      pipelines: 1,
+      stages: 1,
+      environments: ['dev'],
+      missed: entityRefs.slice(1),
+    });
+  });
+
+  it('says what is wrong with a selection', async () => {
+    const { api } = await setUp();
+    for (const [selection, message] of [
+      [{ entityRefs: [] }, 'must not be empty'],
+      [{ owners: ['web'] }, 'must be an entity reference'],
+      [{ entityRefs: others(2001) }, '2000'],
+    ]) {
+      const { body } = await api
+        .call('post', PREVIEW)
+        .send({ selection })
+        .expect(400);
+      expect(body.error.message).toContain(message);
+    }
+  });
+});

@@ -1,0 +1,141 @@
+import { authServiceFactory } from '@backstage/backend-defaults/auth';
+import { httpAuthServiceFactory } from '@backstage/backend-defaults/httpAuth';
+import { permissionsServiceFactory } from '@backstage/backend-defaults/permissions';
+import {
+  BackstageCredentials,
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
+import { catalogServiceRef } from '@backstage/plugin-catalog-node';
+import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import request from 'supertest';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
+import { component } from '@promotions/testkit/api';
+import { startBackend } from '@promotions/testkit/backend';
+import { toStoredEntity } from '../../../database/pipelines/storedEntity';
+import { Store } from '../../../database/Store';
+
+/** Tokens as the manual has them, with what each may do. */
+const MACHINES = {
+  build: 'promotions.pipeline.read, promotions.freight.create',
+  monitor:
+    'promotions.pipeline.read, promotions.stage.read, promotions.condition.report',
+  agent: 'promotions.pipeline.read, promotions.stage.read',
+};
+
+const tokenOf = (name: string) => `token-of-${name}-0123456789`;
+
+describeSqlite('a machine with a restricted token', databases => {
+  it('does what the token is for, and nothing else', async () => {
+    const { database } = await databases.create();
+    const store = await Store.create({ database });
+    const entity = component('podinfo', 'group:default/team-a');
+    const { id } = await store.savePipelineDocument(
+      goodDocument({ pipeline: pipeline(), entity: toStoredEntity(entity) }),
+      new Date(),
+    );
+    const backend = await startBackend({
+      database,
+      features: [
+        authServiceFactory,
+        httpAuthServiceFactory,
+        permissionsServiceFactory,
+        // As the client of the catalog does, it asks for a token first.
+        createServiceFactory({
+          service: catalogServiceRef,
+          deps: { auth: coreServices.auth },
+          factory: ({ auth }) => {
+            const catalog = catalogServiceMock({ entities: [entity] });
+            return Object.assign(catalog, {
+              getEntitiesByRefs: async (
+                query: Parameters<typeof catalog.getEntitiesByRefs>[0],
+                { credentials }: { credentials: BackstageCredentials },
+              ) => {
+                await auth.getPluginRequestToken({
+                  onBehalfOf: credentials,
+                  targetPluginId: 'catalog',
+                });
+                const { items } = await catalog.getEntities();
+                return { items: query.entityRefs.map(() => items[0]) };
+              },
+            });
+          },
+        }),
+      ],
+      config: {
+        permission: { enabled: true },
+        backend: {
+          auth: {
+            externalAccess: Object.entries(MACHINES).map(
+              ([subject, permission]) => ({
+                type: 'static',
+                options: { token: tokenOf(subject), subject },
+                accessRestrictions: [{ plugin: 'promotions', permission }],
+              }),
+            ),
+          },
+        },
+      },
+    });
+    const send = (
+      who: keyof typeof MACHINES,
+      method: 'get' | 'post' | 'put',
+      path: string,
+      body?: object,
+    ) =>
+      request(backend.server)
+        [method](`/api/promotions${path}`)
+        .set('Authorization', `Bearer ${tokenOf(who)}`)
+        .send(body);
+    const call = async (...args: Parameters<typeof send>) =>
+      (await send(...args)).status;
+    const errorsFor = async (who: keyof typeof MACHINES, stage: string) =>
+      [
+        await send(who, 'post', `/pipelines/${id}/promotions`, {
+          stage,
+          freight: 'any',
+        }),
+        await send(
+          who,
+          'put',
+          `/pipelines/${id}/stages/${stage}/conditions/Healthy`,
+          { status: 'True' },
+        ),
+      ].map(({ body }) => body.error.message.replace(stage, '<stage>'));
+    const freight = {
+      artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
+    };
+    const condition = `/pipelines/${id}/stages/dev/conditions/Healthy`;
+    const policy = { name: 'all', autoPromotion: true };
+    try {
+      const did: Record<string, number[]> = {};
+      for (const who of ['build', 'monitor', 'agent'] as const) {
+        did[who] = [
+          await call(who, 'get', `/pipelines/${id}/board`),
+          await call(who, 'post', `/pipelines/${id}/freight`, freight),
+          await call(who, 'put', condition, { status: 'True' }),
+          await call(who, 'post', '/policies', policy),
+          await call(who, 'post', `/pipelines/${id}/promotions`, {
+            stage: 'dev',
+            freight: 'any',
+          }),
+        ];
+      }
+      expect(did).toEqual({
+        build: [200, 201, 404, 403, 400],
+        monitor: [200, 403, 200, 403, 403],
+        agent: [200, 403, 403, 403, 403],
+      });
+
+      // The error names the missing permission, whether or not the stage exists.
+      const hint = expect.stringContaining('promotions.stage.read');
+      const hidden = await errorsFor('build', 'dev');
+      expect(hidden).toEqual([hint, hint]);
+      expect(await errorsFor('build', 'missing')).toEqual(hidden);
+      expect(await errorsFor('agent', 'missing')).not.toContainEqual(hint);
+    } finally {
+      await backend.stop();
+    }
+  }, 60_000);
+});

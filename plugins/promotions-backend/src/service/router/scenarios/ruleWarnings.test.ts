@@ -1,0 +1,105 @@
+import { component, createTestApi } from '@promotions/testkit/api';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { stageAfter } from '@promotions/testkit/engine';
+import { pipeline } from '@promotions/testkit/fixtures';
+import { configuredEnvironments } from '../../config/rules';
+
+const NOTHING = 'Matches no stage that you can see.';
+const url = 'https://git.example.com/shop/deploy';
+
+describeEachDatabase('warnings', databases => {
+  async function start() {
+    const entity = component('podinfo', 'group:default/team-a');
+    const prod = {
+      ...stageAfter('prod', ['staging']),
+      environment: 'production',
+    };
+    const api = await createTestApi(await databases.create(), {
+      entities: [{ ...entity, spec: { ...entity.spec, owner: 'team-a' } }],
+      pipeline: pipeline({ stages: [stageAfter('staging', []), prod] }),
+    });
+    api.state.configured.environments = configuredEnvironments([
+      {
+        name: 'production',
+        owns: { repositories: [{ url, paths: ['prod'] }] },
+      },
+    ]);
+    return api;
+  }
+
+  it.each<[object, string[] | undefined]>([
+    [{ stages: ['PROD'] }, undefined],
+    [{ stages: ['prod, staging'] }, undefined],
+    [{ entities: { 'spec.owner': 'group:default/team-a' } }, undefined],
+    [{ entities: { 'spec.owner': { $in: ['Group:team-a'] } } }, undefined],
+    [{ entities: { 'spec.owner': 'user:default/team-a' } }, [NOTHING]],
+    [
+      { environments: ['prodution'] },
+      ['Unknown environment `prodution`. Did you mean `production`?', NOTHING],
+    ],
+    [
+      { selection: { environments: ['prodution'] } },
+      [
+        'Unknown environment or stage `prodution`. Did you mean `production`?',
+        NOTHING,
+      ],
+    ],
+    [
+      { stages: ['prod', 'stagin'] },
+      ['Unknown stage `stagin`. Did you mean `staging`?'],
+    ],
+    [
+      { stages: ['production'] },
+      [
+        'Unknown stage `production`. To select the environment, use `environments`.',
+        NOTHING,
+      ],
+    ],
+    [
+      {
+        windows: [{ schedule: '0 16 * * 5', duration: '8h', timeZone: 'BST' }],
+      },
+      [
+        'Time zone `BST` is ambiguous and is read as `Asia/Dhaka`. Did you mean `Europe/London`?',
+      ],
+    ],
+  ])('of the freeze %j', async (fields, warnings) => {
+    const { call } = await start();
+    const { body } = await call('post', '/freezes')
+      .send({
+        name: 'incident',
+        reason: 'Outage.',
+        windows: [{ from: '2000-01-01T00:00:00Z' }],
+        ...fields,
+      })
+      .expect(201);
+    expect(body.warnings).toEqual(warnings);
+    expect((await call('get', '/freezes')).body.items).toEqual([body]);
+  });
+
+  it('name the unknown environment in a gate of a policy', async () => {
+    const { call, id, freight } = await start();
+    const { body } = await call('post', '/policies').send({
+      name: 'route',
+      gates: [{ name: 'gate', verifiedIn: { environment: 'prodution' } }],
+    });
+    const warning =
+      'Unknown environment `prodution`. Did you mean `production`?';
+    expect(body.warnings).toEqual([warning]);
+    await freight('1.0.0');
+    expect((await call('get', `/pipelines/${id}/board`)).text).toContain(
+      warning,
+    );
+  });
+
+  it.each([
+    ['prod/eu', [expect.stringMatching(/^Overlaps with `production`/)]],
+    ['test', undefined],
+  ])('of an environment that owns %s', async (path, warnings) => {
+    const { call } = await start();
+    const { body } = await call('post', '/environments')
+      .send({ name: 'mine', owns: { repositories: [{ url, paths: [path] }] } })
+      .expect(201);
+    expect(body.warnings).toEqual(warnings);
+  });
+});

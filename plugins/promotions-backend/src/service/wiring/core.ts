@@ -1,0 +1,167 @@
+import { ScmIntegrations } from '@backstage/integration';
+import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-node';
+import { CatalogPeople } from '../../catalog/people';
+import { Comparer } from '../../integrations/comparison/Comparer';
+import {
+  namingUnsetVariables,
+  readConfig,
+  warnOfPolicies,
+  warnOfSuspiciousKeys,
+  warnOfUnknownEnvironments,
+} from '../config';
+import { bindStoredApprovals } from '../../engine/approvals/bindStoredApprovals';
+import { bindStoredTasks } from '../../engine/approvals/bindStoredTasks';
+import { PipelineAccess } from '../../engine/changePipeline';
+import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
+import { readHealth, unaskedFor } from '../../engine/queries/health';
+import { createEngine, EngineHooks } from '../../engine/createEngine';
+import { createRegistry } from '../../engine/registry';
+import { Fleet } from '../../fleet/scope';
+import { createDeploymentReporter } from '../../integrations/forges/createForges';
+import { createOutbounds } from '../../outbound';
+import { loggedLookup } from '../../outbound/lookup';
+import { createQueue } from '../../queue/createQueue';
+import { serviceConditionSources } from '../../execution/sources';
+import { engineSteps } from '../../execution/steps/engineSteps';
+import { Store } from '../../database/Store';
+import { withCauses } from '../../lib/withCauses';
+import { Telemetry } from '../../lib/telemetry';
+import { Histories } from '../../integrations/probes/Histories';
+import { Services } from './services';
+
+/** Callbacks through which the engine notifies the rest of the backend. */
+export type EngineListener = EngineHooks & Pick<PipelineAccess, 'written'>;
+
+/** The engine, with the configuration, store and queue that all parts share. */
+export async function createCore(
+  services: Services,
+  registry: ReturnType<typeof createRegistry>,
+  listener: EngineListener,
+) {
+  const { auth, catalog } = services;
+  const logger = withCauses(services.logger);
+  registry.addConditionSource(...serviceConditionSources(services));
+  const config = await namingUnsetVariables(services.config, () =>
+    readConfig(services.config, registry),
+  );
+  [
+    ...warnOfSuspiciousKeys(services.config),
+    ...warnOfPolicies(config.policies),
+  ].forEach(text => logger.warn(text));
+  await ensurePrivateDirectory(config.workingDirectory);
+  const now = () => new Date();
+  const telemetry = new Telemetry(services);
+  const queue = await createQueue({
+    database: services.database,
+    logger,
+    now,
+    schema: config.queue.schema,
+    listen: config.queue.listen,
+    pollIntervalMs: config.queue.pollMs,
+    scanIntervalMs: config.limits.poll,
+  });
+  const known = new KnownEnvironments(
+    () => config.environments,
+    () => store.listEnvironments(),
+  );
+  const environments = known.current;
+  const store: Store = await Store.create({
+    database: services.database,
+    environments,
+    enqueue: queue.enqueue,
+    limits: config.limits,
+  });
+  const fleet = new Fleet(store.database, known).keepUp(services);
+  warnOfUnknownEnvironments(config, await environments()).forEach(text =>
+    logger.warn(text),
+  );
+  const asked = config.senders.flatMap(({ ask, name }) => (ask ? [name] : []));
+  const health = () =>
+    readHealth(store, now(), config.health.behindAfterMs, asked);
+  telemetry.watchQueues(health);
+  telemetry.watchSenders(asked, () => unaskedFor(store, asked, now()));
+  telemetry.watchPromotions(() => store.countOpenPromotions());
+  const integrations = ScmIntegrations.fromConfig(services.config);
+  const outbounds = createOutbounds({
+    config,
+    integrations,
+    environments: known.whenRead,
+    cachedEnvironments: known.cached,
+    lookup: loggedLookup(logger),
+  });
+
+  const uiBaseUrl = services.config.getString('app.baseUrl');
+  const reporter = createDeploymentReporter(config.grants, {
+    database: store.database,
+    forges: registry.forges,
+    outbounds,
+    uiBaseUrl,
+    now,
+    logger,
+  });
+  const histories = new Histories({
+    store,
+    known: () => registry.commitHistories,
+    outboundFor: outbounds.outboundFor,
+    answered: id => queue.wake({ kind: 'pipeline', id }),
+    timeoutMs: config.discovery.timeoutMs,
+    logger,
+  });
+  const comparer = new Comparer({
+    known: () => registry.commitHistories,
+    outboundFor: outbounds.outboundFor,
+    timeoutMs: config.discovery.timeoutMs,
+    logger,
+  });
+  const access: PipelineAccess = {
+    store,
+    now,
+    telemetry,
+    conditionsPerStage: config.limits.conditionsPerStage,
+    configured: config,
+    registry,
+    environments: known,
+    people: new CatalogPeople({
+      catalog,
+      auth,
+      logger,
+      now,
+      maxAgeMs: config.people.refreshIntervalMs,
+    }),
+    forges: reporter,
+    written: listener.written,
+    histories: pipelineId => histories.answersFor(pipelineId),
+  };
+  await bindStoredApprovals(access, logger);
+  await bindStoredTasks(access, logger);
+  const engine = createEngine(access, listener, {
+    intake: config.events.intake,
+    logger,
+  });
+  registry.addStepRunner(
+    ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),
+  );
+  return {
+    services,
+    registry,
+    config,
+    logger,
+    now,
+    telemetry,
+    queue,
+    environments,
+    store,
+    fleet,
+    health,
+    integrations,
+    outbounds,
+    reporter,
+    histories,
+    comparer,
+    access,
+    engine,
+    uiBaseUrl,
+  };
+}
+
+export type Core = Awaited<ReturnType<typeof createCore>>;

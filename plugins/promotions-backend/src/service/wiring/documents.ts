@@ -1,0 +1,52 @@
+import { PipelineCatalog } from '../../catalog';
+import { RepositoryPushes } from '../../catalog/RepositoryPushes';
+import { createTemplates } from '../../catalog/templates/createTemplates';
+import { Core } from './core';
+import { Watching } from './watching';
+
+/** Where pipelines come from: templates, and the documents of entities. */
+export function createDocuments(parts: Core & Watching) {
+  const { services, registry, config, logger, now, queue } = parts;
+  const { environments, store, integrations, outbounds, watched } = parts;
+  const { auth, catalog } = services;
+  const templates = createTemplates({
+    ...{ catalog, auth, registry, environments, logger, now },
+    config: services.config,
+    database: store.database,
+    reachFor: outbounds.reachFor,
+    saved: (summary, pipeline) => watched.follow(summary, pipeline),
+    dueAt: at => queue.schedule(at),
+  });
+  const pipelines = new PipelineCatalog({
+    templated: templates.pipelines,
+    identities: templates.identities,
+    catalog,
+    auth,
+    reader: services.reader,
+    store,
+    registry,
+    reachFor: outbounds.reachFor,
+    environments,
+    resolveUrl: options => integrations.resolveUrl(options),
+    logger,
+    now,
+    maxBytes: config.documents.maxBytes,
+    timeoutMs: config.documents.timeoutMs,
+    concurrency: config.limits.documents,
+    saved: summary => watched.follow(summary),
+  });
+  const pushes = new RepositoryPushes({
+    store,
+    bitbucketServers: integrations.bitbucketServer
+      .list()
+      .map(({ config: { apiBaseUrl } }) =>
+        apiBaseUrl.replace(/\/rest\/api\/[^/]+\/?$/, ''),
+      ),
+    read: entityRef => pipelines.sync(entityRef),
+    logger,
+  });
+
+  return { templates, pipelines, pushes };
+}
+
+export type Documents = ReturnType<typeof createDocuments>;

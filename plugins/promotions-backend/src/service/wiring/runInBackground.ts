@@ -1,0 +1,98 @@
+import { startDelivery } from '../../fleet/delivery/startDelivery';
+import { SharedJobs } from '../../queue/SharedJobs';
+import { dueWork } from '../../queue/dueWork';
+import { workHandlers } from './workHandlers';
+import { SenderAsker } from '../../integrations/events/polling/SenderAsker';
+import { listenForDeployments } from '../../integrations/events/DeploymentTopics';
+import { Core } from './core';
+import { Documents } from './documents';
+import { Api } from './serveApi';
+import { Watching } from './watching';
+import { Workers } from './workers';
+
+/** Starts work and jobs with the backend, and stops them with it. */
+export function runInBackground(
+  parts: Core & Workers & Watching & Documents & Api,
+) {
+  const { services, config, logger, now, telemetry, queue } = parts;
+  const { environments, store, fleet, histories, comparer, engine } = parts;
+  const { worker, previewer, outbox, historian, receiver, watcher } = parts;
+  const { forges, watched, templates, pipelines, pushes, authorizer } = parts;
+  const { senders } = parts;
+  const { auth, lifecycle, scheduler } = services;
+  const asker = new SenderAsker({
+    store,
+    environments,
+    receiver,
+    now,
+    logger,
+  });
+  const refresh = { milliseconds: config.documents.refreshIntervalMs };
+  lifecycle.addStartupHook(async () => {
+    worker.start();
+    queue.start({
+      due: dueWork(store),
+      handlers: workHandlers({ engine, worker, limits: config.limits }),
+    });
+    outbox.start();
+    await forges.start(services.events);
+    await listenForDeployments({
+      events: services.events,
+      topics: config.events.topics,
+      senders,
+      receiver,
+      logger,
+    });
+    await pushes.listen(services.events, config.documents.pushTopics);
+    const jobs = new SharedJobs({ scheduler, store, logger });
+    await asker.schedule(jobs, senders.values());
+    await jobs.schedule({
+      id: 'read-documents',
+      frequency: refresh,
+      timeout: { minutes: 10 },
+      fn: signal => pipelines.syncAll(signal),
+    });
+    await templates.schedule(jobs, refresh);
+    await scheduler.scheduleTask({
+      id: 'watch-pipelines',
+      frequency: refresh,
+      timeout: { minutes: 10 },
+      scope: 'local',
+      fn: async () => {
+        await watched.sync();
+        await store.forgetProbes(now());
+        await store.placeFreight();
+      },
+    });
+    await jobs.schedule({
+      id: 'archive-history',
+      frequency: { milliseconds: config.history.interval },
+      initialDelay: { milliseconds: config.history.interval },
+      timeout: { hours: 1 },
+      fn: signal => historian.run(signal),
+    });
+    await startDelivery({
+      fleet,
+      jobs,
+      telemetry,
+      authorizer,
+      auth,
+      logger,
+      now,
+    });
+    await jobs.watch();
+  });
+  lifecycle.addShutdownHook(async () => {
+    // What it sends through stops now as well; what is left is sent by
+    // other replicas, or at the next start.
+    const sent = outbox.stop();
+    histories.stop();
+    comparer.stop();
+    previewer.stop();
+    await forges.stop();
+    await engine.drainEvents();
+    // The worker ends what the queue waits for, and gives it back.
+    await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);
+    await sent;
+  });
+}

@@ -1,0 +1,46 @@
+import { registerActions } from '../actions';
+import { createAuthorizer } from '../../permissions/Authorizer';
+import { registerPermissions } from '../../permissions/registerPermissions';
+import { authPolicies, createRouter } from '../router';
+import { configuredSenders } from '../../integrations/events/configuredSenders';
+import { Core } from './core';
+import { Documents } from './documents';
+import { Watching } from './watching';
+import { Workers } from './workers';
+
+/** Registers permissions, actions and routes. */
+export async function serveApi(parts: Core & Workers & Watching & Documents) {
+  const { services, config, logger, environments, store, fleet } = parts;
+  const { health, integrations, comparer, access, engine, previewer } = parts;
+  const { receiver, templates } = parts;
+  registerPermissions({ ...services, store, environments });
+  const authorizer = createAuthorizer({ ...services, environments });
+  const { auditor } = services;
+  const calls = { engine, store, authorizer, auditor };
+  registerActions(services.actionsRegistry, calls);
+  const senders = configuredSenders(config.senders);
+  services.httpRouter.use(
+    createRouter({
+      ...calls,
+      fleet,
+      changes: {
+        access,
+        comparer,
+        forgeOf: repository => integrations.byUrl(repository)?.type,
+      },
+      previewer,
+      httpAuth: services.httpAuth,
+      logger,
+      events: { senders, receiver },
+      health,
+      templates,
+      maxBodyBytes: config.limits.requestBytes,
+      baseUrl: await services.discovery.getExternalBaseUrl('promotions'),
+    }),
+  );
+  authPolicies.forEach(policy => services.httpRouter.addAuthPolicy(policy));
+
+  return { authorizer, senders };
+}
+
+export type Api = Awaited<ReturnType<typeof serveApi>>;

@@ -1,0 +1,46 @@
+import { coreServices, ServiceRef } from '@backstage/backend-plugin-api';
+import { catalogServiceRef } from '@backstage/plugin-catalog-node';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
+import { notificationService } from '@backstage/plugin-notifications-node';
+import { signalsServiceRef } from '@backstage/plugin-signals-node';
+import { actionsRegistryServiceRef } from '../../alpha';
+import { metricsRef, tracingRef } from '../../lib/telemetry';
+
+/** What the plugin needs of Backstage. */
+export const serviceRefs = {
+  actionsRegistry: actionsRegistryServiceRef,
+  auditor: coreServices.auditor,
+  auth: coreServices.auth,
+  catalog: catalogServiceRef,
+  config: coreServices.rootConfig,
+  database: coreServices.database,
+  discovery: coreServices.discovery,
+  events: eventsServiceRef,
+  httpAuth: coreServices.httpAuth,
+  httpRouter: coreServices.httpRouter,
+  lifecycle: coreServices.lifecycle,
+  logger: coreServices.logger,
+  metrics: metricsRef,
+  notifications: notificationService,
+  permissions: coreServices.permissions,
+  permissionsRegistry: coreServices.permissionsRegistry,
+  reader: coreServices.urlReader,
+  scheduler: coreServices.scheduler,
+  signals: signalsServiceRef,
+  tracing: tracingRef,
+  userInfo: coreServices.userInfo,
+};
+
+type Refs = typeof serviceRefs;
+
+type Instance<Ref> = Ref extends ServiceRef<
+  infer Service,
+  'root' | 'plugin',
+  infer Kind
+>
+  ? Kind extends 'multiton'
+    ? Service[]
+    : Service
+  : never;
+
+export type Services = { [Name in keyof Refs]: Instance<Refs[Name]> };

@@ -1,0 +1,56 @@
+import { createForges } from '../../integrations/forges/createForges';
+import { EventReceiver } from '../../integrations/events/EventReceiver';
+import { createRevisionMatcher } from '../../integrations/probes/RevisionMatcher';
+import { SeenDeployments } from '../../integrations/probes/SeenDeployments';
+import { Watcher } from '../../integrations/watcher/Watcher';
+import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
+import { Core } from './core';
+
+/** What learns of the world outside: events, probes, subscriptions and forges. */
+export function createWatching(parts: Core) {
+  const { services, registry, config, logger, now, telemetry, queue } = parts;
+  const { store, outbounds, access, engine } = parts;
+  const matcher = createRevisionMatcher(access, parts.histories);
+  const receiver = new EventReceiver({
+    engine,
+    matcher,
+    auditor: services.auditor,
+    now,
+    limits: config.events.limits,
+    refused: () => telemetry.count('events', { outcome: 'refused' }),
+  });
+  const outside = { access, outboundFor: outbounds.outboundFor, logger };
+  const watcher = new Watcher({
+    probes: {
+      ...outside,
+      secretsFor: outbounds.secretsFor,
+      deployments: new SeenDeployments(store, receiver, matcher),
+      source: uses => {
+        const source = registry.conditionSources.get(uses);
+        return source && telemetry.measured(source);
+      },
+    },
+    discovery: {
+      ...outside,
+      source: uses => registry.freightSources.get(uses),
+      histories: registry.commitHistories,
+      timeoutMs: config.discovery.timeoutMs,
+    },
+    discoveryIntervalMs: config.discovery.intervalMs,
+    concurrency: config.limits.probes,
+  });
+  const forges = createForges({
+    access,
+    registry,
+    watcher,
+    logger,
+    reporter: parts.reporter,
+    database: store.database,
+  });
+  const watched = new WatchedPipelines(store, forges.watcher, id =>
+    queue.wake({ kind: 'pipeline', id }),
+  );
+  return { receiver, watcher, forges, watched };
+}
+
+export type Watching = ReturnType<typeof createWatching>;

@@ -1,0 +1,34 @@
+import { PromotionsConfig } from '../config';
+import { Engine } from '../../engine/createEngine';
+import { StepWorker } from '../../execution/worker/StepWorker';
+import { WorkRef } from '../../database/Store';
+import { WorkHandler, WorkHandlers } from '../../queue/WorkQueue';
+
+/** What is done about the work that the queue tells of. */
+export function workHandlers({
+  engine,
+  worker,
+  limits,
+}: {
+  engine: Pick<Engine, 'reconcile'>;
+  worker: Pick<StepWorker, 'run' | 'woken'>;
+  limits: Pick<PromotionsConfig['limits'], 'passes' | 'promotions' | 'tasks'>;
+}): WorkHandlers {
+  const steps = (kind: WorkRef['kind'], concurrency: number): WorkHandler => ({
+    concurrency,
+    run: id => worker.run({ kind, id }),
+    woken: id => worker.woken({ id }),
+  });
+  return {
+    pipeline: {
+      concurrency: limits.passes,
+      // When to look at it next is written with what the pass decides.
+      run: async id => {
+        await engine.reconcile(id);
+        return undefined;
+      },
+    },
+    promotion: steps('promotion', limits.promotions),
+    task: steps('task', limits.tasks),
+  };
+}

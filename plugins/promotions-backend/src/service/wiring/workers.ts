@@ -1,0 +1,50 @@
+import { createOutboxSender } from '../../integrations/outbox/createOutboxSender';
+import { Historian } from '../../integrations/outbox/Historian';
+import { announce } from '../../integrations/outbox/signals';
+import { StepWorker } from '../../execution/worker/StepWorker';
+import { Previewer } from '../../execution/preview/Previewer';
+import { Core } from './core';
+
+/** What runs steps, sends what has happened, and archives it. */
+export function createWorkers(parts: Core) {
+  const { services, registry, config, logger, now, telemetry, store } = parts;
+  const { outbounds, access, engine, uiBaseUrl } = parts;
+  const surroundings = {
+    store,
+    registry,
+    outboundFor: outbounds.outboundFor,
+    secretsFor: outbounds.secretsFor,
+    now,
+    logger,
+    workDirBase: config.workingDirectory,
+    uiBaseUrl,
+    limits: config.limits,
+  };
+  const worker = new StepWorker({
+    ...surroundings,
+    engine,
+    reachFor: outbounds.reachFor,
+    traced: (work, step, run) => telemetry.attempt(work, step, run),
+    changed: pipelineId => announce(services.signals, logger, pipelineId),
+    leaseMs: config.limits.lease,
+    drainMs: config.limits.drain,
+  });
+  const previewer = new Previewer({ ...surroundings, access });
+  const outbox = createOutboxSender({
+    services,
+    access,
+    config,
+    appUrl: uiBaseUrl,
+    sent: (kind, outcome) => telemetry.count('outbox', { kind, outcome }),
+  });
+  const historian = new Historian({
+    store,
+    limits: config.history,
+    now,
+    logger,
+    done: (outcome, count) => telemetry.count('history', { outcome }, count),
+  });
+  return { worker, previewer, outbox, historian };
+}
+
+export type Workers = ReturnType<typeof createWorkers>;
