@@ -1,7 +1,7 @@
 /*
- * How long the one call of the entity tab takes, beside the catalog's own
- * answer for one entity, over HTTP, in the same process and run; and for how
- * long that process answers nobody meanwhile.
+ * Measures the board request of the entity tab over HTTP, and how long it
+ * stalls the event loop. The peer is the catalog's request for one entity, in
+ * the same process.
  *
  *   yarn bench:board [stages] [freight] [calls]
  */
@@ -22,14 +22,14 @@ import os from 'node:os';
 import path from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 
-import { timeOfThread } from './lib/measure';
+import { threadCpuMs } from './lib/measure';
 
 const [stages = 20, freight = 500, calls = 200] = process.argv
   .slice(2)
   .map(Number);
 const SECRET = 'a-secret-of-the-benchmark';
 
-/** Every stage follows the one before it, and has a gate. */
+/** A chain of stages with one gate each. */
 function pipelineDocument(): string {
   return JSON.stringify({
     apiVersion: 'promotions/v1alpha1',
@@ -45,7 +45,7 @@ function pipelineDocument(): string {
   });
 }
 
-function providing(entity: Entity) {
+function entityProviderModule(entity: Entity) {
   return createBackendModule({
     pluginId: 'catalog',
     moduleId: 'bench',
@@ -92,7 +92,7 @@ async function main() {
       databaseServiceFactory,
       schedulerServiceFactory,
       catalogPlugin,
-      providing({
+      entityProviderModule({
         apiVersion: 'backstage.io/v1alpha1',
         kind: 'Component',
         metadata: {
@@ -111,25 +111,25 @@ async function main() {
   const base = `http://127.0.0.1:${port()}/api`;
   const id = await waitForPipeline(base);
   await fill(base, id);
-  await settled(base);
+  await waitForQueues(base);
   const board = `${base}/promotions/pipelines/${id}/board`;
   const entity = `${base}/catalog/entities/by-name/component/default/bench`;
   const bytes = (await (await fetch(board)).text()).length;
   await measure(board, 20);
   await measure(entity, 20);
-  const [ours, catalogs] = await measureInTurn([board, entity]);
-  await longestSilence('boards', () => measure(board, 50));
-  await longestSilence('decisions about all freight', () =>
+  const [ours, catalogTimes] = await measureAlternating([board, entity]);
+  await printLongestStall('boards', () => measure(board, 50));
+  await printLongestStall('decisions for all freight', () =>
     measure(`${base}/promotions/pipelines/${id}/decisions?stage=stage-0`, 20),
   );
   print('board', ours);
-  print('catalog entity', catalogs);
-  const ratio = (of: keyof Taken) =>
-    (percentile(ours, of, 50) / percentile(catalogs, of, 50)).toFixed(2);
+  print('catalog entity', catalogTimes);
+  const ratio = (of: keyof Sample) =>
+    (percentile(ours, of, 50) / percentile(catalogTimes, of, 50)).toFixed(2);
   console.log(
-    `${stages} stages, ${freight} freight, ${calls} calls each, ${bytes} bytes a board; ratio of medians ${ratio(
-      'waited',
-    )}, of the work ${ratio('busy')}`,
+    `${stages} stages, ${freight} freight, ${calls} calls each, ${bytes} bytes per board; ratio of medians ${ratio(
+      'elapsed',
+    )}, of CPU time ${ratio('cpu')}`,
   );
   await backend.stop();
   await document.stop();
@@ -147,7 +147,7 @@ async function waitForPipeline(base: string): Promise<string> {
   throw new Error('The pipeline did not appear within a minute.');
 }
 
-/** Freight by the API; every tenth is deployed and verified in the first stage. */
+/** Creates the freight. Every tenth is deployed to the first stage by an event. */
 async function fill(base: string, id: string) {
   for (let n = 0; n < freight; n++) {
     const version = `1.0.${n}`;
@@ -161,8 +161,8 @@ async function fill(base: string, id: string) {
   }
 }
 
-/** Waits until what was sent has been worked through. */
-async function settled(base: string) {
+/** Waits until the queues are empty. */
+async function waitForQueues(base: string) {
   for (let attempt = 0; attempt < 120; attempt++) {
     const { queues } = await json(`${base}/promotions/health`);
     const all: Array<{ waiting: number }> = Object.values(queues);
@@ -171,7 +171,7 @@ async function settled(base: string) {
     }
     await new Promise(resolve => setTimeout(resolve, 500));
   }
-  throw new Error('The events were not worked through within a minute.');
+  throw new Error('The events were not processed within a minute.');
 }
 
 async function sendEvent(base: string, pipeline: string, revision: string) {
@@ -207,30 +207,30 @@ async function json(url: string, body?: unknown) {
   });
   if (!response.ok) {
     throw new Error(
-      `${url} answered ${response.status}: ${await response.text()}`,
+      `${url} returned ${response.status}: ${await response.text()}`,
     );
   }
   return response.json();
 }
 
-/** Milliseconds; `busy` are those of the process, client and server together. */
-interface Taken {
-  waited: number;
-  busy: number;
+/** Milliseconds. `cpu` covers both client and server, which share the process. */
+interface Sample {
+  elapsed: number;
+  cpu: number;
 }
 
-async function measureOnce(url: string): Promise<Taken> {
+async function measureOnce(url: string): Promise<Sample> {
   const start = performance.now();
   const before = process.cpuUsage();
   const response = await fetch(url);
   await response.arrayBuffer();
   if (!response.ok) {
-    throw new Error(`${url} answered ${response.status}`);
+    throw new Error(`${url} returned ${response.status}`);
   }
   const { user, system } = process.cpuUsage(before);
   return {
-    waited: performance.now() - start,
-    busy: (user + system) / 1000,
+    elapsed: performance.now() - start,
+    cpu: (user + system) / 1000,
   };
 }
 
@@ -240,9 +240,9 @@ async function measure(url: string, times: number) {
   }
 }
 
-/** In turn, so that a change of the machine's speed meets both. */
-async function measureInTurn(urls: string[]): Promise<Taken[][]> {
-  const times: Taken[][] = urls.map(() => []);
+/** Alternates the URLs, so that changes in machine load affect them equally. */
+async function measureAlternating(urls: string[]): Promise<Sample[][]> {
+  const times: Sample[][] = urls.map(() => []);
   for (let n = 0; n < calls; n++) {
     for (const [index, url] of urls.entries()) {
       times[index].push(await measureOnce(url));
@@ -252,51 +252,50 @@ async function measureInTurn(urls: string[]): Promise<Taken[][]> {
 }
 
 /**
- * For how long nobody else is answered; and how much of that the process works,
- * whatever else the machine does. The client is in the same process, so that its
- * work counts as well.
+ * Prints the longest event loop stall in elapsed time and in CPU time. The
+ * client runs in the same process, so its work is included.
  */
-async function longestSilence(name: string, work: () => Promise<void>) {
+async function printLongestStall(name: string, work: () => Promise<void>) {
   let longest = 0;
-  let isOver = false;
-  let before = timeOfThread();
-  const turn = () => {
-    const now = timeOfThread();
+  let isDone = false;
+  let before = threadCpuMs();
+  const tick = () => {
+    const now = threadCpuMs();
     longest = Math.max(longest, now - before);
     before = now;
-    if (!isOver) {
-      setImmediate(turn);
+    if (!isDone) {
+      setImmediate(tick);
     }
   };
-  setImmediate(turn);
+  setImmediate(tick);
   const delay = monitorEventLoopDelay({ resolution: 1 });
   delay.enable();
   await work();
   delay.disable();
-  isOver = true;
-  const waited = (delay.max / 1e6).toFixed(0);
+  isDone = true;
+  const elapsed = (delay.max / 1e6).toFixed(0);
   console.log(
-    `${name}: others wait ${waited} ms at most; the longest turn works for ${longest.toFixed(
+    `${name}: longest stall ${elapsed} ms, in CPU time ${longest.toFixed(
       0,
     )} ms`,
   );
 }
 
-function percentile(times: Taken[], of: keyof Taken, p: number): number {
-  const sorted = times.map(taken => taken[of]).sort((x, y) => x - y);
+function percentile(times: Sample[], of: keyof Sample, p: number): number {
+  const sorted = times.map(sample => sample[of]).sort((x, y) => x - y);
   return sorted[
     Math.min(sorted.length - 1, Math.floor((sorted.length * p) / 100))
   ];
 }
 
-function print(name: string, times: Taken[]) {
-  const [p50, p95, busy] = [
-    percentile(times, 'waited', 50),
-    percentile(times, 'waited', 95),
-    percentile(times, 'busy', 50),
+function print(name: string, times: Sample[]) {
+  const [p50, p95, cpu] = [
+    percentile(times, 'elapsed', 50),
+    percentile(times, 'elapsed', 95),
+    percentile(times, 'cpu', 50),
   ].map(value => value.toFixed(1));
   console.log(
-    `${name.padEnd(16)} p50 ${p50} ms   p95 ${p95} ms   work ${busy} ms`,
+    `${name.padEnd(16)} p50 ${p50} ms   p95 ${p95} ms   CPU ${cpu} ms`,
   );
 }
 

@@ -1,7 +1,7 @@
 /*
- * How fast decisions are made, on one core and in process: one stage and many,
- * the board, and how the cost grows. Beside it, in the same run, what it takes
- * only to make such answers, and to write them down.
+ * Measures the CPU time of decisions and boards, and how it grows with stages
+ * and freight. The limit is the time to copy or serialize precomputed
+ * decisions.
  *
  *   yarn bench:decide
  */
@@ -15,15 +15,12 @@ import {
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { buildBoard } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { line, measure, ms } from './lib/measure';
+import { line, measure, ms, ratio } from './lib/measure';
 import { makeSnapshot, NOW, Situation } from './lib/situations';
 
 const ACTOR = 'user:default/eve';
 
-/** For the whole board of 20 stages and 500 freight. */
-const AIM_MS = 20;
-
-const MAY: StagePermissions = {
+const ALL_PERMISSIONS: StagePermissions = {
   promote: true,
   abort: true,
   clear: true,
@@ -45,7 +42,7 @@ const SUMMARY: PipelineSummary = {
   updatedAt: NOW.toISOString(),
 };
 
-/** Decides about all freight of all stages; nothing of it is kept. */
+/** Evaluates all freight for all stages, and counts the verdicts. */
 function decideAll(snapshot: PipelineSnapshot): Record<string, number> {
   const decider = createDecider(snapshot, NOW, { actor: ACTOR });
   const verdicts: Record<string, number> = {};
@@ -58,28 +55,28 @@ function decideAll(snapshot: PipelineSnapshot): Record<string, number> {
   return verdicts;
 }
 
-function keepAll(snapshot: PipelineSnapshot): Decision[] {
+function collectAll(snapshot: PipelineSnapshot): Decision[] {
   const decider = createDecider(snapshot, NOW, { actor: ACTOR });
   return snapshot.pipeline.stages.flatMap(stage =>
     snapshot.freight.map(freight => decider(stage, freight)),
   );
 }
 
-/** What cannot be spared: looking each of them up, and making its answer. */
+/** The lower bound: looks up and copies each precomputed decision. */
 function copyAll(
   snapshot: PipelineSnapshot,
-  answers: ReadonlyMap<string, Decision>,
+  decisionsByKey: ReadonlyMap<string, Decision>,
 ): number {
   let requirements = 0;
   for (const stage of snapshot.pipeline.stages) {
     for (const freight of snapshot.freight) {
-      const answer = answers.get(`${stage.name}/${freight.id}`);
-      if (answer) {
-        const made = {
-          ...answer,
-          requirements: answer.requirements.map(each => ({ ...each })),
+      const decision = decisionsByKey.get(`${stage.name}/${freight.id}`);
+      if (decision) {
+        const copy = {
+          ...decision,
+          requirements: decision.requirements.map(each => ({ ...each })),
         };
-        requirements += made.requirements.length;
+        requirements += copy.requirements.length;
       }
     }
   }
@@ -95,7 +92,7 @@ function board(snapshot: PipelineSnapshot) {
       total: snapshot.freight.length,
     },
     permissions: {
-      stage: () => MAY,
+      stage: () => ALL_PERMISSIONS,
       createFreight: true,
       reject: true,
       refresh: true,
@@ -103,7 +100,7 @@ function board(snapshot: PipelineSnapshot) {
     now: NOW,
     viewer: { ref: ACTOR },
   });
-  // Nobody else is let in.
+  // Run the generator without yielding to the event loop.
   while (!work.next().done);
 }
 
@@ -114,7 +111,7 @@ function benchRate(stages: number, freight: number, rounds: number) {
   line(
     `${stages} x ${freight} x 8 gates`,
     'decisions/s',
-    'us a decision',
+    'µs/decision',
     'Eligible',
     'Waiting',
     'Blocked',
@@ -142,21 +139,21 @@ function benchRate(stages: number, freight: number, rounds: number) {
 
 /** Ten times the work must not take much more than ten times as long. */
 function benchLargeBoards() {
-  line('board', 'least', 'median', 'p95');
+  line('board', 'min', 'median', 'p95');
   for (const situation of SITUATIONS) {
     for (const size of [
       { stages: 20, freight: 500 },
       { stages: 200, freight: 500 },
       { stages: 20, freight: 5_000 },
     ]) {
-      const { least, median, p95 } = measure(
+      const { min, median, p95 } = measure(
         10,
         () => makeSnapshot(situation, size),
         board,
       );
       line(
         `  ${situation}: ${size.stages} x ${size.freight}`,
-        ...[least, median, p95].map(ms),
+        ...[min, median, p95].map(ms),
       );
     }
   }
@@ -164,36 +161,42 @@ function benchLargeBoards() {
 
 function benchBoard() {
   const size = { stages: 20, freight: 500 };
-  line('20 x 500 x 8 gates', 'least', 'median', 'p95');
+  line('20 x 500 x 8 gates', 'min', 'median', 'p95');
   for (const situation of SITUATIONS) {
     const make = () => makeSnapshot(situation, size);
     const show = (name: string, times: ReturnType<typeof measure>) =>
       line(
         `  ${situation}: ${name}`,
-        ms(times.least),
+        ms(times.min),
         ms(times.median),
         ms(times.p95),
       );
     const built = measure(40, make, board);
-    show(`board (aim: ${AIM_MS} ms)`, built);
-    show('all 10,000 decisions', measure(40, make, decideAll));
-    const decisions = keepAll(make());
-    const answers = new Map(
+    show('board', built);
+    const evaluated = measure(40, make, decideAll);
+    show('all 10,000 decisions', evaluated);
+    const decisions = collectAll(make());
+    const decisionsByKey = new Map(
       decisions.map(each => [`${each.stage}/${each.freight}`, each]),
     );
-    show(
-      'limit: look up and copy the answers',
-      measure(40, make, snapshot => copyAll(snapshot, answers)),
+    const copied = measure(40, make, snapshot =>
+      copyAll(snapshot, decisionsByKey),
+    );
+    show('limit: copy the decisions', copied);
+    line(
+      `  ${situation}: ratio of evaluating to copying`,
+      '',
+      ratio(evaluated.median, copied.median),
     );
     show(
-      'limit: JSON of the answers',
+      'limit: serialize the decisions',
       measure(10, () => decisions, JSON.stringify),
     );
   }
 }
 
 function benchGrowth() {
-  line('growth, each ten times the one before', 'ms', 'us a decision');
+  line('growth in steps of 10×', 'ms', 'µs/decision');
   for (const situation of SITUATIONS) {
     for (const freight of [20, 200, 2_000]) {
       const size = { stages: 20, freight };
@@ -212,7 +215,7 @@ function benchGrowth() {
   }
 }
 
-// Warm: what compiles, compiles first.
+// Warm up the JIT compiler.
 for (const situation of SITUATIONS) {
   measure(
     20,
@@ -222,7 +225,7 @@ for (const situation of SITUATIONS) {
   measure(
     5,
     () => makeSnapshot(situation, { stages: 5, freight: 100 }),
-    keepAll,
+    collectAll,
   );
 }
 benchBoard();

@@ -7,12 +7,12 @@
 import { DocumentRegistry } from '@promotions/backstage-plugin-promotions-common';
 import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
-import { line, ms, timeOfThread } from './lib/measure';
+import { line, ms, threadCpuMs } from './lib/measure';
 
 const LIMIT_MS = 100;
 
 /** The backend runs slices for this long before it releases the event loop. */
-const TURN_MS = 10;
+const SLICE_MS = 10;
 
 const registry: DocumentRegistry = {
   steps: new Map([
@@ -68,15 +68,15 @@ const FILES: Record<string, string> = {
 
 function measureFile(text: string) {
   const slices = parsePipelineDocumentInSlices(text, registry);
-  const start = timeOfThread();
+  const start = threadCpuMs();
   let longest = 0;
   for (let before = start; ; ) {
     const { done, value } = slices.next();
-    const after = timeOfThread();
+    const after = threadCpuMs();
     longest = Math.max(longest, after - before);
     before = after;
     if (done) {
-      return { ...value, total: after - start, stall: longest + TURN_MS };
+      return { ...value, total: after - start, stall: longest + SLICE_MS };
     }
   }
 }

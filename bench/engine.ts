@@ -1,9 +1,8 @@
 /*
- * How much the engine does, in a process of its own, on SQLite and on
- * PostgreSQL: promotions a second, how soon it wakes, what it costs in memory,
- * and whether any of it grows with the number of pipelines. Beside it what the
- * same database does at most: the statements of one promotion with nothing
- * around them.
+ * Measures the engine in its own process, on SQLite and PostgreSQL: promotions
+ * per second, wake-up latency, memory, and how these grow with the number of
+ * pipelines. The limit is a replay of one promotion's SQL statements without
+ * the engine.
  *
  *   yarn bench:engine [pipelines] [sqlite | postgres]
  */
@@ -11,36 +10,39 @@ import { Knex } from 'knex';
 import { openStore } from '@promotions/testkit/fixtures';
 import { Backend } from './engine/Backend';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
-import { endSoaks, fill, unlocked } from './engine/fill';
+import { endSoaks, fill, retryWhileLocked } from './engine/fill';
 import { replay, unitsOf } from './engine/replay';
-import { line } from './lib/measure';
+import { line, ratio } from './lib/measure';
 import { run } from './lib/run';
 
 const [largest = '10000', only] = process.argv.slice(2);
-const most = Number(largest);
+const maxPipelines = Number(largest);
 
-/** Each measurement needs pipelines in which nothing has happened yet. */
-const LEAST = 500;
-if (!(most >= LEAST)) {
+/** Each measurement consumes unused pipelines. */
+const MIN_PIPELINES = 500;
+if (!(maxPipelines >= MIN_PIPELINES)) {
   throw new Error(
-    `Give a number of pipelines from ${LEAST} on, not ${largest}.`,
+    `Expected at least ${MIN_PIPELINES} pipelines, got ${largest}.`,
   );
 }
 
-const SIZES = [100, 1_000].filter(size => size < most).concat(most);
-/** Promotions that are made to measure how many there are a second. */
+const SIZES = [100, 1_000]
+  .filter(size => size < maxPipelines)
+  .concat(maxPipelines);
+/** Number of promotions in the throughput measurement. */
 const BATCH = 100;
-/** Soaks that end one after the other, while nothing else happens. */
+/** Number of soak times that end one by one in the latency measurement. */
 const SOAKS = BATCH;
 const SOAK_EVERY_MS = 150;
-/** Until the backend has been told, or has looked, what is due when. */
+/** Time for the backend to notice new wake-up times. */
 const LEAD_MS = 8_000;
-const PATIENCE_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 
-const AIMS = { ratio: 0.5, wakeMs: 1_000, memory: 500e6 };
+/** Budgets that latency and memory are compared with. */
+const LIMITS = { wakeMs: 1_000, memoryMb: 500 };
 
 interface Measured {
-  /** By the number of pipelines. */
+  /** One entry per number of pipelines. */
   growth: Array<{ pipelines: number; passMs: number; perSecond: number }>;
   wakeP50: number;
   wakeP99: number;
@@ -49,38 +51,38 @@ interface Measured {
   limit: number;
 }
 
-/** What is measured in: a database with pipelines, and a backend that runs. */
+/** A seeded database and a running backend. */
 interface Bench {
   knex: Knex;
   backend: Backend;
-  /** Pipelines that nothing has happened in yet. */
+  /** IDs of pipelines that no measurement has used yet. */
   fresh: string[];
 }
 
 async function measure(database: BenchDatabase): Promise<Measured> {
   const knex = database.connect(false);
   const growth: Measured['growth'] = [];
-  const atATime = database.lanes;
+  const concurrency = database.concurrency;
   let count = 0;
   const fresh: string[] = [];
   let wake = { p50: 0, p99: 0 };
   let memory = 0;
   let recorded: Awaited<ReturnType<typeof recordOne>> | undefined;
   for (const size of SIZES) {
-    const made = await fill(knex, size - count, atATime);
+    const seeded = await fill(knex, size - count, concurrency);
     count = size;
-    // What is looked at for nothing is not what something happens in.
-    const looked = made.slice(0, BATCH);
-    fresh.splice(0, fresh.length, ...made);
+    // Passes that change nothing do not use up these pipelines.
+    const sampled = seeded.slice(0, BATCH);
+    fresh.splice(0, fresh.length, ...seeded);
     const backend = await Backend.start(database);
     const bench = { knex, backend, fresh };
     try {
-      const passMs = await measurePasses(bench, looked);
+      const passMs = await measurePasses(bench, sampled);
       const perSecond = await measurePromotions(bench);
       growth.push({ pipelines: size, passMs, perSecond });
-      if (size === most) {
+      if (size === maxPipelines) {
         wake = await measureWaking(bench);
-        memory = (await backend.ask('memory')).rss;
+        memory = (await backend.send('memory')).rss;
         recorded = await recordOne(bench);
       }
     } finally {
@@ -90,10 +92,10 @@ async function measure(database: BenchDatabase): Promise<Measured> {
   const { units, from } = recorded!;
   const to = fresh.splice(-BATCH);
   await knex.destroy();
-  const lasting = database.connect();
-  const limit = await replay(lasting, units, { from, to, atATime });
-  await assertPromoted(lasting, to);
-  await lasting.destroy();
+  const durable = database.connect();
+  const limit = await replay(durable, units, { from, to, concurrency });
+  await assertPromoted(durable, to);
+  await durable.destroy();
   return {
     growth,
     wakeP50: wake.p50,
@@ -104,94 +106,92 @@ async function measure(database: BenchDatabase): Promise<Measured> {
   };
 }
 
-/** What one look at a pipeline costs, of many that are due at once. */
+/** Returns the milliseconds per pass when many pipelines are due at once. */
 async function measurePasses(
   { knex, backend }: Bench,
   ids: string[],
 ): Promise<number> {
   const store = await openStore(knex);
-  // The first passes pay for what later ones find compiled.
+  // The first rounds warm up the JIT compiler.
   for (let round = 0; round < 3; round++) {
     await untilQuiet(backend);
-    await backend.ask('reset');
-    await unlocked(() => store.wakePipelines(new Date(), ids));
-    await until(async () => (await backend.ask('busy')).passes >= ids.length);
+    await backend.send('reset');
+    await retryWhileLocked(() => store.wakePipelines(new Date(), ids));
+    await until(async () => (await backend.send('busy')).passes >= ids.length);
   }
   await untilQuiet(backend);
-  const { passes, firstPassAt, lastPassAt } = await backend.ask('busy');
+  const { passes, firstPassAt, lastPassAt } = await backend.send('busy');
   return (lastPassAt - firstPassAt) / (passes - 1);
 }
 
-/** From the instant at which all may begin to the last end. */
+/** Returns promotions per second, for a batch that becomes eligible at once. */
 async function measurePromotions(bench: Bench): Promise<number> {
   const { knex, backend } = bench;
   const ids = bench.fresh.splice(-BATCH);
   const begin = Date.now() + LEAD_MS;
-  await backend.ask('reset');
+  await backend.send('reset');
   await endSoaks(
     knex,
     ids,
     ids.map(() => begin),
   );
-  await until(async () => (await backend.ask('busy')).finished === BATCH);
-  const { finishedAt } = await backend.ask('busy');
+  await until(async () => (await backend.send('busy')).finished === BATCH);
+  const { finishedAt } = await backend.send('busy');
   return (BATCH / (finishedAt - begin)) * 1000;
 }
 
-/** From the end of each soak to the promotion that it was waited with. */
+/** Measures the delay from the end of a soak time to the promotion. */
 async function measureWaking(bench: Bench) {
   const { knex, backend } = bench;
   const ids = bench.fresh.splice(-SOAKS);
   const begin = Date.now() + LEAD_MS;
   const ends = ids.map((_, n) => begin + n * SOAK_EVERY_MS);
-  await backend.ask('reset');
+  await backend.send('reset');
   await endSoaks(knex, ids, ends);
-  await until(async () => (await backend.ask('busy')).finished === SOAKS);
-  const { created } = await backend.ask('busy');
-  const late = ids
+  await until(async () => (await backend.send('busy')).finished === SOAKS);
+  const { created } = await backend.send('busy');
+  const delays = ids
     .map((id, n) => {
       const found = created.find(each => each.pipelineId === id);
       return found ? found.at - ends[n] : Infinity;
     })
     .sort((one, other) => one - other);
   const at = (share: number) =>
-    late[Math.min(late.length - 1, Math.floor(late.length * share))];
+    delays[Math.min(delays.length - 1, Math.floor(delays.length * share))];
   return { p50: at(0.5), p99: at(0.99) };
 }
 
-/** All that is asked of the database for one promotion. */
+/** Records the SQL statements of one promotion. */
 async function recordOne(bench: Bench) {
   const { knex, backend } = bench;
   const [from] = bench.fresh.splice(-1);
   await untilQuiet(backend);
   await endSoaks(knex, [from], [Date.now() + LEAD_MS]);
-  await backend.ask('reset');
-  await backend.ask('record');
-  await until(async () => (await backend.ask('busy')).finished === 1);
+  await backend.send('reset');
+  await backend.send('record');
+  await until(async () => (await backend.send('busy')).finished === 1);
   await untilQuiet(backend);
-  const { statements } = await backend.ask('recorded');
+  const { statements } = await backend.send('recorded');
   return { from, units: unitsOf(statements, from) };
 }
 
-/** Nothing has been written for a while. */
+/** Waits until the backend has stopped committing. */
 async function untilQuiet(backend: Backend): Promise<void> {
   let before = -1;
   await until(async () => {
     await sleep(1_500);
-    const { count } = await backend.ask('busy');
+    const { count } = await backend.send('busy');
     const isQuiet = count === before;
     before = count;
     return isQuiet;
   });
 }
 
-/** Half of a limit would be easy to reach if the statements did nothing. */
+/** Guards against a replay that is fast because it changed nothing. */
 async function assertPromoted(knex: Knex, ids: string[]): Promise<void> {
   const count = await promoted(knex, ids);
   if (count !== ids.length) {
-    throw new Error(
-      `Of ${ids.length} promotions, ${count} came of doing the statements again.`,
-    );
+    throw new Error(`The replay created ${count} of ${ids.length} promotions.`);
   }
 }
 
@@ -203,11 +203,11 @@ async function promoted(knex: Knex, ids: string[]): Promise<number> {
   return Number(count);
 }
 
-async function until(ask: () => Promise<boolean>): Promise<void> {
-  const end = Date.now() + PATIENCE_MS;
-  while (!(await ask())) {
+async function until(condition: () => Promise<boolean>): Promise<void> {
+  const end = Date.now() + TIMEOUT_MS;
+  while (!(await condition())) {
     if (Date.now() > end) {
-      throw new Error('The backend did not get on with it for ten minutes.');
+      throw new Error('Timed out after ten minutes.');
     }
     await sleep(100);
   }
@@ -220,47 +220,40 @@ function sleep(ms: number): Promise<void> {
 function print(name: string, result: Measured) {
   const { growth, limit, memory } = result;
   const last = growth[growth.length - 1];
-  const ratio = last.perSecond / limit;
-  const aim = (text: string, reached: boolean) =>
-    `${text} ${reached ? 'reached' : 'missed'}`;
   console.log(`\n${name}`);
   for (const { pipelines, passMs, perSecond } of growth) {
     line(
-      `  among ${pipelines} pipelines`,
-      `${passMs.toFixed(1)} ms a pass`,
+      `  with ${pipelines} pipelines`,
+      `${passMs.toFixed(1)} ms/pass`,
       `${perSecond.toFixed(0)} promotions/s`,
     );
   }
   line(
-    '  the database alone, same statements',
+    '  limit: the same statements alone',
     `${result.statements} each`,
     `${limit.toFixed(0)} promotions/s`,
   );
+  line('  ratio', ratio(last.perSecond, limit));
   line(
-    '  ratio',
-    ratio.toFixed(2),
-    aim(`aim ${AIMS.ratio}`, ratio >= AIMS.ratio),
-  );
-  line(
-    '  end of a soak to promotion, p50 and p99',
+    '  soak end to promotion, p50 and p99',
     `${result.wakeP50} ms`,
     `${result.wakeP99} ms`,
-    aim('aim 1 s', result.wakeP99 < AIMS.wakeMs),
+    `${ratio(result.wakeP99, LIMITS.wakeMs)} ${LIMITS.wakeMs} ms`,
   );
   line(
-    `  memory with ${most} pipelines`,
+    `  memory with ${maxPipelines} pipelines`,
     `${(memory / 1e6).toFixed(0)} MB`,
-    aim('aim 500 MB', memory < AIMS.memory),
+    `${ratio(memory / 1e6, LIMITS.memoryMb)} ${LIMITS.memoryMb} MB`,
   );
 }
 
 const DATABASES = { sqlite, postgres };
 
 async function main() {
-  const chosen = Object.entries(DATABASES).filter(
+  const selected = Object.entries(DATABASES).filter(
     ([name]) => !only || name === only,
   );
-  for (const [, open] of chosen) {
+  for (const [, open] of selected) {
     const database = await open();
     try {
       print(database.name, await measure(database));

@@ -1,11 +1,9 @@
 /*
- * How many deployment events the backend takes in, in a process of its own, on
- * SQLite and on PostgreSQL: so many a second for a while, over many pipelines,
- * whether one is lost, and how long it takes until a pass has looked at all.
- * Beside it what the same database does at most: the same row, inserted and
- * committed, with nothing around it.
+ * Measures the intake of deployment events on SQLite and PostgreSQL: the
+ * sustained rate, lost events, and the time until all are processed. The limit
+ * is the rate at which the database alone commits the same row.
  *
- *   yarn bench:events [pipelines] [a second] [seconds]
+ *   yarn bench:events [pipelines] [per second] [seconds]
  */
 import { Knex } from 'knex';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +11,7 @@ import { freePorts } from '@promotions/testkit/net';
 import { Backend } from './engine/Backend';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
 import { declarePipelines } from './events/pipelines';
-import { Answers, SECRET, Sender, SENDER } from './events/Sender';
+import { SendResults, SECRET, Sender, SENDER } from './events/Sender';
 import { line, ms } from './lib/measure';
 
 const [pipelines = 1000, perSecond = 500, seconds = 60] = process.argv
@@ -21,23 +19,23 @@ const [pipelines = 1000, perSecond = 500, seconds = 60] = process.argv
   .map(Number);
 
 const BARE_SECONDS = 5;
-const EAGER_SECONDS = 10;
-const AT_A_TIME = 100;
+const FULL_LOAD_SECONDS = 10;
+const CONCURRENCY = 100;
 const SETTLED_WITHIN_MS = 60_000;
-/** Share of the processor that a backend takes at most when nothing happens. */
-const QUIET = 0.1;
+/** Maximum CPU share of an idle backend. */
+const IDLE_CPU_SHARE = 0.1;
 
 interface Measured {
   database: string;
-  steady: Answers;
+  steady: SendResults;
   /** Accepted events that are not stored. */
   lost: number;
   unsettled: number;
-  /** From the last answer to the last event that a pass has looked at. */
+  /** Time from the last response until the last event is processed. */
   settledMs: number;
-  /** Accepted a second, as fast as they are answered. */
-  most: number;
-  /** Inserts and commits a second of the database by itself. */
+  /** Accepted events per second at full load. */
+  maxRate: number;
+  /** Single-row commits per second of the database alone. */
   bare: number;
   memory: number;
 }
@@ -56,13 +54,16 @@ async function measure(database: BenchDatabase): Promise<Measured> {
   );
   const sender = new Sender(port, entities);
   try {
-    await quiet(backend);
-    const steady = await sender.steadily(perSecond, seconds);
+    await waitUntilIdle(backend);
+    const steady = await sender.sendAtRate(perSecond, seconds);
     const settledAt = await settle(knex);
     const stored = await count(knex('deployment_events'));
     const unsettled = await count(pending(knex));
-    const { rss } = await backend.ask('memory');
-    const eager = await sender.eagerly(AT_A_TIME, EAGER_SECONDS);
+    const { rss } = await backend.send('memory');
+    const fullLoad = await sender.sendAtFullLoad(
+      CONCURRENCY,
+      FULL_LOAD_SECONDS,
+    );
     await settle(knex);
     await backend.stop();
     return {
@@ -71,8 +72,8 @@ async function measure(database: BenchDatabase): Promise<Measured> {
       lost: steady.accepted - stored,
       unsettled,
       settledMs: settledAt - steady.lastAt,
-      most: eager.accepted / EAGER_SECONDS,
-      bare: await bareRate(knex, database.lanes),
+      maxRate: fullLoad.accepted / FULL_LOAD_SECONDS,
+      bare: await bareRate(knex, database.concurrency),
       memory: rss,
     };
   } finally {
@@ -91,12 +92,12 @@ async function count(query: Knex.QueryBuilder): Promise<number> {
   return Number(row.total);
 }
 
-/** A start looks at every pipeline, since rules may have changed with it. */
-async function quiet(backend: Backend): Promise<void> {
+/** Waits until the backend has evaluated every pipeline after its start. */
+async function waitUntilIdle(backend: Backend): Promise<void> {
   let before = 0;
   for (;;) {
-    const { cpuMs } = await backend.ask('memory');
-    if (cpuMs - before < QUIET * 1000) {
+    const { cpuMs } = await backend.send('memory');
+    if (cpuMs - before < IDLE_CPU_SHARE * 1000) {
       return;
     }
     before = cpuMs;
@@ -104,7 +105,7 @@ async function quiet(backend: Backend): Promise<void> {
   }
 }
 
-/** Until nothing waits; milliseconds since 1970. */
+/** Waits until all events are processed, and returns when the last one was. */
 async function settle(knex: Knex): Promise<number> {
   const end = Date.now() + SETTLED_WITHIN_MS;
   while (Date.now() < end && (await count(pending(knex))) > 0) {
@@ -114,17 +115,17 @@ async function settle(knex: Knex): Promise<number> {
   return Number(row.at ?? Date.now());
 }
 
-/** One row a transaction, from as many connections as the backend has. */
-async function bareRate(knex: Knex, lanes: number): Promise<number> {
-  const [like] = await knex('deployment_events').limit(1);
+/** Commits one row per transaction, on as many connections as the backend has. */
+async function bareRate(knex: Knex, concurrency: number): Promise<number> {
+  const [template] = await knex('deployment_events').limit(1);
   const end = performance.now() + BARE_SECONDS * 1000;
   let committed = 0;
-  const work = async (lane: number) => {
+  const work = async (worker: number) => {
     for (let n = 0; performance.now() < end; n++) {
       await knex.transaction(tx =>
         tx('deployment_events').insert({
-          ...like,
-          sender: `bare-${lane}`,
+          ...template,
+          sender: `bare-${worker}`,
           event_id: `event-${n}`,
         }),
       );
@@ -132,7 +133,9 @@ async function bareRate(knex: Knex, lanes: number): Promise<number> {
     }
   };
   const start = performance.now();
-  await Promise.all(Array.from({ length: lanes }, (_, lane) => work(lane)));
+  await Promise.all(
+    Array.from({ length: concurrency }, (_, worker) => work(worker)),
+  );
   return (committed / (performance.now() - start)) * 1000;
 }
 
@@ -145,19 +148,19 @@ function print(measured: Measured[]) {
   const row = (name: string, value: (of: Measured) => string) =>
     line(name, ...measured.map(value));
   row('', ({ database }) => database);
-  row('sent a second', () => String(perSecond));
+  row('sent per second', () => String(perSecond));
   row('accepted', ({ steady }) => String(steady.accepted));
-  row('sent away for now', ({ steady }) => String(steady.again));
+  row('retried', ({ steady }) => String(steady.retried));
   row('refused', ({ steady }) => String(steady.refused));
   row('lost', ({ lost }) => String(lost));
-  row('answer, median', ({ steady }) => ms(percentile(steady.times, 0.5)));
-  row('answer, 99 of 100', ({ steady }) => ms(percentile(steady.times, 0.99)));
-  row('all looked at after', ({ settledMs }) => ms(Math.max(0, settledMs)));
-  row('not looked at', ({ unsettled }) => String(unsettled));
+  row('response time, p50', ({ steady }) => ms(percentile(steady.times, 0.5)));
+  row('response time, p99', ({ steady }) => ms(percentile(steady.times, 0.99)));
+  row('all processed after', ({ settledMs }) => ms(Math.max(0, settledMs)));
+  row('unprocessed', ({ unsettled }) => String(unsettled));
   row('memory', ({ memory }) => `${Math.round(memory / 1e6)} MB`);
-  row('accepted a second, at most', ({ most }) => most.toFixed(0));
-  row('commits a second of the database', ({ bare }) => bare.toFixed(0));
-  row('ratio', ({ most, bare }) => (most / bare).toFixed(2));
+  row('accepted per second at full load', ({ maxRate }) => maxRate.toFixed(0));
+  row('limit: database commits per second', ({ bare }) => bare.toFixed(0));
+  row('ratio', ({ maxRate, bare }) => (maxRate / bare).toFixed(2));
 }
 
 async function main() {
@@ -166,14 +169,14 @@ async function main() {
     await measure(await postgres()),
   ];
   print(measured);
-  const holds = measured.every(
+  const passed = measured.every(
     ({ steady, lost, unsettled, settledMs }) =>
       steady.accepted === perSecond * seconds &&
       lost === 0 &&
       unsettled === 0 &&
       settledMs < SETTLED_WITHIN_MS,
   );
-  process.exitCode = holds ? 0 : 1;
+  process.exitCode = passed ? 0 : 1;
 }
 
 main().catch(error => {

@@ -1,7 +1,7 @@
 /*
- * How long it takes to set values in files, and how long nobody else is answered
- * meanwhile. Beside it, in the same run, what the `yaml` library takes to read
- * the same file and to write it anew, and `JSON` for JSON.
+ * Measures setting a value in YAML and JSON files, and how long it stalls the
+ * event loop. The peers are parsing and serializing the same file with the
+ * `yaml` library and with `JSON`.
  *
  *   yarn bench:files
  */
@@ -12,15 +12,15 @@ import {
   editYaml,
   parseKey,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { line, ms } from './lib/measure';
+import { line, ms, ratio } from './lib/measure';
 
 const KIB = 1024;
 
-/** For which nobody else is answered, at the most. */
-const AIM_MS = 100;
+/** The benchmark fails if the event loop stalls for longer. */
+const MAX_STALL_MS = 100;
 
 const service = (n: number) => `service${n}:
-  # What runs
+  # The image
   image:
     repository: ghcr.io/shop/service${n}
     tag: "1.${n}.0"   # set by the release
@@ -31,7 +31,7 @@ const service = (n: number) => `service${n}:
   podAnnotations: {}
 `;
 
-/** Files of all kinds, each with a value that is set. */
+/** A generator for one file layout, with the key to set. */
 interface Shape {
   name: string;
   before?: string;
@@ -95,46 +95,45 @@ function fileOf(
   return { text: before + parts.join('') + after, parts: parts.length };
 }
 
-/** Milliseconds of the processor, so that what else the machine does counts little. */
+/** CPU milliseconds, which other processes barely affect. */
 interface Cost {
-  /** In all. */
-  work: number;
-  /** The most without a break, in which nobody else is answered. */
-  held: number;
+  total: number;
+  /** The longest event loop stall. */
+  stall: number;
 }
 
-function worked(): number {
+function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e3;
 }
 
-/** The least of several rounds. */
+/** Returns the minimum of several rounds. */
 async function costOf(run: () => unknown, rounds = 7): Promise<Cost> {
   const costs: Cost[] = [];
   for (let round = 0; round < rounds; round++) {
     await setImmediate();
-    const start = worked();
-    let [last, held, isDone] = [start, 0, false];
-    const turn = () => {
-      const now = worked();
-      held = Math.max(held, now - last);
+    const start = cpuMs();
+    let [last, stall, isDone] = [start, 0, false];
+    const tick = () => {
+      const now = cpuMs();
+      stall = Math.max(stall, now - last);
       last = now;
     };
     const watch = (async () => {
       while (!isDone) {
         await setImmediate();
-        turn();
+        tick();
       }
     })();
     await run();
-    const work = worked() - start;
+    const total = cpuMs() - start;
     isDone = true;
     await watch;
-    costs.push({ work, held });
+    costs.push({ total, stall });
   }
   return {
-    work: Math.min(...costs.map(({ work }) => work)),
-    held: Math.min(...costs.map(({ held }) => held)),
+    total: Math.min(...costs.map(({ total }) => total)),
+    stall: Math.min(...costs.map(({ stall }) => stall)),
   };
 }
 
@@ -143,9 +142,9 @@ async function main() {
   const show = (name: string, cost: Cost, peer: Cost) =>
     line(
       name,
-      ms(cost.work),
-      ms(cost.held),
-      `${((100 * cost.work) / peer.work).toFixed(1)} %`,
+      ms(cost.total),
+      ms(cost.stall),
+      `${((100 * cost.total) / peer.total).toFixed(1)} %`,
     );
   const edit = async (shape: Shape, size: number) => {
     const { text, parts } = fileOf(shape, size * KIB);
@@ -158,7 +157,7 @@ async function main() {
     show(`yaml, ${size} KiB, ${shape.name}`, cost, peer);
     results.push(cost);
   };
-  line('set one value', 'work', 'nobody answered', 'of the peer');
+  line('set one value', 'CPU time', 'longest stall', 'of the peer');
   for (const size of [16, 128]) {
     await edit(VALUES, size);
   }
@@ -177,9 +176,14 @@ async function main() {
     await costOf(() => JSON.stringify(JSON.parse(json), null, 2)),
   );
   results.push(inJson);
-  const worst = Math.max(...results.map(({ held }) => held));
-  line(`Nobody waits longer than ${AIM_MS} ms.`, '', ms(worst));
-  process.exitCode = worst > AIM_MS ? 1 : 0;
+  const worst = Math.max(...results.map(({ stall }) => stall));
+  line(
+    `longest stall, and ratio to ${MAX_STALL_MS} ms`,
+    '',
+    ms(worst),
+    ratio(worst, MAX_STALL_MS),
+  );
+  process.exitCode = worst > MAX_STALL_MS ? 1 : 0;
 }
 
 main();

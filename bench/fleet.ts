@@ -1,6 +1,6 @@
 /*
- * How long pages of the matrix take over HTTP, beside the catalog's own list of
- * the same components, in the same process and run.
+ * Measures pages of the matrix over HTTP. The peer is the catalog's list of the
+ * same components, in the same process.
  *
  *   yarn bench:fleet [--components 50000] [--database sqlite|postgres]
  */
@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { BenchDatabase, postgres, sqlite } from './engine/databases';
 import { startBackstage } from './fleet/backstage';
 import { seedCatalog, seedPipelines } from './fleet/seed';
-import { line, ms } from './lib/measure';
+import { line, ms, ratio } from './lib/measure';
 import { run } from './lib/run';
 
 const CALLS = 9;
@@ -18,17 +18,17 @@ const TEAM = 'group:default/team-0';
 const CATALOG =
   'catalog/entities/by-query?limit=50&orderField=metadata.name,asc&filter=kind=component';
 
-/** What is asked of the matrix, and the same of the catalog where it can tell. */
+/** Queries of the matrix, each with the equivalent catalog query if there is one. */
 const CASES: Array<[name: string, ours: string, theirs?: string]> = [
   ['first 50 rows', '', ''],
-  ['of one owner', `owner=${TEAM}`, `,relations.ownedBy=${TEAM}`],
-  ['with a common tag', 'tag=java', ',metadata.tags=java'],
+  ['by owner', `owner=${TEAM}`, `,relations.ownedBy=${TEAM}`],
+  ['by a common tag', 'tag=java', ',metadata.tags=java'],
   [
-    'by a part of one name',
+    'by a rare name fragment',
     'name=vice-99',
     '&fullTextFilterTerm=vice-99&fullTextFilterFields=metadata.name',
   ],
-  ['in a common state', 'state=verified'],
+  ['by a common state', 'state=verified'],
   ['failed in prod (2 %)', 'state=deployFailed&environment=prod'],
   ['ordered by owner', 'order=owner'],
 ];
@@ -40,15 +40,15 @@ async function get(url: string): Promise<MatrixPage> {
   return JSON.parse(text);
 }
 
-/** The median. */
+/** Returns the median duration in milliseconds. */
 async function timed(calls: number, work: () => Promise<unknown>) {
-  const taken: number[] = [];
-  while (taken.length < calls) {
+  const samples: number[] = [];
+  while (samples.length < calls) {
     const start = performance.now();
     await work();
-    taken.push(performance.now() - start);
+    samples.push(performance.now() - start);
   }
-  return ms(taken.sort((a, b) => a - b)[Math.floor(calls / 2)]);
+  return samples.sort((a, b) => a - b)[Math.floor(calls / 2)];
 }
 
 async function measureOn(database: BenchDatabase, count: number) {
@@ -57,29 +57,33 @@ async function measureOn(database: BenchDatabase, count: number) {
   await knex.destroy();
   const { base, catalog, stop } = await startBackstage(database);
   await seedCatalog(catalog, count);
-  // Without statistics the catalog would be slower than it is in use.
+  // Without statistics the catalog would be slower than in production.
   await catalog.raw('analyze');
   const matrix = `${base}/promotions/fleet/matrix`;
   const choices = () => get(`${base}/promotions/fleet/choices`);
   const page = (url: string) =>
     timed(CALLS, async () =>
-      assert((await get(url)).items.length > 0, `Nothing at ${url}`),
+      assert((await get(url)).items.length > 0, `No items at ${url}`),
     );
 
-  line(`${database.name}, ${count} components × 4`, 'matrix', 'catalog');
-  line('making all rows, as after an upgrade', await timed(1, choices));
-  for (const [name, ours, theirs] of CASES) {
-    line(
-      name,
-      await page(`${matrix}?${ours}`),
-      theirs === undefined ? '-' : await page(`${base}/${CATALOG}${theirs}`),
-    );
-  }
-  line('choices of the filters', await timed(CALLS, choices));
   line(
-    'all rows, as for an export',
-    await timed(1, () => readAll(matrix, count)),
+    `${database.name}, ${count} components × 4`,
+    'matrix',
+    'catalog',
+    'ratio',
   );
+  line('rebuilding all rows after an upgrade', ms(await timed(1, choices)));
+  for (const [name, ours, theirs] of CASES) {
+    const time = await page(`${matrix}?${ours}`);
+    if (theirs === undefined) {
+      line(name, ms(time));
+    } else {
+      const peer = await page(`${base}/${CATALOG}${theirs}`);
+      line(name, ms(time), ms(peer), ratio(time, peer));
+    }
+  }
+  line('filter options', ms(await timed(CALLS, choices)));
+  line('exporting all rows', ms(await timed(1, () => readAll(matrix, count))));
   await stop();
 }
 
@@ -104,15 +108,15 @@ run(async () => {
     },
   });
   const count = Number(values.components);
-  const chosen = Object.entries({ sqlite, postgres }).filter(
+  const selected = Object.entries({ sqlite, postgres }).filter(
     ([name]) => name === (values.database ?? name),
   );
   assert(
     Number.isInteger(count) && count >= 100,
     '--components must be 100 or more.',
   );
-  assert(chosen.length > 0, '--database must be sqlite or postgres.');
-  for (const [, create] of chosen) {
+  assert(selected.length > 0, '--database must be sqlite or postgres.');
+  for (const [, create] of selected) {
     const database = await create();
     await measureOn(database, count).finally(database.remove);
   }

@@ -1,8 +1,8 @@
 /*
- * What a promotion that clones, edits, commits and pushes takes, from the
- * request to its end. Beside it, in turn with it and on the same server, the
- * git commands by hand: in a small repository all of them, in a large one
- * `git fetch` and `git push` in a clone that is there already.
+ * Measures a promotion that clones, edits, commits and pushes, from request to
+ * completion. The peer is plain git on the same server: the same commands in a
+ * small repository, and `git fetch` plus `git push` in an existing clone of a
+ * large one.
  *
  *   yarn bench:git [commits] [megabytes]
  */
@@ -10,17 +10,16 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Remote } from '@promotions/testkit/git';
 import { documentFor, Promoter } from './git/Promoter';
-import { byHand, fillRepository, VALUES } from './git/repositories';
-import { line } from './lib/measure';
+import { plainGit, fillRepository, VALUES } from './git/repositories';
+import { line, ratio } from './lib/measure';
 import { run } from './lib/run';
 
 const [commits = 100_000, megabytes = 500] = process.argv.slice(2).map(Number);
 if (!(commits >= 1 && megabytes > 0)) {
-  throw new Error('Give the numbers of commits and of megabytes.');
+  throw new Error('Usage: yarn bench:git [commits] [megabytes]');
 }
 
 const ROUNDS = 7;
-const AIMS = { small: 1.3, large: 1.5 };
 
 async function timed(work: () => Promise<unknown>): Promise<number> {
   const start = performance.now();
@@ -28,7 +27,7 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - start;
 }
 
-/** One after the other, so that what else the machine does hits both. */
+/** Alternates the two, so that changes in machine load affect them equally. */
 async function compare(
   promoter: Promoter,
   peer: (round: number) => Promise<number>,
@@ -44,18 +43,12 @@ async function compare(
   return { ours: median(ours), peers: median(peers) };
 }
 
-function print(
-  name: string,
-  { ours, peers }: { ours: number; peers: number },
-  aim: number,
-) {
-  const ratio = ours / peers;
+function print(name: string, { ours, peers }: { ours: number; peers: number }) {
   line(
     name,
     `${ours.toFixed(0)} ms`,
     `${peers.toFixed(0)} ms`,
-    ratio.toFixed(2),
-    `aim ${aim} ${ratio <= aim ? 'reached' : 'missed'}`,
+    ratio(ours, peers),
   );
 }
 
@@ -77,28 +70,28 @@ async function measureSmall(remote: Remote, promoter: Promoter) {
   const result = await compare(promoter, round => {
     const clone = remote.workDir(`by-hand-${round}`);
     return timed(async () => {
-      await byHand(remote.dir, 'clone', '--quiet', remote.url, clone);
+      await plainGit(remote.dir, 'clone', '--quiet', remote.url, clone);
       await edit(clone, `by hand ${round}`);
-      await byHand(clone, 'commit', '--quiet', '--all', '--message=By hand');
-      await byHand(clone, 'push', '--quiet');
+      await plainGit(clone, 'commit', '--quiet', '--all', '--message=By hand');
+      await plainGit(clone, 'push', '--quiet');
     });
   });
-  print('small repository; all by hand', result, AIMS.small);
+  print('small repository, against clone and push', result);
 }
 
 async function measureLarge(remote: Remote, promoter: Promoter) {
   const clone = remote.workDir('by-hand');
   const first = await promoter.promote();
-  line('large repository, the first promotion', `${first.toFixed(0)} ms`);
-  await byHand(remote.dir, 'clone', '--quiet', remote.url, clone);
+  line('large repository, first promotion', `${first.toFixed(0)} ms`);
+  await plainGit(remote.dir, 'clone', '--quiet', remote.url, clone);
   const result = await compare(promoter, async round => {
-    const fetched = await timed(() => byHand(clone, 'fetch', '--quiet'));
-    await byHand(clone, 'reset', '--quiet', '--hard', 'origin/main');
+    const fetched = await timed(() => plainGit(clone, 'fetch', '--quiet'));
+    await plainGit(clone, 'reset', '--quiet', '--hard', 'origin/main');
     await edit(clone, `by hand ${round}`);
-    await byHand(clone, 'commit', '--quiet', '--all', '--message=By hand');
-    return fetched + (await timed(() => byHand(clone, 'push', '--quiet')));
+    await plainGit(clone, 'commit', '--quiet', '--all', '--message=By hand');
+    return fetched + (await timed(() => plainGit(clone, 'push', '--quiet')));
   });
-  print('large repository, later; fetch and push', result, AIMS.large);
+  print('large repository, against fetch and push', result);
 }
 
 async function inRepository(
@@ -120,7 +113,7 @@ async function inRepository(
 }
 
 async function main() {
-  line('', 'promotion', 'by hand', 'ratio');
+  line('', 'promotion', 'plain git', 'ratio');
   await inRepository(measureSmall);
   const bytes = megabytes * 1e6;
   await inRepository(measureLarge, remote =>

@@ -1,38 +1,33 @@
 /*
- * Promotions a second, of three steps that do nothing, in a backend of its own:
- * this version beside an earlier one and Backstage's scaffolder, in turn, on
- * SQLite and on PostgreSQL.
+ * Measures promotions per second, each with three no-op steps, on SQLite and
+ * PostgreSQL. The peer is Backstage's scaffolder running tasks of the same size.
  *
- *   yarn bench:promotions [revision] [promotions] [rounds]
+ *   yarn bench:promotions [promotions] [rounds]
  */
 import { execFile } from 'node:child_process';
-import fs from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { line } from './lib/measure';
 import { run } from './lib/run';
-import { checkOut } from './promotions/checkout';
 
-const [revision = 'ec5b227', count = '200', rounds = '3'] =
-  process.argv.slice(2);
-const root = path.resolve(__dirname, '..');
-const RATE = 'bench/promotions/rate.ts';
-const SCAFFOLDER = 'bench/promotions/scaffolder.ts';
+const [count = 200, rounds = 3] = process.argv.slice(2).map(Number);
+if (!(count >= 1 && rounds >= 1)) {
+  throw new Error('Usage: yarn bench:promotions [promotions] [rounds]');
+}
 
-async function rate(
-  directory: string,
-  database: string,
-  file = RATE,
-): Promise<number> {
+/** Runs a script that prints a rate as its last line. */
+async function rate(script: string, database: string): Promise<number> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [
       ...['--require', '@backstage/cli/config/nodeTransform.cjs'],
-      ...[path.join(directory, file), database, count],
+      ...[path.join(__dirname, 'promotions', script), database, String(count)],
     ],
-    { cwd: directory, env: { ...process.env, LOG_LEVEL: 'error' } },
+    {
+      cwd: path.resolve(__dirname, '..'),
+      env: { ...process.env, LOG_LEVEL: 'error' },
+    },
   );
-  // Others may say something before.
   return Number(stdout.trim().split('\n').pop());
 }
 
@@ -41,35 +36,19 @@ function median(values: number[]): number {
 }
 
 async function main() {
-  const earlier = checkOut(revision);
-  await fs.mkdir(path.dirname(path.join(earlier, RATE)), { recursive: true });
-  await fs.copyFile(path.join(root, RATE), path.join(earlier, RATE));
-  line(
-    'promotions a second',
-    revision,
-    'scaffolder',
-    'this version',
-    `to ${revision}`,
-    'to scaffolder',
-  );
+  line('per second', 'promotions', 'scaffolder', 'ratio');
   for (const database of ['sqlite', 'postgres']) {
-    const then: number[] = [];
     const tasks: number[] = [];
-    const now: number[] = [];
-    for (let round = 0; round < Number(rounds); round++) {
-      then.push(await rate(earlier, database));
-      tasks.push(await rate(root, database, SCAFFOLDER));
-      now.push(await rate(root, database));
+    const promotions: number[] = [];
+    for (let round = 0; round < rounds; round++) {
+      tasks.push(await rate('scaffolder.ts', database));
+      promotions.push(await rate('rate.ts', database));
     }
-    const ratio = (to: number[]) =>
-      median(now.map((value, round) => value / to[round])).toFixed(1);
     line(
       database,
-      median(then).toFixed(0),
+      median(promotions).toFixed(0),
       median(tasks).toFixed(0),
-      median(now).toFixed(0),
-      ratio(then),
-      ratio(tasks),
+      median(promotions.map((value, round) => value / tasks[round])).toFixed(1),
     );
   }
 }

@@ -1,6 +1,7 @@
 /*
- * The demo's template is assigned to all components, a new version goes out, and
- * is taken back, while somebody creates freight. The limit is a minute for 10,000.
+ * Assigns the demo's template to all components, rolls out a new version and
+ * rolls it back, while a client creates freight. The limit is one minute for
+ * 10,000 components.
  *
  *   yarn bench:templates [components] [sqlite|postgres]
  */
@@ -15,7 +16,7 @@ import { BenchDatabase, postgres, sqlite } from './engine/databases';
 
 const COMPONENTS = Number(process.argv[2] ?? 10_000);
 const LIMIT_MS = (60_000 * COMPONENTS) / 10_000;
-const GIVE_UP_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 const TOKEN = randomUUID();
 const assign = { kind: 'Component' };
 
@@ -53,38 +54,40 @@ async function measure(database: BenchDatabase): Promise<void> {
     },
     token: async () => TOKEN,
   });
-  const say = (text: string) => console.log(`${database.name}: ${text}`);
-  const isOn = async (version: number, components = COMPONENTS) => {
+  const log = (text: string) => console.log(`${database.name}: ${text}`);
+  const usesVersion = async (version: number, components = COMPONENTS) => {
     const [{ n }] = await knex('template_uses')
       .where({ in_force: `service@${version}` })
       .count({ n: '*' });
     return Number(n) === components;
   };
-  const isAtRest = async (except = '') =>
+  const isIdle = async (except = '') =>
     !(await knex('pipelines')
       .whereNull('archived_at')
       .whereNot({ id: except })
-      .where('wake_at', '<=', Date.now() + GIVE_UP_MS)
+      .where('wake_at', '<=', Date.now() + TIMEOUT_MS)
       .first('id'));
   try {
-    await until(async () => (await isOn(1, 1)) && isAtRest());
+    await until(async () => (await usesVersion(1, 1)) && isIdle());
     await until(async () => !(await knex('outbox').first('id')));
     const { id } = await knex('pipelines').first('id');
-    for (const [what, version] of [
+    for (const [action, version] of [
       ['assigned', 1],
-      ['out', 2],
-      ['back', 1],
+      ['rolled out', 2],
+      ['rolled back', 1],
     ] as const) {
-      const answers: number[] = [];
+      const latencies: number[] = [];
       let lag = 0;
-      const before = await backend.ask('memory');
+      const before = await backend.send('memory');
       await client.setTemplateRollout('service', { version, assign });
       const createFreight = async () => {
-        const asked = Date.now();
+        const requestedAt = Date.now();
         await client.createFreight(id, {
-          artifacts: [{ kind: 'generic', name: 'app', version: String(asked) }],
+          artifacts: [
+            { kind: 'generic', name: 'app', version: String(requestedAt) },
+          ],
         });
-        answers.push(Date.now() - asked);
+        latencies.push(Date.now() - requestedAt);
         const oldest = await knex('outbox')
           .where({ pipeline_id: id, is_quiet: false })
           .orderBy('id')
@@ -94,33 +97,37 @@ async function measure(database: BenchDatabase): Promise<void> {
           oldest ? Date.now() - Number(oldest.created_at) : 0,
         );
       };
-      const wave = await until(() => createFreight().then(() => isOn(version)));
-      const { cpuMs } = await backend.ask('memory');
-      const behind = await until(() =>
-        createFreight().then(() => isAtRest(id)),
+      const rolloutMs = await until(() =>
+        createFreight().then(() => usesVersion(version)),
       );
-      answers.sort((a, b) => a - b);
-      say(
-        `${COMPONENTS} ${what} in ${seconds(wave)}, ${(wave / LIMIT_MS).toFixed(
-          2,
-        )} of the limit (processor: ${seconds(cpuMs - before.cpuMs)})`,
+      const { cpuMs } = await backend.send('memory');
+      const catchUpMs = await until(() =>
+        createFreight().then(() => isIdle(id)),
       );
-      say(
+      latencies.sort((a, b) => a - b);
+      log(
+        `${COMPONENTS} ${action} in ${seconds(rolloutMs)}, ${(
+          rolloutMs / LIMIT_MS
+        ).toFixed(2)} of the limit (CPU: ${seconds(cpuMs - before.cpuMs)})`,
+      );
+      log(
         `  the engine caught up ${seconds(
-          behind,
+          catchUpMs,
         )} later; creating freight took ${
-          answers[answers.length >> 1]
-        } ms, at most ${answers.at(-1)} ms`,
+          latencies[latencies.length >> 1]
+        } ms, at most ${latencies.at(-1)} ms`,
       );
-      say(`  its event waited ${seconds(lag)} at most to be sent`);
+      log(`  its event was published within ${seconds(lag)}`);
     }
-    const asked = Date.now();
+    const requestedAt = Date.now();
     const { counts } = await client.previewTemplateRollout('service', {
       version: 2,
       assign,
     });
-    say(
-      `preview of ${counts.changed} changes in ${seconds(Date.now() - asked)}`,
+    log(
+      `preview of ${counts.changed} changes in ${seconds(
+        Date.now() - requestedAt,
+      )}`,
     );
   } finally {
     await backend.stop();
@@ -128,16 +135,16 @@ async function measure(database: BenchDatabase): Promise<void> {
   }
 }
 
-/** @returns how many milliseconds it took */
-async function until(isSo: () => Promise<boolean>): Promise<number> {
-  const begun = Date.now();
-  while (!(await isSo())) {
-    if (Date.now() - begun > GIVE_UP_MS) {
-      throw new Error(`The wave did not end within ${seconds(GIVE_UP_MS)}.`);
+/** @returns the elapsed milliseconds */
+async function until(condition: () => Promise<boolean>): Promise<number> {
+  const startedAt = Date.now();
+  while (!(await condition())) {
+    if (Date.now() - startedAt > TIMEOUT_MS) {
+      throw new Error(`The rollout did not end within ${seconds(TIMEOUT_MS)}.`);
     }
     await sleep(500);
   }
-  return Date.now() - begun;
+  return Date.now() - startedAt;
 }
 
 async function main() {

@@ -1,8 +1,8 @@
 /*
- * How the pages feel in Chromium, on a pipeline with 50 stages and 5,000 versions
- * that the demo really has: the time until the first stage is there, beside the
- * catalog's own page of the same component; the longest task while somebody
- * scrolls and chooses; and the memory after live updates.
+ * Measures the tab in Chromium, for a demo pipeline with 50 stages and 5,000
+ * versions: the time until the first stage appears, the longest task while
+ * scrolling and selecting, and the memory after live updates. The peer is the
+ * catalog's overview page of the same component.
  *
  *   yarn bench:ui [stages] [versions] [--minutes 10]
  */
@@ -26,7 +26,7 @@ const [stages = 50, versions = 5000] = positionals.map(Number);
 const minutes = Number(values.minutes);
 if (!(stages >= 5 && versions >= 2 && minutes > 0) || positionals.length > 2) {
   throw new Error(
-    'Give at least 5 stages and 2 versions, such as: yarn bench:ui 50 5000 --minutes 1',
+    'Expected at least 5 stages and 2 versions, for example: yarn bench:ui 50 5000 --minutes 1',
   );
 }
 
@@ -36,24 +36,24 @@ const LOADS = 7;
 const UPDATE_EVERY_MS = 3000;
 const MB = 2 ** 20;
 
-/** Milliseconds from opening an address until something of it is there. */
+/** Returns the median milliseconds from navigation until the selector appears. */
 async function timeTo(
   { page }: Person,
   url: string,
   selector: string,
 ): Promise<number> {
-  const taken: number[] = [];
+  const samples: number[] = [];
   for (let load = 0; load < LOADS; load++) {
     await page.goto('about:blank');
-    const begun = performance.now();
+    const start = performance.now();
     await page.goto(url, { waitUntil: 'commit' });
     await page.locator(selector).first().waitFor();
-    taken.push(performance.now() - begun);
+    samples.push(performance.now() - start);
   }
-  return taken.sort((a, b) => a - b)[Math.floor(LOADS / 2)];
+  return samples.sort((a, b) => a - b)[Math.floor(LOADS / 2)];
 }
 
-/** The longest task of the page while it is used, in milliseconds. */
+/** Returns the page's longest task during `use`, in milliseconds. */
 async function longestTask({ page }: Person, use: () => Promise<void>) {
   const durations = await page.evaluateHandle(() => {
     const seen: number[] = [];
@@ -74,21 +74,21 @@ async function heap({ page }: Person): Promise<number> {
   return usedSize / MB;
 }
 
-async function scrollAndChoose({ page }: Person) {
+async function scrollAndSelect({ page }: Person) {
   const list = page.getByRole('listbox');
   await list.hover();
-  for (let turn = 0; turn < 20; turn++) {
+  for (let n = 0; n < 20; n++) {
     await page.mouse.wheel(1200, 0);
     await page.waitForTimeout(50);
   }
-  for (let turn = 0; turn < 5; turn++) {
+  for (let n = 0; n < 5; n++) {
     await list.press('ArrowRight');
     await list.press('Enter');
     await page.waitForTimeout(300);
   }
 }
 
-/** Versions come and are promoted, and the page shows each. Tells how many. */
+/** Promotes new versions while the page is open, and returns their number. */
 async function updateLive(person: Person, pipeline: MadePipeline) {
   const end = Date.now() + minutes * 60_000;
   let updates = 0;
@@ -111,7 +111,7 @@ async function main() {
     const pipeline = await makeLarge(demo, COMPONENT, { stages, versions });
     const browser = await Browser.launch(demo);
     const rita = await browser.person('rita');
-    const own = await timeTo(rita, `${demo.url}${PAGE}`, 'main h3');
+    const overview = await timeTo(rita, `${demo.url}${PAGE}`, 'main h3');
     const tab = await timeTo(
       rita,
       `${demo.url}${PAGE}/promotions`,
@@ -120,12 +120,12 @@ async function main() {
     line(
       'first stage after opening the tab',
       `${tab.toFixed(0)} ms`,
-      `${(tab / own).toFixed(2)} × the overview page of the catalog`,
+      `${(tab / overview).toFixed(2)} × the catalog's overview page`,
     );
-    const longest = await longestTask(rita, () => scrollAndChoose(rita));
+    const longest = await longestTask(rita, () => scrollAndSelect(rita));
     line(
-      'longest task while scrolling and choosing',
-      // A browser tells no shorter ones.
+      'longest task while scrolling and selecting',
+      // Browsers do not report shorter tasks.
       longest > 0 ? `${longest.toFixed(0)} ms` : 'below 50 ms',
     );
     const before = await heap(rita);
@@ -136,7 +136,7 @@ async function main() {
       `${after.toFixed(0)} MB`,
       `${(after / before).toFixed(
         2,
-      )} × that before these ${updates} promotions`,
+      )} × the memory before these ${updates} promotions`,
     );
     await browser.close();
   } finally {

@@ -5,19 +5,19 @@ import os from 'node:os';
 import path from 'node:path';
 import { freePorts } from '@promotions/testkit/net';
 import { BenchDatabase } from './databases';
-import type { Ask, Reply } from './process';
+import type { Command, Reply } from './process';
 
 /**
- * As in a container that is no larger than it has to be: without a limit, node
- * lets garbage lie as long as the machine has memory.
+ * Limits the heap as a small container would. Without a limit, Node.js delays
+ * garbage collection while the machine has free memory.
  */
 const HEAP = '--max-old-space-size=300';
 
-type ReplyTo<A extends Reply['ask']> = Extract<Reply, { ask: A }>;
+type ReplyTo<A extends Reply['command']> = Extract<Reply, { command: A }>;
 
 const root = path.resolve(__dirname, '../..');
 
-/** A backend in a process of its own. */
+/** A backend in a child process. */
 export class Backend {
   private constructor(
     private readonly child: ChildProcess,
@@ -25,9 +25,9 @@ export class Backend {
   ) {}
 
   /**
-   * @param promotions - what else there is below `promotions` of the configuration
-   * @param fixedPort - left out: one that is free
-   * @param entry - what runs in the process, in place of the plugin alone
+   * @param promotions - additional configuration under `promotions`
+   * @param fixedPort - defaults to a free port
+   * @param entry - the script to run; defaults to the plugin alone
    */
   static async start(
     database: BenchDatabase,
@@ -64,11 +64,11 @@ export class Backend {
     return backend;
   }
 
-  /** Asks it something. */
-  async ask<A extends Ask>(ask: A): Promise<ReplyTo<A>> {
-    const answer = this.#reply(ask);
-    this.child.send(ask);
-    return answer;
+  /** Sends a command to the process and waits for its reply. */
+  async send<A extends Command>(command: A): Promise<ReplyTo<A>> {
+    const response = this.#reply(command);
+    this.child.send(command);
+    return response;
   }
 
   async stop(): Promise<void> {
@@ -78,18 +78,18 @@ export class Backend {
     fs.rmSync(this.directory, { recursive: true, force: true });
   }
 
-  #reply<A extends Reply['ask']>(ask: A): Promise<ReplyTo<A>> {
+  #reply<A extends Reply['command']>(command: A): Promise<ReplyTo<A>> {
     return new Promise((resolve, reject) => {
       const exit = () =>
         reject(
           new Error(
-            `The backend ended: ${fs
+            `The backend exited: ${fs
               .readFileSync(path.join(this.directory, 'backend.log'), 'utf8')
               .slice(-2000)}`,
           ),
         );
       const listen = (reply: Reply) => {
-        if (reply.ask === ask) {
+        if (reply.command === command) {
           this.child.off('message', listen);
           this.child.off('exit', exit);
           resolve(reply as ReplyTo<A>);
@@ -101,7 +101,7 @@ export class Backend {
   }
 }
 
-/** What a Backstage needs, whatever its plugins are. */
+/** The configuration that every Backstage backend needs. */
 export function backstageConfig(database: BenchDatabase, port: number): object {
   const baseUrl = `http://127.0.0.1:${port}`;
   return {
@@ -115,7 +115,7 @@ export function backstageConfig(database: BenchDatabase, port: number): object {
   };
 }
 
-/** As it comes, but for the policy: what may go to `prod` goes. */
+/** The default configuration, plus automatic promotion to `prod`. */
 function configOf(
   database: BenchDatabase,
   directory: string,

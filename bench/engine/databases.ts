@@ -3,24 +3,24 @@ import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 
-/** A database of its own, as the backend and the benchmark see it. */
+/** A temporary database, shared by the backend and the benchmark. */
 export interface BenchDatabase {
   name: 'SQLite' | 'PostgreSQL';
   /** `backend.database` of the configuration. */
   config: object;
   /**
-   * The tables of the plugin. Unless `lasting` is false each commit waits for the disk, as
-   * those of the backend do; with it, making pipelines takes less time.
+   * Connects to the plugin's tables. Commits wait for the disk, as the backend's
+   * do. Pass `false` to seed data faster.
    */
-  connect(lasting?: boolean): Knex;
-  /** How many statements it takes at a time at most. */
-  lanes: number;
+  connect(durable?: boolean): Knex;
+  /** Maximum number of concurrent statements. */
+  concurrency: number;
   remove(): Promise<void>;
 }
 
 const POSTGRES = require.resolve('@promotions/testkit/postgres');
 
-/** As many connections as Backstage gives a plugin. */
+/** Backstage's default pool size for a plugin. */
 const CONNECTIONS = 10;
 
 export async function sqlite(): Promise<BenchDatabase> {
@@ -30,7 +30,7 @@ export async function sqlite(): Promise<BenchDatabase> {
   return {
     name: 'SQLite',
     config: { client: 'better-sqlite3', connection: { directory } },
-    connect: (lasting = true) =>
+    connect: (durable = true) =>
       knexFactory({
         client: 'better-sqlite3',
         connection: { filename: path.join(directory, 'promotions.sqlite') },
@@ -43,17 +43,17 @@ export async function sqlite(): Promise<BenchDatabase> {
             done: (error: Error | null, connection: unknown) => void,
           ) => {
             connection.pragma('foreign_keys = ON');
-            connection.pragma(`synchronous = ${lasting ? 'FULL' : 'OFF'}`);
+            connection.pragma(`synchronous = ${durable ? 'FULL' : 'OFF'}`);
             done(null, connection);
           },
         },
       }),
-    lanes: 1,
+    concurrency: 1,
     remove: () => fs.rm(directory, { recursive: true, force: true }),
   };
 }
 
-/** With the settings of a server whose data matter: it waits for the disk. */
+/** Starts a server with production durability settings. */
 export async function postgres(): Promise<BenchDatabase> {
   const { PostgresServer } = await import(POSTGRES);
   const server = new PostgresServer({
@@ -65,7 +65,7 @@ export async function postgres(): Promise<BenchDatabase> {
   });
   const address = await server.start();
   const connection = { ...address, database: 'postgres' };
-  const connect = (lasting = true) =>
+  const connect = (durable = true) =>
     knexFactory({
       client: 'pg',
       connection,
@@ -78,7 +78,7 @@ export async function postgres(): Promise<BenchDatabase> {
           done: (error: Error | null, connection: unknown) => void,
         ) =>
           client.query(
-            `set synchronous_commit = ${lasting ? 'on' : 'off'}`,
+            `set synchronous_commit = ${durable ? 'on' : 'off'}`,
             error => done(error, client),
           ),
       },
@@ -90,7 +90,7 @@ export async function postgres(): Promise<BenchDatabase> {
     name: 'PostgreSQL',
     config: { client: 'pg', connection, pluginDivisionMode: 'schema' },
     connect,
-    lanes: CONNECTIONS,
+    concurrency: CONNECTIONS,
     remove: () => server.remove(),
   };
 }

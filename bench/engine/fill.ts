@@ -9,10 +9,10 @@ import { openStore, write } from '@promotions/testkit/fixtures';
 
 export const SOAK_MS = 60 * 60 * 1000;
 
-/** The same in all pipelines, so that what one does can be done by another. */
+/** Shared by all pipelines, so that one's statements can be replayed on another. */
 export const FREIGHT = 'f'.repeat(40);
 
-/** What has soaked in `dev` goes there, by three steps without an effect. */
+/** Takes freight that has soaked in `dev`, with three steps that have no effect. */
 export const PROD = {
   name: 'prod',
   freight: [
@@ -30,7 +30,6 @@ export const PROD = {
   },
 };
 
-/** One stage passes freight on, which soaks there; the other has three steps. */
 function benchPipeline(name: string): Pipeline {
   return normalizePipeline(
     pipelineDocumentSchema.parse({
@@ -52,13 +51,13 @@ function benchPipeline(name: string): Pipeline {
 }
 
 /**
- * Makes pipelines whose freight soaks for a long time yet. On SQLite no backend
- * may run meanwhile.
+ * Creates pipelines whose freight has just begun to soak. On SQLite, the backend
+ * must not be running.
  */
 export async function fill(
   knex: Knex,
   count: number,
-  atATime: number,
+  concurrency: number,
 ): Promise<string[]> {
   const store = await openStore(knex);
   const ids: string[] = [];
@@ -66,20 +65,20 @@ export async function fill(
   const work = async () => {
     while (next < count) {
       next += 1;
-      ids.push(await makeOne(store));
+      ids.push(await createPipeline(store));
     }
   };
-  await Promise.all(Array.from({ length: atATime }, work));
-  // That they were made is not told, so that nothing is measured with it.
+  await Promise.all(Array.from({ length: concurrency }, work));
+  // Drop the creation events, so that publishing them is not measured.
   await knex('outbox').delete();
   return ids;
 }
 
-let made = 0;
+let createdCount = 0;
 
-async function makeOne(store: Store): Promise<string> {
-  made += 1;
-  const name = `bench-${made}`;
+async function createPipeline(store: Store): Promise<string> {
+  createdCount += 1;
+  const name = `bench-${createdCount}`;
   const now = new Date();
   const since = now.toISOString();
   const ref = `url:https://git.example.com/${name}/promotions.yaml`;
@@ -124,13 +123,13 @@ async function makeOne(store: Store): Promise<string> {
   return id;
 }
 
-/** Lets the soak of each pipeline end at its instant. */
+/** Moves the end of each pipeline's soak time to the given timestamp. */
 export async function endSoaks(
   knex: Knex,
   ids: string[],
   soakEnds: number[],
 ): Promise<void> {
-  await unlocked(() =>
+  await retryWhileLocked(() =>
     knex.transaction(async tx => {
       for (const [n, id] of ids.entries()) {
         const since = soakEnds[n] - SOAK_MS;
@@ -144,8 +143,8 @@ export async function endSoaks(
   );
 }
 
-/** SQLite lets one process write at a time, and does not wait for long. */
-export async function unlocked<T>(work: () => Promise<T>): Promise<T> {
+/** Retries while SQLite is locked by another process. */
+export async function retryWhileLocked<T>(work: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await work();

@@ -1,22 +1,21 @@
 /*
- * The backend that is measured: the plugin alone, as it is shipped, and
- * somebody who listens to what it asks its database for.
+ * The backend under test: the plugin alone, with a recorder of its SQL
+ * statements.
  */
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import { reply, runBackendProcess } from '../lib/productionBackend';
 import { Created, Recorded, Recorder } from './recorder';
 
-/** What the benchmark asks of it. */
-export type Ask = 'reset' | 'busy' | 'record' | 'recorded' | 'memory';
+/** Commands from the benchmark. */
+export type Command = 'reset' | 'busy' | 'record' | 'recorded' | 'memory';
 
-/** What it answers. */
 export type Reply =
-  | { ask: 'ready' | 'reset' | 'record' }
+  | { command: 'ready' | 'reset' | 'record' }
   | {
-      ask: 'busy';
-      /** How many transactions were committed. */
+      command: 'busy';
+      /** Number of committed transactions. */
       count: number;
-      /** Of them, those by which pipelines changed. */
+      /** Number of transactions that changed a pipeline. */
       passes: number;
       firstPassAt: number;
       lastPassAt: number;
@@ -24,33 +23,33 @@ export type Reply =
       finished: number;
       finishedAt: number;
     }
-  | { ask: 'recorded'; statements: Recorded[] }
+  | { command: 'recorded'; statements: Recorded[] }
   | {
-      ask: 'memory';
+      command: 'memory';
       rss: number;
-      /** Of the processor, since the process began. */
+      /** CPU time since the process started. */
       cpuMs: number;
     };
 
 const recorder = new Recorder();
 recorder.install();
 
-process.on('message', (ask: Ask) => {
-  if (ask === 'reset') {
+process.on('message', (command: Command) => {
+  if (command === 'reset') {
     recorder.reset();
-    reply({ ask });
-  } else if (ask === 'busy') {
+    reply({ command });
+  } else if (command === 'busy') {
     const { count, created, finished, finishedAt } = recorder;
     const { passes, firstPassAt, lastPassAt } = recorder;
     reply({
-      ...{ ask, count, created, finished, finishedAt },
+      ...{ command, count, created, finished, finishedAt },
       ...{ passes, firstPassAt, lastPassAt },
     });
-  } else if (ask === 'record') {
+  } else if (command === 'record') {
     recorder.start();
-    reply({ ask });
-  } else if (ask === 'recorded') {
-    reply({ ask, statements: recorder.stop() });
+    reply({ command });
+  } else if (command === 'recorded') {
+    reply({ command, statements: recorder.stop() });
   }
 });
 

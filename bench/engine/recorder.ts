@@ -1,17 +1,17 @@
 import knexFactory, { Knex } from 'knex';
 
-/** One statement as it went to the database. */
+/** A statement as it was sent to the database. */
 export interface Recorded {
-  /** Which connection; those of one follow each other. */
+  /** Statements of the same connection are sequential. */
   connection: string;
   sql: string;
   bindings: unknown[];
 }
 
-/** A promotion that was written for good. */
+/** A committed promotion. */
 export interface Created {
   pipelineId: string;
-  /** Milliseconds since 1970, when its transaction had been committed. */
+  /** Commit time in epoch milliseconds. */
   at: number;
 }
 
@@ -28,21 +28,21 @@ interface Connection {
   __knexUid: string;
 }
 
-/** Listens to all that the plugin asks its database for. */
+/** Observes the plugin's SQL statements. */
 export class Recorder {
   readonly #pending = new Map<string, string[]>();
   readonly #passing = new Set<string>();
   readonly #finishing = new Map<string, number>();
   #statements?: Recorded[];
   created: Created[] = [];
-  /** Commits by which pipelines changed, and when the first and the last one was. */
+  /** Number of commits that changed a pipeline. */
   passes = 0;
   firstPassAt = 0;
   lastPassAt = 0;
-  /** Promotions that have succeeded, and when the last one did. */
+  /** Number of succeeded promotions. */
   finished = 0;
   finishedAt = 0;
-  /** Since the last reset. */
+  /** Number of commits since the last reset. */
   count = 0;
 
   install() {
@@ -55,16 +55,16 @@ export class Recorder {
       before: this.#before.bind(this),
       after: this.#after.bind(this),
     };
-    prototype.query = async function query(connection, asked) {
-      if (!isOfPlugin(this)) {
-        return original.call(this, connection, asked);
+    prototype.query = async function query(connection, statement) {
+      if (!isPluginClient(this)) {
+        return original.call(this, connection, statement);
       }
       const { sql, bindings = [] } =
-        typeof asked === 'string' ? { sql: asked } : asked;
+        typeof statement === 'string' ? { sql: statement } : statement;
       before(this, connection.__knexUid, sql, bindings);
-      const answer = await original.call(this, connection, asked);
+      const result = await original.call(this, connection, statement);
       after(connection.__knexUid, sql);
-      return answer;
+      return result;
     };
   }
 
@@ -146,7 +146,7 @@ export class Recorder {
   }
 }
 
-function isOfPlugin({ config }: KnexClient): boolean {
+function isPluginClient({ config }: KnexClient): boolean {
   const { searchPath, connection } = config as {
     searchPath?: string | string[];
     connection?: { filename?: string };

@@ -12,21 +12,21 @@ interface Client {
   _query(connection: unknown, query: object): Promise<unknown>;
 }
 
-/** Transactions, and statements without one, that have to do with a pipeline. */
+/** Returns the transactions and single statements that concern a pipeline. */
 export function unitsOf(
   recorded: Recorded[],
   pipelineId: string,
 ): Recorded[][] {
   const known = new Set([pipelineId]);
-  const kept: Recorded[][] = [];
+  const units: Recorded[][] = [];
   for (const unit of transactionsOf(recorded)) {
     const ids = unit.flatMap(({ bindings }) => idsIn(bindings));
     if (ids.some(id => known.has(id))) {
       ids.forEach(id => known.add(id));
-      kept.push(unit);
+      units.push(unit);
     }
   }
-  return kept;
+  return units;
 }
 
 function transactionsOf(recorded: Recorded[]): Recorded[][] {
@@ -59,29 +59,28 @@ function idsIn(bindings: unknown[]): string[] {
 }
 
 /**
- * Does for other pipelines what was done for one, with nothing around it: only
- * the statements, one after the other, so many pipelines at a time.
+ * Replays one pipeline's statements on other pipelines, without the engine.
  *
- * @returns pipelines a second
+ * @returns pipelines per second
  */
 export async function replay(
   knex: Knex,
   units: Recorded[][],
-  options: { from: string; to: string[]; atATime: number },
+  options: { from: string; to: string[]; concurrency: number },
 ): Promise<number> {
   const statements = units.flat();
   const client = knex.client as Client;
-  const left = [...options.to];
+  const remaining = [...options.to];
   const start = performance.now();
   const work = async () => {
     const connection = await client.acquireConnection();
     try {
-      for (let id = left.pop(); id; id = left.pop()) {
+      for (let id = remaining.pop(); id; id = remaining.pop()) {
         const ids = new Map([[options.from, id]]);
         for (const { sql, bindings } of statements) {
           await client._query(connection, {
             sql,
-            bindings: bindings.map(value => replaced(value, ids)),
+            bindings: bindings.map(value => replaceIds(value, ids)),
             method: 'raw',
           });
         }
@@ -90,12 +89,12 @@ export async function replay(
       await client.releaseConnection(connection);
     }
   };
-  await Promise.all(Array.from({ length: options.atATime }, work));
+  await Promise.all(Array.from({ length: options.concurrency }, work));
   return (options.to.length / (performance.now() - start)) * 1000;
 }
 
-/** What is another's gets ids of its own, the same wherever they come up. */
-function replaced(value: unknown, ids: Map<string, string>): unknown {
+/** Replaces each recorded ID with a new one, consistently. */
+function replaceIds(value: unknown, ids: Map<string, string>): unknown {
   if (typeof value !== 'string') {
     return value;
   }

@@ -6,19 +6,18 @@ import { TARGETS } from './pipelines';
 export const SENDER = 'bench';
 export const SECRET = 'a-secret-of-the-benchmark';
 
-/** How what was sent was answered. */
-export interface Answers {
+export interface SendResults {
   accepted: number;
-  /** Sent away for now, and sent again. */
-  again: number;
+  /** Number of requests that failed temporarily and were retried. */
+  retried: number;
   refused: number;
-  /** Milliseconds, of what was accepted at the first try. */
+  /** Milliseconds until each event was accepted. */
   times: number[];
-  /** Milliseconds since 1970. */
+  /** Time of the last acceptance in epoch milliseconds. */
   lastAt: number;
 }
 
-/** A cluster that reports deployments of many entities, as signed events. */
+/** Sends signed deployment events for many entities. */
 export class Sender {
   readonly #agent = new http.Agent({ keepAlive: true, maxSockets: 200 });
   #number = 0;
@@ -28,9 +27,9 @@ export class Sender {
     private readonly entities: string[],
   ) {}
 
-  /** So many each second, whatever is answered. */
-  async steadily(perSecond: number, seconds: number): Promise<Answers> {
-    const answers = noAnswers();
+  /** Sends at a fixed rate, without waiting for responses. */
+  async sendAtRate(perSecond: number, seconds: number): Promise<SendResults> {
+    const results = emptyResults();
     const sending: Array<Promise<void>> = [];
     const start = performance.now();
     for (let n = 0; n < perSecond * seconds; n++) {
@@ -39,63 +38,66 @@ export class Sender {
       if (early > 1) {
         await sleep(early);
       }
-      sending.push(this.#send(answers));
+      sending.push(this.#send(results));
     }
     await Promise.all(sending);
-    return answers;
+    return results;
   }
 
-  /** So many at a time, each as soon as the one before was answered. */
-  async eagerly(atATime: number, seconds: number): Promise<Answers> {
-    const answers = noAnswers();
+  /** Keeps a fixed number of requests in flight. */
+  async sendAtFullLoad(
+    concurrency: number,
+    seconds: number,
+  ): Promise<SendResults> {
+    const results = emptyResults();
     const end = performance.now() + seconds * 1000;
     const work = async () => {
       while (performance.now() < end) {
-        await this.#send(answers);
+        await this.#send(results);
       }
     };
-    await Promise.all(Array.from({ length: atATime }, work));
-    return answers;
+    await Promise.all(Array.from({ length: concurrency }, work));
+    return results;
   }
 
   close() {
     this.#agent.destroy();
   }
 
-  async #send(answers: Answers): Promise<void> {
+  async #send(results: SendResults): Promise<void> {
     const body = this.#next();
     const start = performance.now();
     for (;;) {
       const status = await this.#post(body).catch(() => 0);
       if (status === 202) {
-        answers.accepted += 1;
-        answers.lastAt = Date.now();
-        answers.times.push(performance.now() - start);
+        results.accepted += 1;
+        results.lastAt = Date.now();
+        results.times.push(performance.now() - start);
         return;
       }
       if (status !== 0 && status !== 429 && status !== 503) {
-        answers.refused += 1;
+        results.refused += 1;
         return;
       }
-      answers.again += 1;
+      results.retried += 1;
       await sleep(200);
     }
   }
 
-  /** Of each entity in turn: both targets begin, and both succeed, with a version. */
+  /** Cycles through the entities. For each version, both targets start and succeed. */
   #next(): string {
     const n = this.#number;
     this.#number += 1;
     const { length } = this.entities;
-    const turn = Math.floor(n / length);
+    const round = Math.floor(n / length);
     return JSON.stringify({
       id: `event-${n}`,
       at: new Date().toISOString(),
       entityRef: this.entities[n % length],
       stage: 'dev',
-      target: TARGETS[turn % 2],
-      revision: `1.0.${Math.floor(turn / 4)}`,
-      phase: turn % 4 < 2 ? 'Started' : 'Succeeded',
+      target: TARGETS[round % 2],
+      revision: `1.0.${Math.floor(round / 4)}`,
+      phase: round % 4 < 2 ? 'Started' : 'Succeeded',
     });
   }
 
@@ -127,6 +129,6 @@ export class Sender {
   }
 }
 
-function noAnswers(): Answers {
-  return { accepted: 0, again: 0, refused: 0, times: [], lastAt: 0 };
+function emptyResults(): SendResults {
+  return { accepted: 0, retried: 0, refused: 0, times: [], lastAt: 0 };
 }

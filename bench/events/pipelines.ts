@@ -8,7 +8,7 @@ import { openStore } from '@promotions/testkit/fixtures';
 
 export const TARGETS = ['eu', 'us'];
 
-/** What is reported to `dev` becomes freight, and stays there. */
+/** Revisions reported for `dev` become freight, and are not promoted further. */
 function benchPipeline(name: string): Pipeline {
   const targets = TARGETS.map(target => ({ name: target }));
   return normalizePipeline(
@@ -27,7 +27,7 @@ function benchPipeline(name: string): Pipeline {
   );
 }
 
-/** @returns the entities of so many pipelines that have just been declared */
+/** @returns the entity refs of the new pipelines */
 export async function declarePipelines(
   knex: Knex,
   count: number,

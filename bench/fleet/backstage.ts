@@ -9,7 +9,7 @@ import { Knex } from 'knex';
 import { backstageConfig } from '../engine/Backend';
 import { BenchDatabase } from '../engine/databases';
 
-/** The real catalog and the plugin, with the catalog's connection. */
+/** Starts the real catalog and the plugin, and exposes the catalog's database. */
 export async function startBackstage(database: BenchDatabase) {
   const clients: Knex[] = [];
   // Seeded entities have no source, so no scheduled task may run: it would remove them.

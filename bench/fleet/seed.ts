@@ -14,16 +14,16 @@ import {
 } from '@promotions/testkit/fixtures';
 
 const STAGES = ['dev', 'test', 'staging', 'prod'];
-const AT_ONCE = 250;
+const BATCH_SIZE = 250;
 
-/** The catalog's own way to index an entity, which it does not export. */
+/** The catalog's search indexer, which it does not export. */
 const { buildEntitySearch } = createRequire(
   require.resolve('@backstage/plugin-catalog-backend'),
 )('./database/operations/stitcher/buildEntitySearch.cjs.js') as {
   buildEntitySearch(id: string, entity: Entity): object[];
 };
 
-/** A team has a hundred components, however many there are. */
+/** Each team owns 100 components, regardless of the total. */
 function entityOf(n: number, count: number): Entity {
   const owner = `group:default/team-${n % Math.ceil(count / 100)}`;
   const system = `system:default/system-${n % 200}`;
@@ -61,16 +61,16 @@ async function seed(
   count: number,
   rowsOf: (entity: Entity, n: number) => Tables,
 ) {
-  for (let start = 0; start < count; start += AT_ONCE) {
+  for (let start = 0; start < count; start += BATCH_SIZE) {
     const all = Array.from(
-      { length: Math.min(AT_ONCE, count - start) },
+      { length: Math.min(BATCH_SIZE, count - start) },
       (_, n) => rowsOf(entityOf(start + n, count), start + n),
     );
     for (const table of Object.keys(all[0])) {
       await knex.batchInsert(
         table,
         all.flatMap(one => one[table]),
-        AT_ONCE,
+        BATCH_SIZE,
       );
     }
   }
@@ -98,7 +98,7 @@ function catalogRows(entity: Entity): Tables {
   };
 }
 
-/** One pipeline as the store writes it, with another version in each stage. */
+/** The stored rows of one pipeline with a different version in each stage. */
 async function modelRows(knex: Knex): Promise<Tables> {
   const store = await openStore(knex);
   const stages = STAGES.map((name, n) =>

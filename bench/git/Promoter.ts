@@ -25,7 +25,7 @@ spec:
           - { uses: git-push }
 `;
 
-/** A backend in this process, with the pipeline of one repository. */
+/** An in-process backend with one pipeline that pushes to the repository. */
 export class Promoter {
   private versions = 0;
 
@@ -46,7 +46,7 @@ export class Promoter {
     return new Promoter(backend, (await backend.pipeline()).id);
   }
 
-  /** @returns milliseconds from the request to the end */
+  /** @returns milliseconds from request to completion */
   async promote(): Promise<number> {
     const { client } = this.backend;
     this.versions += 1;
@@ -64,7 +64,7 @@ export class Promoter {
         promotion!.id,
       );
       if (finishedAt && phase !== 'Succeeded') {
-        throw new Error(`The promotion ended as ${JSON.stringify(steps)}`);
+        throw new Error(`The promotion failed: ${JSON.stringify(steps)}`);
       }
       if (finishedAt) {
         return Date.parse(finishedAt) - Date.parse(createdAt);

@@ -6,13 +6,13 @@ import { developerEnvironment, Remote } from '@promotions/testkit/git';
 
 const run = promisify(execFile);
 
-/** Files of the large repository, beside the one that promotions change. */
+/** Number of files in the large repository, besides the one that promotions edit. */
 export const FILES = 2_000;
-const IN_A_FOLDER = 50;
+const FILES_PER_FOLDER = 50;
 
 export const VALUES = 'values.yaml';
 
-/** A commit for each change of a file, with contents that cannot be compressed. */
+/** Adds commits that each replace one file with incompressible content. */
 export async function fillRepository(
   remote: Remote,
   { commits, bytes }: { commits: number; bytes: number },
@@ -31,7 +31,9 @@ export async function fillRepository(
 committer Dev <dev@example.com> ${begin + n} +0000
 data 6
 Change
-${from}M 100644 inline folder-${Math.floor(file / IN_A_FOLDER)}/file-${file}
+${from}M 100644 inline folder-${Math.floor(
+      file / FILES_PER_FOLDER,
+    )}/file-${file}
 data ${size}
 `;
     const data = Buffer.concat([
@@ -46,12 +48,11 @@ data ${size}
   child.stdin.end();
   const [code] = await ended;
   if (code !== 0) {
-    throw new Error(`git fast-import ended with ${code}.`);
+    throw new Error(`git fast-import exited with ${code}.`);
   }
 }
 
-/** As a person does it. */
-export async function byHand(cwd: string, ...args: string[]): Promise<void> {
+export async function plainGit(cwd: string, ...args: string[]): Promise<void> {
   await run('git', args, {
     cwd,
     env: developerEnvironment,

@@ -1,8 +1,4 @@
-/**
- * A pipeline document whose stages have gates of every kind.
- */
-
-/** Two of them take turns, so that a stage has eight of the nine kinds. */
+/** Eight gates per stage; `wait` and `noUpstreamFailure` alternate. */
 function gatesOf(stage: number): object[] {
   const upstream = `stage-${Math.max(0, stage - 1)}`;
   return [
@@ -33,7 +29,7 @@ function gatesOf(stage: number): object[] {
   ];
 }
 
-/** Each stage follows the one before it; freight soaks for an hour there. */
+/** A chain of gated stages, each requiring an hour of soak time upstream. */
 export function pipelineDocument(stages: number): Record<string, unknown> {
   return {
     apiVersion: 'promotions/v1alpha1',

@@ -1,36 +1,34 @@
-/** Milliseconds of a core. */
+/** CPU times in milliseconds. */
 export interface Times {
-  /** What it takes where nothing else is in the way. */
-  least: number;
+  min: number;
   median: number;
   p95: number;
 }
 
 /**
- * Measures something that waits for nothing over and over, each time with a new
- * subject, the making of which does not count. Nor does what the machine does
- * besides.
+ * Measures the CPU time of a synchronous function, with a new subject for each
+ * run. Creating the subject is not measured.
  */
 export function measure<T>(
   times: number,
   make: () => T,
   run: (subject: T) => unknown,
 ): Times {
-  const taken: number[] = [];
+  const samples: number[] = [];
   for (let n = 0; n < times; n++) {
     const subject = make();
-    const start = timeOfThread();
+    const start = threadCpuMs();
     run(subject);
-    taken.push(timeOfThread() - start);
+    samples.push(threadCpuMs() - start);
   }
-  const sorted = [...taken].sort((a, b) => a - b);
+  const sorted = [...samples].sort((a, b) => a - b);
   const at = (share: number) =>
     sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
-  return { least: sorted[0], median: at(0.5), p95: at(0.95) };
+  return { min: sorted[0], median: at(0.5), p95: at(0.95) };
 }
 
-/** Milliseconds that this thread has worked. */
-export function timeOfThread(): number {
+/** CPU time of this thread in milliseconds. */
+export function threadCpuMs(): number {
   const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
   return (user + system) / 1000;
 }
@@ -45,4 +43,8 @@ export function line(name: string, ...values: string[]) {
 
 export function ms(value: number): string {
   return `${value.toFixed(1)} ms`;
+}
+
+export function ratio(value: number, baseline: number): string {
+  return `${(value / baseline).toFixed(2)} ×`;
 }

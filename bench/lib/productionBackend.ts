@@ -1,7 +1,7 @@
 import { createBackend } from '@backstage/backend-defaults';
 import { BackendFeature } from '@backstage/backend-plugin-api';
 import { quickRootLogger } from '@promotions/testkit/logger';
-import type { Ask, Reply } from '../engine/process';
+import type { Command, Reply } from '../engine/process';
 
 /** Starts a backend with Backstage's production services, configured by `--config`. */
 export async function startProductionBackend(features: BackendFeature[]) {
@@ -10,22 +10,22 @@ export async function startProductionBackend(features: BackendFeature[]) {
   await backend.start();
 }
 
-export function reply(answer: Reply) {
-  process.send?.(answer);
+export function reply(message: Reply) {
+  process.send?.(message);
 }
 
 /** Runs a production backend in the child process of a `Backend`, and reports its resource usage. */
 export function runBackendProcess(features: BackendFeature[]): void {
   process.on('disconnect', () => process.exit(1));
-  process.on('message', (ask: Ask) => {
-    if (ask === 'memory') {
+  process.on('message', (command: Command) => {
+    if (command === 'memory') {
       const { user, system } = process.cpuUsage();
       const rss = process.memoryUsage.rss();
-      reply({ ask, rss, cpuMs: (user + system) / 1e3 });
+      reply({ command, rss, cpuMs: (user + system) / 1e3 });
     }
   });
   startProductionBackend(features).then(
-    () => reply({ ask: 'ready' }),
+    () => reply({ command: 'ready' }),
     error => {
       console.error(error);
       process.exit(1);

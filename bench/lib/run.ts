@@ -1,7 +1,7 @@
-/** Runs a benchmark as a process: to its end, also where something stays open. */
+/** Runs a benchmark and exits the process, even if handles remain open. */
 export function run(main: () => Promise<void>): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    // What was begun is taken away at the end of the process.
+    // Exit handlers clean up temporary files and servers.
     process.on(signal, () => process.exit(1));
   }
   main().then(

@@ -14,21 +14,21 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { pipelineDocument } from './gates';
 
-/** A Thursday, at noon of whose clocks the windows are open. */
+/** Noon on a Thursday in Berlin, when the window gates are open. */
 export const NOW = new Date('2026-01-15T11:00:00.000Z');
 
 /**
- * How far freight has come:
- * - `passing`: some of it stands before each of the stages;
- * - `approval`: all of it may enter all stages but for one more approval;
- * - `met`: all of it may enter all stages, so that every gate is asked.
+ * How far the freight has progressed:
+ * - `passing`: some freight is waiting at every stage;
+ * - `approval`: all freight lacks only one approval, at every stage;
+ * - `met`: all freight is eligible everywhere, so every gate is evaluated.
  */
 export type Situation = 'passing' | 'approval' | 'met';
 
 const ago = (minutes: number) =>
   new Date(NOW.getTime() - minutes * 60_000).toISOString();
 
-/** A snapshot as a store reads it: nothing in it has been looked at yet. */
+/** Creates a fresh snapshot, with no cached evaluation results. */
 export function makeSnapshot(
   situation: Situation,
   size: { stages: number; freight: number },
@@ -84,7 +84,7 @@ export function makeSnapshot(
           {
             id: 'config:weekend',
             name: 'weekend',
-            reason: 'Nobody is there to mend it.',
+            reason: 'No on-call cover.',
             stages: ['*'],
             labels: {},
             windows: [
@@ -135,7 +135,7 @@ export function makeSnapshot(
 
 const pipelines = new Map<number, Pipeline>();
 
-/** Read once; copied, so that what rules keep with it is forgotten. */
+/** Returns a copy, because the rules cache results by object identity. */
 function makePipeline(stages: number): Pipeline {
   let pipeline = pipelines.get(stages);
   if (!pipeline) {
@@ -147,7 +147,7 @@ function makePipeline(stages: number): Pipeline {
   return structuredClone(pipeline);
 }
 
-/** The stages that the freight has been through: any number of them. */
+/** Pseudo-random number of stages that have verified the freight. */
 function passed(n: number, stages: number): number {
   return (n * 7919) % (stages + 1);
 }

@@ -1,7 +1,5 @@
 /*
- * Promotions a second of the version of the plugin that this file lies in, as
- * one number. It runs in earlier versions as well, so it uses nothing but what
- * they have.
+ * Prints the number of promotions per second.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Backend } from '../engine/Backend';
@@ -10,31 +8,31 @@ import { endSoaks, fill } from '../engine/fill';
 
 const [kind, count = '200'] = process.argv.slice(2);
 
-const WARM = 50;
-/** Each question costs the backend something, and it keeps when it was done. */
-const EVERY_MS = 1_000;
-/** Until the backend has been told, or has looked, what is due when. */
+const WARM_UP_COUNT = 50;
+/** Polling is rare because it loads the backend, which records the end time itself. */
+const POLL_INTERVAL_MS = 1_000;
+/** Time for the backend to notice new wake-up times. */
 const LEAD_MS = 8_000;
 
 async function main() {
   const database = await { sqlite, postgres }[kind as 'sqlite' | 'postgres']();
   const knex = database.connect(false);
-  const warm = await fill(knex, WARM, database.lanes);
-  const measured = await fill(knex, Number(count), database.lanes);
+  const warm = await fill(knex, WARM_UP_COUNT, database.concurrency);
+  const measured = await fill(knex, Number(count), database.concurrency);
   const backend = await Backend.start(database);
-  /** All may begin at once; from then to the last end. */
+  /** Makes all promotions due at once, and returns the time until the last ends. */
   const promote = async (ids: string[]) => {
     const begin = Date.now() + LEAD_MS;
-    await backend.ask('reset');
+    await backend.send('reset');
     await endSoaks(
       knex,
       ids,
       ids.map(() => begin),
     );
-    while ((await backend.ask('busy')).finished < ids.length) {
-      await sleep(EVERY_MS);
+    while ((await backend.send('busy')).finished < ids.length) {
+      await sleep(POLL_INTERVAL_MS);
     }
-    return (await backend.ask('busy')).finishedAt - begin;
+    return (await backend.send('busy')).finishedAt - begin;
   };
   try {
     await promote(warm);

@@ -1,6 +1,6 @@
 /*
- * Tasks a second of Backstage's scaffolder, as one number: each has three steps
- * that do nothing, as the promotions of `rate.ts`.
+ * Prints the number of tasks per second of Backstage's scaffolder. Each has
+ * three no-op steps, like the promotions of `rate.ts`.
  */
 import {
   coreServices,
@@ -15,6 +15,7 @@ import {
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '@promotions/testkit/net';
@@ -25,7 +26,7 @@ import { run } from '../lib/run';
 
 const [kind, count = '200'] = process.argv.slice(2);
 
-const WARM = 50;
+const WARM_UP_COUNT = 50;
 
 const template = {
   apiVersion: 'scaffolder.backstage.io/v1beta3',
@@ -37,7 +38,7 @@ const template = {
   },
 };
 
-/** Tasks are put in as they are stored, so that all are there at once. */
+/** Inserts tasks directly into the table, so that all are due at once. */
 async function measure(
   knex: Knex,
   submit: () => Promise<void>,
@@ -63,16 +64,16 @@ async function measure(
       await knex('tasks').insert(task);
     }
     const start = performance.now();
-    // It looks for others when one is submitted.
+    // Submitting one task wakes the worker, which then finds the others.
     await submit();
     await until(before + tasks);
     return (tasks / (performance.now() - start)) * 1000;
   };
-  await rateOf(WARM);
+  await rateOf(WARM_UP_COUNT);
   return rateOf(Number(count));
 }
 
-function benchModule(told: (rate: Promise<number>) => void) {
+function benchModule(onStarted: (rate: Promise<number>) => void) {
   return createBackendModule({
     pluginId: 'scaffolder',
     moduleId: 'bench',
@@ -115,7 +116,7 @@ function benchModule(told: (rate: Promise<number>) => void) {
             }
           };
           lifecycle.addStartupHook(async () =>
-            told(database.getClient().then(knex => measure(knex, submit))),
+            onStarted(database.getClient().then(knex => measure(knex, submit))),
           );
         },
       });
@@ -126,7 +127,7 @@ function benchModule(told: (rate: Promise<number>) => void) {
 async function main() {
   const database = await { sqlite, postgres }[kind as 'sqlite' | 'postgres']();
   const [port] = await freePorts(1);
-  const directory = fs.mkdtempSync(path.resolve('.test-results', 'bench-'));
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'promotions-bench-'));
   const config = path.join(directory, 'config.json');
   fs.writeFileSync(config, JSON.stringify(backstageConfig(database, port)));
   process.argv.push('--config', config);
@@ -140,7 +141,7 @@ async function main() {
   process.stdout.write(`${await rate}\n`);
   fs.rmSync(directory, { recursive: true, force: true });
   if (database.name === 'SQLite') {
-    // A server ends with this process; before that, the backend would miss it.
+    // PostgreSQL stops with this process, because the backend still uses it.
     await database.remove();
   }
 }

@@ -1,4 +1,4 @@
-/* The plugin as it is shipped, beside a catalog that answers from memory. */
+/* The backend under test: the plugin, with an in-memory catalog. */
 import {
   coreServices,
   createBackendPlugin,

@@ -1,28 +1,28 @@
 import http from 'node:http';
 
-/** What one of many takes of the processor, by itself and with all around it. */
+/** CPU cost of an operation in the plugin, and of its request alone. */
 export interface Cost {
   ours: number;
   peer: number;
-  /** Of the peer, the least that is possible, where that is something else. */
+  /** The cheapest possible request, if that differs from the peer. */
   bare?: number;
 }
 
 /**
- * In microseconds for one, of rounds in milliseconds for all: the first ones pay
- * for what later ones find compiled, and known.
+ * Converts round totals in milliseconds to microseconds per operation. Takes the
+ * minimum, because early rounds warm up the JIT compiler and the caches.
  */
-export function leastOf(rounds: Cost[], count: number): Cost {
-  const least = (of: (cost: Cost) => number) =>
+export function minPerOperation(rounds: Cost[], count: number): Cost {
+  const min = (of: (cost: Cost) => number) =>
     (1e3 * Math.min(...rounds.map(of))) / count;
   return {
-    ours: least(cost => cost.ours),
-    peer: least(cost => cost.peer),
-    bare: least(cost => cost.bare ?? cost.peer),
+    ours: min(cost => cost.ours),
+    peer: min(cost => cost.peer),
+    bare: min(cost => cost.bare ?? cost.peer),
   };
 }
 
-/** Milliseconds of the processor that this process takes for the work. */
+/** Returns the CPU milliseconds that this process spends on the work. */
 export async function costOf(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
   await work();
@@ -30,36 +30,36 @@ export async function costOf(work: () => Promise<unknown>): Promise<number> {
   return (user + system) / 1e3;
 }
 
-/** As many at a time as the backend asks. */
-const AT_A_TIME = 8;
+/** The backend's default concurrency. */
+const CONCURRENCY = 8;
 
-/** Calls, and nothing else: what any program takes that makes them. */
+/** Makes the requests with no other work. */
 export async function bareLoop(
   urls: string[],
   call: (url: string) => Promise<unknown>,
 ): Promise<void> {
-  const left = [...urls];
-  const lane = async () => {
-    for (let url = left.pop(); url; url = left.pop()) {
+  const remaining = [...urls];
+  const worker = async () => {
+    for (let url = remaining.pop(); url; url = remaining.pop()) {
       await call(url);
     }
   };
-  await Promise.all(Array.from({ length: AT_A_TIME }, lane));
+  await Promise.all(Array.from({ length: CONCURRENCY }, worker));
 }
 
-/** As most programs ask, with an end to their patience. */
+/** A typical request: `fetch` with a timeout. */
 export async function get(url: string): Promise<void> {
-  const answer = await fetch(url, { signal: AbortSignal.timeout(10_000) });
-  await answer.text();
+  const response = await fetch(url, { signal: AbortSignal.timeout(10_000) });
+  await response.text();
 }
 
 const agent = new http.Agent({ keepAlive: true });
 
-/** The least that Node.js needs for a call. */
-export function getBarely(url: string): Promise<void> {
+/** The cheapest request in Node.js. */
+export function getRaw(url: string): Promise<void> {
   return new Promise((resolve, reject) => {
     http
-      .get(url, { agent }, answer => answer.resume().on('end', resolve))
+      .get(url, { agent }, response => response.resume().on('end', resolve))
       .on('error', reject);
   });
 }

@@ -13,25 +13,25 @@ import {
   PipelineIdentities,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore } from '@promotions/testkit/fixtures';
-import { bareLoop, Cost, costOf, leastOf } from './cpu';
-import { ETAG, nameOf, Outside } from './pipelines';
+import { bareLoop, Cost, costOf, minPerOperation } from './cpu';
+import { ETAG, nameOf, MockServices } from './pipelines';
 import { quietLogger } from './quietLogger';
 
 const ROUNDS = 4;
 
-/** What a document takes that is what it was, beside asking for it alone. */
+/** Measures rereading an unchanged document, against the request alone. */
 export async function costOfDocuments(
   knex: Knex,
-  outside: Outside,
+  mocks: MockServices,
   count: number,
 ): Promise<Cost> {
-  const { host } = new URL(outside.url);
+  const { host } = new URL(mocks.url);
   const config = new ConfigReader({
     backend: { reading: { allow: [{ host }] } },
   });
   const integrations = ScmIntegrations.fromConfig(config);
   const client = new CatalogClient({
-    discoveryApi: { getBaseUrl: async () => `${outside.url}/catalog` },
+    discoveryApi: { getBaseUrl: async () => `${mocks.url}/catalog` },
   });
   const catalog = {
     queryEntities: (request: Parameters<typeof client.queryEntities>[0]) =>
@@ -71,22 +71,22 @@ export async function costOfDocuments(
   });
   const urls = Array.from(
     { length: count },
-    (_, n) => `${outside.url}/${nameOf(n)}/promotions.yaml`,
+    (_, n) => `${mocks.url}/${nameOf(n)}/promotions.yaml`,
   );
-  /** As any plugin of Backstage asks. */
+  /** A conditional request through Backstage's URL reader. */
   const isUnchanged = async (url: string) => {
-    const answer = await reader
+    const result = await reader
       .readUrl(url, { etag: ETAG })
       .catch(error => error);
-    if (answer.name !== 'NotModifiedError') {
-      throw new Error(`${url} has changed.`, { cause: answer });
+    if (result.name !== 'NotModifiedError') {
+      throw new Error(`${url} has changed.`, { cause: result });
     }
   };
-  // The first time all of them are read.
+  // The first sync reads every document in full.
   await pipelines.syncAll();
   const broken = await knex('pipelines').whereNot({ state: 'Active' }).first();
   if (broken) {
-    throw new Error(`A document is wrong: ${broken.document_errors}`);
+    throw new Error(`Invalid document: ${broken.document_errors}`);
   }
   const costs: Cost[] = [];
   for (let n = 0; n < ROUNDS; n++) {
@@ -94,5 +94,5 @@ export async function costOfDocuments(
     const peer = await costOf(() => bareLoop(urls, isUnchanged));
     costs.push({ ours, peer });
   }
-  return leastOf(costs, count);
+  return minPerOperation(costs, count);
 }

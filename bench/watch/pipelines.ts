@@ -10,15 +10,15 @@ import { openStore } from '@promotions/testkit/fixtures';
 import { PROD } from '../engine/fill';
 
 export const CONDITIONS = ['Healthy', 'Ready'];
-/** As it is where a document does not say. */
+/** The default lifetime of a condition. */
 export const TTL_MS = 600_000;
-/** Of all documents. */
+/** Shared by all documents. */
 export const ETAG = '"one"';
 
-/** Where the services are that are asked, and what else the backend reads. */
-export interface Outside {
+/** The server of `mockServices.ts`. */
+export interface MockServices {
   url: string;
-  /** Seconds between two looks at a condition. */
+  /** Poll interval of conditions in seconds. */
   every: number;
 }
 
@@ -26,7 +26,7 @@ export function nameOf(n: number): string {
   return `service-${n}`;
 }
 
-export function documentOf(name: string, { url, every }: Outside): object {
+export function documentOf(name: string, { url, every }: MockServices): object {
   return {
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',
@@ -50,7 +50,7 @@ export function documentOf(name: string, { url, every }: Outside): object {
   };
 }
 
-export function entityOf(name: string, { url }: Outside): Entity {
+export function entityOf(name: string, { url }: MockServices): Entity {
   const source = `url:https://git.example.com/shop/${name}`;
   return {
     apiVersion: 'backstage.io/v1alpha1',
@@ -81,20 +81,20 @@ export function entityOf(name: string, { url }: Outside): Entity {
   };
 }
 
-/** Pipelines whose conditions are known, and stay as they are. */
+/** Stores pipelines whose conditions already have their final values. */
 export async function declare(
   knex: Knex,
-  outside: Outside,
+  services: MockServices,
   { from, to }: { from: number; to: number },
 ): Promise<void> {
   const store = await openStore(knex);
   const now = new Date();
   const at = now.toISOString();
-  const known: object[] = [];
+  const rows: object[] = [];
   for (let n = from; n < to; n++) {
     const name = nameOf(n);
-    const ref = `url:${outside.url}/${name}/promotions.yaml`;
-    const document = documentOf(name, outside);
+    const ref = `url:${services.url}/${name}/promotions.yaml`;
+    const document = documentOf(name, services);
     const { id } = await store.savePipelineDocument(
       {
         entityRef: `component:default/${name}`,
@@ -103,13 +103,13 @@ export async function declare(
         pipeline: normalizePipeline(pipelineDocumentSchema.parse(document)),
         source: JSON.stringify(document, null, 2),
         etag: 'one',
-        entity: toStoredEntity(entityOf(name, outside)),
+        entity: toStoredEntity(entityOf(name, services)),
       },
       now,
     );
     for (const type of CONDITIONS) {
-      const url = `${outside.url}/${name}/${type}`;
-      known.push({
+      const url = `${services.url}/${name}/${type}`;
+      rows.push({
         pipeline_id: id,
         ...conditions.toRow({
           ...{ stage: 'dev', type, status: 'True', reason: 'AsExpected', url },
@@ -122,7 +122,7 @@ export async function declare(
       });
     }
   }
-  await knex.batchInsert('conditions', known, 50);
-  // That they were made is not told, so that nothing is measured with it.
+  await knex.batchInsert('conditions', rows, 50);
+  // Drop the creation events, so that publishing them is not measured.
   await knex('outbox').delete();
 }

@@ -9,34 +9,34 @@ import {
   Watcher,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore } from '@promotions/testkit/fixtures';
-import { bareLoop, Cost, costOf, get, getBarely, leastOf } from './cpu';
-import { CONDITIONS, nameOf, Outside } from './pipelines';
+import { bareLoop, Cost, costOf, get, getRaw, minPerOperation } from './cpu';
+import { CONDITIONS, nameOf, MockServices } from './pipelines';
 import { quietLogger } from './quietLogger';
 
 const ROUNDS = 5;
 
-/** What a probe takes that finds what it found before, beside the call alone. */
+/** Measures a probe whose result is unchanged, against the request alone. */
 export async function costOfProbes(
   knex: Knex,
-  outside: Outside,
+  services: MockServices,
   pipelines: number,
 ): Promise<Cost> {
   const count = pipelines * CONDITIONS.length;
   const urls = Array.from({ length: pipelines }, (_, n) =>
-    CONDITIONS.map(type => `${outside.url}/${nameOf(n)}/${type}`),
+    CONDITIONS.map(type => `${services.url}/${nameOf(n)}/${type}`),
   ).flat();
   const store = await openStore(knex);
-  const { host } = new URL(outside.url);
+  const { host } = new URL(services.url);
   const { outboundFor, secretsFor } = createOutbounds({
     config: readConfig(
       new ConfigReader({ promotions: grantsFor(host) } as never),
     ),
     integrations: ScmIntegrations.fromConfig(new ConfigReader({})),
   });
-  let asked = 0;
+  let probeCount = 0;
   const source = Object.assign(Object.create(httpConditionSource), {
     probe: (...args: Parameters<typeof httpConditionSource.probe>) => {
-      asked += 1;
+      probeCount += 1;
       return httpConditionSource.probe(...args);
     },
   });
@@ -65,9 +65,9 @@ export async function costOfProbes(
     documents.push([id, (await store.getPipelineDocument(id))!.pipeline!]);
   }
   const round = async () => {
-    asked = 0;
+    probeCount = 0;
     documents.forEach(([id, document]) => watcher.watch(id, document, []));
-    while (asked < count) {
+    while (probeCount < count) {
       await new Promise(resolve => setTimeout(resolve, 20));
     }
     await new Promise(resolve => setTimeout(resolve, 500));
@@ -77,11 +77,11 @@ export async function costOfProbes(
     await knex('probes').update({ due_at: 0 });
     const ours = await costOf(round);
     const peer = await costOf(() => bareLoop(urls, get));
-    const bare = await costOf(() => bareLoop(urls, getBarely));
+    const bare = await costOf(() => bareLoop(urls, getRaw));
     costs.push({ ours, peer, bare });
   }
   await watcher.stop();
-  return leastOf(costs, count);
+  return minPerOperation(costs, count);
 }
 
 export function grantsFor(host: string): object {

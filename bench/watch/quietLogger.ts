@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 
-/** Tells only what should not happen. */
+/** Logs only warnings and errors. */
 export const quietLogger: LoggerService = {
   error: (...args) => console.error(...args),
   warn: (...args) => console.error(...args),

@@ -3,57 +3,57 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Backend } from '../engine/Backend';
 import { BenchDatabase } from '../engine/databases';
-import { Outside, TTL_MS } from './pipelines';
+import { MockServices, TTL_MS } from './pipelines';
 import { grantsFor } from './probes';
 
 const QUIET_MS = 5_000;
-const PATIENCE_MS = 15 * 60_000;
-/** Two rounds of all conditions. */
+const TIMEOUT_MS = 15 * 60_000;
+/** Covers two polls of every condition at the default interval. */
 const MEASURED_MS = 60_000;
 
-export interface AtRest {
+export interface SteadyState {
   probesPerSecond: number;
-  /** Of one core. */
+  /** Share of one core. */
   backend: number;
   databaseServer: number;
-  /** Bytes, with all pipelines, and of a backend whose plugin does nothing. */
+  /** Resident bytes. `idleMemory` is that of a backend with an empty plugin. */
   memory: number;
   idleMemory: number;
 }
 
-/** A backend whose pipelines stay as they are. */
-export async function measureAtRest(
+/** Measures a backend whose pipelines do not change. */
+export async function measureSteadyState(
   database: BenchDatabase,
-  outside: Outside,
-): Promise<AtRest> {
+  services: MockServices,
+): Promise<SteadyState> {
   const idle = await Backend.start(
     database,
     {},
     undefined,
-    path.join(__dirname, 'idle.ts'),
+    path.join(__dirname, 'emptyPlugin.ts'),
   );
   await sleep(QUIET_MS);
-  const { rss: idleMemory } = await idle.ask('memory');
+  const { rss: idleMemory } = await idle.send('memory');
   await idle.stop();
-  await observeAll(database);
+  await renewConditions(database);
   const backend = await Backend.start(
     database,
-    grantsFor(new URL(outside.url).host),
+    grantsFor(new URL(services.url).host),
   );
   try {
     await untilQuiet(backend);
     const take = async () => ({
       at: performance.now(),
-      asked: await asked(outside),
+      probeCount: await probeCount(services),
       server: serverCpuMs(),
-      ...(await backend.ask('memory')),
+      ...(await backend.send('memory')),
     });
     const before = await take();
     await sleep(MEASURED_MS);
     const after = await take();
     const tookMs = after.at - before.at;
     return {
-      probesPerSecond: (1e3 * (after.asked - before.asked)) / tookMs,
+      probesPerSecond: (1e3 * (after.probeCount - before.probeCount)) / tookMs,
       backend: (after.cpuMs - before.cpuMs) / tookMs,
       databaseServer: (after.server - before.server) / tookMs,
       memory: after.rss,
@@ -64,8 +64,8 @@ export async function measureAtRest(
   }
 }
 
-/** As if somebody had looked until now: making many pipelines takes a while. */
-async function observeAll(database: BenchDatabase): Promise<void> {
+/** Renews all conditions, which may have expired during seeding. */
+async function renewConditions(database: BenchDatabase): Promise<void> {
   const knex = database.connect();
   const now = Date.now();
   await knex('conditions').update({
@@ -75,27 +75,27 @@ async function observeAll(database: BenchDatabase): Promise<void> {
   await knex.destroy();
 }
 
-async function asked({ url }: Outside): Promise<number> {
-  return Number(await (await fetch(`${url}/asked`)).json());
+async function probeCount({ url }: MockServices): Promise<number> {
+  return Number(await (await fetch(`${url}/probe-count`)).json());
 }
 
-/** At its start, a backend looks at each pipeline once. */
+/** Waits until the backend has evaluated every pipeline after its start. */
 async function untilQuiet(backend: Backend): Promise<void> {
-  const end = Date.now() + PATIENCE_MS;
+  const end = Date.now() + TIMEOUT_MS;
   for (let before = -1; ; ) {
-    const { passes } = await backend.ask('busy');
+    const { passes } = await backend.send('busy');
     if (passes === before) {
       return;
     }
     if (Date.now() > end) {
-      throw new Error('The backend did not come to rest.');
+      throw new Error('The backend did not become idle.');
     }
     before = passes;
     await sleep(QUIET_MS);
   }
 }
 
-/** Of a PostgreSQL server that this process has started; on Linux. */
+/** CPU time of the PostgreSQL server that this process started. Linux only. */
 function serverCpuMs(): number {
   const processes = fs
     .readdirSync('/proc')
@@ -115,7 +115,7 @@ function statOf(pid: string) {
     const [, name, rest] = /\((.*)\) (.*)/s.exec(stat) ?? [];
     const fields = rest.split(' ').map(Number);
     const [, parent] = fields;
-    // Its own time, and that of processes that have ended.
+    // Includes the time of exited child processes.
     const ticks = fields.slice(11, 15).reduce((sum, each) => sum + each, 0);
     return [{ pid: Number(pid), name, parent, ticks }];
   } catch {

@@ -1,17 +1,17 @@
 /*
- * All that the backend asks, in a process of its own: services that are well,
- * documents that stay as they are, and the catalog with their entities.
+ * A separate process that serves everything the backend polls: healthy
+ * services, unchanged documents, and the catalog.
  */
 import { createServer, IncomingMessage, ServerResponse } from 'node:http';
 import { ETAG, documentOf, entityOf, nameOf } from './pipelines';
 
 const [port, pipelines, every] = process.argv.slice(2).map(Number);
-const outside = { url: `http://127.0.0.1:${port}`, every };
+const services = { url: `http://127.0.0.1:${port}`, every };
 
-let asked = 0;
+let probeCount = 0;
 
-function answer(request: IncomingMessage, response: ServerResponse) {
-  const { pathname, searchParams } = new URL(request.url ?? '', outside.url);
+function handle(request: IncomingMessage, response: ServerResponse) {
+  const { pathname, searchParams } = new URL(request.url ?? '', services.url);
   const json = (body: unknown) =>
     response
       .writeHead(200, { 'content-type': 'application/json', etag: ETAG })
@@ -21,7 +21,7 @@ function answer(request: IncomingMessage, response: ServerResponse) {
     if (request.headers['if-none-match'] === ETAG) {
       response.writeHead(304, { etag: ETAG }).end();
     } else {
-      json(documentOf(name, outside));
+      json(documentOf(name, services));
     }
   } else if (pathname.endsWith('/entities/by-query')) {
     const start = Number(searchParams.get('cursor') ?? 0);
@@ -33,17 +33,17 @@ function answer(request: IncomingMessage, response: ServerResponse) {
       nameOf(start + n),
     );
     json({
-      items: names.map(each => entityOf(each, outside)),
+      items: names.map(each => entityOf(each, services)),
       totalItems: pipelines,
       pageInfo: end < pipelines ? { nextCursor: String(end) } : {},
     });
-  } else if (pathname === '/asked') {
-    json(asked);
+  } else if (pathname === '/probe-count') {
+    json(probeCount);
   } else {
-    asked += 1;
+    probeCount += 1;
     json({ status: 'ok' });
   }
 }
 
-createServer(answer).listen(port, '127.0.0.1', () => process.send?.('ready'));
+createServer(handle).listen(port, '127.0.0.1', () => process.send?.('ready'));
 process.on('disconnect', () => process.exit());

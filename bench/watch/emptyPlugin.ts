@@ -1,6 +1,5 @@
 /*
- * The backend that others are compared with: a plugin with the same services
- * that does nothing.
+ * The baseline backend: a plugin that uses the same services and does nothing.
  */
 import {
   coreServices,
