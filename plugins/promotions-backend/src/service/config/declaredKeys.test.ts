@@ -11,11 +11,11 @@ import { EVENTS } from './senders';
 import { warnOfSuspiciousKeys } from './suspiciousKeys';
 
 const declared = fs.readFileSync(
-  path.join(__dirname, '../../config.d.ts'),
+  path.join(__dirname, '../../../config.d.ts'),
   'utf8',
 );
 const page = (name: string) =>
-  fs.readFileSync(path.join(__dirname, '../../../../docs', name), 'utf8');
+  fs.readFileSync(path.join(__dirname, '../../../../../docs', name), 'utf8');
 const operations = page('operations/configuration.md');
 
 /** Paths of all keys that `config.d.ts` declares with a value of their own. */
