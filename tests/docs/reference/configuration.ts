@@ -15,7 +15,7 @@ export async function configurationPage(): Promise<ReferencePage> {
       .globSync('plugins/*/config.d.ts', { cwd: ROOT })
       .map(file => path.join(ROOT, path.dirname(file), 'package.json')),
   });
-  const { schemas } = loaded.serialize() as {
+  const { schemas } = loaded.serialize() as unknown as {
     schemas: Array<{ packageName: string; value: Schema }>;
   };
   const sections = schemas
