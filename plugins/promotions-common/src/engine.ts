@@ -68,6 +68,7 @@ export * from './status/conditions';
 export * from './status/stageState';
 export * from './status/statuses';
 export * from './steps';
+export { backoffDelay } from './support/backoff';
 export { runToEnd } from './support/budget';
 export * from './support/csv';
 export { keptByText } from './support/kept';

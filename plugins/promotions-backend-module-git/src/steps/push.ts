@@ -1,4 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
   OutsideRevision,
@@ -344,6 +345,6 @@ async function succeeded(
 
 /** Exponential backoff with jitter, in milliseconds. */
 function delay(attempts: number): number {
-  const most = Math.min(100 * 2 ** attempts, 3_000);
+  const most = backoffDelay(attempts, { initialMs: 100, maxMs: 3_000 });
   return most * (0.3 + 0.7 * Math.random());
 }

@@ -1,4 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WatchedCondition } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
@@ -124,7 +125,10 @@ export class ObjectWatch<T> {
       } catch (error) {
         this.#lost(error);
         await this.#pause(
-          Math.min(SHORTEST_PAUSE_MS * 2 ** this.#failures++, LONGEST_PAUSE_MS),
+          backoffDelay(this.#failures++, {
+            initialMs: SHORTEST_PAUSE_MS,
+            maxMs: LONGEST_PAUSE_MS,
+          }),
         );
       }
     }

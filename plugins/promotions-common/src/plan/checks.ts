@@ -7,6 +7,7 @@ import {
   Stage,
 } from '../model';
 import { checkKey } from '../state';
+import { backoffDelay } from '../support/backoff';
 import { gateOf } from './gates';
 
 /**
@@ -94,8 +95,7 @@ export function answeredCheck(
   };
 }
 
-const FIRST_PAUSE_MS = 5_000;
-const LONGEST_PAUSE_MS = 5 * 60_000;
+const BACKOFF = { initialMs: 5_000, maxMs: 5 * 60_000 };
 
 /**
  * What is kept of a check that was not answered: it is asked again, less and
@@ -108,10 +108,7 @@ export function unansweredCheck(
   error: string,
   now: Date,
 ): CheckAnswer {
-  const pause = Math.min(
-    FIRST_PAUSE_MS * 2 ** Math.min(known.failures, 10),
-    LONGEST_PAUSE_MS,
-  );
+  const pause = backoffDelay(known.failures, BACKOFF);
   return {
     ...known,
     error,

@@ -1,4 +1,5 @@
 import { StepDefinition, StepRecord } from '../model';
+import { backoffDelay } from '../support/backoff';
 
 /**
  * When a step is given up.
@@ -18,8 +19,7 @@ export interface StepLimits {
  */
 const MOST_UNANSWERED = 10;
 
-const FIRST_RETRY = 1_000;
-const LONGEST_RETRY = 60_000;
+const BACKOFF = { initialMs: 1_000, maxMs: 60_000 };
 
 /**
  * The limits of a step: its own, else its runner's, else one failure and no
@@ -45,10 +45,7 @@ export function stepLimits(
  * @public
  */
 export function retryDelay(consecutiveErrors: number): number {
-  return Math.min(
-    LONGEST_RETRY,
-    FIRST_RETRY * 2 ** Math.max(0, consecutiveErrors - 1),
-  );
+  return backoffDelay(Math.max(0, consecutiveErrors - 1), BACKOFF);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { toError } from '@backstage/errors';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useCallback, useEffect, useRef, useState } from 'react';
 
 const LONGEST_PAUSE = 30_000;
@@ -61,7 +62,9 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
       if (pause !== undefined && document.visibilityState !== 'hidden') {
         timer = setTimeout(
           ask,
-          failures ? Math.min(pause * 2 ** failures, LONGEST_PAUSE) : pause,
+          failures
+            ? backoffDelay(failures, { initialMs: pause, maxMs: LONGEST_PAUSE })
+            : pause,
         );
       }
     }

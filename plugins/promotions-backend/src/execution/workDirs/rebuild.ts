@@ -1,5 +1,8 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { AttemptResult } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  AttemptResult,
+  backoffDelay,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../lib/messageOf';
@@ -45,10 +48,8 @@ export async function prepareWorkDir(
       } else if (result.terminal || tried >= TRIES) {
         return { ready: false, failure: result };
       } else {
-        await pause(
-          (host.rebuildDelayMs ?? 1_000) * 2 ** (tried - 1),
-          host.halt,
-        );
+        const initialMs = host.rebuildDelayMs ?? 1_000;
+        await pause(backoffDelay(tried - 1, { initialMs }), host.halt);
       }
     }
     if (runner.buildsWorkDir) {

@@ -9,6 +9,7 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
+  backoffDelay,
   escapeForgeText,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -27,8 +28,7 @@ import { WatchedSnapshot } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
 import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
 
-const FIRST_RETRY_MS = 2_000;
-const LONGEST_RETRY_MS = 5 * 60_000;
+const BACKOFF = { initialMs: 2_000, maxMs: 5 * 60_000 };
 /** After a refusal: somebody may renew the credentials. */
 const REFUSED_RETRY_MS = 15 * 60_000;
 const GIVE_UP_MS = 7 * 24 * 60 * 60_000;
@@ -190,10 +190,7 @@ export class ReportRound {
         end.pauseMs,
         error instanceof ForgeBusyError
           ? error.retryAfterMs
-          : Math.min(
-              FIRST_RETRY_MS * 2 ** this.held.failures,
-              LONGEST_RETRY_MS,
-            ),
+          : backoffDelay(this.held.failures, BACKOFF),
       );
     }
     end.againInMs = this.#away.size > 0 ? end.pauseMs : REFUSED_RETRY_MS;

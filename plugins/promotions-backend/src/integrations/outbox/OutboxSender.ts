@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
@@ -59,8 +60,7 @@ export interface OutboxSenderOptions {
 
 export type SendOutcome = 'sent' | 'failed' | 'given-up';
 
-const FIRST_RETRY_MS = 1_000;
-const LONGEST_RETRY_MS = 5 * 60_000;
+const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
 /** What is written in quick succession is sent together. */
 const BETWEEN_CLAIMS_MS = 100;
 
@@ -296,7 +296,7 @@ export class OutboxSender {
         error as Error,
       );
       sent?.(kind, 'failed');
-      return { delayMs: backoff(attempts) };
+      return { delayMs: backoffDelay(attempts - 1, BACKOFF) };
     }
   }
 
@@ -314,8 +314,4 @@ export class OutboxSender {
       this.#left = true;
     }
   }
-}
-
-function backoff(attempts: number): number {
-  return Math.min(FIRST_RETRY_MS * 2 ** (attempts - 1), LONGEST_RETRY_MS);
 }

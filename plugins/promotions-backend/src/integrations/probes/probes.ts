@@ -3,6 +3,7 @@ import {
   ConditionWatch,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  backoffDelay,
   nothingDeployed,
   pipelineContext,
   refersToFreight,
@@ -179,6 +180,9 @@ export function nextProbeIn(
     ? Math.min(every, ttl / 3)
     : Math.max(
         every,
-        Math.min(every * 2 ** Math.min(failures - 1, 10), MAX_BACKOFF_MS),
+        backoffDelay(Math.min(failures - 1, 10), {
+          initialMs: every,
+          maxMs: MAX_BACKOFF_MS,
+        }),
       );
 }

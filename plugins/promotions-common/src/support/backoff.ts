@@ -1,0 +1,12 @@
+/**
+ * Exponential backoff in milliseconds: `initialMs`, doubled for each earlier
+ * retry, up to `maxMs`.
+ *
+ * @public
+ */
+export function backoffDelay(
+  retries: number,
+  { initialMs, maxMs = Infinity }: { initialMs: number; maxMs?: number },
+): number {
+  return Math.min(initialMs * 2 ** retries, maxMs);
+}
