@@ -10,23 +10,21 @@ async function signIn(config: object, header?: string) {
   return authenticator.authenticate({ req: req as any }, ctx);
 }
 
-describe('the demo sign-in', () => {
-  it('lets a visitor be one of the configured users', async () => {
+describe('demo auth provider', () => {
+  it('signs in a configured user', async () => {
     const demo = { enabled: true, users };
     await expect(signIn({ demo }, 'user:default/ada')).resolves.toEqual({
       result: { ref: 'user:default/ada', name: 'Ada Owner' },
     });
   });
 
-  it.each(['user:default/eve', undefined])('refuses %s', async header => {
+  it.each(['user:default/eve', undefined])('rejects %s', async header => {
     const demo = { enabled: true, users };
-    await expect(signIn({ demo }, header)).rejects.toThrow(
-      'not one of the demo users',
-    );
+    await expect(signIn({ demo }, header)).rejects.toThrow('Unknown demo user');
   });
 
   it.each([{}, { demo: { users } }, { demo: { enabled: false, users } }])(
-    'refuses everyone unless it is switched on: %j',
+    'rejects all users unless enabled: %j',
     async config => {
       await expect(signIn(config, 'user:default/ada')).rejects.toThrow(
         'demo.enabled is not set',

@@ -32,7 +32,7 @@ function durationKeys(value: unknown, path: string[] = []): string[] {
   );
 }
 
-describe('the configuration of the demo', () => {
+describe('demo configuration', () => {
   it('refreshes the catalog every 15 seconds', async () => {
     const config = await load(BASE, DEMO);
     expect(

@@ -50,7 +50,7 @@ const stages = {
   dev: { pipeline, name: 'dev', labels: {} },
   staging: { pipeline, name: 'staging', labels: {} },
   prod: { pipeline, name: 'prod', labels: {}, environment: production },
-  // Neither its name nor its labels change where it belongs.
+  // The environment applies regardless of the stage's name and labels.
   live: {
     pipeline,
     name: 'live',
@@ -88,7 +88,7 @@ async function decide(claims: string[] | undefined, permission: Permission) {
   );
 }
 
-/** The stages in which they may. */
+/** Returns the stages in which the permission is granted. */
 async function stagesOf(claims: string[], permission: Permission) {
   const decision = await decide(claims, permission);
   return Object.values(stages)
@@ -102,22 +102,22 @@ async function inTheirs(claims: string[], permission: Permission) {
 
 const everywhere = Object.keys(stages);
 
-describe('the policy of the demo', () => {
-  it('denies everything to who is not signed in', async () => {
+describe('DemoPolicy', () => {
+  it('denies anonymous requests', async () => {
     expect(await decide(undefined, pipelineReadPermission)).toEqual({
       result: AuthorizeResult.DENY,
     });
   });
 
   it.each([guest, owner, stranger, manager, sre, platform])(
-    'lets %s look at all pipelines',
+    'lets %s read all pipelines',
     async (...claims) => {
       expect(await inTheirs(claims, pipelineReadPermission)).toBe(true);
       expect(await stagesOf(claims, stageReadPermission)).toEqual(everywhere);
     },
   );
 
-  it('lets guests change nothing, of other plugins neither', async () => {
+  it('denies guests all writes, including those of other plugins', async () => {
     const refreshEntity = createPermission({
       name: 'catalog.entity.refresh',
       attributes: { action: 'update' },
@@ -134,7 +134,7 @@ describe('the policy of the demo', () => {
     });
   });
 
-  it('lets owners make freight, promote up to production, and ask for more where a policy requires approvals', async () => {
+  it('lets owners create freight and promote outside of production', async () => {
     expect(await inTheirs(owner, freightCreatePermission)).toBe(true);
     expect(await inTheirs(owner, pipelineRefreshPermission)).toBe(true);
     for (const permission of [
@@ -152,7 +152,7 @@ describe('the policy of the demo', () => {
     expect(await stagesOf(owner, freightRejectPermission)).toEqual([]);
   });
 
-  it('lets nobody promote what others own', async () => {
+  it('denies promoting components of other owners', async () => {
     expect(await inTheirs(stranger, freightCreatePermission)).toBe(false);
     expect(await stagesOf(stranger, promotionCreatePermission)).toEqual([]);
   });
@@ -164,7 +164,7 @@ describe('the policy of the demo', () => {
     freightRejectPermission,
     holdManagePermission,
     gateApprovePermission,
-  ])('gives release managers $name everywhere', async permission => {
+  ])('grants release managers $name in all stages', async permission => {
     expect(await stagesOf(manager, permission)).toEqual(everywhere);
   });
 
@@ -175,31 +175,28 @@ describe('the policy of the demo', () => {
     holdManagePermission,
     gateOverridePermission,
     conditionReportPermission,
-  ])(
-    'gives those who keep production running $name everywhere',
-    async permission => {
-      expect(await stagesOf(sre, permission)).toEqual(everywhere);
-    },
-  );
+  ])('grants SREs $name in all stages', async permission => {
+    expect(await stagesOf(sre, permission)).toEqual(everywhere);
+  });
 
-  it('lets those who keep production running neither approve nor clear', async () => {
+  it('denies SREs approving and clearing', async () => {
     expect(await stagesOf(sre, gateApprovePermission)).toEqual([]);
     expect(await stagesOf(sre, freightApprovePermission)).toEqual([]);
   });
 
-  it('lets nobody else break the glass', async () => {
+  it('denies overrides to everyone else', async () => {
     for (const claims of [guest, owner, stranger, manager, platform]) {
       expect(await stagesOf(claims, gateOverridePermission)).toEqual([]);
     }
   });
 
-  it('lets owners approve what they own, as far as the gates name them', async () => {
+  it('lets owners approve in their own pipelines', async () => {
     expect(await stagesOf(owner, gateApprovePermission)).toEqual(everywhere);
     expect(await stagesOf(stranger, gateApprovePermission)).toEqual([]);
     expect(await stagesOf(guest, gateApprovePermission)).toEqual([]);
   });
 
-  it('keeps freezes to release managers and those who keep production running, policies to the platform team', async () => {
+  it('restricts freezes to release managers and SREs, and policies to the platform team', async () => {
     const who = async (permission: Permission) => {
       const people = { guest, owner, manager, sre, platform };
       const allowed: string[] = [];
@@ -221,7 +218,7 @@ describe('the policy of the demo', () => {
     expect(await who(unlisted)).toEqual([]);
   });
 
-  it('lets the platform team have documents read anew', async () => {
+  it('lets the platform team refresh pipelines', async () => {
     expect(await inTheirs(platform, pipelineRefreshPermission)).toBe(true);
     expect(await inTheirs(platform, freightCreatePermission)).toBe(false);
   });

@@ -9,8 +9,8 @@ const rita = {
   may: 'Approves.',
 };
 
-describe('the choice of users', () => {
-  it('gives the user whose button is pressed', async () => {
+describe('UserChoice', () => {
+  it('calls onChoose with the selected user', async () => {
     const onChoose = jest.fn();
     render(<UserChoice users={[ada, rita]} onChoose={onChoose} />);
 
@@ -23,7 +23,7 @@ describe('the choice of users', () => {
     expect(onChoose).toHaveBeenCalledWith('user:default/rita');
   });
 
-  it('says that nobody can sign in when there are no users', () => {
+  it('shows a notice when there are no users', () => {
     render(<UserChoice users={[]} onChoose={() => {}} />);
 
     expect(screen.getByText(/Nobody can sign in/)).toBeInTheDocument();

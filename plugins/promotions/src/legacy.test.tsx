@@ -10,8 +10,8 @@ const PODINFO = '/catalog/default/component/podinfo';
 
 const link = (name: string) => screen.findByRole('link', { name });
 
-describe('an app on the old frontend system', () => {
-  it('has a tab for an entity with a pipeline', async () => {
+describe('legacy frontend system', () => {
+  it('shows the tab for an entity with a pipeline', async () => {
     renderLegacyApp(
       `${PODINFO}/promotions`,
       new FakePromotionsApi(straightBoard()),
@@ -21,7 +21,7 @@ describe('an app on the old frontend system', () => {
     ).toBeVisible();
   });
 
-  it('has no tab for an entity without one', async () => {
+  it('hides the tab for an entity without a pipeline', async () => {
     renderLegacyApp(
       '/catalog/default/component/handbook',
       new FakePromotionsApi(),
@@ -32,7 +32,7 @@ describe('an app on the old frontend system', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('has a card that leads to the tab', async () => {
+  it('shows a card that links to the tab', async () => {
     renderLegacyApp(PODINFO, new FakePromotionsApi(straightBoard()));
     expect(
       await screen.findByRole('list', { name: 'Stages of podinfo' }),
@@ -43,7 +43,7 @@ describe('an app on the old frontend system', () => {
     ).toBeVisible();
   });
 
-  it('has the pages, with links from each to the others', async () => {
+  it('renders the pages with navigation links', async () => {
     renderLegacyApp(
       '/promotions',
       new FakePromotionsApi(),
@@ -69,17 +69,17 @@ describe('an app on the old frontend system', () => {
     ).toBeVisible();
   });
 
-  it('leads to the pages from its sidebar', async () => {
+  it('links to the pages from the sidebar', async () => {
     renderLegacyApp(PODINFO, new FakePromotionsApi(straightBoard()));
     expect(await link('Promotions')).toHaveAttribute('href', '/promotions');
   });
 
-  it('says when a page is not there', async () => {
+  it('shows the not-found page for an unknown path', async () => {
     renderLegacyApp('/promotions/nothing', new FakePromotionsApi());
     expect(await screen.findByText(/PAGE NOT FOUND/)).toBeVisible();
   });
 
-  it('filters the catalog by who has a pipeline', async () => {
+  it('filters the catalog by entities with a pipeline', async () => {
     renderLegacyApp('/catalog', new FakePromotionsApi());
     await waitFor(() => expect(catalogRows()).toEqual(['handbook', 'podinfo']));
     await userEvent.click(
@@ -92,7 +92,7 @@ describe('an app on the old frontend system', () => {
     await waitFor(() => expect(catalogRows()).toEqual(['handbook', 'podinfo']));
   });
 
-  it('keeps the filter that is in the address', async () => {
+  it('reads the catalog filter from the URL', async () => {
     renderLegacyApp(
       '/catalog?filters[hasPipeline]=true',
       new FakePromotionsApi(),

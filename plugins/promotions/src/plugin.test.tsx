@@ -37,8 +37,8 @@ const mountedRoutes = {
   '/catalog/:namespace/:kind/:name': entityRouteRef,
 };
 
-describe('the plugin', () => {
-  it('has the extensions that an app may configure', () => {
+describe('promotionsPlugin', () => {
+  it('provides the configurable extensions', () => {
     const ids = [
       'api:promotions',
       'entity-content:promotions',
@@ -57,7 +57,7 @@ describe('the plugin', () => {
     expect(filter?.(plain)).toBe(false);
   });
 
-  it('puts the tab on the page of an entity', async () => {
+  it('adds the tab to the entity page', async () => {
     renderTestApp({
       extensions: [
         createTestEntityPage({ entity: podinfo }),
@@ -71,7 +71,7 @@ describe('the plugin', () => {
     ).toBeVisible();
   });
 
-  it('puts the card on the overview of an entity', async () => {
+  it('adds the card to the entity overview', async () => {
     renderTestApp({
       extensions: [
         createTestEntityPage({ entity: podinfo }),
@@ -85,7 +85,7 @@ describe('the plugin', () => {
     ).toBeVisible();
   });
 
-  it('puts a filter on the page of the catalog', async () => {
+  it('adds a filter to the catalog page', async () => {
     renderTestApp({
       features: [catalogPlugin, plugin],
       apis: [
@@ -101,7 +101,7 @@ describe('the plugin', () => {
     await waitFor(() => expect(catalogRows()).toEqual(['podinfo']));
   });
 
-  it('lists all pipelines on a page of its own', async () => {
+  it('lists all pipelines on the Promotions page', async () => {
     renderTestApp({
       features: [plugin],
       apis: [
@@ -121,7 +121,7 @@ describe('the plugin', () => {
     );
   });
 
-  it('says where pipelines come from when there are none', async () => {
+  it('shows an empty state without pipelines', async () => {
     renderTestApp({
       features: [plugin],
       apis: [...apis(new FakePromotionsApi())],

@@ -12,13 +12,16 @@ import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 import { openPanel } from './__testUtils__/openPanel';
 import { renderPage } from './__testUtils__/render';
 
-/** What is pressed by its name cannot be, where it is named other than it reads. */
+/**
+ * Returns controls whose accessible name lacks their visible text, which breaks
+ * voice control.
+ */
 function misnamed(): string[] {
   const plain = (text: string | null) =>
     (text ?? '').replace(/\s+/g, ' ').trim().toLowerCase();
   const named = [
     ...document.querySelectorAll(
-      // Where both are there, the label is not what is spoken.
+      // `aria-labelledby` takes precedence over `aria-label`.
       ':is(a, button, summary)[aria-label]:not([aria-labelledby])',
     ),
   ];
@@ -40,8 +43,8 @@ const everything = permissions(
   'override',
 );
 
-describe('the spoken name of what can be pressed has its visible words', () => {
-  it('in the stages, and in what may be done about one', async () => {
+describe('accessible names contain the visible text', () => {
+  it('in the stage graph and stage actions', async () => {
     await openPanel(
       new FakePromotionsApi(
         guardedBoard({ permissions: everything }, [
@@ -59,7 +62,7 @@ describe('the spoken name of what can be pressed has its visible words', () => {
   });
 
   it.each(['approve', 'reject'] as const)(
-    'where somebody takes back to %s',
+    'when withdrawing a decision to %s',
     async decision => {
       const requirement = makeApprovalRequirement({
         [decision === 'approve' ? 'approvals' : 'rejections']: [
@@ -76,7 +79,7 @@ describe('the spoken name of what can be pressed has its visible words', () => {
     },
   );
 
-  it('among what needs an approval', async () => {
+  it('in the approvals inbox', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     api.inbox = [makeInboxItem()];
     renderPage('/promotions/approvals', api);

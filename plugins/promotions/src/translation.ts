@@ -14,7 +14,7 @@ import { stageTexts } from './texts/stage';
 import { templateTexts } from './texts/templates';
 
 /**
- * All texts of the pages of Promotions.
+ * Translation reference with all messages of the plugin.
  *
  * @public
  */

@@ -31,14 +31,14 @@ const STEPS = [
   { id: 'push', uses: 'git-push' },
 ];
 
-/** The API over boards in memory, for tests and the development page. */
+/** In-memory implementation of the API, for tests and the development app. */
 export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
   readonly promotions = new Map<string, PromotionDetails>();
-  /** Promotions beside those on the boards, newest first. */
+  /** Promotions in addition to those on the boards, newest first. */
   released: Promotion[] = [];
   /** History of all conditions, newest first. */
   transitions: ConditionTransition[] = [];
-  /** What has changed in all pipelines, newest first. */
+  /** Timeline entries of all pipelines, newest first. */
   timeline: TimelineEntry[] = [];
 
   async listPipelines(): Promise<Page<PipelineSummary>> {

@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react';
 
 /**
- * The names that the table of the catalog shows now. It makes its rows anew
- * whenever it loads, so ask inside `waitFor` and keep no element of it.
+ * Returns the names in the catalog table. The table recreates its rows on every
+ * load, so call this inside `waitFor` and do not retain elements.
  */
 export function catalogRows(): Array<string | null> {
   const links = screen

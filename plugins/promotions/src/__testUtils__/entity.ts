@@ -42,7 +42,7 @@ function group(name: string, parent?: string): Entity {
   };
 }
 
-/** Jane releases, through a group within the one that releases; Tom does not. */
+/** Jane is in the release group through a subgroup. Tom is not a member. */
 export const people: Entity[] = [
   person('jane', 'release-eu'),
   person('bob', 'release'),

@@ -49,7 +49,7 @@ const entityPage = (
   </EntityLayout>
 );
 
-/** Renders an app on the old frontend system that has all of the plugin. */
+/** Renders a legacy frontend system app with all extensions of the plugin. */
 export function renderLegacyApp(
   path: string,
   api: FakePromotionsApi,

@@ -1,4 +1,4 @@
-/** Warnings about code of Material UI 4 and Backstage, which we cannot fix. */
+/** Warnings from Material UI 4 and Backstage, which we cannot fix. */
 const LIBRARY_WARNINGS = [
   /findDOMNode is deprecated/,
   /Support for defaultProps.*(MTable|Droppable)/s,
@@ -7,7 +7,7 @@ const LIBRARY_WARNINGS = [
   /icons were registered as IconComponent/,
 ];
 
-/** Hides these warnings, and no others, until mocks are restored. */
+/** Suppresses only these warnings, until mocks are restored. */
 export function hideLibraryWarnings(): void {
   for (const level of ['warn', 'error'] as const) {
     const { [level]: log } = console;

@@ -4,7 +4,7 @@ import { PromotionsTab } from '../components/PromotionsTab';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
 
-/** The panel of a stage, open at one of its tabs; at *Why* if none is named. */
+/** Opens the panel of a stage at the given tab. Defaults to *Why*. */
 export async function openPanel(
   api: FakePromotionsApi,
   stage: string,

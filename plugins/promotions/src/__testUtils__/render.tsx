@@ -24,7 +24,7 @@ import { FakePromotionsApi } from './FakePromotionsApi';
 
 const entityPage = { '/catalog/:namespace/:kind/:name': entityRouteRef };
 
-/** Renders a component as on the page of an entity, over the API given. */
+/** Renders a component in an entity context with the given API. */
 export function renderOnEntity(
   element: ReactElement,
   api: Partial<PromotionsApi>,
@@ -47,7 +47,7 @@ export function renderOnEntity(
   return { errorApi, alertApi };
 }
 
-/** Renders one of the pages of the plugin, over the API given. */
+/** Renders a page of the plugin with the given API. */
 export function renderPage(
   path: string,
   api: FakePromotionsApi,

@@ -49,8 +49,8 @@ function setup(api: FakePromotionsApi) {
   return { result, signals };
 }
 
-describe('the board', () => {
-  it('is asked for at once when a signal names its pipeline', async () => {
+describe('useBoard', () => {
+  it('reloads immediately on a signal for its pipeline', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const getBoard = jest.spyOn(api, 'getBoard');
     const { result, signals } = setup(api);
@@ -63,7 +63,7 @@ describe('the board', () => {
     expect(getBoard).toHaveBeenCalledTimes(2);
   });
 
-  it('knows the freight that a stage runs, however old it is', async () => {
+  it("includes a stage's current freight regardless of its age", async () => {
     const board = straightBoard();
     const aged = makeFreight('aged-badger', '1.0.0', { age: 60 * 24 * 90 });
     const { result } = setup(
@@ -75,7 +75,7 @@ describe('the board', () => {
     expect(result.current.freight.at(-1)).toBe(aged);
   });
 
-  it('keeps freight that newer freight has pushed off the answer', async () => {
+  it('retains freight that drops out of later responses', async () => {
     const board = straightBoard();
     const api = new FakePromotionsApi(board);
     const { result, signals } = setup(api);

@@ -21,8 +21,8 @@ function Page(props: { done?: boolean; dialog?: boolean }) {
   );
 }
 
-describe('the focus of a page', () => {
-  it('stays where a button was, and on no other button', async () => {
+describe('useFocusRecovery', () => {
+  it('focuses the container of a removed button, not another button', async () => {
     const { rerender } = render(<Page />);
     await userEvent.tab();
     rerender(<Page done />);
@@ -32,7 +32,7 @@ describe('the focus of a page', () => {
     expect(screen.getByRole('article')).not.toHaveAttribute('tabindex');
   });
 
-  it('comes back when a dialog goes together with its button', async () => {
+  it('restores the focus when a dialog and its opener are both removed', async () => {
     const { rerender } = render(<Page dialog />);
     await userEvent.tab();
     await userEvent.click(screen.getByText('Confirm'));
@@ -40,7 +40,7 @@ describe('the focus of a page', () => {
     await waitFor(() => expect(screen.getByRole('article')).toHaveFocus());
   });
 
-  it('is left alone once the person has moved on', async () => {
+  it('does nothing after the user has moved the focus', async () => {
     const { rerender } = render(<Page />);
     await userEvent.tab();
     await userEvent.click(document.body);

@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { act, renderHook } from '@testing-library/react';
 import { usePolling } from './usePolling';
 
-it('does not pile up answers while nothing changes', async () => {
+it('does not retain unchanged responses', async () => {
   const answers: WeakRef<object>[] = [];
   const load = async () => {
     const answer = {};

@@ -34,7 +34,7 @@ function poll(
 }
 
 describe('polling', () => {
-  it('asks at once, and again after each pause', async () => {
+  it('loads immediately and after each interval', async () => {
     const load = jest.fn().mockResolvedValue('one');
     const { result } = poll(load);
     expect(result.current.loading).toBe(true);
@@ -46,7 +46,7 @@ describe('polling', () => {
     expect(load).toHaveBeenCalledTimes(2);
   });
 
-  it('asks nothing while the page is hidden, and at once when it is seen', async () => {
+  it('pauses while the page is hidden and resumes when it is visible', async () => {
     const load = jest.fn().mockResolvedValue('one');
     poll(load);
     await pass(0);
@@ -58,7 +58,7 @@ describe('polling', () => {
     expect(load).toHaveBeenCalledTimes(2);
   });
 
-  it('keeps the last answer while requests fail, and forgets the error after', async () => {
+  it('retains the last data while requests fail and clears the error on success', async () => {
     const load = jest.fn().mockResolvedValueOnce('one');
     const { result } = poll(load);
     await pass(0);
@@ -73,7 +73,7 @@ describe('polling', () => {
     expect(result.current).toMatchObject({ data: 'two', error: undefined });
   });
 
-  it('asks less often while requests fail', async () => {
+  it('backs off while requests fail', async () => {
     const load = jest.fn().mockRejectedValue(new Error('gone'));
     poll(load);
     await pass(60_000);
@@ -81,14 +81,14 @@ describe('polling', () => {
     expect(load).toHaveBeenCalledTimes(4);
   });
 
-  it('stops when there is nothing more to wait for', async () => {
+  it('stops when the interval is undefined', async () => {
     const load = jest.fn().mockResolvedValue('ended');
     poll(load, data => (data === 'ended' ? undefined : 3000));
     await pass(60_000);
     expect(load).toHaveBeenCalledTimes(1);
   });
 
-  it('does not ask twice at the same time, but once more after', async () => {
+  it('coalesces refreshes while a request is in flight', async () => {
     const answers: Array<(answer: string) => void> = [];
     const load = jest.fn(
       () => new Promise<string>(resolve => answers.push(resolve)),
@@ -104,7 +104,7 @@ describe('polling', () => {
     expect(load).toHaveBeenCalledTimes(2);
   });
 
-  it('shows no answer to an earlier question', async () => {
+  it('ignores the response for a previous key', async () => {
     const answers: Array<(answer: string) => void> = [];
     const load = jest.fn(
       () => new Promise<string>(resolve => answers.push(resolve)),
@@ -119,7 +119,7 @@ describe('polling', () => {
     expect(result.current.data).toBe('of b');
   });
 
-  it('does not render again for an answer that says the same', async () => {
+  it('does not re-render for an equal response', async () => {
     const load = jest.fn(async () => ['one']);
     const { result } = renderHook(() =>
       usePolling({
@@ -136,7 +136,7 @@ describe('polling', () => {
     expect(result.current.data).toBe(first);
   });
 
-  it('ends with the component', async () => {
+  it('stops on unmount', async () => {
     const load = jest.fn().mockResolvedValue('one');
     const { unmount } = poll(load);
     await pass(0);

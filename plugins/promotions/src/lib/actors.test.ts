@@ -1,7 +1,7 @@
 import { parseActor } from './actors';
 
-describe('who did something', () => {
-  it('is an entity of the catalog', () => {
+describe('parseActor', () => {
+  it('parses an entity ref', () => {
     expect(parseActor('user:default/jane')).toEqual({
       kind: 'entity',
       entityRef: 'user:default/jane',
@@ -9,7 +9,7 @@ describe('who did something', () => {
   });
 
   it.each(['policy', 'origin', 'sender', 'service', 'permission'])(
-    'is a %s',
+    'parses the %s prefix',
     kind => {
       expect(parseActor(`${kind}:some/name:1`)).toEqual({
         kind,
@@ -18,7 +18,7 @@ describe('who did something', () => {
     },
   );
 
-  it('is the plugin itself otherwise', () => {
+  it('falls back to the plugin itself', () => {
     expect(parseActor('promotions')).toEqual({ kind: 'system' });
   });
 });

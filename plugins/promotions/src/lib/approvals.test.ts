@@ -49,8 +49,8 @@ function actions(
   });
 }
 
-describe('what one may do about an approval gate', () => {
-  it('is to approve or reject for those whom it asks', () => {
+describe('approvalActions', () => {
+  it('lets approvers approve or reject', () => {
     expect(actions(asked())).toEqual({
       approve: true,
       reject: true,
@@ -58,7 +58,7 @@ describe('what one may do about an approval gate', () => {
     });
   });
 
-  it('is nothing without the permission', () => {
+  it('allows nothing without the permission', () => {
     expect(actions(asked(), { permitted: false })).toEqual({
       approve: false,
       reject: false,
@@ -66,13 +66,13 @@ describe('what one may do about an approval gate', () => {
     });
   });
 
-  it('is nothing for those whom it does not ask', () => {
+  it('allows nothing for users who are not approvers', () => {
     expect(
       actions(asked(), { me: { ref: JANE, belongsTo: new Set([JANE]) } }),
     ).toMatchObject({ approve: false, reject: false, why: 'notAsked' });
   });
 
-  it('is open to all who have the permission where it names nobody', () => {
+  it('allows any permitted user when the gate lists no approvers', () => {
     const item = asked({}, { from: [] });
     item.requirement!.who = ['permission:promotions.gate.approve'];
     expect(
@@ -80,7 +80,7 @@ describe('what one may do about an approval gate', () => {
     ).toBe(true);
   });
 
-  it('knows the owner of the entity before the gate was asked', () => {
+  it('resolves the entity owner before the gate is evaluated', () => {
     const item = { ...asked({}, { from: ['owner'] }), requirement: undefined };
     expect(askedPeople(item, [RELEASE])).toEqual([RELEASE]);
     expect(actions(item, { owners: [RELEASE] }).approve).toBe(true);
@@ -89,7 +89,7 @@ describe('what one may do about an approval gate', () => {
     );
   });
 
-  it('is not to approve what one asks for oneself', () => {
+  it('prevents self-approval', () => {
     expect(actions(asked(), { requestedBy: 'User:default/Jane' })).toEqual({
       approve: false,
       reject: true,
@@ -102,7 +102,7 @@ describe('what one may do about an approval gate', () => {
     expect(actions(asked(), { requestedBy: BOB }).approve).toBe(true);
   });
 
-  it('is to change or take back what one has said', () => {
+  it('lets users change or withdraw their decision', () => {
     const mine = makeApproval(JANE);
     expect(actions(asked({ approvals: [mine] }))).toEqual({
       approve: false,
@@ -117,7 +117,7 @@ describe('what one may do about an approval gate', () => {
     });
   });
 
-  it('is to approve again what has expired', () => {
+  it('allows approving again after expiry', () => {
     const mine = makeApproval(JANE, { at: ago(61) });
     const item = asked(
       { approvals: [], ignored: [{ ...mine, why: 'It has expired.' }] },
@@ -128,8 +128,8 @@ describe('what one may do about an approval gate', () => {
   });
 });
 
-describe('the approvals of a stage', () => {
-  it('are those of its gates, asked already or not', () => {
+describe('stage approvals', () => {
+  it('include both evaluated and unevaluated gates', () => {
     const gates = [
       makeApprovalGate(),
       makeApprovalGate({ id: 'four-eyes/two', policy: 'four-eyes' }),
@@ -147,7 +147,7 @@ describe('the approvals of a stage', () => {
     ]);
   });
 
-  it('are missing as far as no gate has them', () => {
+  it('are counted as missing across open gates', () => {
     expect(
       missingApprovals(
         makeDecision('prod', 'calm-fox', [
@@ -159,7 +159,7 @@ describe('the approvals of a stage', () => {
     ).toBe(3);
   });
 
-  it('are asked for by who asked for the promotion', () => {
+  it('identify the requester of the promotion', () => {
     const waiting = makePromotion('prod', 'calm-fox', { requestedBy: BOB });
     const stage = makeStage('prod', undefined, { queue: [waiting] });
     expect(requesterOf(stage, 'id-of-calm-fox')).toBe(BOB);

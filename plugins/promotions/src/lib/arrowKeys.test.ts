@@ -11,7 +11,7 @@ it.each([
   ['dev', 'ArrowLeft', undefined],
   ['prod', 'ArrowDown', undefined],
   ['dev', 'Enter', undefined],
-])('from %s, %s leads to %s', (from, key, to) => {
+])('moves from %s with %s to %s', (from, key, to) => {
   expect(stageBeside(columns, from, key)).toBe(to);
 });
 
@@ -29,6 +29,9 @@ it.each([
   [3, 'c', 'ArrowRight', 'd'],
   [1, 'a', 'ArrowDown', 'b1'],
   [1, 'c', 'ArrowUp', 'b2'],
-])('in rows of %i, from %s, %s leads to %s', (perRow, from, key, to) => {
-  expect(stageBeside(long, from, key, perRow)).toBe(to);
-});
+])(
+  'with %i columns per row, moves from %s with %s to %s',
+  (perRow, from, key, to) => {
+    expect(stageBeside(long, from, key, perRow)).toBe(to);
+  },
+);

@@ -15,12 +15,12 @@ import {
 } from '../__testUtils__/build';
 import { findAttention } from './attention';
 
-describe('the one thing that needs a person', () => {
-  it('is a broken document before all else', () => {
+describe('findAttention', () => {
+  it('reports a broken document first', () => {
     expect(findAttention(brokenBoard())).toEqual({ kind: 'broken', errors: 2 });
   });
 
-  it('is a promotion that failed', () => {
+  it('reports a failed promotion', () => {
     const promotion = makePromotion('dev', 'calm-fox', {
       phase: 'Errored',
       finishedAt: ago(1),
@@ -35,7 +35,7 @@ describe('the one thing that needs a person', () => {
     ).toEqual({ kind: 'promotionFailed', stage: 'dev', promotion });
   });
 
-  it('is a deployment that failed', () => {
+  it('reports a failed deployment', () => {
     const run = makeRun('dev', 'calm-fox', {
       state: 'Failed',
       message: 'Out of memory.',
@@ -50,7 +50,7 @@ describe('the one thing that needs a person', () => {
     });
   });
 
-  it('is a stage that is not healthy', () => {
+  it('reports an unhealthy stage', () => {
     const conditions = [makeCondition('dev', 'Healthy', { status: 'False' })];
     expect(
       findAttention(
@@ -59,11 +59,11 @@ describe('the one thing that needs a person', () => {
     ).toMatchObject({ kind: 'unhealthy', stage: 'dev' });
   });
 
-  it('is no bad health while something is deployed', () => {
+  it('ignores bad health during a deployment', () => {
     expect(findAttention(diamondBoard())).toEqual({ kind: 'none' });
   });
 
-  it('is no failure whose remedy is on its way', () => {
+  it('ignores a failure while a newer promotion runs', () => {
     const run = makeRun('dev', 'brave-otter', { state: 'Failed' });
     const promotion = makePromotion('dev', 'calm-fox');
     expect(
@@ -73,7 +73,7 @@ describe('the one thing that needs a person', () => {
     ).toEqual({ kind: 'none' });
   });
 
-  it('is that a policy took a stage back, and no condition that is False', () => {
+  it('reports an automatic rollback, not a failing condition', () => {
     const back = makePromotion('prod', 'quiet-heron', {
       phase: 'Succeeded',
       rollbackOf: 'id-of-calm-fox',
@@ -107,7 +107,7 @@ describe('the one thing that needs a person', () => {
     expect(told({ status: 'False', reason: 'Over', message: '' })).toEqual({
       kind: 'none',
     });
-    // Something newer has come since.
+    // A newer promotion has succeeded since.
     expect(
       told(
         { reason: 'Promoted' },
@@ -116,7 +116,7 @@ describe('the one thing that needs a person', () => {
     ).toEqual({ kind: 'none' });
   });
 
-  it('is freight that may go on where no policy promotes it', () => {
+  it('reports eligible freight that no policy promotes', () => {
     expect(findAttention(straightBoard())).toEqual({
       kind: 'promote',
       stage: 'staging',
@@ -124,7 +124,7 @@ describe('the one thing that needs a person', () => {
     });
   });
 
-  it('is an approval before what may go on anyway', () => {
+  it('prefers a pending approval over eligible freight', () => {
     const item = makeInboxItem();
     const board = straightBoard({ pipeline: makePipeline('guarded') });
     expect(findAttention(board, [item])).toEqual({
@@ -135,7 +135,7 @@ describe('the one thing that needs a person', () => {
     expect(findAttention(straightBoard(), [item]).kind).toBe('promote');
   });
 
-  it('is nothing where a policy promotes it', () => {
+  it('reports nothing when a policy promotes the freight', () => {
     const board = straightBoard();
     const stages = board.stages.map(stage => ({
       ...stage,

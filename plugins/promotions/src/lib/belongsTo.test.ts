@@ -2,8 +2,8 @@ import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { people } from '../__testUtils__/entity';
 import { belongsTo } from './belongsTo';
 
-describe('what a person belongs to', () => {
-  it('is themselves, their groups and the groups above', async () => {
+describe('belongsTo', () => {
+  it('returns the user, their groups and parent groups', async () => {
     const catalog = catalogApiMock({ entities: people });
     expect([...(await belongsTo(catalog, 'user:default/jane'))]).toEqual([
       'user:default/jane',
@@ -12,14 +12,14 @@ describe('what a person belongs to', () => {
     ]);
   });
 
-  it('is themselves alone where the catalog does not know them', async () => {
+  it('returns only the user if they are not in the catalog', async () => {
     const catalog = catalogApiMock({ entities: people });
     expect([...(await belongsTo(catalog, 'user:default/eve'))]).toEqual([
       'user:default/eve',
     ]);
   });
 
-  it('ends where groups go round in a circle', async () => {
+  it('terminates on cyclic groups', async () => {
     const [a, b] = ['a', 'b'].map(name => ({
       apiVersion: 'backstage.io/v1alpha1',
       kind: 'Group',

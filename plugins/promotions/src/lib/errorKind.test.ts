@@ -21,8 +21,8 @@ async function answered(status: number, name: string, message: string) {
   );
 }
 
-describe('what an error means to a person', () => {
-  it('is told by the name that the backend gave', async () => {
+describe('errorKind', () => {
+  it('uses the error name in the response', async () => {
     expect(errorKind(await answered(403, 'NotAllowedError', 'no'))).toBe(
       'notAllowed',
     );
@@ -35,23 +35,23 @@ describe('what an error means to a person', () => {
     expect(errorKind(await answered(500, 'Error', 'no'))).toBe('other');
   });
 
-  it('is that it is not there where the backend knows no such route', async () => {
+  it('treats an unknown route as not found', async () => {
     const answer = new Response('', { status: 404, statusText: 'Not Found' });
     expect(errorKind(await ResponseError.fromResponse(answer))).toBe(
       'notFound',
     );
   });
 
-  it('is told by the name of the error itself', () => {
+  it('uses the name of the error itself', () => {
     expect(errorKind(new NotAllowedError('no'))).toBe('notAllowed');
     expect(errorKind(new NotFoundError('no'))).toBe('notFound');
   });
 
-  it('is that nobody answered when the request did not get through', () => {
+  it('treats a network failure as unreachable', () => {
     expect(errorKind(new TypeError('Failed to fetch'))).toBe('unreachable');
   });
 
-  it('leaves out the status line from the message', async () => {
+  it('omits the status line from the message', async () => {
     expect(
       errorMessage(await answered(409, 'ConflictError', 'The alias is taken.')),
     ).toBe('The alias is taken.');

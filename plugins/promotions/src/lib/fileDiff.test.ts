@@ -2,8 +2,8 @@ import { readDiff } from './fileDiff';
 
 const head = 'diff --git a/x b/x\nindex 1..2 100644\n--- a/x\n+++ b/x\n';
 
-describe('the change of a file', () => {
-  it('is read part by part, with the number of the first line', () => {
+describe('parseDiff', () => {
+  it('parses hunks with their first line numbers', () => {
     const diff = `${head}@@ -1,2 +1 @@\n-a\n-b\n+c\n@@ -9 +8,2 @@ fn()\n d\n+@@ e\n`;
     expect(readDiff(diff)).toEqual({
       parts: [
@@ -28,7 +28,7 @@ describe('the change of a file', () => {
     });
   });
 
-  it('tells a file that has no line break at its end', () => {
+  it('marks a missing newline at the end of the file', () => {
     const diff = `${head}@@ -1 +1 @@\n-a\n\\ No newline at end of file\n+a\n`;
     expect(readDiff(diff).parts[0].lines.map(({ kind }) => kind)).toEqual([
       'removed',
@@ -41,7 +41,7 @@ describe('the change of a file', () => {
     ['new file mode 100644\n', 'added'],
     ['deleted file mode 100644\n', 'deleted'],
     ['Binary files a/x and b/x differ\n', undefined],
-  ])('knows of %j', (row, file) => {
+  ])('handles the header %j', (row, file) => {
     expect(readDiff(`diff --git a/x b/x\n${row}`)).toEqual({
       parts: [],
       added: 0,

@@ -18,8 +18,8 @@ const fields: FreezeFields = {
   timeZone: 'Europe/Berlin',
 };
 
-describe('the form of a freeze', () => {
-  it('reads an absolute window by the clock of the reader', () => {
+describe('freezeRequest', () => {
+  it('reads an absolute window in the local time zone', () => {
     expect(
       freezeRequest(
         { ...fields, from: '2026-12-24T18:00', to: '2027-01-04T06:00' },
@@ -41,13 +41,13 @@ describe('the form of a freeze', () => {
     });
   });
 
-  it('begins now, and has no end, where neither is given', () => {
+  it('defaults to starting now without an end', () => {
     expect(freezeRequest(fields, now)).toMatchObject({
       request: { windows: [{ from: now.toISOString() }] },
     });
   });
 
-  it('reads a window that recurs, labels and owners', () => {
+  it('reads a recurring window, labels and owners', () => {
     expect(
       freezeRequest(
         {
@@ -78,25 +78,25 @@ describe('the form of a freeze', () => {
       { entityRefs: Array(2001).fill('component:default/a') },
       'tooMany',
     ],
-    ['an end that has passed', { to: '2026-11-30T12:00' }, 'to'],
+    ['an end in the past', { to: '2026-11-30T12:00' }, 'to'],
     [
-      'an end before the beginning',
+      'an end before the start',
       { from: '2026-12-24T18:00', to: '2026-12-24T17:00' },
       'to',
     ],
     [
-      'a schedule that is not cron',
+      'an invalid cron schedule',
       { kind: 'recurring', schedule: 'friday', duration: '2d' },
       'schedule',
     ],
     [
-      'a duration that is none',
+      'an invalid duration',
       { kind: 'recurring', schedule: '0 17 * * 5', duration: 'long' },
       'duration',
     ],
-  ])('finds %s', (_, changes, mistake) => {
+  ])('rejects %s', (_, changes, error) => {
     expect(freezeRequest({ ...fields, ...changes }, now)).toEqual({
-      mistakes: [mistake],
+      errors: [error],
     });
   });
 });

@@ -40,12 +40,12 @@ export type FreezeMistake =
 export function freezeRequest(
   fields: FreezeFields,
   now: Date,
-): { request: FreezeRequest } | { mistakes: FreezeMistake[] } {
+): { request: FreezeRequest } | { errors: FreezeMistake[] } {
   const scope = freezeScope(fields);
   const window = readWindow(fields, now);
   if (typeof scope === 'string' || typeof window === 'string') {
     return {
-      mistakes: [scope, window].filter(read => typeof read === 'string'),
+      errors: [scope, window].filter(read => typeof read === 'string'),
     };
   }
   return {

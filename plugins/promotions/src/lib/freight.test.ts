@@ -16,7 +16,7 @@ const commit = {
   name: 'source',
   repository: 'https://git.example.com/app.git',
   commit: '4f2a9c81d07be3365a1f2f8f6f1f39f7a3b0c1d2',
-  subject: 'Mend the login form',
+  subject: 'Fix the login form',
   author: 'Jane Doe',
 };
 const old = makeFreight('brave-otter', '6.5.0', { age: 60 });
@@ -29,8 +29,8 @@ const withCommit = {
   artifacts: [...young.artifacts, commit],
 };
 
-describe('what changes', () => {
-  it('is told artifact by artifact, old to new', () => {
+describe('artifactChanges', () => {
+  it('compares old and new artifacts', () => {
     expect(artifactChanges(old, withCommit)).toEqual([
       {
         kind: 'image',
@@ -49,13 +49,13 @@ describe('what changes', () => {
     ]);
   });
 
-  it('marks what stays the same', () => {
+  it('marks unchanged artifacts', () => {
     expect(artifactChanges(young, withCommit)[0]).toMatchObject({
       changed: false,
     });
   });
 
-  it('tells what goes away', () => {
+  it('includes removed artifacts', () => {
     expect(artifactChanges(withCommit, young)[1]).toEqual({
       kind: 'commit',
       name: 'source',
@@ -64,11 +64,11 @@ describe('what changes', () => {
     });
   });
 
-  it('is all new in an empty stage', () => {
+  it('treats all artifacts as new in an empty stage', () => {
     expect(artifactChanges(undefined, young)[0].from).toBeUndefined();
   });
 
-  it('sees another digest under the same tag', () => {
+  it('detects a different digest with the same tag', () => {
     const rebuilt = {
       ...young,
       artifacts: [{ ...young.artifacts[0], digest: 'sha256:1' }],
@@ -77,8 +77,8 @@ describe('what changes', () => {
   });
 });
 
-describe('a rollback', () => {
-  it('goes to older freight', () => {
+describe('isRollback', () => {
+  it('is true only for older freight', () => {
     expect(isRollback(old, young)).toBe(true);
     expect(isRollback(young, old)).toBe(false);
     expect(isRollback(young, young)).toBe(false);
@@ -86,9 +86,7 @@ describe('a rollback', () => {
   });
 });
 
-describe('the version of freight', () => {});
-
-describe('searching freight', () => {
+describe('matchesFreight', () => {
   it.each([
     'calm',
     'FOX',
@@ -97,23 +95,23 @@ describe('searching freight', () => {
     'login form',
     'doe',
     'team=web',
-    'jane mend',
-  ])('finds it by %s', query => {
+    'jane fix',
+  ])('matches %s', query => {
     expect(matchesFreight(withCommit, query)).toBe(true);
   });
 
-  it('wants every word', () => {
+  it('requires every word', () => {
     expect(matchesFreight(withCommit, 'calm otter')).toBe(false);
   });
 
-  it('keeps to one origin', () => {
+  it('filters by origin', () => {
     expect(matchesFreight(withCommit, '', 'app')).toBe(true);
     expect(matchesFreight(withCommit, '', 'chart')).toBe(false);
   });
 });
 
-describe('freight of several answers', () => {
-  it('is shown once each, newest first, as it was told last', () => {
+describe('mergeFreight', () => {
+  it('deduplicates, sorts newest first and prefers fresh entries', () => {
     const renamed = { ...old, alias: 'renamed' };
     expect(
       mergeFreight([young, renamed], [old]).map(freight => freight.alias),
@@ -121,8 +119,8 @@ describe('freight of several answers', () => {
   });
 });
 
-describe('the marks of freight', () => {
-  it('name the stages in the order of the pipeline', () => {
+describe('freightMarks', () => {
+  it('lists stages in pipeline order', () => {
     const freight = makeFreight('calm-fox', '1', {
       status: {
         currentlyIn: {},
@@ -155,7 +153,7 @@ describe('the marks of freight', () => {
     });
   });
 
-  it('name those who approved it, where nobody rejects it', () => {
+  it('lists approvers of stages without a rejection', () => {
     const freight = makeFreight('calm-fox', '1');
     freight.status.approvals = [
       makeApproval(BOB),

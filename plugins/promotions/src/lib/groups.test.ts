@@ -11,8 +11,8 @@ const regions = ['eu', 'us', 'ap', 'af'].map(name =>
 const namesOf = (groups: { name: string }[][]) =>
   groups.map(group => group.map(({ name }) => name));
 
-describe('stages side by side', () => {
-  it('are one group if they differ in nothing but their names', () => {
+describe('parallelStages', () => {
+  it('groups stages that differ only in name', () => {
     expect(
       namesOf(
         parallelStages([
@@ -26,20 +26,20 @@ describe('stages side by side', () => {
 
   it.each([
     ['another environment', stage('prod-af', ['staging'], 'test')],
-    ['another stage before it', stage('prod-af', ['dev'], 'production')],
-  ])('are none if one of four has %s', (_, other) => {
+    ['another upstream', stage('prod-af', ['dev'], 'production')],
+  ])('does not group if one of four has %s', (_, other) => {
     expect(parallelStages([...regions.slice(0, 3), other])).toEqual([]);
   });
 
-  it('are none if another stage follows only one of them', () => {
+  it('does not group if only one has a downstream', () => {
     expect(parallelStages([...regions, stage('audit', ['prod-eu'])])).toEqual(
       [],
     );
   });
 });
 
-describe('the stages that a stage follows', () => {
-  it('are found past those that are left out', () => {
+describe('shownUpstreams', () => {
+  it('skips hidden stages', () => {
     const stages = [stage('dev', []), stage('staging', ['dev']), ...regions];
     const shown = new Set(['dev', 'prod-eu']);
     expect(shownUpstreams(stages, shown).get('prod-eu')).toEqual(['dev']);

@@ -11,7 +11,7 @@ const entry = (changes: Partial<TimelineEntry> = {}): TimelineEntry => ({
   ...changes,
 });
 
-describe('an entry of the history', () => {
+describe('timeline entry', () => {
   it.each([
     ['stage.verified', 'success'],
     ['gate.overridden', 'warning'],
@@ -19,11 +19,11 @@ describe('an entry of the history', () => {
     ['promotion.started', 'neutral'],
     ['something.new', 'neutral'],
     ['constructor', 'neutral'],
-  ])('of the kind %s is %s', (kind, tone) => {
+  ])('of kind %s has the tone %s', (kind, tone) => {
     expect(historyTone({ kind })).toBe(tone);
   });
 
-  it('keeps a decision, or none', () => {
+  it('returns the recorded decision, if any', () => {
     const decision = makeDecision('prod', 'calm-fox');
     expect(decisionOf(entry({ data: { decision } }))).toBe(decision);
     expect(decisionOf(entry({ data: { decision: 'approve' } }))).toBe(
@@ -33,13 +33,13 @@ describe('an entry of the history', () => {
     expect(decisionOf(entry())).toBe(undefined);
   });
 
-  it('tells why it was let through where something went', () => {
+  it('labels the decision by entry kind', () => {
     expect(decisionQuestion({ kind: 'promotion.started' })).toBe('letThrough');
     expect(decisionQuestion({ kind: 'gate.overridden' })).toBe('passedOver');
     expect(decisionQuestion({ kind: 'promotion.created' })).toBe('stood');
   });
 
-  it('says why somebody did it, once', () => {
+  it('returns the reason unless the message contains it', () => {
     const reason = 'Release of the week';
     expect(reasonOf(entry({ data: { reason } }))).toBe(reason);
     expect(

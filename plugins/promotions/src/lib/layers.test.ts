@@ -2,8 +2,8 @@ import { edgePath, layoutStages } from './layers';
 
 const stage = (name: string, ...upstreams: string[]) => ({ name, upstreams });
 
-describe('the layout of stages', () => {
-  it('puts a straight line into one column each', () => {
+describe('layoutStages', () => {
+  it('places linear stages in separate columns', () => {
     const { columns, edges } = layoutStages([
       stage('dev'),
       stage('staging', 'dev'),
@@ -16,7 +16,7 @@ describe('the layout of stages', () => {
     ]);
   });
 
-  it('puts the two sides of a diamond below each other', () => {
+  it('places both sides of a diamond in one column', () => {
     expect(
       layoutStages([
         stage('dev'),
@@ -27,7 +27,7 @@ describe('the layout of stages', () => {
     ).toEqual([['dev'], ['staging-a', 'staging-b'], ['prod']]);
   });
 
-  it('puts a stage behind the farthest of its upstreams', () => {
+  it('places a stage after its deepest upstream', () => {
     expect(
       layoutStages([
         stage('prod', 'dev', 'staging'),
@@ -37,7 +37,7 @@ describe('the layout of stages', () => {
     ).toEqual([['dev'], ['staging'], ['prod']]);
   });
 
-  it('keeps stages near what they follow', () => {
+  it('keeps stages near their upstreams', () => {
     expect(
       layoutStages([
         stage('a'),
@@ -48,21 +48,21 @@ describe('the layout of stages', () => {
     ).toEqual(['after-a', 'after-b']);
   });
 
-  it('leaves out upstreams that are no stages', () => {
+  it('ignores unknown upstreams', () => {
     expect(layoutStages([stage('dev', 'elsewhere')])).toEqual({
       columns: [['dev']],
       edges: [],
     });
   });
 
-  it('ends for a cycle too', () => {
+  it('terminates on a cycle', () => {
     const { columns } = layoutStages([stage('a', 'b'), stage('b', 'a')]);
     expect(columns.flat().sort()).toEqual(['a', 'b']);
   });
 });
 
-describe('an edge', () => {
-  it('leaves to the right and arrives from the left', () => {
+describe('edgePath', () => {
+  it('exits to the right and enters from the left', () => {
     expect(edgePath({ x: 0, y: 10 }, { x: 40, y: 90 })).toBe(
       'M 0 10 C 20 10, 20 90, 40 90',
     );

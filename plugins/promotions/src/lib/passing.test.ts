@@ -13,8 +13,8 @@ const freeze = makeRequirement('freeze/year-end', {
 const soak = makeRequirement('soak', { status: 'Waiting' });
 const unasked = makeApprovalRequirement({}, { status: 'NotEvaluated' });
 
-describe('breaking glass', () => {
-  it('passes gates and freezes that are not met, and no others', () => {
+describe('overrides', () => {
+  it('cover only unmet gates and freezes', () => {
     const decision = makeDecision('prod', 'calm-fox', [
       makeRequirement('upstream'),
       freeze,
@@ -28,7 +28,7 @@ describe('breaking glass', () => {
     expect(canBreakGlass(decision)).toBe(true);
   });
 
-  it('knows from a refusal what was not asked before, and nothing else', () => {
+  it('take only unevaluated requirements from a refusal', () => {
     const asked = makeApprovalRequirement();
     const passed = makeRequirement('freeze/year-end', {
       kind: 'freeze',
@@ -41,35 +41,35 @@ describe('breaking glass', () => {
     ).toEqual([freeze, asked]);
   });
 
-  it('never passes availability', () => {
+  it('never cover availability requirements', () => {
     const decision = makeDecision('prod', 'calm-fox', [soak, freeze]);
     expect(passingOf(decision).availability).toEqual([soak]);
     expect(canBreakGlass(decision)).toBe(false);
   });
 
-  it('has nothing to do where nothing is known to stand in the way', () => {
+  it('are not offered when nothing is known to block', () => {
     expect(canBreakGlass(makeDecision('prod', 'calm-fox', [unasked]))).toBe(
       false,
     );
   });
 });
 
-describe('breaking glass for a set', () => {
+describe('overrides for a set', () => {
   const scan = makeRequirement('scan', { kind: 'expression', status: 'Unmet' });
   const beside = (...ofChart: Requirement[]) => ({
     ...makeDecision('prod', 'app', [freeze, { ...scan, status: 'Met' }]),
     with: [makeDecision('prod', 'chart', [freeze, ...ofChart])],
   });
 
-  it('offers what stands in the way of any member, once', () => {
+  it('list each blocker of any member once', () => {
     expect(passingOf(beside(scan)).choices).toEqual([freeze, scan]);
   });
 
-  it('does not help where one member is not available', () => {
+  it('are not offered if a member is unavailable', () => {
     expect(canBreakGlass(beside(soak))).toBe(false);
   });
 
-  it('learns from a refusal of any member', () => {
+  it('use the refusal of any member', () => {
     const before = beside({ ...scan, status: 'NotEvaluated' });
     expect(passingOf(withRefusal(before, beside(scan))).choices).toEqual([
       freeze,

@@ -5,12 +5,12 @@ const names = Object.entries(common)
   .filter(([key]) => key.endsWith('Permission'))
   .map(([, permission]) => (permission as { name: string }).name);
 
-describe('what a permission lets one do', () => {
+describe('permissionText', () => {
   it.each(names)('has a text for %s', name => {
     expect(permissionText(name)).toMatch(/^actor\.permissions\./);
   });
 
-  it('is not known of permissions of others', () => {
+  it('returns undefined for permissions of other plugins', () => {
     expect(permissionText('catalog.entity.read')).toBeUndefined();
     expect(permissionText('constructor')).toBeUndefined();
   });

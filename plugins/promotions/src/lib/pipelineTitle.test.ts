@@ -1,15 +1,15 @@
 import { makePipeline } from '../__testUtils__/build';
 import { pipelineTitle } from './pipelineTitle';
 
-describe('what to call a pipeline', () => {
-  it('is its title, else its name', () => {
+describe('pipelineTitle', () => {
+  it('prefers the title over the name', () => {
     expect(pipelineTitle(makePipeline('podinfo', { title: 'Podinfo' }))).toBe(
       'Podinfo',
     );
     expect(pipelineTitle(makePipeline('podinfo'))).toBe('podinfo');
   });
 
-  it('is the file where no document was ever good', () => {
+  it('uses the file name if there has never been a valid document', () => {
     const { document } = makePipeline('podinfo');
     expect(pipelineTitle({ name: document.ref, document })).toBe(
       'promotions.yaml',

@@ -24,12 +24,12 @@ const locked = {
   permissions: { ...stage.permissions, promote: false },
 };
 
-describe('the button of a stage', () => {
-  it('may be pressed when the decision is Eligible', () => {
+describe('promoteState', () => {
+  it('is eligible when the decision is Eligible', () => {
     expect(promoteState(offer)).toEqual({ kind: 'eligible', rollback: false });
   });
 
-  it('says that it goes back when the freight is older', () => {
+  it('marks older freight as a rollback', () => {
     expect(
       promoteState({
         stage: makeStage('prod', 'calm-fox'),
@@ -40,13 +40,13 @@ describe('the button of a stage', () => {
     ).toEqual({ kind: 'eligible', rollback: true });
   });
 
-  it('is off for those who may not promote there', () => {
+  it('is forbidden without the promote permission', () => {
     expect(promoteState({ ...offer, stage: locked })).toEqual({
       kind: 'forbidden',
     });
   });
 
-  it('tells what is unmet before what only waits', () => {
+  it('reports unmet requirements before waiting ones', () => {
     const unmet = makeRequirement('upstream', { status: 'Unmet' });
     const decision = makeDecision('prod', 'calm-fox', [
       makeRequirement('soak', { status: 'Waiting', until: ago(-5) }),
@@ -59,7 +59,7 @@ describe('the button of a stage', () => {
     });
   });
 
-  it('tells when time alone makes it Eligible', () => {
+  it('includes the time at which the freight becomes eligible', () => {
     const at = ago(-20);
     const waiting = makeRequirement('soak', { status: 'Waiting', until: at });
     const decision = makeDecision('prod', 'calm-fox', [waiting], {
@@ -72,7 +72,7 @@ describe('the button of a stage', () => {
     });
   });
 
-  it('can be requested by those who may promote, and by nobody else', () => {
+  it('is requestable only with the promote permission', () => {
     const waiting = makeRequirement('soak', { status: 'Waiting' });
     const decision = makeDecision('prod', 'calm-fox', [waiting]);
     expect(promoteState({ ...offer, decision }).kind).toBe('requestable');
@@ -85,7 +85,7 @@ describe('the button of a stage', () => {
     ).toEqual({ kind: 'refused', requirement: waiting, at: undefined });
   });
 
-  it('has nothing to do for what runs there already', () => {
+  it("is current for the stage's current freight", () => {
     expect(
       promoteState({
         stage,
@@ -96,7 +96,7 @@ describe('the button of a stage', () => {
     ).toEqual({ kind: 'current' });
   });
 
-  it('lets it go again where its deployment failed', () => {
+  it('allows promoting again after a failed deployment', () => {
     expect(
       promoteState({
         stage: makeStage('prod', 'brave-otter', {
@@ -109,20 +109,23 @@ describe('the button of a stage', () => {
     ).toEqual({ kind: 'eligible', rollback: false });
   });
 
-  it.each(['running', 'queued'])('knows that it is %s already', how => {
-    const promotion = makePromotion('prod', 'calm-fox');
-    expect(
-      promoteState({
-        ...offer,
-        stage:
-          how === 'running'
-            ? { ...stage, promotion }
-            : { ...stage, queue: [promotion] },
-      }),
-    ).toEqual({ kind: 'underWay', promotion });
-  });
+  it.each(['running', 'queued'])(
+    'detects a %s promotion of the same freight',
+    how => {
+      const promotion = makePromotion('prod', 'calm-fox');
+      expect(
+        promoteState({
+          ...offer,
+          stage:
+            how === 'running'
+              ? { ...stage, promotion }
+              : { ...stage, queue: [promotion] },
+        }),
+      ).toEqual({ kind: 'underWay', promotion });
+    },
+  );
 
-  it('is still there while another freight is on its way', () => {
+  it('is eligible while other freight is being promoted', () => {
     expect(
       promoteState({
         ...offer,
@@ -131,13 +134,13 @@ describe('the button of a stage', () => {
     ).toBe('eligible');
   });
 
-  it('asks first, and has nothing without freight', () => {
+  it('distinguishes loading from having no freight', () => {
     const nothing = { ...offer, decision: undefined, freight: undefined };
     expect(promoteState({ ...nothing, checking: true }).kind).toBe('checking');
     expect(promoteState(nothing).kind).toBe('nothing');
   });
 
-  it('is not there for control flow', () => {
+  it('has no button for a control flow stage', () => {
     expect(
       promoteState({ ...offer, stage: { ...stage, controlFlow: true } }).kind,
     ).toBe('passesOn');

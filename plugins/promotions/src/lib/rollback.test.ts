@@ -9,14 +9,14 @@ const told = (type: string, status: string, reason: string) =>
     message: 'prod goes back.',
   });
 
-describe('what a policy has taken back', () => {
-  it('is told by a condition, one for each origin', () => {
+describe('rollback conditions', () => {
+  it('match per-origin condition types', () => {
     expect(isRollback({ type: 'RolledBack' })).toBe(true);
     expect(isRollback({ type: 'RolledBack:app' })).toBe(true);
     expect(isRollback({ type: 'RolledBackups' })).toBe(false);
   });
 
-  it('was done, or was not possible', () => {
+  it('distinguish completed from refused rollbacks', () => {
     expect(
       rollbackOutcomes([
         told('RolledBack:app', 'True', 'Promoted'),
@@ -29,7 +29,7 @@ describe('what a policy has taken back', () => {
     ]);
   });
 
-  it('is not told any more once it is over', () => {
+  it('are ignored after the rollback has ended', () => {
     expect(rollbackOutcomes([told('RolledBack', 'False', 'Over')])).toEqual([]);
   });
 });

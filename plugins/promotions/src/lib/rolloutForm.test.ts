@@ -1,10 +1,10 @@
 import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { toForm, toRollout } from './rolloutForm';
 
-describe('the form of a roll-out', () => {
+describe('rollout form', () => {
   const form = { ...toForm({ version: 1 }), version: 2 };
 
-  it('keeps a filter that it cannot show', () => {
+  it('preserves a filter that it cannot represent', () => {
     const rollout = {
       version: 1,
       next: {
@@ -19,11 +19,11 @@ describe('the form of a roll-out', () => {
     expect(toRollout(toForm(rollout))).toEqual(rollout);
   });
 
-  it('makes a version for everybody the default', () => {
+  it('makes a version for all components the default', () => {
     expect(toRollout(form)).toEqual({ version: 2 });
   });
 
-  it('selects by any of some tags', () => {
+  it('matches any of the given tags', () => {
     const rollout = toRollout({
       ...form,
       only: { by: 'tag', values: 'go, java' },
@@ -37,7 +37,7 @@ describe('the form of a roll-out', () => {
     ).toEqual([true, false]);
   });
 
-  it.each(['', '101', '-1', 'half'])('takes no share of %j', share => {
+  it.each(['', '101', '-1', 'half'])('rejects the share %j', share => {
     expect(toRollout({ ...form, share })).toBeUndefined();
   });
 });

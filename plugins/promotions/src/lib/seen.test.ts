@@ -8,24 +8,33 @@ const running = (ids: string[]) =>
     since: '2026-09-01T12:00:00Z',
   }));
 
-describe('a dialog that offers an app and its chart', () => {
+describe('seenFreight', () => {
   it.each([
-    ['what it replaces', ['old'], ['old'], ['old']],
-    ['what it promotes again', ['app'], ['app'], ['app']],
-    ['not its app arrive', ['old'], ['app'], []],
-    ['not its chart arrive', ['app'], ['app', 'chart'], ['app']],
-  ])('has seen %s', (_, before, now, seen) => {
+    ['includes the freight that is replaced', ['old'], ['old'], ['old']],
+    ['includes freight that is promoted again', ['app'], ['app'], ['app']],
+    ['excludes the offered app if it arrived meanwhile', ['old'], ['app'], []],
+    [
+      'excludes the offered chart if it arrived meanwhile',
+      ['app'],
+      ['app', 'chart'],
+      ['app'],
+    ],
+  ])('%s', (_, before, now, seen) => {
     const offer = {
       freight: 'app',
       with: ['chart'],
-      ran: running(before),
-      underWay: [],
+      initialFreight: running(before),
+      incoming: [],
     };
     expect(seenIn({ current: running(now) }, offer)).toEqual(seen);
   });
 
-  it('has seen what else was on its way when it opened', () => {
-    const offer = { freight: 'app', ran: [], underWay: ['fix', 'app'] };
+  it('includes other freight that was incoming when the dialog opened', () => {
+    const offer = {
+      freight: 'app',
+      initialFreight: [],
+      incoming: ['fix', 'app'],
+    };
     expect(seenIn({ current: [] }, offer)).toEqual(['fix']);
   });
 });

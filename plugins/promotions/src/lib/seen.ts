@@ -2,15 +2,15 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 
 /** Snapshot of a stage at the time a dialog opened. */
 export interface Sight {
-  ran: BoardStage['current'];
+  initialFreight: BoardStage['current'];
   /** IDs of the freight that was being promoted or was queued. */
-  underWay: string[];
+  incoming: string[];
 }
 
 export function sightOf(stage: BoardStage | undefined): Sight {
   return {
-    ran: stage?.current ?? [],
-    underWay: [stage?.promotion, ...(stage?.queue ?? [])].flatMap(
+    initialFreight: stage?.current ?? [],
+    incoming: [stage?.promotion, ...(stage?.queue ?? [])].flatMap(
       promotion => promotion?.freight ?? [],
     ),
   };
@@ -27,9 +27,9 @@ export function seenIn(
   offer: Sight & { freight: string; with?: string[] },
 ): string[] {
   const coming = [offer.freight, ...(offer.with ?? [])].filter(
-    id => !offer.ran.some(({ freight }) => freight === id),
+    id => !offer.initialFreight.some(({ freight }) => freight === id),
   );
-  return [...current.map(({ freight }) => freight), ...offer.underWay].filter(
+  return [...current.map(({ freight }) => freight), ...offer.incoming].filter(
     id => !coming.includes(id),
   );
 }

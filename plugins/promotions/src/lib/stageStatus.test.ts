@@ -4,7 +4,7 @@ import { failedPromotion, isMoving, stageStatus } from './stageStatus';
 const withRun = (changes: Parameters<typeof makeRun>[2]) =>
   makeStage('dev', 'calm-fox', { run: makeRun('dev', 'calm-fox', changes) });
 
-describe('the status of a stage', () => {
+describe('stageStatus', () => {
   it.each([
     ['verified', makeStage('dev', 'calm-fox')],
     ['empty', makeStage('dev', undefined)],
@@ -36,8 +36,8 @@ describe('the status of a stage', () => {
   });
 });
 
-describe('a stage', () => {
-  it('moves while something is promoted, waits or deploys', () => {
+describe('stage state', () => {
+  it('is active while a promotion runs, is queued or deploys', () => {
     const promotion = makePromotion('dev', 'calm-fox');
     expect(isMoving(makeStage('dev', 'calm-fox'))).toBe(false);
     expect(isMoving(makeStage('dev', 'calm-fox', { promotion }))).toBe(true);
@@ -47,7 +47,7 @@ describe('a stage', () => {
     expect(isMoving(withRun({ state: 'Progressing' }))).toBe(true);
   });
 
-  it('tells a failed promotion until something has entered since', () => {
+  it('reports a failed promotion until other freight enters', () => {
     const failed = makePromotion('dev', 'calm-fox', {
       phase: 'Failed',
       finishedAt: ago(10),

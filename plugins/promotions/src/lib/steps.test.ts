@@ -4,8 +4,8 @@ import { stepName, stepProgress } from './stepProgress';
 
 const commit = 'c'.repeat(40);
 
-describe('the progress of a promotion', () => {
-  it('names the step that runs', () => {
+describe('stepProgress', () => {
+  it('returns the running step', () => {
     expect(
       stepProgress([
         makeStep(0, 'repo', 'git-clone', { state: 'Succeeded' }),
@@ -15,27 +15,27 @@ describe('the progress of a promotion', () => {
     ).toEqual({ done: 1, count: 3, step: { index: 2, name: 'yaml-update' } });
   });
 
-  it('has no step left at the end', () => {
+  it('returns no step at the end', () => {
     expect(
       stepProgress([makeStep(0, 'fail', 'fail', { state: 'Failed' })]),
     ).toEqual({ done: 1, count: 1, step: undefined });
   });
 
-  it('is nothing where there are no steps', () => {
+  it('returns undefined without steps', () => {
     expect(stepProgress([])).toBeUndefined();
   });
 });
 
-describe('the name of a step', () => {
-  it('is what its author called it, else its id, else what it does', () => {
+describe('stepName', () => {
+  it('falls back from the name to the ID to the step kind', () => {
     expect(stepName({ id: 'a', uses: 'http', name: 'Ask' })).toBe('Ask');
     expect(stepName({ id: 'ask', uses: 'http' })).toBe('ask');
     expect(stepName({ id: 'step-3', uses: 'http' })).toBe('http');
   });
 });
 
-describe('the commits of a promotion', () => {
-  it('are told once, with all that is known of them', () => {
+describe('stepCommits', () => {
+  it('merges the outputs for the same commit', () => {
     expect(
       stepCommits([
         makeStep(0, 'repo', 'git-clone', {

@@ -3,7 +3,7 @@ import { durationText, exactTime, relativeTime, shortTime } from './time';
 const now = new Date('2026-03-01T12:00:00.000Z');
 const before = (ms: number) => new Date(now.getTime() - ms).toISOString();
 
-describe('relative times', () => {
+describe('relativeTime', () => {
   it.each([
     [2_000, 'now'],
     [-3_000, 'now'],
@@ -14,31 +14,31 @@ describe('relative times', () => {
     [47 * 3_600_000, '1 day ago'],
     [-47 * 3_600_000, 'in 1 day'],
     [400 * 86_400_000, '1 year ago'],
-  ])('tell %d ms as %s', (ms, text) => {
+  ])('formats %d ms as %s', (ms, text) => {
     expect(relativeTime(before(ms), now, 'en')).toBe(text);
   });
 
-  it('are shorter where there is little space', () => {
+  it('supports a narrow style', () => {
     expect(relativeTime(before(15 * 60_000), now, 'en', 'narrow')).toMatch(
       /^15 ?m/,
     );
   });
 
-  it('are told in the language of the page', () => {
+  it('uses the given language', () => {
     expect(relativeTime(before(120_000), now, 'de')).toBe('vor 2 Minuten');
   });
 });
 
-describe('exact times', () => {
-  it('name their time zone', () => {
+describe('exactTime', () => {
+  it('includes the time zone', () => {
     expect(exactTime(now.toISOString(), 'en')).toMatch(
       /2026.*(UTC|GMT|[A-Z]{3,4})/,
     );
   });
 });
 
-describe('short times', () => {
-  it('name the day and the minute', () => {
+describe('shortTime', () => {
+  it('includes the day and minute', () => {
     expect(shortTime(now.toISOString(), 'en')).toMatch(
       /^(Sat|Sun|Mon), .*2026.*\d\d:\d\d/,
     );
@@ -54,11 +54,11 @@ describe('durations', () => {
     [3_600_000, '1 hr'],
     [3_605_000, '1 hr'],
     [90_061_000, '1 day 1 hr'],
-  ])('tell %d ms as %s', (ms, text) => {
+  ])('format %d ms as %s', (ms, text) => {
     expect(durationText(ms, 'en')).toBe(text);
   });
 
-  it('are told in one unit where that is enough', () => {
+  it('can be limited to one unit', () => {
     expect(durationText(90_061_000, 'en', 1)).toBe('1 day');
   });
 });

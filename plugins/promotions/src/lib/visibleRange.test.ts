@@ -6,26 +6,26 @@ const row = {
   overscan: 2,
 };
 
-describe('the visible range of a row', () => {
+describe('visibleRange', () => {
   it('starts at the first item', () => {
     expect(
       visibleRange({ ...row, viewport: { offset: 0, size: 300 } }),
     ).toEqual({ start: 0, end: 5 });
   });
 
-  it('has some items more on each side in the middle', () => {
+  it('adds overscan on both sides', () => {
     expect(
       visibleRange({ ...row, viewport: { offset: 1000, size: 300 } }),
     ).toEqual({ start: 8, end: 15 });
   });
 
-  it('ends with the last item', () => {
+  it('ends at the last item', () => {
     expect(
       visibleRange({ ...row, viewport: { offset: 499_700, size: 300 } }),
     ).toEqual({ start: 4995, end: 5000 });
   });
 
-  it('has what is partly in sight, of items that differ in size', () => {
+  it('includes partly visible items of different sizes', () => {
     const edges = [0, 50, 400, 450, 900, 950];
     expect(
       visibleRange({
@@ -37,7 +37,7 @@ describe('the visible range of a row', () => {
     ).toEqual({ start: 1, end: 4 });
   });
 
-  it('is never turned around when the row has become shorter', () => {
+  it('stays valid when the list has shrunk', () => {
     const { start, end } = visibleRange({
       ...row,
       count: 3,
@@ -48,22 +48,22 @@ describe('the visible range of a row', () => {
   });
 });
 
-describe('scrolling an item into sight', () => {
+describe('scrollInto', () => {
   const item = {
     viewport: { offset: 200, size: 300 },
     pitch: 100,
     itemSize: 90,
   };
 
-  it('moves nothing when it is in sight', () => {
+  it('does not scroll if the item is visible', () => {
     expect(scrollInto({ ...item, index: 3 })).toBe(200);
   });
 
-  it('goes back as far as the start of the item', () => {
+  it('scrolls back to the start of the item', () => {
     expect(scrollInto({ ...item, index: 1 })).toBe(100);
   });
 
-  it('goes on as far as the end of the item', () => {
+  it('scrolls forward to the end of the item', () => {
     expect(scrollInto({ ...item, index: 9 })).toBe(690);
   });
 });

@@ -13,7 +13,7 @@ const lock = makeRequirement('database', {
   message: 'billing holds the lock shared-database.',
 });
 
-describe('what a pending promotion waits for', () => {
+describe('waitingOf', () => {
   const stage = makeStage('prod', 'quiet-heron', {
     suggestion: makeDecision('prod', 'calm-fox', [
       makeRequirement('upstream'),
@@ -22,14 +22,14 @@ describe('what a pending promotion waits for', () => {
     ]),
   });
 
-  it('is what the decision of the board says about its freight', () => {
+  it("uses the board's decision for the promotion's freight", () => {
     expect(waitingOf(stage, makePromotion('prod', 'calm-fox'))).toEqual({
       approvals: 1,
       others: [lock],
     });
   });
 
-  it('is not known where the board speaks of other freight', () => {
+  it("returns undefined if the board's decision is for other freight", () => {
     expect(
       waitingOf(stage, makePromotion('prod', 'loud-magpie')),
     ).toBeUndefined();

@@ -15,7 +15,7 @@ const failure = (what: 'promotion' | 'deployment') => ({
   message: 'It failed.',
 });
 
-/** A stage that runs 6.6.0, before which 6.5.0 was good there. */
+/** A stage that runs 6.6.0, with 6.5.0 as its last good version. */
 function stage(changes: Partial<BoardStage>): BoardStage {
   const since = ago(5);
   const current = [
@@ -34,39 +34,39 @@ const isFalse = (type: string) => [
   makeCondition('prod', type, { status: 'False' }),
 ];
 
-describe('the way back', () => {
+describe('rollbackDecision', () => {
   it.each<[string, Partial<BoardStage>]>([
     ['its deployment failed', { failures: [failure('deployment')] }],
-    ['it has lost its health', { conditions: isFalse('Healthy') }],
+    ['it is unhealthy', { conditions: isFalse('Healthy') }],
     [
-      'a newer version waits meanwhile',
+      'a newer version is queued',
       {
         conditions: isFalse('Healthy'),
         queue: [makePromotion('prod', 'loud-magpie', { phase: 'Pending' })],
       },
     ],
-  ])('is offered where %s', (_, changes) => {
+  ])('is offered when %s', (_, changes) => {
     expect(wayBack(stage(changes))?.freight).toBe('id-of-brave-otter');
   });
 
   it.each<[string, Partial<BoardStage>]>([
-    ['all is well', {}],
+    ['nothing has failed', {}],
     [
-      'a fact is not so that is no part of its health',
+      'a condition that is unrelated to health is False',
       { conditions: isFalse('Lifecycle') },
     ],
     [
-      'only another promotion of it failed',
+      'only a later promotion of it failed',
       { failures: [failure('promotion')] },
     ],
     [
-      'something is promoted already',
+      'a promotion is running',
       {
         conditions: isFalse('Healthy'),
         promotion: makePromotion('prod', 'calm-fox'),
       },
     ],
-  ])('is not offered where %s', (_, changes) => {
+  ])('is not offered when %s', (_, changes) => {
     expect(wayBack(stage(changes))).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-/** The dialog before a promotion, and its page. */
+/** Messages for the promote dialog and the promotion page. */
 export const promotionTexts = {
   dialog: {
     promoteTitle: 'Promote {{freight}} to {{stage}}',

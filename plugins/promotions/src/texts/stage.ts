@@ -1,4 +1,4 @@
-/** The panel of a stage. */
+/** Messages for the stage panel. */
 export const stageTexts = {
   verdict: {
     Eligible: 'Can come',

@@ -1,4 +1,4 @@
-/** The page of pipeline templates. */
+/** Messages for the pipeline templates page. */
 export const templateTexts = {
   templates: {
     title: 'Templates',

@@ -12,7 +12,7 @@ import {
 import { old, middle, newest, rejected } from './freight';
 import { straightBoard } from './straight';
 
-/** Everything at once that a stage can have to say. */
+/** A board that covers every kind of stage state. */
 export function busyBoard(): Board {
   const [dev, staging, prod] = straightBoard().stages;
   const [eu, us] = prod.targets;

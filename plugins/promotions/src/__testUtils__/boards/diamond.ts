@@ -10,7 +10,10 @@ import {
 } from '../build';
 import { old, middle, newest, rejected } from './freight';
 
-/** Kargo's diamond: prod wants both stagings, and one of them is unhealthy. */
+/**
+ * Diamond pipeline: prod requires both staging stages, one of which is
+ * unhealthy.
+ */
 export function diamondBoard(): Board {
   const message =
     'All of staging-a, staging-b must have verified it; staging-b has not.';

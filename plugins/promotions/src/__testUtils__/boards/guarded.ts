@@ -16,7 +16,9 @@ import {
 } from '../build';
 import { middle, newest, old, rejected } from './freight';
 
-/** prod waits for its hours and for one more of the release group. */
+/**
+ * prod waits for its window and for one more approval from the release group.
+ */
 export function guardedBoard(
   prod: Partial<BoardStage> = {},
   requirements: Requirement[] = waitingRequirements(),
@@ -69,14 +71,14 @@ export function waitingRequirements(): Requirement[] {
   ];
 }
 
-/** Frozen, so that the people have not been asked. */
+/** A freeze is active, so the approval gate is not evaluated. */
 export function frozenRequirements(): Requirement[] {
   return [
     ...availability(),
     makeRequirement('freeze/year-end', {
       kind: 'freeze',
       status: 'Unmet',
-      message: 'Frozen by year-end: Nobody is there to mend it.',
+      message: 'Frozen by year-end: Nobody is there to fix it.',
       until: ago(-120),
     }),
     makeRequirement('release', {

@@ -2,7 +2,7 @@ import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { makeFreight, makePipeline } from '../build';
 import { straightBoard } from './straight';
 
-/** The document broke after a good one had been read. */
+/** A pipeline whose document became invalid after a valid one was read. */
 export function brokenBoard(): Board {
   const board = straightBoard();
   return {
@@ -33,7 +33,7 @@ export function brokenBoard(): Board {
   };
 }
 
-/** So much freight that only a part can be on the page. */
+/** A board with enough freight to require virtualization. */
 export function longBoard(count: number): Board {
   const board = straightBoard();
   return {

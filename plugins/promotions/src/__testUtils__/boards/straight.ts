@@ -9,7 +9,10 @@ import {
 } from '../build';
 import { old, middle, newest, rejected } from './freight';
 
-/** dev → staging → prod; the newest may go to staging, prod waits for a soak. */
+/**
+ * dev → staging → prod. The newest freight is eligible for staging; prod waits
+ * for a soak time.
+ */
 export function straightBoard(changes: Partial<Board> = {}): Board {
   return makeBoard(
     [

@@ -32,7 +32,7 @@ export function makeApproval(
   };
 }
 
-/** Asks two people of the release group. */
+/** Requires two approvals from the release group. */
 export function makeApprovalGate(changes: Partial<BoardGate> = {}): BoardGate {
   return {
     id: 'release',
@@ -78,7 +78,7 @@ export function makeFreeze(
   return {
     id: `freeze-${name}`,
     name,
-    reason: 'Nobody is there to mend it.',
+    reason: 'Nobody is there to fix it.',
     stages: ['prod'],
     labels: {},
     windows: [{ from: ago(60), to: ago(-120) }],
@@ -123,7 +123,9 @@ export function makePolicy(
   };
 }
 
-/** Bob asks for prod, and the release group has to approve. */
+/**
+ * Bob's promotion request for prod, awaiting approval from the release group.
+ */
 export function makeInboxItem(changes: Partial<InboxItem> = {}): InboxItem {
   return {
     pipeline: {

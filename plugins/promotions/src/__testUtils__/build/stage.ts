@@ -45,7 +45,7 @@ export function makeCondition(
   };
 }
 
-/** May do what is named, and nothing else. */
+/** Grants only the given permissions. */
 export function permissions(
   ...granted: Array<keyof StagePermissions>
 ): StagePermissions {
@@ -62,7 +62,7 @@ export function permissions(
   };
 }
 
-/** A stage that runs the freight, verified, and may take nothing newer. */
+/** A stage with verified current freight and nothing newer to promote. */
 export function makeStage(
   name: string,
   freight: string | undefined,

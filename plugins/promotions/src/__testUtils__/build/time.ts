@@ -1,5 +1,8 @@
 const MINUTE = 60_000;
 
-/** So many minutes before now; after now if negative. */
+/**
+ * Returns a timestamp the given minutes in the past. Negative values are in the
+ * future.
+ */
 export const ago = (minutes: number) =>
   new Date(Date.now() - minutes * MINUTE).toISOString();

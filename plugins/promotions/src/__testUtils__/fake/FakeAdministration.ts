@@ -12,7 +12,7 @@ import {
 import { NotFoundError } from '@backstage/errors';
 import { FakeBoards } from './FakeBoards';
 
-/** Freezes, policies and the inbox, in memory. */
+/** In-memory freezes, policies, environments and inbox. */
 export class FakeAdministration extends FakeBoards {
   freezes: Freeze[] = [];
   policies: Policy[] = [];

@@ -9,12 +9,12 @@ import {
 import { NotFoundError } from '@backstage/errors';
 import { JANE, makeDecision } from '../build';
 
-/** Boards in memory, and how to change what is on them. */
+/** In-memory boards, with helpers to modify them. */
 export class FakeBoards {
   readonly boards: Map<string, Board>;
-  /** Stage and freight to the decision, where it is not what the board says. */
+  /** Decisions that take precedence over the board's suggestions. */
   decisions: Decision[] = [];
-  /** Who is signed in. */
+  /** The signed-in user. */
   me = JANE;
 
   constructor(...boards: Board[]) {

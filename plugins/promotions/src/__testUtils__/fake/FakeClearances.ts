@@ -13,7 +13,7 @@ import {
 import { makeDecision } from '../build';
 import { FakeAdministration } from './FakeAdministration';
 
-/** What people say about freight and stages, in memory. */
+/** In-memory approvals, overrides, clearings, rejections and holds. */
 export class FakeClearances extends FakeAdministration {
   async approve(id: string, request: ApproveRequest): Promise<Decision> {
     const { stage, gate, decision, comment } = request;

@@ -31,7 +31,7 @@ export function makeMatrixStage(
   };
 }
 
-/** The last of the stages is the worst. */
+/** The cell takes the state of its last stage. */
 export function makeCell(
   environment: string,
   stages = [makeMatrixStage(environment)],
@@ -58,7 +58,7 @@ export const manyRows = (length: number) =>
     makeRow(`c${String(index).padStart(4, '0')}`),
   );
 
-/** Pages through rows that are in the order of their names. Filters only by name. */
+/** Paginates rows that are sorted by name. Supports only the name filter. */
 export class FakeMatrix {
   readonly asked: MatrixQuery[] = [];
   error?: Error;

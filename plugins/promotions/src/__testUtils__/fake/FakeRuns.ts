@@ -12,13 +12,13 @@ import {
 import { NotFoundError } from '@backstage/errors';
 import { FakeClearances } from './FakeClearances';
 
-/** Stage runs, their tasks and logs, in memory. */
+/** In-memory stage runs, tasks and logs. */
 export class FakeRuns extends FakeClearances {
   readonly runs = new Map<string, StageRunDetails>();
   readonly tasks = new Map<string, TaskDetails>();
-  /** By the id of the promotion or task. */
+  /** Keyed by promotion or task ID. */
   readonly logs = new Map<string, LogLine[]>();
-  /** Ids of promotions and tasks that still write. */
+  /** IDs of promotions and tasks whose logs have not ended. */
   readonly writing = new Set<string>();
 
   async getPromotionLog(

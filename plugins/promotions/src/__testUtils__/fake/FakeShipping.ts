@@ -9,7 +9,7 @@ import {
 import { makeDecision } from '../build';
 import { FakeRuns } from './FakeRuns';
 
-/** What promotions would bring and write, in memory. */
+/** In-memory commit lists and promotion previews. */
 export class FakeShipping extends FakeRuns {
   changes: ArtifactChanges[] = [];
   preview: Preview = { files: [] };
@@ -29,7 +29,10 @@ export class FakeShipping extends FakeRuns {
     return this.preview;
   }
 
-  /** As it is decided with what the request overrides. Nothing is kept. */
+  /**
+   * Returns the decision with the request's overrides applied, without storing
+   * it.
+   */
   protected decisionWith(
     id: string,
     request: CreatePromotionRequest,

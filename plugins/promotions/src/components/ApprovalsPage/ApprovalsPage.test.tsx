@@ -28,12 +28,12 @@ function apiWith(...items: ReturnType<typeof makeInboxItem>[]) {
 const item = async () =>
   within(await screen.findByRole('article', { name: HEADING }));
 
-describe('the link in a request for approval', () => {
+describe('approval request link', () => {
   const LINK =
     '/promotions/approvals?pipeline=pipeline-guarded&stage=prod&freight=id-of-calm-fox';
   const other = () => ({ ...makeInboxItem(), stage: 'staging' });
 
-  it('opens that decision alone, and leads to the others', async () => {
+  it('shows only the linked approval, with a button to show all', async () => {
     renderPage(LINK, apiWith(other(), makeInboxItem()));
     expect((await item()).getByRole('button', { name: APPROVE })).toBeVisible();
     expect(screen.getAllByRole('article')).toHaveLength(1);
@@ -43,7 +43,7 @@ describe('the link in a request for approval', () => {
     ).toBeVisible();
   });
 
-  it('leads to the pipeline when there is nothing to decide', async () => {
+  it('links to the pipeline when the approval is not pending', async () => {
     renderPage(LINK, apiWith(other()));
     expect(
       await screen.findByRole('link', { name: /page of its pipeline/ }),
@@ -55,8 +55,8 @@ describe('the link in a request for approval', () => {
   });
 });
 
-describe('the inbox', () => {
-  it('warns approvers of a version that was rolled back', async () => {
+describe('approvals inbox', () => {
+  it('warns approvers about a rolled-back version', async () => {
     const decision = makeDecision('prod', 'calm-fox', [], {
       warnings: [{ kind: 'rolledBack', message: 'Rolled back in staging.' }],
     });
@@ -66,7 +66,7 @@ describe('the inbox', () => {
     expect(card.getByText('Rolled back in staging.')).toBeVisible();
   });
 
-  it('shows why an approval is stale, and approves the plan that it shows', async () => {
+  it('explains a stale approval and approves the displayed plan', async () => {
     const stale = {
       ...makeApproval(JANE),
       plan: 'old',
@@ -91,7 +91,7 @@ describe('the inbox', () => {
     expect(approve.mock.lastCall?.[1].plan).toBe('new');
   });
 
-  it('shows what would change, who asks and how it stands', async () => {
+  it('shows the changes, requester and status', async () => {
     renderPage('/promotions/approvals', apiWith(makeInboxItem()));
     const card = await item();
     expect(
@@ -116,7 +116,7 @@ describe('the inbox', () => {
     expect(await card.findByText('staging has verified it.')).toBeVisible();
   });
 
-  it('shows every member of a set, also of one that a policy promotes', async () => {
+  it('shows every member of an automatically promoted set', async () => {
     const chart = {
       freight: makeFreight('new-chart', '2.0.0', { origin: 'chart' }),
       replaces: makeFreight('old-chart', '1.0.0', { origin: 'chart' }),
@@ -143,7 +143,7 @@ describe('the inbox', () => {
     ]);
   });
 
-  it('approves at a step the set that it shows', async () => {
+  it('approves the displayed set at an approval step', async () => {
     const freight = makeFreight('new-chart', '2.0.0', { origin: 'chart' });
     const api = apiWith(
       makeInboxItem({ gates: ['step:ask'], with: [{ freight }] }),
@@ -155,7 +155,7 @@ describe('the inbox', () => {
     expect(approve.mock.lastCall?.[1].with).toEqual([freight.id]);
   });
 
-  it('shows the commits and the changes to files to those who open them', async () => {
+  it('loads commits and file changes only when expanded', async () => {
     const api = apiWith(makeInboxItem());
     api.changes = [makeArtifactChanges([makeChangedCommit('Add a cart')])];
     const commits = jest.spyOn(api, 'getChanges');
@@ -173,7 +173,7 @@ describe('the inbox', () => {
     expect(files).toHaveBeenCalledWith('pipeline-guarded', about);
   });
 
-  it('says what else is missing: the person may decide meanwhile', async () => {
+  it('lists other unmet requirements and still allows a decision', async () => {
     renderPage(
       '/promotions/approvals',
       apiWith(
@@ -194,7 +194,7 @@ describe('the inbox', () => {
     expect(card.getByRole('button', { name: APPROVE })).toBeEnabled();
   });
 
-  it('says that a policy wants it where nobody asks', async () => {
+  it('shows that a policy promotes when there is no requester', async () => {
     renderPage(
       '/promotions/approvals',
       apiWith(makeInboxItem({ promotion: undefined })),
@@ -204,7 +204,7 @@ describe('the inbox', () => {
     ).toBeVisible();
   });
 
-  it('approves in place, and lets that be taken back', async () => {
+  it('approves inline and allows withdrawing', async () => {
     const api = apiWith(makeInboxItem());
     const approve = jest.spyOn(api, 'approve').mockImplementation(async () => {
       api.inbox = [];
@@ -253,7 +253,7 @@ describe('the inbox', () => {
     ).toBeVisible();
   });
 
-  it('rejects in place, with a comment', async () => {
+  it('rejects inline with a comment', async () => {
     const api = apiWith(makeInboxItem());
     const approve = jest.spyOn(api, 'approve');
     renderPage('/promotions/approvals', api);
@@ -271,7 +271,7 @@ describe('the inbox', () => {
     ).toBeVisible();
   });
 
-  it('does not offer to approve once more', async () => {
+  it('hides the approve button after the user has approved', async () => {
     renderPage(
       '/promotions/approvals',
       apiWith(
@@ -291,7 +291,7 @@ describe('the inbox', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('shows how it is now when somebody was faster', async () => {
+  it('refreshes after a conflict', async () => {
     const api = apiWith(makeInboxItem());
     jest.spyOn(api, 'approve').mockImplementation(async () => {
       api.inbox = [
@@ -313,7 +313,7 @@ describe('the inbox', () => {
     expect(progress).toBeVisible();
   });
 
-  it('loads more when there is more, and keeps what was typed', async () => {
+  it('loads more items and preserves typed comments', async () => {
     const api = apiWith(
       ...Array.from({ length: 21 }, (_, index) =>
         makeInboxItem({ stage: `prod-${index}` }),
@@ -333,7 +333,7 @@ describe('the inbox', () => {
     expect(comment).toHaveValue('OK');
   });
 
-  it('says so when it may not be seen', async () => {
+  it('shows an error when access is denied', async () => {
     const api = apiWith();
     jest.spyOn(api, 'listInbox').mockRejectedValue(new NotAllowedError(''));
     renderPage('/promotions/approvals', api);

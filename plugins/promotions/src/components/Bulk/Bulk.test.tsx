@@ -40,8 +40,8 @@ function select(items: BulkRow[], api: Partial<PromotionsApi>) {
   );
 }
 
-describe('actions in bulk', () => {
-  it('promote what was shown and ticked, and again only what failed', async () => {
+describe('bulk actions', () => {
+  it('promotes the selected rows as displayed and retries only failures', async () => {
     const createPromotion = jest
       .fn()
       .mockRejectedValueOnce(new Error('The database is away.'))
@@ -82,7 +82,7 @@ describe('actions in bulk', () => {
     ]);
   });
 
-  it('show the warnings of a decision', async () => {
+  it('shows the warnings of a decision', async () => {
     const decision = makeDecision('prod', 'new', [], {
       warnings: [{ kind: 'rolledBack', message: 'Rolled back in staging.' }],
     });
@@ -91,7 +91,7 @@ describe('actions in bulk', () => {
     expect(await screen.findByText('Rolled back in staging.')).toBeVisible();
   });
 
-  it('show progress, and can be stopped', async () => {
+  it('shows progress and can be stopped', async () => {
     const answers: Array<() => void> = [];
     const approve = jest
       .fn()
@@ -120,7 +120,7 @@ describe('actions in bulk', () => {
     });
   });
 
-  it('warn before and after the page is left, of rows that are unsent or fail', async () => {
+  it('warns about unsent and failed rows when the user leaves the page', async () => {
     const calls: Array<{ resolve(): void; reject(error: Error): void }> = [];
     const approve = jest
       .fn()
@@ -152,7 +152,7 @@ describe('actions in bulk', () => {
     expect(approve).toHaveBeenCalledTimes(4);
   });
 
-  it('reject at one gate, for a stage or everywhere, only with a reason', async () => {
+  it('rejects at a gate, for a stage or everywhere, and requires a reason', async () => {
     const api = { approve: jest.fn(), rejectFreight: jest.fn() };
     select(
       [
@@ -178,7 +178,7 @@ describe('actions in bulk', () => {
     ]);
   });
 
-  it('cover all pages of a search', async () => {
+  it('covers all pages of a search', async () => {
     const fleet: Partial<FleetApi> = {
       findVersions: async ({ cursor = 'a' }) => ({
         items: Array.from({ length: 11 }, (_, n) => ({

@@ -72,8 +72,8 @@ function open(query: string, deployed: Deployment[] = []) {
 
 const details = () => screen.findByLabelText('Freezes and windows');
 
-describe('the calendar', () => {
-  it('tells a day in the chosen zone, also an hour that comes twice', async () => {
+describe('CalendarPage', () => {
+  it('shows a day in the selected time zone, including a repeated DST hour', async () => {
     const getCalendar = open('day=2026-10-25&tag=java');
     expect(await details()).toHaveTextContent(
       /Frozen: clocks02:30 AM GMT\+2 to 02:30 AM GMT\+141 stages of 40 pipelines in prodClosed: officeAll day/,
@@ -90,12 +90,12 @@ describe('the calendar', () => {
       'href',
       '/promotions/runs/P1',
     );
-    // It closes at midnight, so nothing of it is on the next day.
+    // The window closes at midnight, so it does not extend into the next day.
     await userEvent.keyboard('{ArrowRight}');
     expect(await details()).toHaveTextContent(/^Closed: officeAll day/);
   });
 
-  it('leads to the version of a release whose promotion is archived', async () => {
+  it('links an archived release to its version', async () => {
     const release: Deployment = {
       ...request,
       at: iso('2026-10-02T08:00Z'),
@@ -116,7 +116,7 @@ describe('the calendar', () => {
     ]);
   });
 
-  it('is walked by keys, across months', async () => {
+  it('supports keyboard navigation across months', async () => {
     const getCalendar = open('day=2026-10-01');
     await details();
     await userEvent.click(within(screen.getByRole('grid')).getByText('31'));

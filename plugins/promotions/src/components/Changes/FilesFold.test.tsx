@@ -52,8 +52,8 @@ async function open(preview: Partial<Preview>, prepare?: (a: Api) => void) {
 }
 type Api = FakePromotionsApi;
 
-describe('the changes to files', () => {
-  it('are loaded once somebody opens them, and tell lines apart by sign', async () => {
+describe('FilesFold', () => {
+  it('loads the diff when expanded and marks lines with signs', async () => {
     const ask = await open({ files: [values] });
     const diff = await screen.findByRole('region', {
       name: 'Changes to prod/values.yaml',
@@ -73,7 +73,7 @@ describe('the changes to files', () => {
     expect(screen.getByText('1 line removed')).toBeInTheDocument();
   });
 
-  it('are folded by path where there are several', async () => {
+  it('collapses the files when there are several', async () => {
     await open({ files: [values, fresh] });
     const path = await screen.findByText('prod/new.yaml');
     expect(screen.getByText('New file')).toBeVisible();
@@ -85,7 +85,7 @@ describe('the changes to files', () => {
     expect(screen.getByText('The rest is too long to be shown.')).toBeVisible();
   });
 
-  it('name their repositories where there are several, without addresses', async () => {
+  it('shows short repository names when there are several', async () => {
     const other = 'https://git.example.com:8443/shop/other.git';
     await open({ files: [values, { ...fresh, repository: other }] });
     expect(await screen.findByText('shop/deploy')).toBeVisible();
@@ -93,18 +93,18 @@ describe('the changes to files', () => {
     expect(screen.queryByText(/git\.example\.com/)).not.toBeInTheDocument();
   });
 
-  it('say in plain words where the preview ends, and what is missing', async () => {
+  it('shows where the preview stops and why it is incomplete', async () => {
     await open({
       stoppedBefore: 'step-3',
-      message: 'There is no file values.yaml.',
+      message: 'File values.yaml not found.',
     });
     expect(
       await screen.findByText(/^This ends before the step git-push,/),
     ).toBeVisible();
-    expect(screen.getByText('There is no file values.yaml.')).toBeVisible();
+    expect(screen.getByText('File values.yaml not found.')).toBeVisible();
   });
 
-  it('say so where the person may not see them', async () => {
+  it('shows a notice when access is denied', async () => {
     await open({}, api => {
       api.previewPromotion = async () => {
         throw new NotAllowedError('');

@@ -17,7 +17,7 @@ const total = {
   rollbacks: 0,
 };
 
-it('the tab asks for metrics once its stages are shown, and says what is unknown', async () => {
+it('loads metrics after the stages render and marks unknown values', async () => {
   const asked: object[] = [];
   const getDeliveryMetrics = async (query?: DeliveryQuery) => {
     asked.push({
@@ -42,7 +42,7 @@ it('the tab asks for metrics once its stages are shown, and says what is unknown
   ]);
 });
 
-it('the tab counts a failure before the final stage as soon as its card shows it', async () => {
+it('counts a failure in a non-final stage as soon as its card shows it', async () => {
   const good = {
     ...total,
     failures: 0,

@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
-describe('the environments', () => {
-  it('are declared on the page, with what belongs to them', async () => {
+describe('EnvironmentsPage', () => {
+  it('creates an environment with its resources', async () => {
     const api = new FakePromotionsApi();
     renderPage('/promotions/environments', api);
     expect(

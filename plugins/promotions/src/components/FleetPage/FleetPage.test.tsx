@@ -8,8 +8,8 @@ import { renderPage } from '../../__testUtils__/render';
 const nav = async () =>
   within(await screen.findByRole('navigation', { name: 'Promotions' }));
 
-describe('the way from page to page', () => {
-  it('counts what needs an approval, and leads there', async () => {
+describe('fleet navigation', () => {
+  it('counts pending approvals and links to them', async () => {
     const api = new FakePromotionsApi(straightBoard());
     api.inbox = [makeInboxItem(), makeInboxItem({ stage: 'other' })];
     renderPage('/promotions', api);
@@ -29,7 +29,7 @@ describe('the way from page to page', () => {
     ).toHaveAttribute('aria-current', 'page');
   });
 
-  it('leads to freezes and policies who may manage them', async () => {
+  it('links to freezes and policies for permitted users', async () => {
     renderPage('/promotions', new FakePromotionsApi(straightBoard()));
     const links = await nav();
     expect(await links.findByRole('link', { name: 'Freezes' })).toHaveAttribute(

@@ -5,8 +5,8 @@ import { FakeMatrix, makeRow } from '../../__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 
-describe('the way from page to page', () => {
-  it('leads to freezes and policies only who may manage them', async () => {
+describe('fleet navigation', () => {
+  it('hides the freezes and policies links without permission', async () => {
     renderPage(
       '/promotions',
       new FakePromotionsApi(straightBoard()),

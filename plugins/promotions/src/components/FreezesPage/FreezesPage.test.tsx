@@ -66,8 +66,8 @@ async function openForm(api: FakePromotionsApi) {
   return form;
 }
 
-describe('the freezes', () => {
-  it('say whether they hold, for what, when and by whom', async () => {
+describe('FreezesPage', () => {
+  it('shows the state, scope, windows and creator of each freeze', async () => {
     open(
       apiWith(
         makeFreeze('year-end', { labels: { risk: 'high' } }),
@@ -93,7 +93,7 @@ describe('the freezes', () => {
     expect(now.getByText('Frozen now')).toBeVisible();
     const left = now.getByText(/^for another (2 hr|1 hr 59 min)$/);
     expect(left).toHaveAttribute('title', expect.stringMatching(/20\d\d/));
-    expect(now.getByText('Nobody is there to mend it.')).toBeVisible();
+    expect(now.getByText('Nobody is there to fix it.')).toBeVisible();
     expect(now.getByText('prod')).toBeVisible();
     expect(now.getByText('risk=high')).toBeVisible();
     expect(now.getByText(/^by/)).toHaveTextContent(/bob, 1 hour ago/);
@@ -113,7 +113,7 @@ describe('the freezes', () => {
     ).toBeVisible();
   });
 
-  it('are ended after asking once more', async () => {
+  it('ends a freeze after confirmation', async () => {
     const api = apiWith(makeFreeze('year-end'));
     open(api);
     await userEvent.click(
@@ -136,7 +136,7 @@ describe('the freezes', () => {
     expect(api.freezes).toHaveLength(0);
   });
 
-  it('may not be seen by everybody', async () => {
+  it('shows an error when access is denied', async () => {
     const api = apiWith();
     jest.spyOn(api, 'listFreezes').mockRejectedValue(new NotAllowedError(''));
     open(api);
@@ -147,8 +147,8 @@ describe('the freezes', () => {
   });
 });
 
-describe('a new freeze', () => {
-  it('holds once, from one instant to another', async () => {
+describe('NewFreezeDialog', () => {
+  it('creates a one-time freeze', async () => {
     const api = apiWith();
     const create = jest.spyOn(api, 'createFreeze');
     const form = await openForm(api);
@@ -185,7 +185,7 @@ describe('a new freeze', () => {
     ).toBeVisible();
   });
 
-  it('is of the components, owners and environments that were chosen and previewed', async () => {
+  it('freezes the selected and previewed components, owners and environments', async () => {
     const api = apiWith();
     const form = await openForm(api);
     await userEvent.type(
@@ -211,7 +211,7 @@ describe('a new freeze', () => {
     ).toHaveTextContent('ComponentsshopOwnersteam-1999Environmentslive');
   });
 
-  it('begins with a thousand components', async () => {
+  it('opens with 1,000 preselected components', async () => {
     const refs = Array.from(
       { length: 1000 },
       (_, n) => `component:default/c${n}`,
@@ -230,7 +230,7 @@ describe('a new freeze', () => {
     expect(screen.getByText('and 992 more')).toBeVisible();
   });
 
-  it('holds again and again', async () => {
+  it('creates a recurring freeze', async () => {
     const api = apiWith();
     const create = jest.spyOn(api, 'createFreeze');
     const form = await openForm(api);
@@ -256,7 +256,7 @@ describe('a new freeze', () => {
     ]);
   });
 
-  it('says why it was not made', async () => {
+  it('shows the error when creation fails', async () => {
     const api = apiWith();
     jest
       .spyOn(api, 'createFreeze')

@@ -36,7 +36,7 @@ export function NewFreezeDialog(props: {
   const api = useApi(promotionsApiRef);
   const formId = useId();
   const { busy, error, run } = useAction();
-  const [mistakes, setMistakes] = useState<FreezeMistake[]>([]);
+  const [errors, setErrors] = useState<FreezeMistake[]>([]);
   const [fields, setFields] = useState<FreezeFields>(() => ({
     name: '',
     reason: '',
@@ -54,7 +54,7 @@ export function NewFreezeDialog(props: {
   }));
   const change = (changes: Partial<FreezeFields>) => {
     setFields(known => ({ ...known, ...changes }));
-    setMistakes([]);
+    setErrors([]);
   };
   const text = (key: 'name' | 'reason') => ({
     value: fields[key],
@@ -64,8 +64,8 @@ export function NewFreezeDialog(props: {
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     const read = freezeRequest(fields, new Date());
-    if ('mistakes' in read) {
-      setMistakes(read.mistakes);
+    if ('errors' in read) {
+      setErrors(read.errors);
       return;
     }
     await run(async () =>
@@ -84,7 +84,7 @@ export function NewFreezeDialog(props: {
       <DialogBody>
         <form id={formId} className={styles.form} onSubmit={submit}>
           <div className={styles.column}>
-            <ScopeFields fields={fields} change={change} mistakes={mistakes} />
+            <ScopeFields fields={fields} change={change} errors={errors} />
           </div>
           <div className={styles.column}>
             <TextField
@@ -99,7 +99,7 @@ export function NewFreezeDialog(props: {
               isRequired
               {...text('reason')}
             />
-            <WindowFields fields={fields} change={change} mistakes={mistakes} />
+            <WindowFields fields={fields} change={change} errors={errors} />
             <ActionError error={error} title={t('newFreeze.failed')} />
             <FreezeHits scope={freezeScope(fields)} />
           </div>

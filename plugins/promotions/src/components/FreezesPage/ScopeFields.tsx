@@ -20,11 +20,11 @@ const SEARCHED = 50;
 export function ScopeFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;
-  mistakes: FreezeMistake[];
+  errors: FreezeMistake[];
 }) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
-  const { fields, change, mistakes } = props;
+  const { fields, change, errors } = props;
   const choices = useFleetChoices();
   const [search, setSearch] = useState('');
   const name = search.trim();
@@ -59,7 +59,7 @@ export function ScopeFields(props: {
       <TextField
         label={t('newFreeze.labels')}
         description={t('newFreeze.labelsHelp')}
-        isInvalid={mistakes.includes('labels')}
+        isInvalid={errors.includes('labels')}
         value={fields.labels}
         onChange={labels => change({ labels })}
       />

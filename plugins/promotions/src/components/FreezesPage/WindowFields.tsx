@@ -9,10 +9,10 @@ import { DateTimeField } from '../common';
 export function WindowFields(props: {
   fields: FreezeFields;
   change(changes: Partial<FreezeFields>): void;
-  mistakes: FreezeMistake[];
+  errors: FreezeMistake[];
 }) {
   const t = useTexts();
-  const { fields, change, mistakes } = props;
+  const { fields, change, errors } = props;
   return (
     <>
       <RadioGroup
@@ -38,7 +38,7 @@ export function WindowFields(props: {
             value={fields.to}
             onChange={to => change({ to })}
             problem={
-              mistakes.includes('to') ? t('newFreeze.toBeforeFrom') : undefined
+              errors.includes('to') ? t('newFreeze.toBeforeFrom') : undefined
             }
           />
         </>
@@ -47,11 +47,11 @@ export function WindowFields(props: {
           <TextField
             label={t('newFreeze.schedule')}
             description={
-              mistakes.includes('schedule')
+              errors.includes('schedule')
                 ? scheduleProblem(fields.schedule.trim())
                 : t('newFreeze.scheduleHelp')
             }
-            isInvalid={mistakes.includes('schedule')}
+            isInvalid={errors.includes('schedule')}
             isRequired
             value={fields.schedule}
             onChange={schedule => change({ schedule })}
@@ -59,11 +59,11 @@ export function WindowFields(props: {
           <TextField
             label={t('newFreeze.duration')}
             description={t(
-              mistakes.includes('duration')
+              errors.includes('duration')
                 ? 'newFreeze.durationWrong'
                 : 'newFreeze.durationHelp',
             )}
-            isInvalid={mistakes.includes('duration')}
+            isInvalid={errors.includes('duration')}
             isRequired
             value={fields.duration}
             onChange={duration => change({ duration })}

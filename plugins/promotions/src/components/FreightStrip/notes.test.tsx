@@ -4,14 +4,14 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
-describe('an origin that finds no freight', () => {
-  it('says why on the page', async () => {
+describe('origin notes', () => {
+  it('shows why an origin found no freight', async () => {
     const board = {
       ...busyBoard(),
       originNotes: [
         {
           origin: 'app',
-          message: 'There are 12 tags, and none matches the pattern `api-*`.',
+          message: 'Found 12 tags, and none matches the pattern `api-*`.',
           failed: false,
         },
         { origin: 'config', message: 'No route to host.', failed: true },
@@ -23,7 +23,7 @@ describe('an origin that finds no freight', () => {
     const app = await note('app finds no version to promote');
     const config = await note('The search for versions from config failed');
     expect(app).toHaveTextContent(
-      'There are 12 tags, and none matches the pattern api-*.',
+      'Found 12 tags, and none matches the pattern api-*.',
     );
     expect(within(app as HTMLElement).getByText('api-*').tagName).toBe('CODE');
     expect(config).toHaveTextContent('No route to host.');

@@ -10,8 +10,8 @@ import { PromotionsTab } from '../PromotionsTab';
 const choose = (api: FakePromotionsApi, freight: string) =>
   renderOnEntity(<PromotionsTab />, api, { search: `?freight=${freight}` });
 
-describe('rejecting freight everywhere', () => {
-  it('needs a reason, and shows on the freight', async () => {
+describe('pipeline-wide rejection', () => {
+  it('requires a reason and marks the freight', async () => {
     const api = new FakePromotionsApi(busyBoard());
     const reject = jest.spyOn(api, 'rejectFreight');
     choose(api, 'id-of-calm-fox');
@@ -42,7 +42,7 @@ describe('rejecting freight everywhere', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('is lifted again', async () => {
+  it('can be lifted', async () => {
     const api = new FakePromotionsApi(busyBoard());
     const lift = jest.spyOn(api, 'liftRejection');
     choose(api, 'id-of-loud-magpie');
@@ -62,7 +62,7 @@ describe('rejecting freight everywhere', () => {
     ).toBeVisible();
   });
 
-  it('says why it could not be lifted', async () => {
+  it('shows the error when lifting fails', async () => {
     const api = new FakePromotionsApi(busyBoard());
     jest
       .spyOn(api, 'liftRejection')
@@ -74,7 +74,7 @@ describe('rejecting freight everywhere', () => {
     expect(await screen.findByRole('alert')).toHaveTextContent('Not any more.');
   });
 
-  it('is offered to nobody who may not', async () => {
+  it('is hidden without permission', async () => {
     choose(new FakePromotionsApi(guardedBoard()), 'id-of-loud-magpie');
     expect(await screen.findByText('Rejected: Leaks memory.')).toBeVisible();
     expect(
@@ -83,8 +83,8 @@ describe('rejecting freight everywhere', () => {
   });
 });
 
-describe('the marks of freight', () => {
-  it('say who has approved it, and what it was let into', async () => {
+describe('freight marks', () => {
+  it('shows approvers and cleared stages', async () => {
     const board = guardedBoard();
     const [fox, ...others] = board.freight;
     const api = new FakePromotionsApi({

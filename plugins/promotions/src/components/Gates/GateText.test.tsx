@@ -14,7 +14,7 @@ async function textOf(gate: Gate, policy?: string) {
   return (await screen.findByTestId('gate')).textContent;
 }
 
-describe('a gate in words', () => {
+describe('GateText', () => {
   it.each<[Gate, string]>([
     [
       { kind: 'wait', name: 'w', duration: HOUR },
@@ -78,11 +78,11 @@ describe('a gate in words', () => {
       'o: open: Mondays to Fridays 09:00 for 8h, UTC',
     ],
     [{ kind: 'window', name: 'o', allow: [], deny: [] }, 'o: always open'],
-  ])('is %j', async (gate, text) => {
+  ])('describes %j', async (gate, text) => {
     expect(await textOf(gate)).toBe(text);
   });
 
-  it('names the policy that makes it mandatory', async () => {
+  it('names the policy that requires the gate', async () => {
     expect(
       await textOf({ kind: 'lock', name: 'l', lock: 'database' }, 'careful'),
     ).toMatch(/by the policy careful$/);

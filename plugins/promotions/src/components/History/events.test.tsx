@@ -17,7 +17,7 @@ import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
-/** As it was let through an hour ago. */
+/** A decision recorded an hour ago. */
 const letThrough = () =>
   makeDecision('prod', 'calm-fox', [
     makeRequirement('freeze/year-end', {
@@ -60,8 +60,8 @@ function apiWith(...timeline: ReturnType<typeof makeEntry>[]) {
   return api;
 }
 
-describe('the history of a stage', () => {
-  it('says what changed, who did it, when, and why', async () => {
+describe('stage event history', () => {
+  it('shows the change, actor, time and reason', async () => {
     const panel = await openHistory(
       apiWith(
         started(),
@@ -91,7 +91,7 @@ describe('the history of a stage', () => {
     ).toHaveAttribute('href', '/promotions/runs/promotion-1');
   });
 
-  it('unfolds why it was let through, as it was then', async () => {
+  it('expands the recorded decision', async () => {
     const panel = await openHistory(apiWith(started(), created()));
     const button = await panel.findByRole('button', {
       name: /^Why it was allowed: The promotion of 6.6.0/,
@@ -102,7 +102,7 @@ describe('the history of a stage', () => {
     const freeze = panel.getByText('Freeze year-end').closest('li')!;
     expect(freeze).toHaveTextContent('Reason: The shop is down.');
     expect(freeze).toHaveTextContent(/valid until \w{3}, /);
-    // Nothing of the past runs down, nor is anybody asked for it.
+    // A recorded decision has no countdowns.
     expect(freeze).not.toHaveTextContent(/valid for|for another|ending now/);
     const approval = panel.getByText('Approval release').closest('li')!;
     expect(approval).toHaveTextContent('1 of 1 approved');
@@ -111,7 +111,7 @@ describe('the history of a stage', () => {
     expect(panel.queryByText('Freeze year-end')).not.toBeInTheDocument();
   });
 
-  it('loads older entries below those that are there', async () => {
+  it('appends older entries', async () => {
     const panel = await openHistory(
       apiWith(
         ...Array.from({ length: 25 }, (_, index) =>
@@ -132,12 +132,12 @@ describe('the history of a stage', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says that nothing has happened yet', async () => {
+  it('shows an empty state', async () => {
     const panel = await openHistory(apiWith());
     expect(await panel.findByText('Nothing has happened yet.')).toBeVisible();
   });
 
-  it('says so when it may not be seen', async () => {
+  it('shows an error when access is denied', async () => {
     const api = apiWith();
     jest.spyOn(api, 'listTimeline').mockRejectedValue(new NotAllowedError(''));
     await openHistory(api);
@@ -145,8 +145,8 @@ describe('the history of a stage', () => {
   });
 });
 
-describe('the history of a pipeline', () => {
-  it('names the stages, and can be that of one', async () => {
+describe('pipeline event history', () => {
+  it('shows stage names and filters by stage', async () => {
     const api = apiWith(
       started(),
       makeEntry('stage.verified', {

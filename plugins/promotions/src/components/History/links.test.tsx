@@ -35,7 +35,7 @@ function openWith(...artifacts: CommitArtifact[]) {
   return asked;
 }
 
-/** Those of the first row that lead out of Backstage. */
+/** Returns the external links of the first row. */
 async function linksIn(name: RegExp) {
   const [list] = await screen.findAllByRole('list', { name });
   return within(within(list).getAllByRole('listitem')[0])
@@ -44,8 +44,8 @@ async function linksIn(name: RegExp) {
     .map(link => [link.textContent, link.getAttribute('href')]);
 }
 
-describe('a row of the history', () => {
-  it('leads to the commit and its change request, without a question of its own', async () => {
+describe('history links', () => {
+  it('links to the commit and its change request without a request', async () => {
     const asked = openWith(commit('shop', `${SHOP}.git`));
     const links = [
       ['Commit 38851a6', `${SHOP}/commit/${HASH}`],
@@ -59,7 +59,7 @@ describe('a row of the history', () => {
     expect(asked).not.toHaveBeenCalled();
   });
 
-  it('leads to a merge request that the subject does not name', async () => {
+  it('links to a merge request that is not in the subject', async () => {
     const project = 'https://gitlab.com/example/shop';
     openWith({ ...commit('shop', project), changeRequest: '7' });
     expect(await linksIn(/^Releases, /)).toContainEqual([
@@ -68,7 +68,7 @@ describe('a row of the history', () => {
     ]);
   });
 
-  it('leads to what the promotion itself pushed and opened', async () => {
+  it('links to the commits and change requests that the promotion created', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const page = 'https://git.example.com/c/aaa';
     const made = {
@@ -89,7 +89,7 @@ describe('a row of the history', () => {
     ]);
   });
 
-  it('tells several commits apart, and guesses no address', async () => {
+  it('labels multiple commits and omits links for unknown hosts', async () => {
     openWith(
       commit('unknown', 'https://git.example.com/shop.git'),
       commit('ssh', 'git@github.com:example/shop.git'),

@@ -16,7 +16,7 @@ import { PromotionsTab } from '../PromotionsTab';
 
 const DAY = 24 * 60;
 
-/** One that began so many minutes ago and took two. */
+/** A promotion that started `age` minutes ago and took two minutes. */
 function released(
   stage: string,
   freight: string,
@@ -57,8 +57,8 @@ async function choose(filter: string, option: string) {
   await userEvent.click(await screen.findByRole('option', { name: option }));
 }
 
-describe('the history of releases', () => {
-  it('says what came where, how it ended, who did it, when and how long it took', async () => {
+describe('release history', () => {
+  it('shows the version, stage, outcome, actor, time and duration', async () => {
     openTab(
       apiWith(
         released('staging', 'quiet-heron', 10, {
@@ -81,7 +81,7 @@ describe('the history of releases', () => {
     expect(old.closest('ol')).not.toBe(failed.closest('ol'));
   });
 
-  it('tells of the checks that failed after the steps, as earlier backends do', async () => {
+  it('derives a failed verification from the run for older backends', async () => {
     const api = apiWith(
       released('prod', 'brave-otter', 10, { outcome: undefined }),
     );
@@ -98,7 +98,7 @@ describe('the history of releases', () => {
     );
   });
 
-  it('says so of a rollback, by whomever', async () => {
+  it('marks manual and automatic rollbacks', async () => {
     openTab(
       apiWith(
         released('prod', 'brave-otter', 5),
@@ -120,7 +120,7 @@ describe('the history of releases', () => {
     ]);
   });
 
-  it('shows the latest ten, and older ones on request', async () => {
+  it('shows the latest ten and loads older ones on demand', async () => {
     openTab(
       apiWith(
         ...Array.from({ length: 12 }, (_, index) =>
@@ -138,7 +138,7 @@ describe('the history of releases', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('finds a release by stage, outcome and version, also further down', async () => {
+  it('filters by stage, outcome and version beyond the first page', async () => {
     openTab(
       apiWith(
         ...Array.from({ length: 12 }, (_, index) =>
@@ -166,7 +166,7 @@ describe('the history of releases', () => {
     expect(await history.findByText('No release matches.')).toBeVisible();
   });
 
-  it('loads older versions that a release names', async () => {
+  it('loads older versions that a release refers to', async () => {
     const board = straightBoard();
     const old = board.freight.filter(({ alias }) => alias === 'brave-otter');
     const api = new FakePromotionsApi({
@@ -182,7 +182,7 @@ describe('the history of releases', () => {
     ).toBeVisible();
   });
 
-  it('can be hidden, and tells of all else behind a switch', async () => {
+  it('can be hidden and can switch to all events', async () => {
     const api = apiWith(released('dev', 'calm-fox', 5));
     api.timeline = [makeEntry('hold.set', { message: 'jane set a hold.' })];
     openTab(api);
@@ -198,7 +198,7 @@ describe('the history of releases', () => {
     expect(screen.queryByText('jane set a hold.')).not.toBeInTheDocument();
   });
 
-  it('is that of one stage in its panel', async () => {
+  it('shows only one stage in the stage panel', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     api.released = [
       released('prod', 'calm-fox', 5),
@@ -212,7 +212,7 @@ describe('the history of releases', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says so when there is nothing, or it may not be seen', async () => {
+  it('shows an empty state', async () => {
     const api = apiWith();
     openTab(api);
     expect(
@@ -220,7 +220,7 @@ describe('the history of releases', () => {
     ).toBeVisible();
   });
 
-  it('tells those who may not see it so', async () => {
+  it('shows an error when access is denied', async () => {
     const api = apiWith();
     jest
       .spyOn(api, 'listPromotions')

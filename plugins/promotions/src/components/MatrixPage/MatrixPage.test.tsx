@@ -21,8 +21,8 @@ const press = async (text: string) =>
   userEvent.click(await screen.findByText(text));
 const comeBack = () => fireEvent(document, new Event('visibilitychange'));
 
-describe('the matrix', () => {
-  it('says what runs and what waits, and leads there', async () => {
+describe('MatrixPage', () => {
+  it('shows current and waiting versions and links to the stage', async () => {
     const live = makeMatrixStage(
       'live',
       { waiting: [{ freight: 'f2', version: '1.2.0' }] },
@@ -42,7 +42,7 @@ describe('the matrix', () => {
     ['promotionFailed', 'Promotion failed Still on 1.0.0'],
     ['deployFailed', 'Deployment failed 1.0.0 did not arrive'],
   ] as const)(
-    'says what became of the current version: %s',
+    'labels the current version after a failure: %s',
     async (state, name) => {
       const live = makeMatrixStage('live', { state });
       await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
@@ -50,7 +50,7 @@ describe('the matrix', () => {
     },
   );
 
-  it('takes every filter from the address, and clears them', async () => {
+  it('reads all filters from the URL and clears them', async () => {
     const fleet = await open(
       undefined,
       '?owner=o&system=s&domain=d&type=t&tag=go,java&environment=prod&state=behind&mine=true&name=c',
@@ -72,7 +72,7 @@ describe('the matrix', () => {
     expect(fleet.asked.at(-1)).toEqual({ limit: 100 });
   });
 
-  it('saves a view, opens it and deletes it', async () => {
+  it('saves, opens and deletes a view', async () => {
     const fleet = await open(undefined, '?tag=go');
     await press('Views');
     await press('Save this view');
@@ -102,7 +102,7 @@ describe('the matrix', () => {
     ).toEqual(['web', 'a', 'b', `No ${group}`, 'c']);
   });
 
-  it('draws few of 5,000 rows, loads more on the way, and selects them all', async () => {
+  it('virtualizes 5,000 rows, loads more on scroll and selects all', async () => {
     await open(manyRows(5000));
     const grid = screen.getByRole('grid');
     fireEvent.scroll(grid, { target: { scrollTop: 95 * 68 } });
@@ -115,7 +115,7 @@ describe('the matrix', () => {
     expect(screen.queryByText(/selected$/)).toBeNull();
   });
 
-  it('is worked by keys, and keeps rows, focus and selection while it changes or fails', async () => {
+  it('supports the keyboard and preserves rows, focus and selection across updates and errors', async () => {
     const fleet = await open();
     await userEvent.click(screen.getByLabelText('Select c0000'));
     await userEvent.keyboard(
@@ -139,7 +139,7 @@ describe('the matrix', () => {
   });
 });
 
-describe('the matrix on a phone', () => {
+describe('MatrixPage on a phone', () => {
   const { matchMedia } = window;
   beforeAll(() => {
     window.matchMedia = jest.fn().mockImplementation((query: string) => ({
@@ -154,7 +154,7 @@ describe('the matrix on a phone', () => {
     window.matchMedia = matchMedia;
   });
 
-  it('names the environments in each row, and keys reach only those that it has', async () => {
+  it('labels the environments in each row and skips missing ones with the keyboard', async () => {
     await open([makeRow('a'), makeRow('b', { cells: [makeCell('prod')] })]);
     expect(screen.getAllByRole('columnheader')).toHaveLength(1);
     await userEvent.click(screen.getByLabelText('Select a'));
@@ -166,7 +166,7 @@ describe('the matrix on a phone', () => {
     expect(screen.getByText('b')).toHaveFocus();
   });
 
-  it('draws the rows in sight, though they differ in height', async () => {
+  it('virtualizes rows of different heights', async () => {
     await open(
       manyRows(5000).map((row, n) => (n < 50 ? { ...row, cells: [] } : row)),
     );

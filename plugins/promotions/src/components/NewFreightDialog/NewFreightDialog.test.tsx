@@ -13,8 +13,8 @@ async function openDialog(api: FakePromotionsApi) {
   return within(await screen.findByRole('dialog'));
 }
 
-describe('freight by hand', () => {
-  it('is an image of a repository and a tag, and is chosen at once', async () => {
+describe('NewFreightDialog', () => {
+  it('creates image freight and selects it', async () => {
     const api = new FakePromotionsApi(busyBoard());
     const create = jest.spyOn(api, 'createFreight');
     const dialog = await openDialog(api);
@@ -45,7 +45,7 @@ describe('freight by hand', () => {
     ).toBeVisible();
   });
 
-  it('is anything with a name and a version, under an alias', async () => {
+  it('creates generic freight with an alias', async () => {
     const api = new FakePromotionsApi(busyBoard());
     const create = jest.spyOn(api, 'createFreight');
     const dialog = await openDialog(api);
@@ -72,7 +72,7 @@ describe('freight by hand', () => {
     });
   });
 
-  it('says why it was not created', async () => {
+  it('shows the error when creation fails', async () => {
     const api = new FakePromotionsApi(busyBoard());
     jest
       .spyOn(api, 'createFreight')
@@ -86,7 +86,7 @@ describe('freight by hand', () => {
     );
   });
 
-  it('is offered to nobody who may not', async () => {
+  it('is hidden without permission', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     await screen.findByRole('article', { name: 'dev' });
     expect(

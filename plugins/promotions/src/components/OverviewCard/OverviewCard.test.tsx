@@ -11,8 +11,8 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { OverviewCard } from './OverviewCard';
 
-describe('the card on the overview', () => {
-  it('shows the stages in a line with version and state', async () => {
+describe('OverviewCard', () => {
+  it('shows the version and status of each stage', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(straightBoard()));
     const line = within(
       await screen.findByRole('list', { name: 'Stages of podinfo' }),
@@ -29,7 +29,7 @@ describe('the card on the overview', () => {
     ).toHaveAttribute('href', '/catalog/default/component/podinfo/promotions');
   });
 
-  it('says the one thing that needs a person', async () => {
+  it('shows the most urgent item', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(straightBoard()));
     expect(
       await screen.findByText('6.6.0 can be promoted to staging.'),
@@ -40,7 +40,7 @@ describe('the card on the overview', () => {
     );
   });
 
-  it('says that it needs the approval of this person', async () => {
+  it('shows a pending approval of the user', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     api.inbox = [makeInboxItem()];
     renderOnEntity(<OverviewCard />, api);
@@ -53,7 +53,7 @@ describe('the card on the overview', () => {
     );
   });
 
-  it('says what failed where, and leads there', async () => {
+  it('shows a failure and links to its stage', async () => {
     const board = straightBoard();
     const stages = board.stages.map(stage =>
       stage.name === 'prod'
@@ -75,14 +75,14 @@ describe('the card on the overview', () => {
     expect(screen.getByRole('link', { name: 'Open prod' })).toBeVisible();
   });
 
-  it('says that the document is broken', async () => {
+  it('shows document errors', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(brokenBoard()));
     expect(
       await screen.findByText('The pipeline document has 2 errors.'),
     ).toBeVisible();
   });
 
-  it('names the pipelines where there are several', async () => {
+  it('shows pipeline names when there are several', async () => {
     renderOnEntity(
       <OverviewCard />,
       new FakePromotionsApi(straightBoard(), diamondBoard()),
@@ -93,7 +93,7 @@ describe('the card on the overview', () => {
     expect(await screen.findByText('Nothing needs attention.')).toBeVisible();
   });
 
-  it('tells those who may not see it so', async () => {
+  it('shows an error when access is denied', async () => {
     const api = new FakePromotionsApi(straightBoard());
     jest.spyOn(api, 'listPipelines').mockRejectedValue(new NotAllowedError(''));
     renderOnEntity(<OverviewCard />, api);

@@ -10,8 +10,8 @@ function open(...policies: ReturnType<typeof makePolicy>[]) {
   renderPage('/promotions/policies', api);
 }
 
-describe('the policies', () => {
-  it('say what they say, in the order they are asked', async () => {
+describe('PoliciesPage', () => {
+  it('lists the policies and their settings in evaluation order', async () => {
     open(
       makePolicy('to-dev', { stages: ['dev'], autoPromotion: true }),
       makePolicy('four-eyes', {
@@ -50,20 +50,20 @@ describe('the policies', () => {
     expect(policy('silent').getByText('Has no effect yet')).toBeVisible();
   });
 
-  it('show their warnings', async () => {
+  it('shows warnings', async () => {
     const warning = 'Matches no stage that you can see.';
     open(makePolicy('typo', { warnings: [warning] }));
     expect(await screen.findByText(warning)).toBeVisible();
   });
 
-  it('may be none', async () => {
+  it('shows an empty state', async () => {
     open();
     expect(
       await screen.findByRole('heading', { name: 'No policies' }),
     ).toBeVisible();
   });
 
-  it('may not be seen by everybody', async () => {
+  it('shows an error when access is denied', async () => {
     const api = new FakePromotionsApi();
     jest.spyOn(api, 'listPolicies').mockRejectedValue(new NotAllowedError(''));
     renderPage('/promotions/policies', api);

@@ -31,8 +31,8 @@ const refusal = makeDecision('staging', 'calm-fox', [
   }),
 ]);
 
-describe('the dialog before a promotion', () => {
-  it('shows old and new, artifact by artifact', async () => {
+describe('PromoteDialog', () => {
+  it('compares old and new artifacts', async () => {
     const { dialog } = await openDialog(new FakePromotionsApi(straightBoard()));
     const row = await dialog.findByRole('row', { name: /^podinfo/ });
     expect(
@@ -60,7 +60,7 @@ describe('the dialog before a promotion', () => {
     expect(dialog.getByText('All 3 requirements are met')).toBeVisible();
   });
 
-  it('promotes with the reason and one key for all attempts', async () => {
+  it('sends the reason and reuses the idempotency key on retry', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
@@ -107,7 +107,7 @@ describe('the dialog before a promotion', () => {
     expect(second[2]).toEqual(first[2]);
   });
 
-  it('uses another key when it is opened again', async () => {
+  it('uses a new idempotency key when reopened', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const keys: unknown[] = [];
@@ -150,7 +150,7 @@ describe('the dialog before a promotion', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('offers nothing when it has become refused before it opened', async () => {
+  it('hides the promote button when the dry run is refused', async () => {
     const api = new FakePromotionsApi(straightBoard());
     jest
       .spyOn(api, 'createPromotion')
@@ -162,7 +162,7 @@ describe('the dialog before a promotion', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says that somebody has promoted it already, and links there', async () => {
+  it('links to an existing promotion of the same freight', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
@@ -184,7 +184,7 @@ describe('the dialog before a promotion', () => {
     ).toHaveAttribute('href', '/promotions/runs/theirs');
   });
 
-  it('says that it is a rollback', async () => {
+  it('warns about a rollback', async () => {
     const { dialog } = await openDialog(
       new FakePromotionsApi(straightBoard()),
       {
@@ -202,7 +202,7 @@ describe('the dialog before a promotion', () => {
     ).toBeVisible();
   });
 
-  it('closes with Escape and gives the focus back', async () => {
+  it('closes on Escape and restores the focus', async () => {
     await openDialog(new FakePromotionsApi(straightBoard()));
     await userEvent.keyboard('{Escape}');
     await waitFor(() =>

@@ -21,8 +21,8 @@ async function openDialog(api: FakePromotionsApi) {
   );
 }
 
-describe('requesting what has to wait', () => {
-  it('is offered with the reason beside it', async () => {
+describe('promotion requests', () => {
+  it('shows a request button with the reason for waiting', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(guardedBoard()));
     const button = await screen.findByRole('button', {
       name: 'Request 6.6.0 for prod',
@@ -31,7 +31,7 @@ describe('requesting what has to wait', () => {
     expect(button).toHaveAccessibleDescription(/^The window opens at 09:00\./);
   });
 
-  it('says what it waits for, and who is told', async () => {
+  it('lists the waiting requirements and who is notified', async () => {
     const dialog = await openDialog(new FakePromotionsApi(guardedBoard()));
     const waits = within(
       await dialog.findByRole('region', { name: 'What it waits for' }),
@@ -45,7 +45,7 @@ describe('requesting what has to wait', () => {
     expect(dialog.getByText(/^The promotion cannot start yet/)).toBeVisible();
   });
 
-  it('keeps it waiting, and the stage shows for what', async () => {
+  it('queues the promotion and shows what it waits for', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const create = jest.spyOn(api, 'createPromotion');
     const dialog = await openDialog(api);
@@ -81,7 +81,7 @@ describe('requesting what has to wait', () => {
     expect(panel.getByText('The window opens at 09:00.')).toBeVisible();
   });
 
-  it('is offered where it could go when the dialog opened, but not any more', async () => {
+  it('offers a request when the freight stops being eligible while the dialog is open', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ suggestion: makeDecision('prod', 'calm-fox') }),
     );
@@ -106,7 +106,7 @@ describe('requesting what has to wait', () => {
     expect(dialog.getByRole('button', { name: 'Request' })).toBeEnabled();
   });
 
-  it('is not offered to those who may not promote', async () => {
+  it('is hidden without the promote permission', async () => {
     renderOnEntity(
       <PromotionsTab />,
       new FakePromotionsApi(guardedBoard({ permissions: permissions() })),
@@ -118,7 +118,7 @@ describe('requesting what has to wait', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('leads those who may to breaking glass, with what they have written', async () => {
+  it('switches to the break-glass dialog and preserves the reason', async () => {
     const dialog = await openDialog(
       new FakePromotionsApi(
         guardedBoard({ permissions: permissions('promote', 'override') }),

@@ -53,8 +53,8 @@ async function openDialog(freight: string, button: string) {
   return create;
 }
 
-describe('a version that was rolled back', () => {
-  it('is marked in the strip, and explained when it is selected', async () => {
+describe('rolled-back version', () => {
+  it('is marked in the strip and explained when selected', async () => {
     renderOnEntity(<PromotionsTab />, apiWith(), {
       search: `?freight=${SUSPECT}`,
     });
@@ -81,7 +81,7 @@ describe('a version that was rolled back', () => {
     expect(panel.queryByText('There is no version for this stage.')).toBeNull();
   });
 
-  it('is a warning to approvers in the panel', async () => {
+  it('shows a warning to approvers in the panel', async () => {
     const panel = await openPanel(apiWith(), 'prod', {
       freight: SUSPECT,
       view: 'Approvals',

@@ -40,8 +40,8 @@ async function openDialog(
   return { dialog, ships: within(part) };
 }
 
-describe('what ships with a promotion', () => {
-  it('is every commit, by whom, and the change request that it came with', async () => {
+describe('commits of a promotion', () => {
+  it('lists each commit with its author and change request', async () => {
     const { ships } = await openDialog(
       apiWith([
         makeChangedCommit('Add a cart', {
@@ -50,17 +50,17 @@ describe('what ships with a promotion', () => {
             url: 'https://git.example.com/shop/podinfo/pull/12',
           },
         }),
-        makeChangedCommit('Mend the cart', { author: 'Ben Builder' }),
+        makeChangedCommit('Fix the cart', { author: 'Ben Builder' }),
       ]),
     );
     expect(await ships.findByText('2 new commits')).toBeVisible();
     const [cart, mended] = ships.getAllByRole('listitem');
     expect(cart).toHaveTextContent('Add a cartAda Owner, 2 hours ago · #12');
-    expect(mended).toHaveTextContent('Mend the cartBen Builder, 2 hours ago');
+    expect(mended).toHaveTextContent('Fix the cartBen Builder, 2 hours ago');
     expect(
       within(cart).getByRole('link', { name: 'Change request #12' }),
     ).toHaveAttribute('href', 'https://git.example.com/shop/podinfo/pull/12');
-    expect(ships.getByRole('link', { name: 'Mend the cart' })).toHaveAttribute(
+    expect(ships.getByRole('link', { name: 'Fix the cart' })).toHaveAttribute(
       'href',
       expect.stringContaining('/commit/'),
     );
@@ -72,7 +72,7 @@ describe('what ships with a promotion', () => {
     );
   });
 
-  it('shows ten commits, and the rest to those who ask', async () => {
+  it('shows ten commits and expands to the rest', async () => {
     const { ships } = await openDialog(apiWith(many(14), { more: 3 }));
     expect(await ships.findByText('17 new commits')).toBeVisible();
     expect(ships.getAllByRole('listitem')).toHaveLength(10);
@@ -84,7 +84,7 @@ describe('what ships with a promotion', () => {
     expect(ships.getByRole('button', { name: 'Show fewer' })).toHaveFocus();
   });
 
-  it('names each artifact where there are several', async () => {
+  it('labels each artifact when there are several', async () => {
     const api = apiWith([makeChangedCommit('Add a cart')]);
     const message = 'The repository does not have both commits any more.';
     api.changes.push(
@@ -100,7 +100,7 @@ describe('what ships with a promotion', () => {
     expect(ships.getByText(message)).toBeVisible();
   });
 
-  it('says what a rollback takes back', async () => {
+  it('lists the commits that a rollback reverts', async () => {
     const { ships } = await openDialog(
       apiWith([makeChangedCommit('Add a cart')], { direction: 'back' }),
       {
@@ -112,7 +112,7 @@ describe('what ships with a promotion', () => {
     expect(await ships.findByText('1 commit is taken back')).toBeVisible();
   });
 
-  it('says why commits are not known, and shows the versions then', async () => {
+  it('falls back to the versions when commits are unavailable', async () => {
     const { ships } = await openDialog(
       apiWith([], {
         direction: 'unknown',
@@ -127,7 +127,7 @@ describe('what ships with a promotion', () => {
     expect(ships.getByRole('row', { name: /^podinfo/ })).toBeVisible();
   });
 
-  it('looks again by itself while the backend is not through', async () => {
+  it('polls until the backend has finished reading', async () => {
     const api = apiWith([makeChangedCommit('Add a cart')]);
     const message = 'The repository is still being read.';
     const unfinished = {
@@ -145,7 +145,7 @@ describe('what ships with a promotion', () => {
     expect(ships.queryByText(message)).not.toBeInTheDocument();
   });
 
-  it('keeps nobody from promoting when it cannot be loaded', async () => {
+  it('allows promoting when the commits fail to load', async () => {
     const api = apiWith([makeChangedCommit('Add a cart')]);
     const load = jest
       .spyOn(api, 'getChanges')
@@ -164,7 +164,7 @@ describe('what ships with a promotion', () => {
     expect(await ships.findByText('Add a cart')).toBeVisible();
   });
 
-  it('can be promoted while it is still loading', async () => {
+  it('allows promoting while the commits load', async () => {
     const api = apiWith([]);
     jest.spyOn(api, 'getChanges').mockReturnValue(new Promise(() => {}));
     const { dialog, ships } = await openDialog(api);
@@ -176,7 +176,7 @@ describe('what ships with a promotion', () => {
     ).toBeVisible();
   });
 
-  it('is the table of versions where the backend tells no commits', async () => {
+  it('shows the version table when the API has no getChanges', async () => {
     const api = apiWith([]);
     const earlier: PromotionsApi = api;
     earlier.getChanges = undefined;

@@ -37,8 +37,8 @@ async function openDialog(suggestion: Decision, name: string) {
   return { create, dialog: within(await screen.findByRole('dialog')) };
 }
 
-describe('promoting versions of several origins', () => {
-  it('sends the set that the stage suggests', async () => {
+describe('promoting freight of multiple origins', () => {
+  it('sends the suggested set', async () => {
     const { create, dialog } = await openDialog(
       { ...image, with: [makeDecision('prod', 'new-chart')] },
       'Promote 6.6.0, 2.0.0 to prod',
@@ -58,7 +58,7 @@ describe('promoting versions of several origins', () => {
     });
   });
 
-  it('lets who may not promote override what keeps any member out', async () => {
+  it('overrides the blockers of all members without the promote permission', async () => {
     const refusedBy = (id: string) => [
       makeRequirement('expression', { id, status: 'Unmet' }),
     ];
@@ -87,7 +87,7 @@ describe('promoting versions of several origins', () => {
     });
   });
 
-  it('asks again when a version is added, and says which may not go', async () => {
+  it('repeats the dry run when a member is added and shows which is blocked', async () => {
     const { create, dialog } = await openDialog(image, 'Promote 6.6.0 to prod');
     const refused = makeDecision('prod', 'new-chart', [
       makeRequirement('rejected', { status: 'Unmet', message: 'It leaks.' }),

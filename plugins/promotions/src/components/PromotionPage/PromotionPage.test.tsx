@@ -34,8 +34,8 @@ function apiWith(changes: Parameters<typeof makeDetails>[0] = {}) {
   return api;
 }
 
-describe('the page of a promotion', () => {
-  it('tells what, who, when and why', async () => {
+describe('PromotionPage', () => {
+  it('shows the freight, requester, reason and decision', async () => {
     openPage(apiWith());
     expect(
       await screen.findByRole('heading', { name: '6.5.1 to prod' }),
@@ -58,7 +58,7 @@ describe('the page of a promotion', () => {
     );
   });
 
-  it('tells of one that waits how it stands now, and what runs down', async () => {
+  it('shows the current decision and countdowns of a pending promotion', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const [freight] = guardedBoard().freight;
     api.promotions.set(
@@ -74,7 +74,7 @@ describe('the page of a promotion', () => {
         },
         freight: [freight.id],
         freightDetails: [freight],
-        // As it was when it was asked for; the freeze is over since.
+        // Recorded at request time. The freeze has ended since.
         decision: makeDecision('prod', 'calm-fox', frozenRequirements()),
       }),
     );
@@ -90,7 +90,7 @@ describe('the page of a promotion', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('tells of one that waits in vain how it stood when it was asked for', async () => {
+  it('falls back to the recorded decision when the current one is unavailable', async () => {
     openPage(
       apiWith({
         phase: 'Pending',
@@ -105,7 +105,7 @@ describe('the page of a promotion', () => {
     expect(kept.getByText(/^could change/)).toHaveTextContent(/20\d\d/);
   });
 
-  it('says that a policy goes back, from which version and why', async () => {
+  it('shows the source version and reason of an automatic rollback', async () => {
     openPage(
       apiWith({
         rollbackOf: 'id-of-bad-newt',
@@ -123,7 +123,7 @@ describe('the page of a promotion', () => {
     );
   });
 
-  it('shows the steps as they go on', async () => {
+  it('updates the steps live', async () => {
     const api = apiWith();
     openPage(api);
     const steps = within(await screen.findByRole('region', { name: 'Steps' }));
@@ -171,7 +171,7 @@ describe('the page of a promotion', () => {
     expect(output).toBeVisible();
   });
 
-  it('says what a step asks of whom, and where they answer', async () => {
+  it("shows a step's pending approval and links to the inbox", async () => {
     openPage(
       apiWith({
         asks: [
@@ -214,7 +214,7 @@ describe('the page of a promotion', () => {
     ).toHaveAttribute('href', 'https://git.example.com/pull/12');
   });
 
-  it('names the repository of a commit without its address', async () => {
+  it('shows the short repository name of a commit', async () => {
     openPage(
       apiWith({
         steps: [
@@ -235,7 +235,7 @@ describe('the page of a promotion', () => {
     expect(commits).not.toHaveTextContent('git.example.com');
   });
 
-  it('aborts after asking once more', async () => {
+  it('aborts after confirmation', async () => {
     const api = apiWith();
     const abort = jest.spyOn(api, 'abortPromotion');
     openPage(api);
@@ -252,7 +252,7 @@ describe('the page of a promotion', () => {
     expect(await screen.findByText('Aborted')).toBeVisible();
   });
 
-  it('lets nobody abort who may not', async () => {
+  it('hides the abort button without permission', async () => {
     openPage(apiWith({ permissions: { abort: false } }));
     await screen.findByRole('heading', { name: '6.5.1 to prod' });
     expect(
@@ -260,7 +260,7 @@ describe('the page of a promotion', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says that there is no such promotion', async () => {
+  it('shows an error for an unknown promotion', async () => {
     const api = apiWith();
     jest
       .spyOn(api, 'getPromotion')

@@ -90,14 +90,14 @@ async function theFailure(title: string) {
   return { alert, inside: within(alert) };
 }
 
-describe('how a whole release went', () => {
-  it('is a failure where the verification failed, though all steps succeeded', async () => {
+describe('release outcome', () => {
+  it('is a failure when verification fails after successful steps', async () => {
     const api = open(afterBadRun);
     const { alert, inside } = await theFailure(
       'The verification failed in staging',
     );
     expect(alert).toHaveAttribute('data-status', 'danger');
-    // Once, though both the release and the task say it.
+    // Shown once, although both the release and the task have the message.
     expect(alert).toHaveTextContent(
       /The verification task smoke failed: HTTP 500\.\s*smoke(?!:)/,
     );
@@ -133,7 +133,7 @@ describe('how a whole release went', () => {
     ).toContain('Verifying');
   });
 
-  it('leads back to the last good version, and to the page of that release', async () => {
+  it('rolls back to the last good version and navigates to that release', async () => {
     const api = open(afterBadRun, wayBack);
     const promote = jest.spyOn(api, 'createPromotion');
     await userEvent.click(
@@ -155,13 +155,13 @@ describe('how a whole release went', () => {
     ).toBeVisible();
   });
 
-  it('says so where it is a rollback itself', async () => {
+  it('labels a rollback', async () => {
     const [newer, , older] = straightBoard().freight;
     open({ freightDetails: [older], replaces: [newer] });
     expect(await screen.findByText('Rollback from 6.6.0')).toBeVisible();
   });
 
-  it('tells the two apart where a tag was built again', async () => {
+  it('disambiguates freight with the same tag', async () => {
     const [newer, , older] = straightBoard().freight;
     open({
       freightDetails: [{ ...older, artifacts: newer.artifacts }],
@@ -175,7 +175,7 @@ describe('how a whole release went', () => {
     ).toBeVisible();
   });
 
-  it('offers no way back once the stage runs something else', async () => {
+  it('hides the rollback button once the stage runs other freight', async () => {
     open({ ...afterBadRun, freight: ['id-of-calm-fox'] }, wayBack);
     await theFailure('The verification failed in staging');
     await screen.findByRole('button', { name: 'Verify again' });
@@ -184,7 +184,7 @@ describe('how a whole release went', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('names the step that failed, which is open, and folds the others', async () => {
+  it('names and expands the failed step and collapses the others', async () => {
     open({
       phase: 'Failed',
       message: 'git-push: the branch is protected.',
@@ -211,7 +211,7 @@ describe('how a whole release went', () => {
     expect(screen.queryByText('Cloned main.')).not.toBeInTheDocument();
   });
 
-  it('is followed until all of it has ended', async () => {
+  it('updates until the stage run ends', async () => {
     const deploying = makeRunDetails({
       id: 'run-of-staging',
       state: 'Progressing',
@@ -247,7 +247,7 @@ describe('how a whole release went', () => {
     },
   }));
 
-  it('does not blame an earlier release for what fails now', async () => {
+  it('ignores target failures that belong to a later release', async () => {
     open(
       { run: badDeploy, freight: ['id-of-brave-otter'] },
       { targets: badTargets },
@@ -259,7 +259,7 @@ describe('how a whole release went', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('is a failure of the deployment that leads to the place that reports it', async () => {
+  it("links a failed deployment to the target's URL", async () => {
     open({ run: badDeploy }, { targets: badTargets });
     const { inside } = await theFailure('The deployment failed in staging');
     expect(

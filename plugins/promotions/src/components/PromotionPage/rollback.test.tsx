@@ -23,7 +23,7 @@ function open(changes: Partial<PromotionDetails>) {
   renderPage('/promotions/runs/one', api);
 }
 
-describe('the page of a rollback', () => {
+describe('rollback page', () => {
   it('names every version that is rolled back', async () => {
     open({ rollback: { from: [middle.id, newest.id] } });
     expect(await screen.findByText('Rollback from 6.5.1, 6.6.0')).toBeVisible();
@@ -73,12 +73,12 @@ describe('the page of a rollback', () => {
   });
 });
 
-describe('the page of a promotion that ended early', () => {
+describe('page of a promotion that ended early', () => {
   it.each([
     ['promotion:two', 'Superseded by', 'a newer promotion'],
     ['promotion:', 'Superseded by', 'a newer version'],
     ['promotions', 'Ended', 'automatically'],
-  ])('does not show %s as a person', async (abortRequestedBy, term, value) => {
+  ])('does not show %s as a user', async (abortRequestedBy, term, value) => {
     open({ phase: 'Aborted', abortRequestedBy });
     expect((await screen.findByText(term)).nextSibling).toHaveTextContent(
       value,
@@ -87,7 +87,7 @@ describe('the page of a promotion that ended early', () => {
   });
 
   it.each(['Failed', 'Aborted'] as const)(
-    'says that it had changed the desired state: %s',
+    'reports a changed desired state: %s',
     async phase => {
       open({ phase, desiredState: 'Changed' });
       expect(

@@ -55,7 +55,7 @@ async function theRun() {
   );
 }
 
-describe('what follows the steps of a promotion', () => {
+describe('stage run of a promotion', () => {
   it('shows the phases and their tasks', async () => {
     openPage(
       apiWith({
@@ -79,7 +79,7 @@ describe('what follows the steps of a promotion', () => {
     );
   });
 
-  it('shows what has failed while others still go on, and offers to verify again only after that', async () => {
+  it('shows a failed task while others run and hides the rerun button', async () => {
     const failed = { ...smoke, state: 'Failed' as const, message: 'HTTP 500' };
     const message =
       'The verification task smoke (HTTP 500) failed; waiting for load.';
@@ -103,21 +103,21 @@ describe('what follows the steps of a promotion', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('a failure that does not block shows as a warning', async () => {
+  it('shows a non-blocking failure as a warning', async () => {
     openPage(apiWith({ promotionTasks: 'Warning', tasks: [smoke, announce] }));
     const task = await (await theRun()).findByTestId('task-announce');
     expect(task).toHaveTextContent(/only warns.*succeeded with a warning/);
     expect(task).toHaveTextContent('HTTP 503');
   });
 
-  it('marks a task that may not write, with the reason', async () => {
+  it('marks a read-only task with the reason', async () => {
     const readOnly = 'This task is read-only, because it has changed.';
     openPage(apiWith({ tasks: [{ ...smoke, readOnly }] }));
     const label = await (await theRun()).findByText('read-only');
     expect(label).toHaveAttribute('title', readOnly);
   });
 
-  it('says why it could not be run again', async () => {
+  it('shows the error when a rerun fails', async () => {
     const api = apiWith({
       permissions: { rerun: ['promotionTasks'], abort: false },
     });
@@ -135,7 +135,7 @@ describe('what follows the steps of a promotion', () => {
     );
   });
 
-  it('is aborted after asking once more', async () => {
+  it('aborts after confirmation', async () => {
     const api = apiWith({
       state: 'Progressing',
       verification: 'Progressing',
@@ -170,7 +170,7 @@ describe('what follows the steps of a promotion', () => {
     expect(await run.findByText('GET /healthz answered 200.')).toBeVisible();
   });
 
-  it('keeps what earlier rounds did', async () => {
+  it('shows earlier rounds', async () => {
     const again = { ...smoke, id: 'task-smoke-2', round: 2 };
     openPage(
       apiWith({
@@ -186,8 +186,8 @@ describe('what follows the steps of a promotion', () => {
   });
 });
 
-describe('the steps of a promotion', () => {
-  it('are grouped by target and told by the names of their author', async () => {
+describe('promotion steps', () => {
+  it('groups steps by target and shows their declared names', async () => {
     const api = new FakePromotionsApi();
     const step = (index: number, target: string) =>
       makeStep(index, `set/write@${target}`, 'yaml-update', {
@@ -208,7 +208,7 @@ describe('the steps of a promotion', () => {
     );
   });
 
-  it('write a log that is read as it grows', async () => {
+  it('appends new log lines', async () => {
     const api = new FakePromotionsApi();
     api.promotions.set('one', makeDetails({ id: 'one' }));
     api.writing.add('one');

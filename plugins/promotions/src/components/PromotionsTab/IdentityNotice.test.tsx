@@ -22,7 +22,7 @@ function renderUnconfirmed(identity: PipelineIdentity) {
   return { id: board.pipeline.id, confirmPipeline };
 }
 
-describe('the tab of an unconfirmed pipeline', () => {
+describe('IdentityNotice', () => {
   it.each([
     ['Continue web of component:default/shop', 'old'],
     ['Confirm as new', null],

@@ -24,8 +24,8 @@ import { PromotionsTab } from './PromotionsTab';
 
 const stage = (name: string) => screen.findByRole('article', { name });
 
-describe('the tab of an entity', () => {
-  it('shows the stages with what runs there, from left to right', async () => {
+describe('PromotionsTab', () => {
+  it('shows the stages in order with their current versions', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     expect(
       await screen.findByRole('heading', { name: 'podinfo' }),
@@ -41,20 +41,20 @@ describe('the tab of an entity', () => {
     ).toEqual(['dev', 'staging', 'prod']);
   });
 
-  it('offers only buttons that can do something', async () => {
+  it('shows only applicable buttons', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     const staging = within(await stage('staging'));
     expect(
       staging.getByRole('button', { name: 'Promote 6.6.0 to staging' }),
     ).toBeVisible();
 
-    // It runs the newest.
+    // dev already runs the newest freight.
     expect(
       within(await stage('dev')).queryByRole('button', { name: /^Promote/ }),
     ).not.toBeInTheDocument();
   });
 
-  it('says why not and when that may change, to keys too', async () => {
+  it('explains a waiting stage and opens the details by keyboard', async () => {
     const board = straightBoard();
     const stages = board.stages.map(s => ({
       ...s,
@@ -81,7 +81,7 @@ describe('the tab of an entity', () => {
     );
   });
 
-  it('says what the diamond waits for', async () => {
+  it('explains what a diamond pipeline waits for', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(diamondBoard()));
     expect(
       within(await stage('prod')).getByRole('button', {
@@ -92,7 +92,7 @@ describe('the tab of an entity', () => {
     );
   });
 
-  it('tells those who may not promote that they may not', async () => {
+  it('shows a notice without the promote permission', async () => {
     const board = straightBoard();
     const stages = board.stages.map(s => ({
       ...s,
@@ -113,7 +113,7 @@ describe('the tab of an entity', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('shows what runs, waits, is held, has drifted and has failed', async () => {
+  it('shows running, queued, held, drifted and failed states', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(busyBoard()));
     const staging = within(await stage('staging'));
     expect(staging.getByText('Promoting 6.6.0')).toBeVisible();
@@ -131,7 +131,7 @@ describe('the tab of an entity', () => {
     ).toHaveAttribute('href', '/promotions/runs/promotion-staging-calm-fox');
 
     const prod = within(await stage('prod'));
-    // The worst that is true, and nothing beside it.
+    // Only the most severe status is shown.
     expect(prod.getByText(/^Promotion failed: \d/)).toBeVisible();
     expect(prod.getByText('git-push: the branch is protected.')).toBeVisible();
     expect(prod.queryByText(/deployed/)).not.toBeInTheDocument();
@@ -143,7 +143,7 @@ describe('the tab of an entity', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('lists every error of a broken document by its place', async () => {
+  it('lists each document error with its location', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(brokenBoard()));
     const alert = await screen.findByRole('alert');
     expect(alert).toHaveTextContent('The pipeline document has errors');
@@ -162,7 +162,7 @@ describe('the tab of an entity', () => {
     expect(await stage('dev')).toBeVisible();
   });
 
-  it('says that nothing is in force when no document was ever good', async () => {
+  it('shows a notice when there has never been a valid document', async () => {
     const { document, ...rest } = brokenBoard().pipeline;
     renderOnEntity(
       <PromotionsTab />,
@@ -180,14 +180,14 @@ describe('the tab of an entity', () => {
     );
   });
 
-  it('says that there is no pipeline yet', async () => {
+  it('shows an empty state without pipelines', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi());
     expect(
       await screen.findByRole('heading', { name: 'No pipeline yet' }),
     ).toBeVisible();
   });
 
-  it('leaves out archived pipelines', async () => {
+  it('omits archived pipelines', async () => {
     renderOnEntity(
       <PromotionsTab />,
       new FakePromotionsApi({
@@ -200,7 +200,7 @@ describe('the tab of an entity', () => {
     ).toBeVisible();
   });
 
-  it('tells those who may not see it so', async () => {
+  it('shows an error when access is denied', async () => {
     const api = new FakePromotionsApi(straightBoard());
     jest
       .spyOn(api, 'listPipelines')
@@ -211,7 +211,7 @@ describe('the tab of an entity', () => {
     );
   });
 
-  it('shows an error, and asks again when told to', async () => {
+  it('shows an error and retries on demand', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const load = jest
       .spyOn(api, 'getBoard')
@@ -220,7 +220,7 @@ describe('the tab of an entity', () => {
     expect(await screen.findByRole('alert')).toHaveTextContent(
       'The database is locked.',
     );
-    // At once, so that no poll takes the button away first.
+    // Click synchronously, before a poll removes the button.
     load.mockResolvedValue(straightBoard()).mockClear();
     fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(load).toHaveBeenCalledTimes(1);
@@ -228,7 +228,7 @@ describe('the tab of an entity', () => {
     expect(screen.queryByRole('alert')).not.toBeInTheDocument();
   });
 
-  it('reads the document anew, and says so when that fails', async () => {
+  it('refreshes the document and reports a failure', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const refresh = jest.spyOn(api, 'refreshPipeline');
     const { errorApi } = renderOnEntity(<PromotionsTab />, api);
@@ -242,7 +242,7 @@ describe('the tab of an entity', () => {
     await waitFor(() => expect(errorApi.getErrors()).toHaveLength(1));
   });
 
-  it('lets the person choose among several pipelines', async () => {
+  it('switches between pipelines', async () => {
     renderOnEntity(
       <PromotionsTab />,
       new FakePromotionsApi(straightBoard(), diamondBoard()),

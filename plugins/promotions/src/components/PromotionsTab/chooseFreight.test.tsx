@@ -29,8 +29,8 @@ function apiWithDecisions() {
   return api;
 }
 
-describe('choosing freight', () => {
-  it('shows for each stage whether it may go there', async () => {
+describe('freight selection', () => {
+  it('shows the verdict for each stage', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     await userEvent.click(
       within(await list()).getByRole('option', { name: /6.6.0/ }),
@@ -53,7 +53,7 @@ describe('choosing freight', () => {
     ).toEqual([screen.getByRole('article', { name: 'dev' })]);
   });
 
-  it('gives no green verdict where it has failed', async () => {
+  it('hides the eligible verdict where the freight has failed', async () => {
     const board = straightBoard();
     board.stages[1].failures = [
       {
@@ -76,7 +76,7 @@ describe('choosing freight', () => {
     expect(action('staging').queryByText('Can come')).not.toBeInTheDocument();
   });
 
-  it('offers to roll back to what is older', async () => {
+  it('offers a rollback for older freight', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     await userEvent.click(
       within(await list()).getByRole('option', { name: /6.5.0/ }),
@@ -88,7 +88,7 @@ describe('choosing freight', () => {
     ).toBeVisible();
   });
 
-  it('works by keyboard, and is taken back the same way', async () => {
+  it('selects and deselects by keyboard', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     const versions = await list();
     act(() => versions.focus());
@@ -119,7 +119,7 @@ describe('choosing freight', () => {
     ).toBeVisible();
   });
 
-  it('says why freight was rejected', async () => {
+  it('shows the reason of a rejection', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions(), {
       search: '?freight=id-of-loud-magpie',
     });
@@ -127,8 +127,8 @@ describe('choosing freight', () => {
   });
 });
 
-describe('the strip of freight', () => {
-  it('says what runs and has verified each', async () => {
+describe('FreightStrip', () => {
+  it('shows the stages that run and verified each freight', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     const option = within(await list()).getByRole('option', {
       name: /6.5.0/,
@@ -148,7 +148,7 @@ describe('the strip of freight', () => {
     ).toEqual(['prod', 'dev +1']);
   });
 
-  it('is searched by what people know freight by', async () => {
+  it('searches by commit subject', async () => {
     renderOnEntity(<PromotionsTab />, apiWithDecisions());
     await userEvent.type(
       await screen.findByRole('searchbox', { name: 'Search versions' }),
@@ -165,7 +165,7 @@ describe('the strip of freight', () => {
     ).toBeVisible();
   });
 
-  it('is searched beyond what is loaded', async () => {
+  it('searches freight that is not loaded', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const listFreight = jest.spyOn(api, 'listFreight').mockResolvedValue({
       items: [makeFreight('aged-badger', '1.0.0', { age: 60 * 24 * 90 })],
@@ -184,7 +184,7 @@ describe('the strip of freight', () => {
     });
   });
 
-  it('has an old version that the address names', async () => {
+  it('loads an old version that is selected in the URL', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const aged = makeFreight('aged-badger', '1.0.0', { age: 60 * 24 * 90 });
     const load = async () => aged;
@@ -202,7 +202,7 @@ describe('the strip of freight', () => {
     ).toBeVisible();
   });
 
-  it('renders only what is in sight of five thousand', async () => {
+  it('virtualizes 5,000 freight', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(longBoard(5000)));
     const options = within(await list()).getAllByRole('option');
     expect(options.length).toBeLessThan(20);
@@ -210,7 +210,7 @@ describe('the strip of freight', () => {
     expect(options[2]).toHaveAttribute('aria-posinset', '3');
   });
 
-  it('loads older freight once it is asked to', async () => {
+  it('loads older freight on demand', async () => {
     const api = new FakePromotionsApi(
       straightBoard({ nextFreightCursor: 'page-2', freightTotal: 5 }),
     );
@@ -233,7 +233,7 @@ describe('the strip of freight', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says that there is none yet', async () => {
+  it('shows an empty state', async () => {
     renderOnEntity(
       <PromotionsTab />,
       new FakePromotionsApi(straightBoard({ freight: [], freightTotal: 0 })),

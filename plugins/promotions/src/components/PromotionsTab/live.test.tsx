@@ -5,8 +5,8 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from './PromotionsTab';
 
-describe('the tab, live', () => {
-  it('shows what others have started, without being asked', async () => {
+describe('PromotionsTab polling', () => {
+  it('shows promotions started by other users', async () => {
     const board = straightBoard();
     const api = new FakePromotionsApi(board);
     renderOnEntity(<PromotionsTab />, api);
@@ -28,7 +28,7 @@ describe('the tab, live', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('keeps what it knows when an update fails, and says so', async () => {
+  it('retains its data and warns when a poll fails', async () => {
     const api = new FakePromotionsApi(straightBoard());
     renderOnEntity(<PromotionsTab />, api);
     await screen.findByRole('article', { name: 'staging' });

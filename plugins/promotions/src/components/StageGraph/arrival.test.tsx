@@ -57,7 +57,7 @@ function failedDeployment(
   };
 }
 
-describe('a failed promotion', () => {
+describe('failed promotion', () => {
   it('names the version that failed and the one that still runs', async () => {
     const prod = await card(apiWith(ended()));
     expect(prod.getByText('Promotion failed: 6.6.0')).toBeVisible();
@@ -90,7 +90,7 @@ describe('a failed promotion', () => {
     );
   });
 
-  it('does not claim what runs if neither steps nor targets can tell', async () => {
+  it('omits the running version when neither steps nor targets report it', async () => {
     const prod = await card(
       apiWith({ ...ended({ desiredState: 'Unknown' }), targets: [] }),
     );
@@ -108,7 +108,7 @@ it('offers a restore after an abort that changed the desired state', async () =>
   expect(prod.getByText('Restore 6.5.1')).toBeVisible();
 });
 
-describe('a failed deployment', () => {
+describe('failed deployment', () => {
   const failed = { phase: 'Failed', running: RUNNING } as const;
 
   it('names the version that still runs on the card', async () => {
@@ -146,7 +146,7 @@ it('names the version of a condition that is not about the current one', async (
   expect(await panel.findByText(/^About 6.6.0, which is not/)).toBeVisible();
 });
 
-describe('an automatic rollback', () => {
+describe('automatic rollback', () => {
   const withStatus = (changes: Partial<Condition>) =>
     apiWith({
       conditions: [
@@ -175,7 +175,7 @@ describe('an automatic rollback', () => {
     );
   });
 
-  it('shows nothing once it is over', async () => {
+  it('shows nothing after the rollback has ended', async () => {
     const prod = await card(withStatus({ reason: 'Over', status: 'False' }));
     expect(prod.queryByText(/roll(s|ed) back/i)).toBeNull();
   });

@@ -34,8 +34,8 @@ const pending = makePromotion('prod', 'calm-fox', {
   message: 'Waits for its turn.',
 });
 
-describe('the card of a stage', () => {
-  it('names its environment, and its owners if you may not promote', async () => {
+describe('StageCard', () => {
+  it('shows the environment, and its owners if the user cannot promote', async () => {
     const prod = await card({
       environment: {
         name: 'production',
@@ -53,8 +53,8 @@ describe('the card of a stage', () => {
   });
 });
 
-describe('what goes on in a stage', () => {
-  it('says that a policy took it back, from which freight and why', async () => {
+describe('NowTab', () => {
+  it('shows the source freight and reason of an automatic rollback', async () => {
     const why =
       'prod is rolled back from 6.6.0 to 6.5.1. 6.6.0 failed in prod.';
     const prod = await now({
@@ -76,13 +76,13 @@ describe('what goes on in a stage', () => {
       ],
     });
     expect(prod.getByText(/^Rolled back from 6.6.0/)).toBeVisible();
-    // Once, though the hold has the same reason, and as no chip.
+    // Shown once and not as a chip, although the hold has the same reason.
     expect(prod.getByText(why)).toBeVisible();
     expect(prod.getByText(/^Automatic promotion stopped/)).toBeVisible();
     expect(prod.queryByText(/RolledBack/)).not.toBeInTheDocument();
   });
 
-  it('says that a policy could not take it back, as long as that is so', async () => {
+  it('shows a refused automatic rollback only while it applies', async () => {
     const prod = await now({
       conditions: [
         makeCondition('prod', 'RolledBack:app', {
@@ -108,7 +108,7 @@ describe('what goes on in a stage', () => {
     expect(prod.queryByText(/6.5.1, /)).not.toBeInTheDocument();
   });
 
-  it('says what a promotion takes it back from', async () => {
+  it('shows the source freight of a pending rollback', async () => {
     const prod = await now({
       queue: [
         makePromotion('prod', 'quiet-heron', {
@@ -120,7 +120,7 @@ describe('what goes on in a stage', () => {
     expect(prod.getByText(/rolls the stage back from 6.6.0/)).toBeVisible();
   });
 
-  it('says what is frozen until when, and what will be', async () => {
+  it('shows active and upcoming freezes', async () => {
     const prod = await now({
       freezes: [
         makeFreeze('year-end'),
@@ -134,14 +134,14 @@ describe('what goes on in a stage', () => {
       freezes.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
       expect.stringMatching(
-        /^Frozen: year-end for another (2 hr|1 hr 59 min)Nobody is there to mend it\.$/,
+        /^Frozen: year-end for another (2 hr|1 hr 59 min)Nobody is there to fix it\.$/,
       ),
       'Frozen: outage until somebody ends itThe shop is down.',
       expect.stringMatching(/^Freeze fair begins in 1 day 2[23] hrNobody/),
     ]);
   });
 
-  it('says what pending promotions wait for, and who wants them', async () => {
+  it('shows the blockers and requester of pending promotions', async () => {
     const prod = await now({
       queue: [pending],
       suggestion: makeDecision('prod', 'calm-fox', [
@@ -159,7 +159,7 @@ describe('what goes on in a stage', () => {
     expect(item).toHaveTextContent('requested by bob');
   });
 
-  it('says what a promotion says itself where the board knows no better', async () => {
+  it("falls back to the promotion's message without a matching decision", async () => {
     const prod = await now({
       queue: [pending],
       suggestion: makeDecision('prod', 'loud-magpie'),
@@ -167,7 +167,7 @@ describe('what goes on in a stage', () => {
     expect(prod.getByText('Waits for its turn.')).toBeVisible();
   });
 
-  it('names the policies, and why it does not promote on its own', async () => {
+  it('shows the policies and why automatic promotion is off', async () => {
     const prod = await now({
       autoPromotion: {
         enabled: false,
@@ -190,7 +190,7 @@ describe('what goes on in a stage', () => {
     ).toBeVisible();
   });
 
-  it('says that gates are passed over, and why something is on hold', async () => {
+  it('shows overrides and the reason of a hold', async () => {
     const prod = await now({
       overrides: [makeOverride('office-hours')],
       holds: [

@@ -15,7 +15,10 @@ import { PromotionsTab } from '../PromotionsTab';
 
 const REGIONS = Array.from({ length: 12 }, (_, index) => `region-${index}`);
 
-/** dev and twelve regions after it: the first has 6.6.0, one waits for it. */
+/**
+ * dev followed by twelve regions. The first runs 6.6.0; the second has it
+ * queued.
+ */
 function manyStages() {
   const { freight } = straightBoard();
   return makeBoard(
@@ -51,15 +54,15 @@ async function open(search?: string) {
   return within(await screen.findByRole('article', { name: GROUP }));
 }
 
-describe('many stages as one card', () => {
-  it('tell where the chosen version can come, and what waits', async () => {
+describe('GroupCard', () => {
+  it('counts the verdicts for the selected version and the queued promotions', async () => {
     const group = await open('?freight=id-of-calm-fox');
     expect(await group.findByText('8 × Can come')).toBeVisible();
     expect(group.getByText('3 × Has to wait')).toBeVisible();
     expect(group.getByText('1 promotion waits')).toBeVisible();
   });
 
-  it('can be unfolded and folded by keyboard, which keeps its place', async () => {
+  it('expands and collapses by keyboard without losing the focus', async () => {
     const group = await open();
     act(() => group.getByRole('button', { name: /^Show all/ }).focus());
     await userEvent.keyboard('{Enter}');
@@ -82,8 +85,8 @@ describe('many stages as one card', () => {
   });
 });
 
-describe('the frame of the stages', () => {
-  it('tells what the arrow keys do', async () => {
+describe('stage graph accessibility', () => {
+  it('describes the arrow keys', async () => {
     await open();
     expect(
       screen.getByRole('group', { name: 'Stages' }),
@@ -93,8 +96,8 @@ describe('the frame of the stages', () => {
   });
 });
 
-describe('the size of the stages', () => {
-  it('stays readable in a long pipeline, which goes on in further rows', async () => {
+describe('stage graph sizing', () => {
+  it('wraps a long pipeline instead of shrinking it', async () => {
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(1150);
     const rings = Array.from({ length: 9 }, (_, n) =>
       makeStage(`ring-${n}`, undefined, {
@@ -109,11 +112,11 @@ describe('the size of the stages', () => {
     const track = last.closest<HTMLElement>('[data-columns]')!;
     expect(track.style.transform).toBe('');
     expect(track.style.gridTemplateColumns).toMatch('repeat(4,');
-    // No arrow runs back across the cards to the next row.
+    // No edge is drawn between rows.
     expect(track.querySelectorAll('[marker-end]')).toHaveLength(6);
   });
 
-  it('leaves a failed stage one tap away on a phone, also a folded one', async () => {
+  it('links to a failed stage on a phone, even in a collapsed group', async () => {
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(330);
     const board = manyStages();
     board.stages[12].run = makeRun('region-11', 'quiet-heron', {
@@ -129,8 +132,8 @@ describe('the size of the stages', () => {
     expect(screen.getByLabelText('Details of region-11')).toHaveFocus();
   });
 
-  it('can be fitted by keyboard, which stays among the tools', async () => {
-    // Three columns need more.
+  it('keeps the focus in the toolbar after fitting by keyboard', async () => {
+    // Too narrow for three columns.
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(650);
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     const zoomIn = await screen.findByRole('button', { name: 'Zoom in' });

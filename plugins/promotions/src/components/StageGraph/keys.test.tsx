@@ -7,8 +7,8 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { buttonOfStage } from '../../lib/focusStage';
 import { PromotionsTab } from '../PromotionsTab';
 
-it('Up and Down cross the rows of a long pipeline', async () => {
-  // jsdom lays nothing out. This is room for three columns.
+it('moves between wrapped rows with the Up and Down keys', async () => {
+  // jsdom has no layout. This width fits three columns.
   jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(800);
   const stages = ['dev', 'test', 'staging', 'canary', 'prod'].map(
     (name, index, names) =>

@@ -36,8 +36,8 @@ const prod = async () =>
   within(await screen.findByRole('article', { name: 'prod' }));
 const rollBack = { name: 'Roll back to 6.5.0 in prod' };
 
-describe('a stage that runs a bad version', () => {
-  it('goes back to the last good one with one click', async () => {
+describe('stage with a bad version', () => {
+  it('rolls back to the last good version in one click', async () => {
     const api = failed();
     const create = jest.spyOn(api, 'createPromotion');
     renderOnEntity(<PromotionsTab />, api);
@@ -59,7 +59,7 @@ describe('a stage that runs a bad version', () => {
     ).toBeVisible();
   });
 
-  it('does not make much of the version that failed there', async () => {
+  it('emphasizes the rollback and does not suggest the failed version', async () => {
     renderOnEntity(<PromotionsTab />, failed());
     const card = await prod();
     expect(card.getByRole('button', rollBack)).toHaveAttribute(
@@ -71,7 +71,7 @@ describe('a stage that runs a bad version', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('says why it could not go back', async () => {
+  it('shows the error when the rollback fails', async () => {
     const api = failed();
     jest
       .spyOn(api, 'createPromotion')

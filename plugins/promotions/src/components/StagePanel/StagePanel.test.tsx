@@ -6,7 +6,7 @@ import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
-describe('the panel of a stage', () => {
+describe('StagePanel', () => {
   it('opens from the card and closes with Escape', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
     await userEvent.click(
@@ -21,7 +21,7 @@ describe('the panel of a stage', () => {
     );
   });
 
-  it('tells what stands in the way first, then all other requirements', async () => {
+  it('lists blocking requirements before the others', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(straightBoard()),
       'prod',
@@ -42,7 +42,7 @@ describe('the panel of a stage', () => {
     ]);
   });
 
-  it('lets those who may let freight in past the soak', async () => {
+  it('clears freight of the soak requirement', async () => {
     const api = new FakePromotionsApi(straightBoard());
     const clear = jest.spyOn(api, 'clearFreight');
     const panel = await openPanel(api, 'prod');
@@ -51,17 +51,17 @@ describe('the panel of a stage', () => {
     );
     await userEvent.type(
       panel.getByRole('textbox', { name: 'Reason' }),
-      'Mends the outage',
+      'Fixes the outage',
     );
     await userEvent.click(panel.getByRole('button', { name: 'Clear' }));
     expect(clear).toHaveBeenCalledWith('pipeline-podinfo', {
       stage: 'prod',
       freight: 'id-of-quiet-heron',
-      reason: 'Mends the outage',
+      reason: 'Fixes the outage',
     });
   });
 
-  it('offers that to nobody else', async () => {
+  it('hides the clear action without permission', async () => {
     const board = straightBoard();
     const stages = board.stages.map(stage => ({
       ...stage,
@@ -108,7 +108,7 @@ describe('the panel of a stage', () => {
     expect(panel.getAllByText(/Source probe:http/)).toHaveLength(3);
   });
 
-  it('opens at the conditions from a condition', async () => {
+  it('opens the conditions tab from a condition chip', async () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
       view: 'Now',
     });
@@ -121,7 +121,7 @@ describe('the panel of a stage', () => {
     );
   });
 
-  it('says the configuration in words', async () => {
+  it('describes the configuration', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(straightBoard()),
       'prod',

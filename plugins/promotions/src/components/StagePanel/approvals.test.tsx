@@ -24,14 +24,17 @@ const open = (api: FakePromotionsApi) =>
 
 type Panel = Awaited<ReturnType<typeof open>>;
 
-/** Whether the panel says why, once it is known who the person is. */
+/**
+ * Waits for the given reason, then returns whether the approve button is
+ * absent.
+ */
 async function offersNothing(panel: Panel, why: string): Promise<boolean> {
   await panel.findByText(why);
   return panel.queryByRole('button', { name: APPROVE }) === null;
 }
 
-describe('the approvals of a stage', () => {
-  it('say how far it is, who has said what, and whom it asks', async () => {
+describe('ApprovalsTab', () => {
+  it('shows the progress, decisions and approvers', async () => {
     const panel = await open(new FakePromotionsApi(guardedBoard()));
     expect(panel.getByText('Approvals of 6.6.0 for prod')).toBeVisible();
     expect(panel.getByText('1 of 2 approved')).toBeVisible();
@@ -53,7 +56,7 @@ describe('the approvals of a stage', () => {
     ).toBeVisible();
   });
 
-  it('say what people have said before the gate is asked', async () => {
+  it('shows approvals given before the gate is evaluated', async () => {
     const board = guardedBoard({}, frozenRequirements());
     const freight = board.freight.map(item =>
       item.alias === 'calm-fox'
@@ -75,14 +78,14 @@ describe('the approvals of a stage', () => {
         'listitem',
       ),
     ).toHaveTextContent(/^jane approved, 10 minutes ago.*Looks fine\.$/);
-    // It can be taken back, and is not asked for once more.
+    // It can be withdrawn, but not given again.
     expect(await panel.findByRole('button', { name: WITHDRAW })).toBeVisible();
     expect(
       panel.queryByRole('button', { name: APPROVE }),
     ).not.toBeInTheDocument();
   });
 
-  it('say which do not count, why, and whom the catalog does not know', async () => {
+  it('shows ignored approvals and approvers missing from the catalog', async () => {
     const requirement = makeApprovalRequirement({
       approvals: [],
       rejections: [
@@ -105,7 +108,7 @@ describe('the approvals of a stage', () => {
     expect(panel.getByRole('link', { name: /gone/ })).toBeVisible();
   });
 
-  it('are given by those whom the gate asks, through nested groups', async () => {
+  it('lets members of nested groups approve', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
     const panel = await open(api);
@@ -126,7 +129,7 @@ describe('the approvals of a stage', () => {
     expect(panel.getByRole('button', { name: WITHDRAW })).toBeVisible();
   });
 
-  it('are refused with a comment, and not without', async () => {
+  it('requires a comment to reject', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
     const panel = await open(api);
@@ -147,7 +150,7 @@ describe('the approvals of a stage', () => {
     expect(await panel.findByText(/rejected/)).toBeVisible();
   });
 
-  it('are not given by Enter in the comment', async () => {
+  it('does not approve on Enter in the comment field', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
     const panel = await open(api);
@@ -158,7 +161,7 @@ describe('the approvals of a stage', () => {
     expect(approve).not.toHaveBeenCalled();
   });
 
-  it('are taken back', async () => {
+  it('withdraws an approval', async () => {
     const requirement = makeApprovalRequirement({
       approvals: [makeApproval(BOB), makeApproval(JANE)],
       missing: 0,
@@ -175,7 +178,7 @@ describe('the approvals of a stage', () => {
     expect(await panel.findByText('1 of 2 approved')).toBeVisible();
   });
 
-  it('are not offered without the permission', async () => {
+  it('hides the buttons without permission', async () => {
     const panel = await open(
       new FakePromotionsApi(
         guardedBoard({ permissions: permissions('promote') }),
@@ -186,7 +189,7 @@ describe('the approvals of a stage', () => {
     ).toBe(true);
   });
 
-  it('are not offered to people whom the gate does not ask', async () => {
+  it('hides the buttons from users who are not approvers', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     api.me = TOM;
     expect(
@@ -197,7 +200,7 @@ describe('the approvals of a stage', () => {
     ).toBe(true);
   });
 
-  it('are not offered to who asks for the promotion', async () => {
+  it('prevents self-approval', async () => {
     const waiting = makePromotion('prod', 'calm-fox', {
       phase: 'Pending',
       requestedBy: JANE,
@@ -213,7 +216,7 @@ describe('the approvals of a stage', () => {
     ).toBe(true);
   });
 
-  it('show how it is now when somebody was faster', async () => {
+  it('refreshes after a conflict', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const panel = await open(api);
     const button = await panel.findByRole('button', { name: APPROVE });
@@ -236,7 +239,7 @@ describe('the approvals of a stage', () => {
     expect(await panel.findByText('2 of 2 approved')).toBeVisible();
   });
 
-  it('tell of gates that have not been asked yet, and of policies', async () => {
+  it('shows unevaluated gates and their policies', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({
         gates: [
@@ -249,7 +252,7 @@ describe('the approvals of a stage', () => {
     expect(await panel.findByRole('button', { name: APPROVE })).toBeVisible();
   });
 
-  it('say so where the stage asks nobody', async () => {
+  it('shows an empty state without approval gates', async () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ gates: [] })),
     );

@@ -33,8 +33,8 @@ const transitions = (): ConditionTransition[] => [
 const open = (api: FakePromotionsApi) =>
   openPanel(api, 'prod', { view: 'Conditions' });
 
-describe('the conditions of a stage', () => {
-  it('are told by target, with their source', async () => {
+describe('ConditionsTab', () => {
+  it('groups conditions by target and shows their source', async () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
     );
@@ -48,7 +48,7 @@ describe('the conditions of a stage', () => {
     expect(target.queryByText('Incident')).not.toBeInTheDocument();
   });
 
-  it('say until when they count, and since when not', async () => {
+  it('shows when conditions expire or have expired', async () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
     );
@@ -60,7 +60,7 @@ describe('the conditions of a stage', () => {
     );
   });
 
-  it('have a history, told when it is asked for', async () => {
+  it('loads the history on demand', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ conditions: conditions() }),
     );
@@ -88,7 +88,7 @@ describe('the conditions of a stage', () => {
     });
   });
 
-  it('have more history than is loaded at first', async () => {
+  it('loads older history', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ conditions: conditions() }),
     );
@@ -106,13 +106,13 @@ describe('the conditions of a stage', () => {
     await userEvent.click(
       await panel.findByRole('button', { name: 'Load older changes' }),
     );
-    // In the same list, which stays while more is loaded.
+    // The list stays mounted while more is loaded.
     await waitFor(() =>
       expect(history.getAllByRole('listitem')).toHaveLength(12),
     );
   });
 
-  it('say so where there is no history, or none for this person', async () => {
+  it('shows an empty history and an access error', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ conditions: conditions() }),
     );

@@ -44,13 +44,13 @@ function apiWith(stage: Partial<BoardStage>) {
   return api;
 }
 
-describe('the panel of a stage, about a set', () => {
+describe('StagePanel for a set', () => {
   it.each([
-    ['comes next', next, undefined],
-    ['comes next, with one chosen', next, chart.freight],
+    ['is suggested', next, undefined],
+    ['is suggested, with one member selected', next, chart.freight],
     ['waits', waiting, undefined],
-    ['waits, with one chosen', waiting, chart.freight],
-  ])('says why for each member of one that %s', async (_, stage, freight) => {
+    ['waits, with one member selected', waiting, chart.freight],
+  ])('explains each member of a set that %s', async (_, stage, freight) => {
     const panel = await openPanel(apiWith(stage), 'prod', { freight });
     expect(await panel.findByLabelText('chart 2.0.0')).toHaveTextContent(
       'new-chart waits.',
@@ -60,7 +60,7 @@ describe('the panel of a stage, about a set', () => {
     );
   });
 
-  it('overrides rules for the set that waits', async () => {
+  it('overrides rules for the queued set', async () => {
     const api = apiWith({
       ...waiting,
       permissions: permissions('promote', 'override'),
@@ -75,7 +75,7 @@ describe('the panel of a stage, about a set', () => {
     );
   });
 
-  it('approves the member under whose name the button is', async () => {
+  it('approves the member whose button is pressed', async () => {
     const api = apiWith(next);
     const approve = jest.spyOn(api, 'approve').mockResolvedValue(chart);
     const panel = await openPanel(api, 'prod', { view: 'Approvals' });

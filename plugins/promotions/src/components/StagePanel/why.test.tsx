@@ -26,8 +26,8 @@ const overridden = () =>
 const row = (panel: ReturnType<typeof within>, title: string) =>
   panel.getByText(title).closest('li')!;
 
-describe('why freight may not go', () => {
-  it('says what failed in the stage that has to verify it first', async () => {
+describe('WhyTab', () => {
+  it('shows a failure in the upstream stage', async () => {
     const board = straightBoard();
     const [, staging, prod] = board.stages;
     const message = 'The smoke test failed.';
@@ -42,7 +42,7 @@ describe('why freight may not go', () => {
     expect(panel.getByText(message)).toBeVisible();
   });
 
-  it('says for how much longer a gate is passed over', async () => {
+  it('shows the remaining time of an override', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
@@ -53,7 +53,7 @@ describe('why freight may not go', () => {
     );
   });
 
-  it('says who can meet a requirement, and how long it will be', async () => {
+  it('shows who can meet a requirement and when it can change', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard()),
       'prod',
@@ -67,7 +67,7 @@ describe('why freight may not go', () => {
     expect(approval.getByText('1 of 2 approved')).toBeVisible();
   });
 
-  it('says in words who can meet it by a permission', async () => {
+  it('describes the permission that can meet a requirement', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(
         guardedBoard({}, [
@@ -88,13 +88,13 @@ describe('why freight may not go', () => {
     expect(row(panel, 'Freeze year-end')).toHaveTextContent(
       'Can be met byeverybody who may manage freezes',
     );
-    // Of those of others nobody knows more than the name.
+    // Permissions of other plugins are shown by name.
     expect(row(panel, 'Window office')).toHaveTextContent(
       'everybody who may acme.office.open',
     );
   });
 
-  it('runs the time down', async () => {
+  it('counts down', async () => {
     const until = new Date(Date.now() + 90_500).toISOString();
     const panel = await openPanel(
       new FakePromotionsApi(
@@ -115,7 +115,7 @@ describe('why freight may not go', () => {
     await waitFor(() => expect(seconds()).toBeLessThan(first));
   });
 
-  it('names the policy that makes it mandatory, and links further', async () => {
+  it('shows the requiring policy and the details link', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(
         guardedBoard({}, [
@@ -136,7 +136,7 @@ describe('why freight may not go', () => {
     ).toHaveAttribute('href', 'https://status.example.com/42');
   });
 
-  it('says in words when time alone will let it go', async () => {
+  it('shows when the freight becomes eligible', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(straightBoard()),
       'prod',
@@ -146,7 +146,7 @@ describe('why freight may not go', () => {
     ).toHaveTextContent(/in (20 min|19 min \d+ sec)\.$/);
   });
 
-  it('says when it takes more than time, and what changes next', async () => {
+  it('shows that action is required and when the decision next changes', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard()),
       'prod',
@@ -160,8 +160,8 @@ describe('why freight may not go', () => {
   });
 });
 
-describe('a gate that was passed over', () => {
-  it('says who did so, why and for how long', async () => {
+describe('overridden gate', () => {
+  it('shows the actor, reason and expiry', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard({}, [overridden()])),
       'prod',
@@ -176,7 +176,7 @@ describe('a gate that was passed over', () => {
     ).not.toBeInTheDocument();
   });
 
-  it('is revoked by those who may', async () => {
+  it('can be revoked with permission', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ permissions: permissions('override') }, [overridden()]),
     );
@@ -195,8 +195,8 @@ describe('a gate that was passed over', () => {
   });
 });
 
-describe('what a person may do about a stage', () => {
-  it('is nothing without permissions', async () => {
+describe('stage actions', () => {
+  it('are hidden without permissions', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(guardedBoard({ permissions: permissions() })),
       'prod',
@@ -204,7 +204,7 @@ describe('what a person may do about a stage', () => {
     expect(panel.queryByText('Actions')).not.toBeInTheDocument();
   });
 
-  it('is to reject freight for it, with a reason', async () => {
+  it('reject freight for the stage with a reason', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ permissions: permissions('reject') }),
     );
@@ -226,7 +226,7 @@ describe('what a person may do about a stage', () => {
     });
   });
 
-  it('is to lift a rejection', async () => {
+  it('lift a rejection', async () => {
     const board = guardedBoard({ permissions: permissions('reject') }, [
       makeRequirement('rejected', {
         status: 'Unmet',
@@ -259,7 +259,7 @@ describe('what a person may do about a stage', () => {
     );
   });
 
-  it('is to hold what policies would promote, and to lift that', async () => {
+  it('set and lift a hold', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ permissions: permissions('hold') }),
     );
@@ -292,16 +292,16 @@ describe('what a person may do about a stage', () => {
     ).toBeVisible();
   });
 
-  it('is to take back that freight was let in', async () => {
+  it('withdraw a clearing', async () => {
     const api = new FakePromotionsApi(straightBoard());
     await api.clearFreight('pipeline-podinfo', {
       stage: 'prod',
       freight: 'id-of-quiet-heron',
-      reason: 'Mends the outage',
+      reason: 'Fixes the outage',
     });
     const withdraw = jest.spyOn(api, 'withdrawClearing');
     const panel = await openPanel(api, 'prod');
-    expect(panel.getByText('Mends the outage')).toBeVisible();
+    expect(panel.getByText('Fixes the outage')).toBeVisible();
     await userEvent.click(
       panel.getByRole('button', {
         name: 'Withdraw the clearing of 6.5.1 for prod',
@@ -312,11 +312,11 @@ describe('what a person may do about a stage', () => {
       freight: 'id-of-quiet-heron',
     });
     await waitFor(() =>
-      expect(panel.queryByText('Mends the outage')).not.toBeInTheDocument(),
+      expect(panel.queryByText('Fixes the outage')).not.toBeInTheDocument(),
     );
   });
 
-  it('says why it was refused, and gives the focus back on cancel', async () => {
+  it('show a failure and restore the focus on cancel', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ permissions: permissions('hold') }),
     );
@@ -334,7 +334,7 @@ describe('what a person may do about a stage', () => {
     expect(panel.getByRole('button', button)).toHaveFocus();
   });
 
-  it('is to break glass where gates stand in the way', async () => {
+  it('open the break-glass dialog when gates block', async () => {
     const board = guardedBoard({ permissions: permissions('override') });
     const panel = await openPanel(new FakePromotionsApi(board), 'prod');
     await userEvent.click(
@@ -349,7 +349,7 @@ describe('what a person may do about a stage', () => {
     ).toBeVisible();
   });
 
-  it('is not to break glass for what is not available', async () => {
+  it('do not offer an override when availability is not met', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(
         guardedBoard({

@@ -53,7 +53,7 @@ async function open(action: string) {
   return { dialog, button, setTemplateRollout };
 }
 
-describe('the page of templates', () => {
+describe('TemplatesPage', () => {
   it('rolls out only what was previewed', async () => {
     const { dialog, button, setTemplateRollout } = await open('Roll out');
     const look = async () => {
@@ -73,7 +73,7 @@ describe('the page of templates', () => {
     });
   });
 
-  it('takes a roll-out back without a preview', async () => {
+  it('reverts a rollout without a preview', async () => {
     const { button, setTemplateRollout } = await open('Take back');
 
     await userEvent.click(button('Take back'));

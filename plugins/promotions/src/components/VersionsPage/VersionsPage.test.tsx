@@ -28,8 +28,8 @@ const findVersions: FleetApi['findVersions'] = async ({ search }) => ({
   items: search === '1.4.2' ? [hit] : [],
 });
 
-describe('finding a version', () => {
-  it('shows the search of the address, and offers no action for an earlier one', async () => {
+describe('VersionsPage', () => {
+  it('searches for the term in the URL and hides the actions of a previous search', async () => {
     renderOnEntity(
       <VersionsPage />,
       {},

@@ -6,7 +6,7 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { OverviewCard } from '../OverviewCard';
 import { PromotionsTab } from '../PromotionsTab';
 
-/** staging runs a build of 6.6.0; the tag was built again since. */
+/** staging runs a build of 6.6.0, and the tag has been rebuilt since. */
 function rebuiltBoard() {
   const board = straightBoard();
   const [newest, middle, ...others] = board.freight;
@@ -16,8 +16,8 @@ function rebuiltBoard() {
   };
 }
 
-describe('two versions of the same name', () => {
-  it('are told apart before one replaces the other', async () => {
+describe('freight with the same version', () => {
+  it('is disambiguated in the promote dialog', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(rebuiltBoard()));
     const staging = within(
       await screen.findByRole('article', { name: 'staging' }),
@@ -33,7 +33,7 @@ describe('two versions of the same name', () => {
     );
   });
 
-  it('are told apart in a line of stages', async () => {
+  it('is disambiguated on the overview card', async () => {
     renderOnEntity(<OverviewCard />, new FakePromotionsApi(rebuiltBoard()));
     expect(await screen.findByText('6.6.0 (calm-fox)')).toBeVisible();
     expect(screen.getByText('6.6.0 (quiet-heron)')).toBeVisible();

@@ -8,7 +8,7 @@ import {
 import { allRows, columnsOf, refreshPages, rowsOf } from './pages';
 import { leadingStage, sheetOf } from './rows';
 
-describe('the pages of the matrix', () => {
+describe('matrix pages', () => {
   async function scrolled() {
     const api = new FakeMatrix(manyRows(5000));
     const known = await refreshPages(api, {}, [], { start: 0, end: 5000 });
@@ -16,7 +16,7 @@ describe('the pages of the matrix', () => {
     return { api, known };
   }
 
-  it('are read again only where they are in sight', async () => {
+  it('reload only the visible range', async () => {
     const { api, known } = await scrolled();
     api.rows[2050] = makeRow('c2050', { broken: true });
     const pages = await refreshPages(api, {}, known, {
@@ -30,7 +30,7 @@ describe('the pages of the matrix', () => {
   it.each([
     ['comes', 0, [makeRow('c0149a')]],
     ['goes', 1, []],
-  ])('skip and repeat nothing when a row %s', async (_, gone, added) => {
+  ])('neither skip nor repeat rows when a row %s', async (_, gone, added) => {
     const { api, known } = await scrolled();
     api.rows.splice(150, gone, ...added);
     const pages = await refreshPages(api, {}, known, { start: 100, end: 200 });
@@ -38,14 +38,14 @@ describe('the pages of the matrix', () => {
     expect(rowsOf(later)).toEqual(api.rows.slice(0, 500));
   });
 
-  it('give all rows or none', async () => {
+  it('return all rows or none', async () => {
     const api = new FakeMatrix(manyRows(2500));
     expect(await allRows(api, {})).toHaveLength(2500);
     api.catchingUp = true;
     expect(await allRows(api, {})).toBeUndefined();
   });
 
-  it('put a new column at its place', () => {
+  it('insert a new column in order', () => {
     const page = (...names: string[]) => ({
       items: [makeRow('a')],
       columns: names.map(name => ({ name })),
@@ -56,7 +56,7 @@ describe('the pages of the matrix', () => {
   });
 });
 
-describe('a cell with several stages', () => {
+describe('cell with multiple stages', () => {
   const stages = [
     makeMatrixStage('fine'),
     makeMatrixStage('behind', {}, 3),
@@ -68,13 +68,13 @@ describe('a cell with several stages', () => {
     [2, 'behind'],
     [3, 'waiting'],
     [4, 'failed'],
-  ])('shows of %d the one that is %s', (count, name) => {
+  ])('with %d stages shows the one that is %s', (count, name) => {
     expect(leadingStage(makeCell('prod', stages.slice(0, count))).name).toBe(
       name,
     );
   });
 
-  it('is exported with all of them, as is a pipeline without any', () => {
+  it('exports every stage, and pipelines without stages', () => {
     const [headings, ...lines] = sheetOf([
       makeRow('a', { cells: [makeCell('prod', stages)] }),
       makeRow('b', { cells: [], broken: true }),
