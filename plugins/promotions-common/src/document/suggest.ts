@@ -31,6 +31,8 @@ export function suggest(
  * ` Did you mean …?`, to be put after a sentence, or nothing.
  *
  * @public
+ *
+ * @public
  */
 export function didYouMean(word: string, known: Iterable<string>): string {
   const meant = suggest(word, known);

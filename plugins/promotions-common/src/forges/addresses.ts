@@ -15,6 +15,8 @@ const DEFAULT_PORTS = ['', '22', '80', '443'];
  * escaped slashes are preserved.
  *
  * @public
+ *
+ * @public
  */
 export function canonicalUrl(address: string | URL): URL {
   const url = new URL(address);
@@ -28,6 +30,8 @@ export function canonicalUrl(address: string | URL): URL {
 
 /**
  * Resolves `.`, `..` and empty segments. The result has no outer slashes.
+ *
+ * @public
  *
  * @public
  */
@@ -48,6 +52,8 @@ export function resolvedPath(path: string): string {
  * backslashes as slashes, without `;parameters`, and resolved.
  *
  * @public
+ *
+ * @public
  */
 export function lenientPath({ pathname }: URL): string {
   // Unlike `decodeURIComponent`, this continues after an invalid escape.
@@ -63,6 +69,8 @@ export function lenientPath({ pathname }: URL): string {
  * Returns `host/path`, which is the same for every address under which a forge
  * may serve a repository: any scheme, user, case and default port, with or
  * without `.git`. Text that is no address is returned unchanged.
+ *
+ * @public
  *
  * @public
  */

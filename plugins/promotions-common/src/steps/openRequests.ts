@@ -19,7 +19,7 @@ export type PlannedStage = Pick<Stage, 'promotion' | 'requiredTargets'>;
  * @public
  */
 export function skippableWaits(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): StepRecord[] {
   const unfinished = steps.filter(step => !hasEnded(step));
@@ -36,7 +36,7 @@ export function skippableWaits(
  * @public
  */
 export function whyTargetIsAwaited(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   step: StepRecord,
 ): string | undefined {
@@ -63,7 +63,7 @@ export function whyTargetIsAwaited(
  * @public
  */
 export function pointlessWaits(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): Array<{ step: StepRecord; failedTarget: string }> {
   const failedTarget = fatalFailure(stage.promotion.steps, steps)?.target;
@@ -94,7 +94,7 @@ export function targetsLeftOpen(steps: readonly StepRecord[]): string[] {
  * finish on the strength of targets that never had the bad version.
  */
 function hasEnoughTargets(
-  { promotion, requiredTargets }: PlannedStage,
+  { promotion, requiredTargets }: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
 ): boolean {
   const succeeded = targetPhases(promotion.steps, steps)
@@ -112,7 +112,7 @@ function hasEnoughTargets(
 }
 
 function canLeaveOpen(
-  stage: PlannedStage,
+  stage: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   target: string | undefined,
 ): boolean {
@@ -129,7 +129,7 @@ function canLeaveOpen(
  * `wait-for-deployment` can be: the deploy phase checks the same reports.
  */
 function requiredSteps(
-  { promotion }: PlannedStage,
+  { promotion }: Pick<Stage, 'promotion' | 'requiredTargets'>,
   steps: readonly StepRecord[],
   target: string | undefined,
 ): StepRecord[] {

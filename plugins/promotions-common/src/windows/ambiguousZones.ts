@@ -19,6 +19,8 @@ const AMBIGUOUS_ZONES = new Map([
  * Such zones are not refused, because existing rules must keep their meaning.
  *
  * @public
+ *
+ * @public
  */
 export function timeZoneWarnings(value: unknown): string[] {
   return [...new Set(zonesIn(value))].flatMap(name => {
