@@ -11,27 +11,29 @@ import { ApplyingRejection, isRejectedFor, Rejections } from './rejections';
 import { assessSoak, SoakFacts } from './soak';
 import { UpstreamProgress, upstreamsOf } from './upstreams';
 
-/** Which upstreams have verified the freight. */
 export interface UpstreamFacts {
   progress: UpstreamProgress;
-  /** ISO 8601: when enough had verified it; absent: too few have. */
+  /**
+   * ISO 8601 time at which enough upstreams had verified it. Unset if too few
+   * have.
+   */
   enoughAt?: string;
 }
 
 /**
- * Why freight is available to a stage or not, before it is put into words.
- * What was not asked is absent: the facts end at the first rule that decides.
+ * The result of the availability rules, before it is turned into messages.
+ * Evaluation stops at the first rule that decides, so later fields are unset.
  */
 export interface AvailabilityFacts {
   available: boolean;
   /**
-   * Milliseconds since 1970: from when on it is available, by what is known
-   * now; it may lie ahead. Infinity: more than time is missing.
+   * When the freight is available, in epoch milliseconds. May be in the future.
+   * Infinity if waiting alone does not make it available.
    */
   availableFrom: number;
   request?: FreightRequest;
   rejection?: ApplyingRejection;
-  /** Who took the last rejection back, where nothing rejects it any more. */
+  /** The last withdrawn rejection, if no rejection applies any more. */
   lifted?: LiftedRejection;
   clearing?: Clearing;
   /** When the stage itself verified it, if only that makes it available. */
@@ -43,10 +45,12 @@ export interface AvailabilityFacts {
 type LiftedRejection = NonNullable<FreightStatus['liftedRejections']>[number];
 
 /**
- * The rule of availability: origin, rejected, cleared, upstream, soak, in this
- * order. Freight that the stage has verified needs neither upstream nor soak.
+ * Evaluates the availability rules in order: origin, rejection, clearing,
+ * upstream, soak. Freight that the stage itself has verified skips upstream and
+ * soak.
  *
- * @param rejections - Of the pipeline. Without it, only the freight's own count.
+ * @param rejections - All rejections in the pipeline. Defaults to the freight's
+ * own.
  */
 export function assessAvailability(
   stage: Stage,
@@ -98,7 +102,7 @@ function lastLifted(
   );
 }
 
-/** What the freight has come to by itself: upstream, then soak. */
+/** Evaluates the upstream rule, then the soak rule. */
 function assessSources(
   request: FreightRequest,
   freight: FreightWithStatus,

@@ -9,26 +9,33 @@ import { availabilityRequirements } from './requirements';
  * @public
  */
 export interface Availability {
-  /** `origin rejected upstream soak` in this order, as far as they apply. */
+  /**
+   * The applicable requirements, in the order `origin`, `rejected`, `upstream`,
+   * `soak`.
+   */
   requirements: Requirement[];
-  /** All of them are met, or passed by a clearing. */
+  /** True if every requirement is met or overridden by a clearing. */
   available: boolean;
-  /** ISO 8601: when time alone makes it available; null when available, or never. */
+  /**
+   * ISO 8601 time at which waiting makes it available. Null if it is available
+   * already, or if waiting is not enough.
+   */
   availableAt: string | null;
   /**
-   * ISO 8601: since when it is available, never before the last rejection was
-   * taken back; null when it is not.
+   * ISO 8601 time at which it became available, no earlier than the withdrawal
+   * of the last rejection. Null if it is not available.
    */
   availableSince: string | null;
 }
 
 /**
- * The one rule of availability, for people, policies and pages alike: the
- * stage requests the origin; the freight is not rejected; somebody has cleared
- * it, or enough upstreams have verified it and held it for long enough.
+ * Evaluates whether freight is available to a stage. The stage must request its
+ * origin, and the freight must not be rejected. It must also be cleared, or
+ * verified and soaked in enough upstream stages.
  *
- * @param options - The stage, the freight with what happened to it, and the
- * instant that is asked about.
+ * @param options - The stage, the freight with its status, and the time of
+ * evaluation.
+ *
  * @public
  */
 export function evaluateAvailability(options: {

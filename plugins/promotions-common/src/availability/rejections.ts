@@ -2,9 +2,9 @@ import { artifactKeys, shipsAllOf } from '../freight/sameRelease';
 import { FreightWithStatus, Rejection, Stage } from '../model';
 import { groups } from '../decision/StageGroups';
 
-/** A rejection that keeps freight out of a stage. */
+/** A rejection that blocks freight from a stage. */
 export interface ApplyingRejection extends Rejection {
-  /** The freight that was rejected, if it is another one with the same artifacts. */
+  /** The rejected freight, if it is a different one with the same artifacts. */
   of?: FreightWithStatus;
 }
 
@@ -18,7 +18,9 @@ export function isRejectedFor(stage: Stage, rejection: Rejection): boolean {
   );
 }
 
-/** Finds rejections by artifact and environment, so that renaming escapes none. */
+/**
+ * Finds rejections by artifact and environment, so that they survive renames.
+ */
 export class Rejections {
   readonly #byKey: Map<string, FreightWithStatus[]>;
   readonly #stages: readonly Stage[];
@@ -57,8 +59,8 @@ export class Rejections {
   }
 
   /**
-   * If neither the stage nor the environment of a rejection is left, any stage
-   * that has not had the freight may be its successor.
+   * If the stage and environment of a rejection no longer exist, any stage that
+   * has not verified the freight could be the renamed one.
    */
   #mayBeRenamedTo(
     stage: Stage,

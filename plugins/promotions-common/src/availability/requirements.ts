@@ -28,9 +28,8 @@ const SOAK_NOT_ASKED = notAsked(
 );
 
 /**
- * Puts the facts into words: one requirement a rule, in the order in which
- * they are asked. What was not asked says what it waits for. A soak that
- * nobody asked for is not mentioned.
+ * Builds one requirement per rule, in evaluation order. A skipped rule reports
+ * what it depends on. Soak is omitted if the stage requires none.
  */
 export function availabilityRequirements(
   stage: Stage,
@@ -79,7 +78,7 @@ export function availabilityRequirements(
 
 const metOrigins = new WeakMap<Stage, Map<string, Requirement>>();
 
-/** The same for all freight. */
+/** Cached, because it is the same for all freight. */
 function originMet(stage: Stage, { origin }: FreightRequest): Requirement {
   let ofStage = metOrigins.get(stage);
   if (!ofStage) {
@@ -92,7 +91,7 @@ function originMet(stage: Stage, { origin }: FreightRequest): Requirement {
       id: 'origin',
       kind: 'origin',
       status: 'Met',
-      message: `${stage.name} takes versions of ${originName(origin)}.`,
+      message: `${stage.name} accepts versions of ${originName(origin)}.`,
     });
     ofStage.set(origin, requirement);
   }
@@ -103,13 +102,13 @@ function originUnmet(stage: Stage, freight: FreightWithStatus): Requirement {
   const requested = stage.freight.map(({ origin }) => origin);
   const takes =
     requested.length > 0
-      ? `It takes versions of ${listed(requested.map(originName))}.`
-      : 'It takes no versions.';
+      ? `It accepts versions of ${listed(requested.map(originName))}.`
+      : 'It accepts no versions.';
   return {
     id: 'origin',
     kind: 'origin',
     status: 'Unmet',
-    message: `${stage.name} does not take versions of ${originName(
+    message: `${stage.name} does not accept versions of ${originName(
       freight.origin,
     )}. ${takes}`,
     details: { origin: freight.origin, requested },
@@ -120,7 +119,7 @@ const NEVER_REJECTED: Requirement = Object.freeze({
   id: 'rejected',
   kind: 'rejected',
   status: 'Met',
-  message: 'Nobody has rejected it.',
+  message: 'Not rejected.',
 });
 
 function notRejected(lifted: AvailabilityFacts['lifted']): Requirement {
@@ -143,7 +142,7 @@ function rejected({ of, ...rejection }: ApplyingRejection): Requirement {
     status: 'Unmet',
     message: `${who} rejected ${what} for ${where}: ${sentence(
       rejection.reason,
-    )} It cannot enter until the rejection is withdrawn.`,
+    )} Blocked until the rejection is withdrawn.`,
     since: rejection.at,
     details: { ...rejection, ...(of && { freight: of.id }) },
   };
@@ -163,7 +162,7 @@ function cleared(
     message: sentence(
       `${personName(clearing.by)} cleared it for ${stage.name}${reason}`,
     ),
-    // It may have come to be available by itself before it was cleared.
+    // It may have become available before it was cleared.
     since: toInstant(Math.min(availableFrom, toMillis(clearing.at))),
     details: { clearing: { ...clearing } },
   };
@@ -187,14 +186,14 @@ function direct(
     id: 'upstream',
     kind: 'upstream',
     status: 'Met',
-    message: `${stage.name} takes versions of ${originName(
+    message: `${stage.name} accepts versions of ${originName(
       request.origin,
     )} directly.`,
     since: freight.createdAt,
   };
 }
 
-/** What is said of all freight that is as far. */
+/** Cache shared by all freight with the same upstream progress. */
 const told = new WeakMap<UpstreamProgress, Requirement>();
 
 function upstreamRequirement(
@@ -232,18 +231,18 @@ function upstreamMessage(
 ): string {
   const count = verified.length + missing.length;
   if (count === 0) {
-    return 'There is no upstream stage that could verify it.';
+    return 'No upstream stage can verify it.';
   }
   if (count === 1) {
     return verified.length === 1
       ? `Verified in ${verified[0]}.`
-      : `${missing[0]} has not verified it.`;
+      : `Not yet verified in ${missing[0]}.`;
   }
   const share = `Verified in ${verified.length} of ${count} upstream stages`;
   if (verified.length >= required) {
     return `${share}: ${listed(verified)}.`;
   }
-  const needed = required < count ? `, ${required} needed` : '';
-  const have = missing.length === 1 ? 'has' : 'have';
-  return `${share}${needed}; ${listed(missing)} ${have} not verified it.`;
+  const needed = required < count ? `, ${required} required` : '';
+
+  return `${share}${needed}; not yet verified in ${listed(missing)}.`;
 }

@@ -3,45 +3,45 @@ import { own } from '../support/own';
 import { toMillis } from '../time/instant';
 import { nth } from './nth';
 
-/** How long one stage has held freight that it has verified. */
+/** Soak progress of verified freight in one stage. */
 export interface StageSoak {
   stage: string;
-  /** Milliseconds: the larger of the longest earlier stay and the present one. */
+  /** Duration of the longest stay, including the current one. */
   heldMs: number;
   /**
-   * Milliseconds since 1970 at which it is soaked: -Infinity after an earlier
-   * stay that was long enough, Infinity when it is not there to become so.
+   * When the soak ends, in epoch milliseconds. -Infinity if an earlier stay was
+   * long enough, Infinity if the freight left too early.
    */
   soakedAt: number;
   /**
-   * Milliseconds since 1970: what a wait behind it counts from. Of an earlier
-   * stay it is only known how long it was: then the latest instant that it can
-   * have been in the stay in which it was verified.
+   * When later waits start, in epoch milliseconds. Only the duration of an
+   * earlier stay is stored, so this assumes the latest possible end of the soak
+   * in the stay that verified it.
    */
   countsFrom: number;
 }
 
-/**
- * Where freight stands with its soak.
- */
+/** Soak progress of freight across the upstream stages. */
 export interface SoakFacts {
-  /** Milliseconds that are asked for. */
   requiredMs: number;
-  /** How many stages must have held it for that long. */
+  /** Number of stages in which it must soak. */
   required: number;
-  /** The listed stages that have verified it, in the order of the document. */
+  /** The upstream stages that have verified it, in document order. */
   stages: StageSoak[];
-  /** Milliseconds since 1970 at which enough are soaked; Infinity: never by time alone. */
+  /**
+   * When enough stages finish soaking, in epoch milliseconds. Infinity if
+   * waiting is not enough.
+   */
   enoughAt: number;
-  /** Milliseconds since 1970: what a wait behind the soak counts from. */
+  /** When waits that follow the soak start, in epoch milliseconds. */
   countsFrom: number;
 }
 
 /**
- * Time in a stage counts from entry, and only for a stage that has verified
- * the freight.
+ * Soak time counts from entry, and only in stages that have verified the
+ * freight.
  *
- * @param verified - The listed stages that have verified it.
+ * @param verified - The upstream stages that have verified it.
  */
 export function assessSoak(
   verified: readonly string[],

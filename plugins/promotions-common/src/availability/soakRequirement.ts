@@ -4,8 +4,8 @@ import { toInstant } from '../time/instant';
 import { SoakFacts, StageSoak } from './soak';
 
 /**
- * Waiting while time alone meets it, Unmet when too few of the stages still
- * hold the freight.
+ * Waiting while the soak is in progress. Unmet if the freight is still in too
+ * few stages to finish it.
  */
 export function soakRequirement(facts: SoakFacts, now: number): Requirement {
   const { stages, requiredMs, required, enoughAt, countsFrom } = facts;
@@ -45,39 +45,34 @@ function stageDetails(
 }
 
 /**
- * Says nothing that changes from one moment to the next, so that it can be
- * kept; how long each stage has held it is in the details.
+ * The message is stored, so it must not change over time. Elapsed times are in
+ * the details.
  */
 function soakMessage(
   { stages, requiredMs, required, enoughAt }: SoakFacts,
   now: number,
 ): string {
   const asked = roughly(requiredMs);
-  const names = (soaks: StageSoak[]) => {
-    const have = soaks.length === 1 ? 'has' : 'have';
-    return `${listed(soaks.map(({ stage }) => stage))} ${have}`;
-  };
+  const names = (soaks: StageSoak[]) => listed(soaks.map(({ stage }) => stage));
   const soaked = stages.filter(({ soakedAt }) => soakedAt <= now);
   if (enoughAt <= now) {
-    return `${names(soaked)} had it for ${asked}, as required.`;
+    return `Soaked for ${asked} in ${names(soaked)}.`;
   }
   const soaking = stages.filter(
     ({ soakedAt }) => soakedAt > now && soakedAt !== Infinity,
   );
   const gone = stages.filter(({ soakedAt }) => soakedAt === Infinity);
   const share =
-    required > 1
-      ? `The soak time is over in ${soaked.length} of ${required} stages; `
-      : '';
-  return `${share}${listed([
+    required > 1 ? `Soaked in ${soaked.length} of ${required} stages. ` : '';
+  return `${share}${[
     ...(soaking.length > 0
-      ? [`${names(soaking)} not had it for ${asked} yet`]
+      ? [`Soaking for ${asked} in ${names(soaking)}.`]
       : []),
     ...gone.map(
       ({ stage, heldMs }) =>
-        `${stage} had it for ${roughly(
+        `Replaced in ${stage} after ${roughly(
           heldMs,
-        )} of ${asked}, and it is no longer current there`,
+        )} of the ${asked} soak time.`,
     ),
-  ])}.`;
+  ].join(' ')}`;
 }

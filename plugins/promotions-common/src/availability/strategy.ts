@@ -1,16 +1,17 @@
 import { AvailabilityStrategy } from '../model';
 
-/** Keeps 1.1 percent of 1,000 at 11, where floating point has a bit more. */
+/** Absorbs floating-point error, which would round 1.1% of 1,000 up to 12. */
 const ROUNDING = 1e-9;
 
 /**
- * How many of a stage's upstreams are enough.
+ * Returns how many upstream stages must verify freight.
  *
- * Never less than one, so that nothing is ever enough of no upstreams. More
- * than `count` when the upstreams can never meet the strategy.
+ * The result is at least one, so a request without upstreams is never met. It
+ * exceeds `count` if the strategy cannot be met.
  *
  * @param strategy - The strategy of the stage's request.
- * @param count - How many upstreams the request lists.
+ * @param count - The number of upstreams in the request.
+ *
  * @public
  */
 export function requiredUpstreams(
@@ -39,5 +40,5 @@ function asked(strategy: AvailabilityStrategy, count: number): number {
 }
 
 function unknownStrategy(strategy: never): Error {
-  return new Error(`There is no availability strategy called '${strategy}'.`);
+  return new Error(`Unknown availability strategy '${strategy}'.`);
 }

@@ -2,27 +2,30 @@ import { FreightRequest } from '../model';
 import { requiredUpstreams } from './strategy';
 
 /**
- * Which upstreams of a request have verified some freight: one object for all
- * freight that is as far.
+ * The upstreams that have verified freight. Shared by all freight with the same
+ * progress.
  */
 export interface UpstreamProgress {
-  /** How many of them are enough. */
+  /** Number of upstreams that must verify it. */
   required: number;
   verified: readonly string[];
   missing: readonly string[];
 }
 
-/** The upstreams of a request, each of them once. */
+/** The distinct upstreams of a request. */
 export interface Upstreams {
   stages: readonly string[];
   required: number;
-  /** @param verifiedBy - `1` for each of the stages that has, else `0`. */
+  /**
+   * @param verifiedBy - One character per stage: `1` if it has verified the
+   * freight, otherwise `0`.
+   */
   progress(verifiedBy: string): UpstreamProgress;
 }
 
 const known = new WeakMap<FreightRequest, Upstreams>();
 
-/** Made once for a request, which is the same for thousands of freight. */
+/** Cached per request, because thousands of freight share it. */
 export function upstreamsOf(request: FreightRequest): Upstreams {
   let upstreams = known.get(request);
   if (!upstreams) {

@@ -13,9 +13,7 @@ import { mayOvertake } from '../steps/superseding';
 import { listed } from '../support/sentences';
 import { compareInstants, compareText } from '../time/instant';
 
-/**
- * What selecting freight for a stage asks of a snapshot at one instant.
- */
+/** Queries for selecting freight for a stage, on one snapshot at one time. */
 export class Selection {
   readonly index: SnapshotIndex;
   readonly stage: Stage;
@@ -27,9 +25,9 @@ export class Selection {
     snapshot: PipelineSnapshot;
     stage: Stage;
     now: Date;
-    /** Entity ref of who asks; nobody does where a policy selects. */
+    /** Entity ref of the caller. Unset when a policy selects. */
     actor?: string;
-    /** Names of stages of which whoever is told must not learn. */
+    /** Names of stages to hide from the caller. */
     hidden?: ReadonlySet<string>;
   }) {
     this.index = snapshotIndex(options.snapshot);
@@ -40,23 +38,23 @@ export class Selection {
     this.#mayEnter = createEligibility(snapshot, now, { actor });
   }
 
-  /** What a sentence calls a stage that freight comes from. */
+  /** The name of an upstream stage for use in messages. */
   upstreamName(stage: string): string {
     return this.#hidden?.has(stage) ? 'the upstream stage' : stage;
   }
 
-  /** Freight of the origin that the stage runs. */
+  /** The current freight of the origin in this stage. */
   current(origin: string): FreightWithStatus | undefined {
     return this.runs(this.stage.name, origin);
   }
 
-  /** Freight of the origin that some stage runs. */
+  /** The current freight of the origin in the given stage. */
   runs(stage: string, origin: string): FreightWithStatus | undefined {
     const id = this.index.current(stage, origin);
     return id === undefined ? undefined : this.index.freight(id);
   }
 
-  /** Freight of the origin that is newer than what the stage runs. */
+  /** Freight of the origin that is newer than the stage's current freight. */
   newer(origin: string): readonly FreightWithStatus[] {
     const sorted = this.index.newestFirst(origin);
     const current = this.current(origin);
@@ -76,7 +74,10 @@ export class Selection {
       : undefined;
   }
 
-  /** The decision, only if it is Eligible. Most freight is told apart cheaply. */
+  /**
+   * Returns the decision only if it is Eligible. A cheap check rules out most
+   * freight first.
+   */
   eligible(freight: FreightWithStatus): Decision | undefined {
     return this.#mayEnter(this.stage, freight)
       ? this.decide(freight)
@@ -88,8 +89,8 @@ export class Selection {
   }
 
   /**
-   * The promotion into the stage that is pending or runs, of that origin, unless
-   * the candidate may overtake it.
+   * The pending or running promotion of the origin to this stage, unless the
+   * candidate may overtake it.
    */
   inFlight(
     origin: string,
@@ -101,14 +102,14 @@ export class Selection {
         !(
           candidate && mayOvertake(this.index.snapshot, candidate, promotion)
         ) &&
-        // What is not known might be of that origin.
+        // Unknown freight might belong to this origin.
         promotion.freight.some(
           id => (this.index.freight(id)?.origin ?? origin) === origin,
         ),
     );
   }
 
-  /** The promotion of that freight into the stage that was asked for last. */
+  /** The most recently created promotion of the freight to this stage. */
   newestAttempt(freight: string): Promotion | undefined {
     return this.index
       .promotions(this.stage.name)
@@ -117,7 +118,7 @@ export class Selection {
   }
 }
 
-/** Sorts by when they were asked for, the newest first. */
+/** Sorts promotions by creation time, newest first. */
 export function newestAsked(a: Promotion, b: Promotion): number {
   return compareInstants(b.createdAt, a.createdAt) || compareText(b.id, a.id);
 }

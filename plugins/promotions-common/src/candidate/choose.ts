@@ -6,13 +6,11 @@ import { openRequirement, upToDate, whyNot } from './whyNot';
 /** The freight that a policy would promote, or why there is none. */
 export interface Choice {
   freight?: FreightWithStatus;
-  /** One sentence: what it is, or why there is none. */
+  /** Describes the choice, or why there is none. */
   message: string;
 }
 
-/**
- * The candidate of one request, whatever may keep it from being promoted.
- */
+/** Chooses the candidate for a request, even if it cannot be promoted now. */
 export function chooseFreight(
   selection: Selection,
   request: FreightRequest,
@@ -47,7 +45,7 @@ function newestFreight(selection: Selection, origin: string): Choice {
         freight,
         message: `${freightVersion(
           freight,
-        )} is the newest version of ${originName(origin)} that may enter ${
+        )} is the newest version of ${originName(origin)} that is ready for ${
           stage.name
         }.`,
       };
@@ -58,7 +56,7 @@ function newestFreight(selection: Selection, origin: string): Choice {
     return {
       message: newest
         ? whyNot(freightVersion(newest), selection.decide(newest))
-        : `There is no version of ${originName(origin)} yet.`,
+        : `No versions of ${originName(origin)} yet.`,
     };
   }
   if (newest === undefined) {
@@ -69,12 +67,15 @@ function newestFreight(selection: Selection, origin: string): Choice {
   return selection.eligible(current)
     ? {
         freight: current,
-        message: `${running} is current in ${stage.name} already. ${why}`,
+        message: `${running} is already current in ${stage.name}. ${why}`,
       }
     : { message: why };
 }
 
-/** What the one upstream runs now, older than the stage's own or not. */
+/**
+ * Chooses the current freight of the single upstream, even if it is older than
+ * the stage's own.
+ */
 function matchUpstream(
   selection: Selection,
   { origin, sources }: FreightRequest,
@@ -83,14 +84,14 @@ function matchUpstream(
   const [upstream, ...others] = new Set(sources.stages);
   if (upstream === undefined || others.length > 0) {
     return {
-      message: `${stage.name} follows its upstream stage, but does not have exactly one.`,
+      message: `${stage.name} needs exactly one upstream stage to follow.`,
     };
   }
   const name = selection.upstreamName(upstream);
   const freight = selection.runs(upstream, origin);
   if (!freight) {
     return {
-      message: `There is no version of ${originName(origin)} in ${name}.`,
+      message: `No version of ${originName(origin)} in ${name}.`,
     };
   }
   const version = freightVersion(freight);
@@ -98,14 +99,14 @@ function matchUpstream(
   if (freight.id === selection.current(origin)?.id) {
     return {
       freight,
-      message: `${version} is current in ${stage.name}, as in ${name}.`,
+      message: `${version} is current in both ${stage.name} and ${name}.`,
     };
   }
   return selection.eligible(freight)
     ? { freight, message: `${message}.` }
     : {
-        message: `${message}, but may not enter ${
+        message: `${message}, but is not ready for ${
           stage.name
-        } now. ${openRequirement(selection.decide(freight))}`,
+        }. ${openRequirement(selection.decide(freight))}`,
       };
 }

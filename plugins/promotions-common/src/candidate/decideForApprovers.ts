@@ -9,8 +9,9 @@ import type {
 import { nextTogether } from './together';
 
 /**
- * The decision that approvers of the freight are shown. A member of the next set
- * is looked at with that set: alone it may fail a gate that comes before people.
+ * Returns the decision to show to approvers. A member of the next set is
+ * evaluated with that set, because on its own it could fail a gate that
+ * precedes approval.
  *
  * @public
  */
@@ -22,7 +23,7 @@ export function decideForApprovers(options: {
 }): Decision {
   const { snapshot, stage, freight, now } = options;
   const pending = pendingWith(snapshot, stage, freight.id);
-  // Gates find the set of a pending promotion by themselves.
+  // Gates look up the set of a pending promotion themselves.
   const together = !pending && setForApprovers(snapshot, stage, freight.id);
   const decide = createDecider(
     together ? { ...snapshot, together } : snapshot,
@@ -32,8 +33,8 @@ export function decideForApprovers(options: {
 }
 
 /**
- * Ids of all that ships once the freight may: the set in which it waits, or else
- * the next set of the stage, if it is a member.
+ * Returns the IDs of all freight that would be promoted with this one: the set
+ * of its pending promotion, or else the stage's next set if it is a member.
  *
  * @public
  */

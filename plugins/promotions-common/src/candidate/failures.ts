@@ -14,9 +14,9 @@ import { compareInstants, compareText } from '../time/instant';
 import { newestAsked } from './Selection';
 
 /**
- * Freight whose latest attempt in a stage failed, newest failure first; also
- * what the stage was rolled back from. What was only asked for, or was
- * aborted, is no attempt; one that runs may yet end well.
+ * Lists freight whose latest attempt in a stage failed or was rolled back,
+ * newest first. Pending and aborted promotions do not count as attempts, and a
+ * running one is not a failure.
  *
  * @public
  */
@@ -78,7 +78,7 @@ function failureOf(
   const run = index.newestRun(stage.name, freight.id);
   if (attempt && attempt.phase !== 'Succeeded') {
     const at = attempt.finishedAt ?? attempt.createdAt;
-    // Freight can also come without a promotion.
+    // Freight can also be deployed without a promotion.
     if (!run || compareInstants(run.startedAt, at) <= 0) {
       return {
         freight: freight.id,
@@ -123,7 +123,7 @@ const WHAT = {
 } as const;
 
 function failureOfRun(index: SnapshotIndex, run: StageRun): StageFailure {
-  // One that was superseded while it was verified again had failed before.
+  // A run that was superseded during reverification had already failed.
   const phase = failedPhase(run) ?? 'verification';
   const url =
     phase === 'deploy'

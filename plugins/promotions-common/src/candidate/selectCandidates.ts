@@ -18,34 +18,35 @@ import { nextTogether } from './together';
 import { whyNot } from './whyNot';
 
 /**
- * What automatic promotion does about one origin of a stage.
+ * The outcome of automatic promotion for one origin of a stage.
  *
  * @public
  */
 export interface Candidate {
   origin: string;
-  /** Id of the freight to promote now; null: none, `reason` says why. */
+  /** ID of the freight to promote now. If null, `reason` explains why. */
   promote: string | null;
   /**
-   * Id of the freight that the policy means, also where something else keeps
-   * it from being promoted; null: none, or there is no policy.
+   * ID of the freight that the policy selects, even if it cannot be promoted
+   * now. Null if there is no such freight or no policy.
    */
   candidate: string | null;
   reason?: CandidateReason;
-  /** One sentence for a person. */
+  /** Human-readable explanation. */
   message: string;
   /** Name of the policy that decided. */
   policy?: string;
 }
 
 /**
- * What a policy promotes into the stage now: per origin that it requests, the
- * newest eligible freight, or what the upstream runs.
+ * Selects the freight to promote to a stage automatically. For each requested
+ * origin, that is the newest eligible freight or the upstream's current
+ * freight.
  *
- * It is passed over, in this order, when no policy promotes to the stage, a
- * person holds it, a promotion is in flight, nothing is eligible, the stage
- * runs it already, the newest attempt with it did not succeed, it failed in
- * the stage after that, or it was rolled back.
+ * An origin is skipped for these reasons, checked in order: no policy enables
+ * automatic promotion, the stage is on hold, a promotion is in flight, nothing
+ * is eligible, the freight is already current, its last promotion did not
+ * succeed, it failed in the stage afterwards, or it was rolled back.
  *
  * @public
  */
@@ -53,7 +54,7 @@ export function selectCandidates(options: {
   snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
-  /** Names of stages of which whoever reads the sentences must not learn. */
+  /** Names of stages to hide in messages. */
   hidden?: ReadonlySet<string>;
 }): Candidate[] {
   const selection = new Selection(options);
@@ -96,7 +97,7 @@ function outcome(
 
 type Options = Parameters<typeof selectCandidates>[0];
 
-/** What keeps one member back keeps all back. Undefined: nothing is new. */
+/** One blocked member blocks the whole set. Undefined if nothing is new. */
 function outcomeOfSet(
   selection: Selection,
   options: Options,
@@ -106,7 +107,7 @@ function outcomeOfSet(
   if (members.length === 0) {
     return undefined;
   }
-  const message = `${stage.name} takes ${setName(members)} next.`;
+  const message = `Next for ${stage.name}: ${setName(members)}.`;
   const tried = members.map(member => behind(selection, member, message));
   const passedOver =
     [
@@ -141,7 +142,7 @@ function notReady(
   if (missing) {
     return {
       reason: 'none',
-      message: `${stage.name} takes its origins together, and waits for a version of ${missing.origin}.`,
+      message: `Waiting for a version of ${missing.origin}, because ${stage.name} promotes its origins together.`,
     };
   }
   const decision = decideTogether({ ...options, members });
@@ -151,19 +152,18 @@ function notReady(
     : { reason: 'none', message: whyNot(memberName(member), decision) };
 }
 
-/** Why a candidate is not promoted. */
 interface PassedOver {
   reason: CandidateReason;
   message: string;
 }
 
-/** A sentence when nothing is promoted to the stage by a policy. */
+/** Returns the reason if automatic promotion to the stage is off. */
 function switchedOff(
   { stage, index }: Selection,
   policy: AutoPromotion | undefined,
 ): string | undefined {
   if (stage.promotion.manual) {
-    return `The pipeline document allows only people to promote to ${stage.name}.`;
+    return `The pipeline document allows only manual promotion to ${stage.name}.`;
   }
   if (policy?.enabled) {
     if (index.snapshot.unconfirmed) {
@@ -175,7 +175,7 @@ function switchedOff(
   }
   return policy?.policy === undefined
     ? `No policy promotes to ${stage.name} automatically.`
-    : `The policy ${policy.policy} disables automatic promotion to ${stage.name}.`;
+    : `Policy ${policy.policy} disables automatic promotion to ${stage.name}.`;
 }
 
 function held(
@@ -192,7 +192,7 @@ function held(
   const why = hold.reason ? `: ${hold.reason}` : '';
   return {
     reason: 'hold',
-    message: sentence(`${who} has set a hold on ${stage.name}${why}`),
+    message: sentence(`${who} put ${stage.name} on hold${why}`),
   };
 }
 
@@ -217,7 +217,7 @@ function inFlight(
   };
 }
 
-/** There already, or tried in vain. */
+/** Skips freight that is already current or has failed before. */
 function behind(
   selection: Selection,
   freight: FreightWithStatus,
@@ -232,18 +232,21 @@ function behind(
   if (attempt && attempt.phase !== 'Succeeded') {
     return {
       reason: 'failed',
-      message: `The last promotion of ${version} to ${stage.name} ended as ${attempt.phase}, so it is not repeated automatically.`,
+      message: `The last promotion of ${version} to ${stage.name} ended as ${attempt.phase} and is not retried automatically.`,
     };
   }
   const run = index.newestRun(stage.name, freight.id);
   if (run && hasRunFailed(run, freight.status)) {
     return {
       reason: 'failed',
-      message: `${version} failed in ${stage.name}, so it is not promoted there again automatically.`,
+      message: `${version} failed in ${stage.name} and is not retried automatically.`,
     };
   }
   const suspect = selection.whySuspect(freight);
   return suspect === undefined
     ? undefined
-    : { reason: 'failed', message: `${suspect} Only a person can promote it.` };
+    : {
+        reason: 'failed',
+        message: `${suspect} It can only be promoted manually.`,
+      };
 }

@@ -8,26 +8,30 @@ import { nextTogether } from './together';
 import { upToDate, whyNot } from './whyNot';
 
 /**
- * The freight that the Promote button of a stage offers.
+ * The freight that a stage's Promote button suggests.
  *
  * @public
  */
 export interface Suggestion {
   freight: FreightWithStatus;
   decision: Decision;
-  /** The stage runs it already, and nothing newer can be recommended. */
+  /**
+   * True if the freight is already current and nothing newer can be suggested.
+   */
   current: boolean;
-  /** One sentence for a person. */
+  /** Human-readable explanation. */
   message: string;
 }
 
 /**
- * Finds what a person most likely wants to promote to a stage: the newest
- * freight that may enter it and is newer than what it runs; where nothing may,
- * the newest one that can be requested; else the newest one, whose decision
- * says why not; where nothing is newer, what the stage runs. What failed there
- * last is named only where nothing else is newer, and what was rolled back never
- * is. Undefined when there is no such freight. A stage with `together` offers its next set.
+ * Suggests the freight that a user most likely wants to promote to a stage.
+ * Among freight newer than the current one, it prefers the newest eligible,
+ * then the newest that can be requested, then the newest. If nothing is newer,
+ * it returns the current freight, or undefined if there is none.
+ *
+ * Freight that failed in the stage is suggested only if nothing else is newer,
+ * and rolled-back freight never is. A stage with `together` suggests its next
+ * set.
  *
  * @public
  */
@@ -35,7 +39,7 @@ export function suggestFreight(options: {
   snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
-  /** Entity ref; nobody if absent. */
+  /** Entity ref of the caller. Optional. */
   actor?: string;
 }): Suggestion | undefined {
   const selection = new Selection(options);
@@ -48,7 +52,7 @@ export function suggestFreight(options: {
     const [freight] = members.filter(({ id }) => id === decision.freight);
     const message =
       decision.verdict === 'Eligible'
-        ? `${setName(members)} may enter ${stage.name}.`
+        ? `Ready for ${stage.name}: ${setName(members)}.`
         : whyNot(memberName(freight), decision);
     return { freight, decision, current: false, message };
   }
@@ -61,7 +65,7 @@ export function suggestFreight(options: {
   for (const freight of newer) {
     const decision = selection.eligible(freight);
     if (decision) {
-      const message = `${freightVersion(freight)} may enter ${stage.name}.`;
+      const message = `${freightVersion(freight)} is ready for ${stage.name}.`;
       return { freight, decision, current: false, message };
     }
   }
@@ -84,7 +88,7 @@ export function suggestFreight(options: {
   );
 }
 
-/** Unless all of it has failed. */
+/** Drops failed freight, unless all of it has failed. */
 function withoutFailed(
   { snapshot, stage }: { snapshot: PipelineSnapshot; stage: Stage },
   newer: readonly FreightWithStatus[],
@@ -97,12 +101,12 @@ function withoutFailed(
   return others.length > 0 ? others : newer;
 }
 
-/** So much freight is looked at for one that people alone keep back. */
+/** Maximum number of older freight to evaluate in `requestable`. */
 const MAX_ASKED = 20;
 
 /**
- * Of freight that may not enter now, the newest. Where that cannot be
- * requested either, the newest that only lacks what people decide.
+ * Picks the newest of the ineligible freight. If that is blocked, prefers the
+ * newest that only waits for approval.
  */
 function requestable(
   selection: Selection,
@@ -127,7 +131,7 @@ function waitsForPeople({ requirements }: Decision): boolean {
   );
 }
 
-/** Each of them is in order by itself. */
+/** Merges lists that are already sorted. */
 function inOrder(
   lists: ReadonlyArray<readonly FreightWithStatus[]>,
 ): readonly FreightWithStatus[] {

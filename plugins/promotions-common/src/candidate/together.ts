@@ -4,11 +4,11 @@ import type { FreightWithStatus, PipelineSnapshot, Stage } from '../model';
 import { own } from '../support/own';
 
 /**
- * The set that a stage with `together` takes next: of each origin the newest
- * that has come as far as the stage, or what its upstream runs, unless it is
- * there already. Whether it may enter plays no part: to fall back to older
- * freight of one origin would make a mix that nobody has tried. Freight that was
- * rolled back is skipped.
+ * Returns the next set for a stage with `together`: per origin, the newest
+ * freight that has reached the stage or the upstream's current freight, unless
+ * it is already current. Eligibility is ignored, because falling back to older
+ * freight of one origin would produce an untested combination. Rolled-back
+ * freight is skipped.
  *
  * @internal
  */
@@ -19,7 +19,8 @@ export function nextTogether(
   const index = snapshotIndex(snapshot);
   const reaches = index.reaching(stage);
   const arrived = newestOfEach(index, stage, reaches);
-  // What a member was verified beside is waited for, though not verified itself.
+  // Also wait for unverified freight that was deployed when a member was
+  // verified.
   const wasBeside = ({ origin, status }: FreightWithStatus) =>
     stage.freight
       .filter(request => request.origin === origin)

@@ -2,7 +2,7 @@ import { toldHere } from '../decision/toldHere';
 import { freightVersion } from '../freight';
 import { Decision, Freight, Requirement, Stage } from '../model';
 
-/** What needs no name beside its sentence: every stage has it. */
+/** Requirements that every stage has, so their messages need no name prefix. */
 const AVAILABILITY: Requirement['kind'][] = [
   'origin',
   'rejected',
@@ -11,34 +11,35 @@ const AVAILABILITY: Requirement['kind'][] = [
 ];
 
 /**
- * Says that freight may not enter a stage, and what keeps it out: what has to
- * change first, else what time or people are to meet.
- *
- * @returns Sentences for a person.
+ * Explains why freight is not eligible for a stage. An unmet requirement takes
+ * precedence over a waiting one.
  */
 export function whyNot(version: string, decision: Decision): string {
   const why = openRequirement(decision);
-  return `${version} may not enter ${decision.stage} now. ${why}`;
+  return `${version} is not ready for ${decision.stage}. ${why}`;
 }
 
-/** Says that a stage runs the newest that there is. */
 export function upToDate(current: Freight, stage: Stage): string {
   return `${freightVersion(current)} is current in ${
     stage.name
-  }, and there is no newer version.`;
+  }. There is no newer version.`;
 }
 
-/** The same with all that keeps it out. @public */
+/**
+ * Explains why freight is not eligible for a stage, listing every open
+ * requirement.
+ *
+ * @public
+ */
 export function mayNotEnter(name: string, decision: Decision): string {
   const why = decision.requirements
     .filter(({ status }) => status === 'Unmet' || status === 'Waiting')
     .map(toldByName);
-  return [`${name} may not enter ${decision.stage} now.`, ...why].join(' ');
+  return [`${name} is not ready for ${decision.stage}.`, ...why].join(' ');
 }
 
 /**
- * What keeps freight out by its decision, in a sentence; of several what has
- * to change first.
+ * The message of the first unmet requirement, or else of the first waiting one.
  */
 export function openRequirement({ requirements }: Decision): string {
   const open =
@@ -48,7 +49,8 @@ export function openRequirement({ requirements }: Decision): string {
 }
 
 /**
- * What a requirement says, after its name where it is a gate or a freeze.
+ * Returns a requirement's message, prefixed with its ID if it is a gate or a
+ * freeze.
  *
  * @public
  */

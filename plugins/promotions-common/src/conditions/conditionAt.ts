@@ -1,15 +1,16 @@
 import { Condition } from '../model';
 import { toMillis } from '../time/instant';
 
-/** Why a condition that nobody has reported for too long is `Unknown`. */
+/** Reason of a condition whose last report has expired. */
 const EXPIRED = 'Expired';
 
 /**
- * The condition as it counts at an instant: one that has not been reported
- * again before it expires is `Unknown` from then on. Everything that asks what
- * a condition is asks this.
+ * Returns the effective condition at a given time. A condition that expires
+ * before it is reported again becomes `Unknown`. Always read conditions through
+ * this function.
  *
- * @param now - Milliseconds since 1970.
+ * @param now - Epoch milliseconds.
+ *
  * @public
  */
 export function conditionAt(condition: Condition, now: number): Condition {
@@ -23,14 +24,14 @@ export function conditionAt(condition: Condition, now: number): Condition {
     expiresAt,
     status: 'Unknown',
     reason: EXPIRED,
-    message: `The last report has expired: it was ${condition.status} at ${condition.observedAt}.`,
+    message: `Report expired. The last status was ${condition.status} at ${condition.observedAt}.`,
     lastTransitionAt: unknown ? condition.lastTransitionAt : expiresAt,
   };
 }
 
 /**
- * Milliseconds since 1970 at which the condition expires, unless it is
- * reported again; Infinity: never.
+ * Returns when the condition expires, in epoch milliseconds, or Infinity if it
+ * never does.
  *
  * @public
  */

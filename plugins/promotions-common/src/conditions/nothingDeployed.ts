@@ -7,6 +7,6 @@ export function nothingDeployed(stage: string): {
   return {
     status: 'Unknown',
     reason: 'NothingDeployed',
-    message: `${stage} runs nothing yet.`,
+    message: `Nothing is deployed to ${stage} yet.`,
   };
 }

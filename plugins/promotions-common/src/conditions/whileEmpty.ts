@@ -2,8 +2,8 @@ import { Condition, PipelineSnapshot } from '../model';
 import { nothingDeployed } from './nothingDeployed';
 
 /**
- * What a condition says of a stage that runs nothing: what has to hold for
- * freight to be deployed cannot be `False` where there is none.
+ * Returns the effective condition of a stage that may be empty. A health
+ * condition cannot be `False` while nothing is deployed.
  *
  * @public
  */

@@ -4,7 +4,7 @@ import { toMillis } from '../time/instant';
 import { overridden, overrideOf } from './overrides';
 import { RuledGate } from './stageGates';
 
-/** What is said at an instant, and until when the status remains. */
+/** A requirement and the time range in which its status holds. */
 interface Span {
   from: number;
   until: number;
@@ -12,28 +12,28 @@ interface Span {
 }
 
 /**
- * Why it is asked: to be told, or only to find out what the status is at some
- * instant.
+ * `full` builds the full requirement with its message. `probe` only needs the
+ * status.
  */
-export type Purpose = 'tell' | 'probe';
+export type Purpose = 'full' | 'probe';
 
-/** Spans that are kept of one gate. */
+/** Maximum number of cached spans per gate. */
 const KEPT = 200;
 
 /**
- * Asks one gate of one stage about many freight: what is the same for all of
- * it is asked once an instant, or where only the status is of interest, once
- * for as long as that remains.
+ * Evaluates one gate of one stage for many freight. A result that is the same
+ * for all freight is cached per instant, or for as long as the status holds if
+ * only the status is needed.
  */
 export class GateAsker {
   readonly gate: RuledGate;
-  /** What there is to say while a class before it is not met. */
+  /** The result while an earlier class of gates is not met. */
   readonly notAsked: Requirement;
-  /** Sorted; they do not overlap. */
+  /** Sorted and non-overlapping. */
   #spans: Span[] = [];
-  /** Of answers that a rule gives again and again. */
+  /** Requirements built from constant (frozen) gate results. */
   readonly #ofFixed = new Map<GateAnswer, Requirement>();
-  /** What was told last. */
+  /** The last fully evaluated result. */
   #told: Span | undefined;
 
   constructor(gate: RuledGate) {
@@ -46,7 +46,7 @@ export class GateAsker {
     );
   }
 
-  /** @param overrides - Those of the freight in the stage. */
+  /** @param overrides - The freight's overrides in this stage. */
   ask(
     question: GateQuestion,
     overrides: readonly Override[] | undefined,
@@ -68,7 +68,7 @@ export class GateAsker {
       : requirement;
   }
 
-  /** Whether the freight may pass it: its status alone, no requirement is made. */
+  /** Checks only the status, to avoid building a requirement. */
   isPassed(
     question: GateQuestion,
     overrides: readonly Override[] | undefined,
@@ -81,13 +81,13 @@ export class GateAsker {
     return status === 'Met' || status === 'Overridden';
   }
 
-  /** Without what somebody may have overridden. */
+  /** Evaluates the gate, ignoring overrides. */
   byItself(question: GateQuestion, purpose: Purpose): Requirement {
     if (!this.gate.sameForAllFreight) {
       return this.#evaluate(question, purpose);
     }
     const { now } = question;
-    if (purpose === 'tell') {
+    if (purpose === 'full') {
       if (this.#told?.from !== now) {
         this.#told = this.#spanFrom(question, purpose);
       }
@@ -102,7 +102,7 @@ export class GateAsker {
     if (this.#spans.length >= KEPT) {
       this.#spans = [span];
     } else if (known?.until === span.until) {
-      // The same span, seen from an earlier instant.
+      // Extends the cached span to an earlier start.
       this.#spans[at] = span;
     } else {
       this.#spans.splice(at < 0 ? this.#spans.length : at, 0, span);

@@ -4,32 +4,30 @@ import { toMillis } from '../time/instant';
 import { startJointSearch } from '../windows/searchCost';
 import { GateAsker } from './GateAsker';
 
-/** From any instant of the span on, all are first met at its end. */
+/** A period in which some gate is not met. All are first met at `metAt`. */
 interface Closed {
   from: number;
   metAt: number;
 }
 
-/** Spans that are kept. */
+/** Maximum number of cached periods. */
 const KEPT = 200;
 
 /**
- * Instants that are tried at the most. It takes many only where windows of
- * several gates are open in turns, and hardly ever together: of gates that
- * open each day so many are years.
+ * Limits the search, which is only long if the windows of several gates rarely
+ * overlap. For daily windows, this covers years.
  */
 const MAX_TRIES = 5_000;
 
 /**
- * The gates of a stage that are the same for all freight, taken together: when
- * time alone has met all of them. What is found for one freight is found for
- * all.
+ * Finds when all freight-independent gates of a stage are met at once. Results
+ * are cached for all freight.
  */
 export class SharedGates {
   readonly #askers: readonly GateAsker[];
-  /** Where nobody has overridden anything, which is asked of much freight. */
+  /** Cache key for the common case without overrides. */
   readonly #keyOfAll: string;
-  /** By the ids of those that are not left out. */
+  /** Keyed by the IDs of the gates that are not overridden. */
   readonly #closed = new Map<string, Closed[]>();
 
   constructor(askers: readonly GateAsker[]) {
@@ -38,8 +36,8 @@ export class SharedGates {
   }
 
   /**
-   * The earliest instant from `question.now` on at which all of them are met,
-   * but for those that somebody has overridden; Infinity: none is found.
+   * Returns the earliest time from `context.now` on at which all gates that are
+   * not overridden are met, or Infinity if none is found.
    */
   metFrom(
     question: GateQuestion,
@@ -66,7 +64,7 @@ export class SharedGates {
   }
 }
 
-/** Told apart whatever the gates are called. */
+/** JSON keeps the key unambiguous for any gate IDs. */
 function keyOf(askers: readonly GateAsker[]): string {
   return JSON.stringify(askers.map(({ gate }) => gate.id));
 }
@@ -84,7 +82,7 @@ function search(askers: readonly GateAsker[], question: GateQuestion): number {
   return Infinity;
 }
 
-/** When all that is not met now has changed; now, where all is met. */
+/** Returns when every unmet gate has changed, or `now` if all are met. */
 function openAgain(
   askers: readonly GateAsker[],
   question: GateQuestion,

@@ -27,10 +27,7 @@ import {
 } from './lists';
 import { groups, StageGroups } from './StageGroups';
 
-/**
- * A snapshot with what rules look up made quick to find. Everything is made
- * when it is first asked for.
- */
+/** Lazily built lookup tables for a snapshot. */
 export class SnapshotIndex {
   readonly snapshot: PipelineSnapshot;
   /** Names of the stages that have runs, including removed ones. */
@@ -124,8 +121,8 @@ export class SnapshotIndex {
   }
 
   /**
-   * Tells what freight is certainly not available to the stage: what no
-   * upstream, nor the stage itself, has verified, and nobody has cleared.
+   * Returns a cheap filter that rejects freight that cannot be available to the
+   * stage: not cleared, and verified neither upstream nor in the stage.
    */
   reaching(stage: Stage): (freight: FreightWithStatus) => boolean {
     const { verified, cleared } = letThrough(this.snapshot.freight);
@@ -146,22 +143,21 @@ export class SnapshotIndex {
       );
   }
 
-  /** Id of the freight of the origin that the stage runs. */
+  /** ID of the stage's current freight of the origin. */
   current(stage: string, origin: string): string | undefined {
     return this.#current().get(pair(stage, origin));
   }
 
-  /** All conditions of that type in the stage: its own and its targets'. */
+  /** Conditions of the type for the stage and its targets. */
   conditions(stage: string, type: string): readonly Condition[] {
     return this.#conditions().get(pair(stage, type)) ?? [];
   }
 
-  /** All promotions into the stage. */
   promotions(stage: string): readonly Promotion[] {
     return this.#promotions().get(stage) ?? [];
   }
 
-  /** Those of the freight into the stage that are pending or run. */
+  /** Pending and running promotions of the freight to the stage. */
   inFlight(stage: string, freight: string): readonly Promotion[] {
     return this.#inFlight().get(stage)?.get(freight) ?? [];
   }
@@ -184,7 +180,7 @@ export class SnapshotIndex {
     return this.rollbacks(freight).length > 0;
   }
 
-  /** What followed when the freight was last promoted to the stage. */
+  /** The latest run of the freight in the stage. */
   newestRun(stage: string, freight: string): StageRun | undefined {
     return this.#runs().get(stage)?.get(freight)?.reduce(newer);
   }
@@ -202,27 +198,30 @@ export class SnapshotIndex {
     return inherited ? [...own, ...inherited] : own;
   }
 
-  /** Freight to its overrides, expired ones among them; none: undefined. */
+  /**
+   * Overrides by freight ID, including expired ones. Undefined if there are
+   * none.
+   */
   overrides(stage: string): ReadonlyMap<string, Override[]> | undefined {
     return this.#overrides().get(stage);
   }
 
-  /** What external systems have answered. */
+  /** Results of external checks. */
   checks(stage: string, freight: string): readonly CheckAnswer[] {
     return this.#checks().get(stage)?.get(freight) ?? [];
   }
 
-  /** Who holds the lock; one at the most, but that is the store's to see to. */
+  /** Holders of the lock. The database ensures that there is at most one. */
   holders(lock: string): readonly HeldLock[] {
     return this.#locks().get(lock) ?? [];
   }
 
-  /** Stages of that name of what the entity points to by the relation. */
+  /** The state of the named stage in each related entity. */
   dependencies(relation: string, stage: string): readonly DependencyState[] {
     return this.#dependencies().get(pair(relation, stage)) ?? [];
   }
 
-  /** Who is meant by the `from` of an approval gate. */
+  /** Resolves the `from` of an approval gate. */
   approvers(from: readonly string[]): Approvers {
     let approvers = this.#approvers.get(from);
     if (!approvers) {
@@ -232,7 +231,7 @@ export class SnapshotIndex {
     return approvers;
   }
 
-  /** Conditions that expire, the first to do so first. */
+  /** Conditions that expire, earliest first. */
   expiring(): readonly ExpiringCondition[] {
     this.#expiring ??= [...this.#conditions().values()]
       .flat()
@@ -247,7 +246,7 @@ export interface StageRollback extends RollbackMark {
   stage: string;
 }
 
-/** A condition, and when it expires in milliseconds since 1970. */
+/** A condition and its expiry in epoch milliseconds. */
 export interface ExpiringCondition {
   condition: Condition;
   expiry: number;
@@ -256,8 +255,8 @@ export interface ExpiringCondition {
 const indices = new WeakMap<PipelineSnapshot, SnapshotIndex>();
 
 /**
- * The index of a snapshot, kept as long as the snapshot is. A snapshot must
- * not be changed once it was decided about.
+ * Returns the cached index of a snapshot. The snapshot must not be mutated
+ * afterwards.
  */
 export function snapshotIndex(snapshot: PipelineSnapshot): SnapshotIndex {
   let index = indices.get(snapshot);
@@ -284,7 +283,7 @@ function once<T extends object>(make: () => T): () => T {
   };
 }
 
-/** The length keeps the two apart, whatever is in them. */
+/** The length prefix keeps the key unambiguous. */
 function pair(a: string, b: string): string {
   return `${a.length}:${a}${b}`;
 }

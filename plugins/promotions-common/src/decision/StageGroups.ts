@@ -1,9 +1,9 @@
-/** Id of the freight to what there is about it. */
+/** Items by freight ID. */
 export type ByFreight<T> = ReadonlyMap<string, T[]>;
 
 /**
- * What there is about freight in stages. What a stage has nothing of costs one
- * look; what it has is put in order when the stage is first asked about.
+ * Groups items by stage and freight. A stage's items are grouped on first
+ * access, and an empty stage costs one lookup.
  */
 export class StageGroups<T extends { stage: string }> {
   readonly #stages: ReadonlyMap<string, readonly T[]>;
@@ -30,7 +30,7 @@ export class StageGroups<T extends { stage: string }> {
   }
 }
 
-/** In the order in which they are; one item may be in several groups. */
+/** Groups items by key, preserving order. An item can have several keys. */
 export function groups<T>(
   items: readonly T[],
   keysOf: (item: T) => string | readonly string[],

@@ -3,7 +3,7 @@ import { toMillis } from '../time/instant';
 import { asKept } from './approvers';
 import { snapshotIndex } from './SnapshotIndex';
 
-/** When an approval stops to count, in milliseconds since 1970. */
+/** When an approval expires, in epoch milliseconds. */
 export function approvalExpiry(
   { expiresAfter }: Pick<ApprovalGate, 'expiresAfter'>,
   { at }: Pick<Approval, 'at'>,
@@ -12,8 +12,7 @@ export function approvalExpiry(
 }
 
 /**
- * Whether what somebody said counts no more at the gate. Approvals expire,
- * rejections do not.
+ * Returns whether an approval has expired. Rejections never expire.
  *
  * @public
  */
@@ -28,10 +27,11 @@ export function hasApprovalExpired(
 }
 
 /**
- * Whether somebody approves what they ask for themselves, at a gate that does
- * not let them.
+ * Returns whether a user approves their own request at a gate that forbids it.
  *
- * @param requestedBy - Entity ref of who asks for the promotion; undefined: nobody.
+ * @param requestedBy - Entity ref of the user who requested the promotion, if
+ * any.
+ *
  * @public
  */
 export function isSelfApproval(
@@ -48,11 +48,12 @@ export function isSelfApproval(
 }
 
 /**
- * Entity ref of who asked for the promotion of the freight into the stage that
- * is pending or runs; undefined where there is none.
+ * Returns the entity ref of the user who requested the pending or running
+ * promotion of the freight to the stage, if there is one.
  *
  * @param stage - Name of the stage.
- * @param freight - Id of the freight.
+ * @param freight - ID of the freight.
+ *
  * @public
  */
 export function requesterOf(

@@ -2,34 +2,38 @@ import { PeopleDirectory } from '../model';
 import { own } from '../support/own';
 import { compareText } from '../time/instant';
 
-/** Stands for the owner of the entity, in the `from` of an approval gate. */
+/** Refers to the entity's owner in the `from` of an approval gate. */
 const OWNER = 'owner';
 
 /**
- * Who may decide about an approval gate.
+ * The users who can approve or reject at an approval gate.
  *
  * @public
  */
 export interface Approvers {
-  /** Whoever has the permission: the gate names nobody. */
+  /**
+   * True if the gate lists no approvers, so anyone with the permission can
+   * approve.
+   */
   anyone: boolean;
-  /** All users that the gate means, those of nested groups included. */
+  /** All eligible users, including members of nested groups. */
   users: ReadonlySet<string>;
-  /** What the gate names, with the owners in the place of `owner`. */
+  /** The refs that the gate lists, with `owner` replaced by the owners. */
   named: string[];
-  /** Groups and users that the catalog does not know. */
+  /** Groups and users that are not in the catalog. */
   unknown: string[];
-  /** Who stands for `owner`, where the gate asks for it. */
+  /** The entity's owners, if the gate lists `owner`. */
   owners: string[];
-  /** The gate asks the owner, and the entity has none. */
+  /** True if the gate lists `owner` and the entity has none. */
   unowned: boolean;
 }
 
 /**
- * Finds the people of `from`: users, the members of groups and of the groups
- * below them, and for `owner` those who own the entity.
+ * Resolves `from` to users, expanding nested groups and `owner`.
  *
- * @param from - As in the gate; empty: whoever has the permission.
+ * @param from - The gate's `from`. If empty, anyone with the permission can
+ * approve.
+ *
  * @public
  */
 export function resolveApprovers(
@@ -45,7 +49,7 @@ export function resolveApprovers(
   const unknown = new Set<string>();
   const unknownUsers = new Set(people.unknownUsers.map(asKept));
   const seen = new Set(named);
-  // Grows while it is read: groups below groups, each of them once.
+  // The set grows during iteration, which visits each nested group once.
   for (const ref of seen) {
     const members = own(people.members, ref);
     if (members) {
@@ -68,9 +72,10 @@ export function resolveApprovers(
 }
 
 /**
- * Whether the decisions of that person count for the gate.
+ * Returns whether the user's approval or rejection counts at the gate.
  *
  * @param user - Entity ref.
+ *
  * @public
  */
 export function isApprover(approvers: Approvers, user: string): boolean {

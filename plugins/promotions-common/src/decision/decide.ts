@@ -8,7 +8,7 @@ import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { warningsOf } from './warnings';
 
 /**
- * Answers for one snapshot and one instant.
+ * Makes decisions for one snapshot at one time.
  *
  * @public
  */
@@ -16,17 +16,17 @@ export type Decider = (
   stage: Stage,
   freight: FreightWithStatus,
   /**
-   * Entity ref of who asks for the promotion, whose own approval gates may
-   * not count. Left out: who asked for the one that is pending, else the actor.
+   * Entity ref of the requester, whose own approval may not count. Defaults to
+   * the requester of the pending promotion, then to the actor.
    */
   requestedBy?: string,
 ) => Decision;
 
 /**
- * Decides whether freight may enter a stage now. The one answer that the
- * button, the API, policies and the start of a promotion share.
+ * Decides whether freight can be promoted to a stage now. The UI, the API,
+ * policies and the start of a promotion all use this decision.
  *
- * For many decisions about one snapshot see {@link createDecider}.
+ * For many decisions on one snapshot, use {@link createDecider}.
  *
  * @public
  */
@@ -35,7 +35,7 @@ export function decide(options: {
   stage: Stage;
   freight: FreightWithStatus;
   now: Date;
-  /** Entity ref of who would ask for the promotion; nobody if absent. */
+  /** Entity ref of the user who would request the promotion. Optional. */
   actor?: string;
 }): Decision {
   const { snapshot, stage, freight, now, actor } = options;
@@ -43,9 +43,8 @@ export function decide(options: {
 }
 
 /**
- * Prepares deciding about many freight and stages of one snapshot. What is
- * looked up in a snapshot is kept: neither it nor what is decided must be
- * changed afterwards.
+ * Creates a function that decides for many freight and stages of one snapshot.
+ * Lookups are cached, so do not mutate the snapshot or the decisions.
  *
  * @public
  */
@@ -54,7 +53,7 @@ export function createDecider(
   now: Date,
   options: {
     actor?: string;
-    /** Names of stages of which whoever is told must not learn. */
+    /** Names of stages to hide from the caller. */
     hidden?: ReadonlySet<string>;
   } = {},
 ): Decider {
@@ -70,7 +69,7 @@ export function createDecider(
       requestedBy,
       options.actor,
     );
-    const requirements = asked.requirementsAt(at, 'tell');
+    const requirements = asked.requirementsAt(at, 'full');
     const verdict = verdictOf(requirements);
     const decision: Decision = {
       stage: stage.name,
@@ -100,8 +99,7 @@ export function createDecider(
 }
 
 /**
- * Tells apart what may enter a stage now from what may not, as the decision
- * would, in a fraction of its time.
+ * Creates a fast check for whether the verdict would be Eligible.
  *
  * @internal
  */

@@ -10,17 +10,17 @@ import { SharedGates } from './SharedGates';
 import { SnapshotIndex } from './SnapshotIndex';
 import { ruledGates } from './stageGates';
 
-/** What is asked of freight that would enter a stage. */
+/** The gate evaluators of a stage. */
 export interface StageQuestions {
   index: SnapshotIndex;
   stage: Stage;
-  /** Its gates in the order in which they are asked. */
+  /** In evaluation order. */
   gates: readonly GateAsker[];
-  /** Those that are the same for all freight. */
+  /** The gates whose result is the same for all freight. */
   shared: SharedGates;
-  /** All of them, those first that know at once and keep most freight out. */
+  /** All gates, split so that cheap and selective ones run first. */
   quickestFirst: { known: readonly GateAsker[]; rest: readonly GateAsker[] };
-  /** Whether any of them asks who requests the promotion. */
+  /** Whether any gate needs to know who requested the promotion. */
   asksPeople: boolean;
 }
 
@@ -67,14 +67,13 @@ export function stageQuestions(
   return questions;
 }
 
-/** What is the same for all freight is asked once; what people said is there. */
+/** Shared results are cached, and approvals are a simple lookup. */
 function isKnown({ gate }: GateAsker): boolean {
   return gate.sameForAllFreight || gate.class === 'people';
 }
 
 /**
- * One freight that would enter a stage, asked about at whatever instants are of
- * interest.
+ * Evaluates the requirements for one freight and stage at any point in time.
  */
 export class FreightQuestions {
   readonly #questions: StageQuestions;
@@ -83,7 +82,7 @@ export class FreightQuestions {
   readonly #overrides: readonly Override[] | undefined;
   readonly #staleOverrides: readonly Override[] | undefined;
 
-  /** @param requestedBy - Entity ref of who asks for the promotion. */
+  /** @param requestedBy - Entity ref of the requester. */
   constructor(
     questions: StageQuestions,
     freight: FreightWithStatus,
@@ -100,14 +99,12 @@ export class FreightQuestions {
   }
 
   /**
-   * All requirements at one instant: availability, then the gates, class by
-   * class. What comes after a class that is not met is not asked, but for
-   * people: they may decide as soon as time alone keeps the freight unavailable,
-   * whatever else is missing.
+   * Evaluates availability, then the gates class by class. Classes after an
+   * unmet one are skipped, except approvals: users can approve as soon as only
+   * waiting keeps the freight unavailable.
    *
-   * @param now - Milliseconds since 1970.
-   * @param purpose - What is asked only to find out the statuses may say what
-   * was said at another instant.
+   * @param now - Epoch milliseconds.
+   * @param purpose - With `probe`, messages may be empty or outdated.
    */
   requirementsAt(now: number, purpose: Purpose): Requirement[] {
     const { index, stage, gates } = this.#questions;
@@ -137,7 +134,7 @@ export class FreightQuestions {
         met &&
         (requirement.status === 'Met' || requirement.status === 'Overridden');
       requirements.push(
-        this.#staleOverrides && purpose === 'tell'
+        this.#staleOverrides && purpose === 'full'
           ? withStaleOverrides(
               requirement,
               asker.gate,
@@ -151,13 +148,12 @@ export class FreightQuestions {
   }
 
   /**
-   * Whether it is Eligible: the same as by its requirements, without words and
-   * no further than to the first that is not met. The order is another one,
-   * since all have to be met.
+   * Fast check for the Eligible verdict. Builds no messages, runs cheap gates
+   * first and stops at the first that is not met.
    */
   isEligibleAt(now: number): boolean {
     const { index, stage, quickestFirst } = this.#questions;
-    // Since when it is available matters to none of these.
+    // None of these gates uses `availableFrom`.
     const question = this.#question(now, Infinity);
     if (!this.#passes(quickestFirst.known, question)) {
       return false;

@@ -2,14 +2,15 @@ import { sha256 } from '@noble/hashes/sha2';
 import { bytesToHex } from '@noble/hashes/utils';
 import { Freeze, Gate } from '../model';
 
-/** A check asks for it in every decision; gates are never changed. */
+/** Cached because checks need it in every decision. Gates are immutable. */
 const fingerprints = new WeakMap<Gate, string>();
 
 /**
- * Of a gate as it is: what was said about it does not count for one that has
- * changed since.
+ * Fingerprints a gate, so that overrides and check results stop applying when
+ * the gate changes.
  *
- * @returns SHA-256 in hex of its canonical JSON.
+ * @returns The hex SHA-256 of its canonical JSON.
+ *
  * @public
  */
 export function gateFingerprint(gate: Gate): string {
@@ -22,9 +23,10 @@ export function gateFingerprint(gate: Gate): string {
 }
 
 /**
- * Of a freeze, by its windows and its scope; its words may change.
+ * Fingerprints the windows and scope of a freeze. Its text is not included.
  *
- * @returns SHA-256 in hex.
+ * @returns A hex SHA-256.
+ *
  * @public
  */
 export function freezeFingerprint(

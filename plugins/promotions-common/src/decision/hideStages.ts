@@ -2,32 +2,38 @@ import { templateExpressions } from '../expression';
 import { memberNames } from '../expression/uses';
 import { Decision, Gate, Requirement } from '../model';
 
-/** A stage that is named where something is told of another one. @public */
+/**
+ * A stage that a requirement or warning of another stage refers to.
+ *
+ * @public
+ */
 export interface NamedStage {
   stage: string;
-  /** Absent: the pipeline that is spoken of. */
+  /** Optional. Defaults to the same pipeline. */
   pipelineId?: string;
 }
 
-/** Whether whoever is told must not learn of the stage. @public */
+/**
+ * Returns whether a stage must be hidden from the caller.
+ *
+ * @public
+ */
 export type IsHidden = (stage: NamedStage) => boolean;
 
-/** What is said in place of a sentence that would name a hidden stage. */
+/** Replacements for messages that would name a hidden stage. */
 const SENTENCES: Record<Requirement['status'], string> = {
-  Met: 'It is met by a stage that you may not see.',
-  Waiting: 'Waits for a stage that you may not see.',
-  Unmet: 'It is not met, because of a stage that you may not see.',
-  Overridden: 'It is overridden. It depends on a stage that you may not see.',
-  NotEvaluated:
-    'It is not evaluated yet. It depends on a stage that you may not see.',
+  Met: 'Met by a stage that you cannot view.',
+  Waiting: 'Waiting for a stage that you cannot view.',
+  Unmet: 'Blocked by a stage that you cannot view.',
+  Overridden: 'Overridden. Depends on a stage that you cannot view.',
+  NotEvaluated: 'Not evaluated yet. Depends on a stage that you cannot view.',
 };
 
-const HIDDEN_ROLLBACK = 'Rolled back in a stage that you may not see.';
+const HIDDEN_ROLLBACK = 'Rolled back in a stage that you cannot view.';
 
 /**
- * A decision for somebody who may not see all stages: what depends on a hidden
- * one is still there, but does not name it. What is told nothing new is given
- * back as it is.
+ * Redacts hidden stages from a decision. Requirements that depend on one
+ * remain, but do not name it. Returns the same object if nothing is redacted.
  *
  * @public
  */
@@ -65,7 +71,7 @@ function withoutStages(
     return requirement;
   }
   const { details: _details, url: _url, who, ...rest } = requirement;
-  // Of other pipelines it has entities.
+  // For other pipelines, `who` lists entities rather than stages.
   const seen = named.some(({ pipelineId }) => pipelineId !== undefined)
     ? []
     : (who ?? []).filter(stage => !isHidden({ stage }));
@@ -80,7 +86,7 @@ type Details = Record<string, unknown>;
 
 const NOTHING = () => [];
 
-/** Where in its data a requirement has the stages that its sentence names. */
+/** Extracts the stages that a requirement's message names from its details. */
 const NAMED: Record<
   Requirement['kind'],
   (details: Details, who: string[]) => NamedStage[]
@@ -104,7 +110,11 @@ const NAMED: Record<
     Array.isArray(dependencies) ? dependencies.filter(isElsewhere) : [],
 };
 
-/** The stages that a requirement names beside the one that it is about. @public */
+/**
+ * Returns the other stages that a requirement refers to.
+ *
+ * @public
+ */
 export function stagesOfRequirement({
   kind,
   details = {},
@@ -114,7 +124,11 @@ export function stagesOfRequirement({
   return Object.hasOwn(NAMED, kind) ? NAMED[kind](details, who) : [];
 }
 
-/** The stages of its own pipeline that a gate asks about. @public */
+/**
+ * Returns the stages of the same pipeline that a gate refers to.
+ *
+ * @public
+ */
 export function stagesOfGate(gate: Gate): NamedStage[] {
   switch (gate.kind) {
     case 'condition':
@@ -131,7 +145,7 @@ export function stagesOfGate(gate: Gate): NamedStage[] {
   }
 }
 
-/** Names of conditions of the stage itself are among them. */
+/** The result also includes the names of the stage's own conditions. */
 function stagesRead(expression: unknown): NamedStage[] {
   return typeof expression === 'string'
     ? ['conditions', 'upstream'].flatMap(variable =>

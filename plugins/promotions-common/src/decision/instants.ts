@@ -3,8 +3,8 @@ import { toInstant, toMillis } from '../time/instant';
 import { startJointSearch } from '../windows/searchCost';
 
 /**
- * Blocked as soon as anything has to change first, Waiting while time or
- * people will do. What was not evaluated follows something that is not met.
+ * Blocked if any requirement is unmet, Waiting if any is waiting. NotEvaluated
+ * needs no case, because it always follows one of those.
  */
 export function verdictOf(requirements: readonly Requirement[]): Verdict {
   let waiting = false;
@@ -17,7 +17,7 @@ export function verdictOf(requirements: readonly Requirement[]): Verdict {
   return waiting ? 'Waiting' : 'Eligible';
 }
 
-/** The earliest instant at which any requirement changes by itself. */
+/** The earliest time at which a requirement changes without any action. */
 export function nextChange(
   requirements: readonly Requirement[],
 ): string | null {
@@ -30,19 +30,18 @@ export function nextChange(
   return first;
 }
 
-/** Each time at least one thing that is not met has changed. */
+/** Each attempt advances past at least one open requirement. */
 const MAX_TRIES = 1_000;
 
 /**
- * Finds the earliest instant at which time alone makes it Eligible; null when
- * something is open that time does not change, or when none is found.
+ * Finds the earliest time at which waiting makes the verdict Eligible. Returns
+ * null if an open requirement needs action, or if the search finds nothing.
  *
- * Everything that is not met has to change first. So it goes to the latest
- * instant at which one of them does, from there to where all that is the same
- * for all freight is met, asks everything again, and so on.
+ * Each iteration jumps to when all open requirements have changed, then to when
+ * all shared gates are met, and evaluates again.
  *
- * @param sharedMetFrom - The first instant from the given one on at which that
- * is so; Infinity: none is found.
+ * @param sharedMetFrom - Returns the first time, from the given one on, at
+ * which all shared gates are met, or Infinity.
  */
 export function eligibleAt(
   current: readonly Requirement[],
@@ -65,7 +64,7 @@ export function eligibleAt(
   return null;
 }
 
-/** When all that is not met has changed; null: something does not. */
+/** When all open requirements have changed, or null if one never does. */
 function allChangedAt(requirements: readonly Requirement[]): number | null {
   let last = 0;
   for (const { status, until } of requirements) {

@@ -2,10 +2,7 @@ import { compareFreight } from '../freight';
 import { Approval, FreightWithStatus } from '../model';
 import { groups, StageGroups } from './StageGroups';
 
-/**
- * What follows from a list alone. The one before a snapshot may have had the
- * same list, as long as nothing in it had changed.
- */
+/** Memoizes by list identity. Consecutive snapshots share unchanged lists. */
 function ofList<Item, T>(
   make: (list: readonly Item[]) => T,
 ): (list: readonly Item[]) => T {
@@ -30,7 +27,7 @@ export const newestByOrigin = ofList((all: readonly FreightWithStatus[]) => {
   return byOrigin;
 });
 
-/** Stages to the freight that they have verified, or are cleared for. */
+/** The verified and the cleared freight of each stage. */
 export const letThrough = ofList((all: readonly FreightWithStatus[]) => ({
   verified: byStage(all, ({ status }) => status.verifiedIn),
   cleared: byStage(all, ({ status }) => status.clearedFor),

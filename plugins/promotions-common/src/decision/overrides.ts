@@ -5,7 +5,7 @@ import { instantName, personName, sentence } from '../support/sentences';
 import { toInstant, toMillis } from '../time/instant';
 import { StageGate, stageGates } from './stageGates';
 
-/** Whether it passes over the gate now: as the gate is, and not expired. */
+/** Whether the override is unexpired and matches the gate's fingerprint. */
 function passesOver(
   override: Override,
   gate: Pick<StageGate, 'id' | 'fingerprint'>,
@@ -19,8 +19,8 @@ function passesOver(
 }
 
 /**
- * Overrides that pass over something of the stage now, whether it would be met
- * without them or not. Given a whole snapshot, it omits stale ones.
+ * Returns the overrides that apply to the stage now, even for gates that are
+ * met without them. Given a full snapshot, it omits stale ones.
  *
  * @public
  */
@@ -70,10 +70,7 @@ export function withStaleOverrides(
   };
 }
 
-/**
- * The override that passes over a gate now. Of several the one that counts
- * longest.
- */
+/** The override that applies to a gate now. The longest-lasting one wins. */
 export function overrideOf(
   overrides: readonly Override[],
   gate: Pick<StageGate, 'id' | 'fingerprint'>,
@@ -94,18 +91,17 @@ function lastsLonger(a: Override, b: Override): boolean {
 }
 
 /**
- * Instants that are tried at the most to find out when a gate is met by
- * itself; a gate changes only a few times before that, or never is.
+ * Limits the search for when a gate is met without its override. In practice a
+ * gate changes only a few times.
  */
 const MAX_CHANGES = 1_000;
 
 /**
- * What remains of a requirement that is passed over: who did so and why, and
- * until when, which ends when the override expires, or when the gate is met
- * by itself.
+ * Marks a requirement as overridden, until the override expires or the gate is
+ * met without it.
  *
- * @param unmet - The requirement by itself.
- * @param requirementAt - The same at another instant.
+ * @param unmet - The requirement without the override.
+ * @param requirementAt - Evaluates that requirement at another time.
  */
 export function overridden(
   unmet: Requirement,
@@ -127,7 +123,7 @@ export function overridden(
   return {
     ...unmet,
     status: 'Overridden',
-    message: `${personName(override.by)} overrode it ${
+    message: `Overridden by ${personName(override.by)} ${
       override.promotionId
         ? 'for this promotion'
         : `until ${instantName(override.expiresAt)}`

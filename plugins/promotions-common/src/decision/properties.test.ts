@@ -21,7 +21,7 @@ const requirementsAt = ({ snapshot, stage, freight }: World, at: number) =>
     stageQuestions(snapshotIndex(snapshot), stage, freight),
     freight,
     undefined,
-  ).requirementsAt(at, 'tell');
+  ).requirementsAt(at, 'full');
 
 const shown = ({ requirements }: Pick<Decision, 'requirements'>) =>
   requirements.map(({ id, status }) => `${id}: ${status}`).join(', ');

@@ -5,7 +5,7 @@ import { own } from '../support/own';
 import { SnapshotIndex } from './SnapshotIndex';
 import { RuledGate } from './stageGates';
 
-/** Gates that ask whether a version has proved itself elsewhere. */
+/** Gates that check whether a version has proved itself elsewhere. */
 const READINESS: RequirementKind[] = [
   'condition',
   'dependency',
@@ -14,7 +14,9 @@ const READINESS: RequirementKind[] = [
   'wait',
 ];
 
-/** They can ask anything, so an administrator's apply to a rollback too. */
+/**
+ * These can check anything, so the ones from policies also apply to rollbacks.
+ */
 const FREE_FORM: RequirementKind[] = ['check', 'expression'];
 
 const WAIVED: GateAnswer = Object.freeze({

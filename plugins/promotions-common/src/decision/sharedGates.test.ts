@@ -51,11 +51,11 @@ const MINUTES = [17, 3, 4, 9, 10, 0, 21, 5, 14, 2, 33, 12, 1, 19, 11, 7];
 describe('a gate that is the same for all freight', () => {
   it('is what it is at each instant, in whatever order they are asked', () => {
     const { asker } = inTurns('a', 10);
-    for (const purpose of ['probe', 'tell', 'probe'] as const) {
+    for (const purpose of ['probe', 'full', 'probe'] as const) {
       for (const minute of MINUTES) {
         const question = aQuestion({ now: at(minute) });
         const { status, until } = asker.byItself(question, purpose);
-        const fresh = inTurns('a', 10).asker.byItself(question, 'tell');
+        const fresh = inTurns('a', 10).asker.byItself(question, 'full');
         expect([minute, status, until]).toEqual([
           minute,
           fresh.status,
@@ -81,8 +81,8 @@ describe('a gate that is the same for all freight', () => {
 
   it('is told once for an instant, and keeps what it says', () => {
     const { asker, asked } = inTurns('a', 10);
-    const first = asker.byItself(aQuestion({ now: at(2) }), 'tell');
-    expect(asker.byItself(aQuestion({ now: at(2) }), 'tell')).toBe(first);
+    const first = asker.byItself(aQuestion({ now: at(2) }), 'full');
+    expect(asker.byItself(aQuestion({ now: at(2) }), 'full')).toBe(first);
     expect(asked).toEqual(['told']);
     expect(first).toEqual({
       id: 'a',
@@ -91,7 +91,7 @@ describe('a gate that is the same for all freight', () => {
       message: 'a at 2',
       until: toInstant(at(5)),
     });
-    expect(asker.byItself(aQuestion({ now: at(3) }), 'tell').message).toBe(
+    expect(asker.byItself(aQuestion({ now: at(3) }), 'full').message).toBe(
       'a at 3',
     );
   });
@@ -123,7 +123,7 @@ describe('a gate that is the same for all freight', () => {
 describe('a gate that is not the same for all freight', () => {
   it('is asked about each', () => {
     const { asker, asked } = inTurns('a', 10, { sameForAllFreight: false });
-    for (const purpose of ['probe', 'probe', 'tell', 'tell'] as const) {
+    for (const purpose of ['probe', 'probe', 'full', 'full'] as const) {
       asker.byItself(aQuestion({ now: at(2) }), purpose);
     }
     expect(asked).toEqual(['probed', 'probed', 'told', 'told']);
@@ -144,9 +144,9 @@ describe('a gate that is not the same for all freight', () => {
       sameForAllFreight: false,
       evaluate: () => answer,
     });
-    const first = asker.byItself(aQuestion(), 'tell');
+    const first = asker.byItself(aQuestion(), 'full');
     expect(first).toEqual({ id: 'a', kind: 'window', ...answer });
-    expect(asker.byItself(aQuestion(), 'tell')).toBe(first);
+    expect(asker.byItself(aQuestion(), 'full')).toBe(first);
   });
 });
 

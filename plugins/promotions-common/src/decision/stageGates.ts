@@ -18,41 +18,40 @@ import { own } from '../support/own';
 import { freezeFingerprint, gateFingerprint } from './fingerprint';
 
 /**
- * A gate of a stage, or a freeze that is meant for it, as its requirement has
- * it: people refer to it by that id.
+ * A gate or freeze of a stage, with the ID of its requirement.
  *
  * @public
  */
 export interface StageGate {
-  /** Id of the requirement; unique in the stage. */
+  /** ID of the requirement. Unique within the stage. */
   readonly id: string;
   readonly kind: RequirementKind;
-  /** Absent for a freeze. */
+  /** Unset for a freeze. */
   readonly gate?: Gate;
   readonly freeze?: Freeze;
   /** Name of the policy that adds it. */
   readonly policy?: string;
-  /** What overrides, and answers to checks, are bound to. */
+  /** Binds overrides and check results to this version of the gate. */
   readonly fingerprint: string;
 }
 
-/** A gate with its rule, whatever kind it is of. */
+/** A gate of any kind, bound to its rule. */
 export interface RuledGate extends StageGate {
   readonly class: EvaluationClass;
   readonly sameForAllFreight: boolean;
   readonly evaluate: (question: GateQuestion) => GateAnswer;
-  /** Its status, where nobody is told why. */
+  /** Evaluates only the status, without a message. */
   readonly probe?: (
     question: GateQuestion,
   ) => Pick<GateAnswer, 'status' | 'until'>;
 }
 
-/** What no gate is called, since availability is. */
+/** IDs of the availability requirements. */
 const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
 
 /**
- * All gates of a stage in the order in which they are asked: within each class
- * those of the document, those that policies add, and freezes.
+ * Returns a stage's gates in evaluation order. Within each class, the
+ * document's gates come first, then those from policies, then freezes.
  *
  * @public
  */
@@ -63,7 +62,7 @@ export function stageGates(
   return ruledGates(snapshot, stage);
 }
 
-/** As {@link stageGates}, with the rules. */
+/** Like {@link stageGates}, but includes the rules. */
 export function ruledGates(
   snapshot: Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes'>,
   stage: Stage,
@@ -84,7 +83,7 @@ export function ruledGates(
   );
 }
 
-/** Two policies or freezes may have one name; the later one gets a number. */
+/** Policies and freezes can share a name, so later ones get a number. */
 function unique(id: string, taken: Set<string>): string {
   let free = id;
   for (let n = 2; taken.has(free); n++) {
@@ -102,7 +101,7 @@ function ofGate(id: string, gate: Gate, policy?: string): RuledGate {
     gate,
     ...(policy === undefined ? {} : { policy }),
     ...ruled(gate, policy === undefined ? rule : rule.mandatory ?? rule),
-    // Hashing is left to who asks for it.
+    // Hashed lazily.
     get fingerprint() {
       return gateFingerprint(gate);
     },

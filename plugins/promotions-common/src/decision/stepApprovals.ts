@@ -15,25 +15,29 @@ import { fingerprint } from './fingerprint';
 import { verdictOf } from './instants';
 import { SnapshotIndex } from './SnapshotIndex';
 
-/** The kind of step that asks people. @public */
+/**
+ * The kind of the step that requests approval.
+ *
+ * @public
+ */
 export const APPROVAL_STEP = 'wait-for-approval';
 
 /**
- * What the step keeps in its output while it waits, so that whoever looks at
- * the pipeline knows whom it asks.
+ * Stored in the step's output while it waits, so that readers of the pipeline
+ * can see whose approval it needs.
  *
  * @public
  */
 export interface AskedByStep {
   gate: Omit<ApprovalGate, 'kind' | 'name'>;
-  /** What it says to them. */
+  /** Message for the approvers. */
   message?: string;
-  /** Entity ref of who asked for the promotion. */
+  /** Entity ref of the user who requested the promotion. */
   requestedBy?: string;
 }
 
 /**
- * What a step of a promotion or task asks people.
+ * An approval that a step of a promotion or task is waiting for.
  *
  * @public
  */
@@ -41,19 +45,20 @@ export interface StepApproval extends Pick<AskedByStep, 'message'> {
   work: AskingStep['work'];
   step: string;
   stage: string;
-  /** Id of the freight. */
+  /** ID of the freight. */
   freight: string;
-  /** Its name is the id by which people approve; see `stepApprovalId`. */
+  /** Its name is the ID to approve. See `stepApprovalId`. */
   gate: ApprovalGate;
   since: string;
   requestedBy?: string;
 }
 
 /**
- * The id by which people approve what a step asks. No gate and no freeze has
- * one like it: their names have no colon.
+ * Returns the ID under which users approve a step. It cannot collide with a
+ * gate or freeze, whose names have no colon.
  *
- * @param task - of which it is a step; left out: it is one of a promotion
+ * @param task - The task that contains the step. Omit for a promotion step.
+ *
  * @public
  */
 export function stepApprovalId(
@@ -63,13 +68,17 @@ export function stepApprovalId(
   return task ? `task:${task.phase}/${task.name}/${step}` : `step:${step}`;
 }
 
-/** Whether a step asks under this id, and not a gate. @public */
+/**
+ * Returns whether the ID refers to a step rather than a gate.
+ *
+ * @public
+ */
 export function isStepApprovalId(id: string): boolean {
   return /^(step|task):/.test(id);
 }
 
 /**
- * What steps under way ask people now.
+ * Returns the approvals that running steps are waiting for.
  *
  * @public
  */
@@ -103,9 +112,8 @@ export function stepApprovals(
 }
 
 /**
- * What a step asks under that id.
+ * Finds a step approval by stage, freight ID and approval ID.
  *
- * @param freight - Id of the freight.
  * @public
  */
 export function findStepApproval(
@@ -119,8 +127,8 @@ export function findStepApproval(
 }
 
 /**
- * How far the approval is that a step asks for: by the rule of approval gates,
- * over what was said since the step began.
+ * Evaluates a step approval like an approval gate, counting only decisions made
+ * since the step started.
  *
  * @public
  */
@@ -135,7 +143,7 @@ export function askStepApproval(
   );
   const answer = approvalRule.evaluate(gate, {
     index: new SnapshotIndex({ ...snapshot, approvals: said }),
-    // The rule looks at no more of them than what they are called.
+    // The rule reads only the stage name and the freight ID.
     stage: { name: asked.stage } as Stage,
     freight: { id: asked.freight } as FreightWithStatus,
     now: now.getTime(),
@@ -162,7 +170,7 @@ export function askStepApproval(
 }
 
 /**
- * The same as decisions are told.
+ * Evaluates a step approval and wraps the result in a decision.
  *
  * @public
  */
@@ -197,7 +205,7 @@ function placeOf(
   return promotion && { stage: promotion.stage, freight: promotion.freight[0] };
 }
 
-/** Undefined before the runner of the step has said whom it asks. */
+/** Undefined until the step has written its approvers to its output. */
 function askedBy({ output }: AskingStep): AskedByStep | undefined {
   const asked = output?.asked as Partial<AskedByStep> | undefined;
   return asked?.gate && Array.isArray(asked.gate.from)

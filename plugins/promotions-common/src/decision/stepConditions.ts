@@ -1,5 +1,6 @@
 import { conditionAt } from '../conditions';
 import { compares, Comparisons } from '../gates/condition/comparison';
+import { describeStatus } from '../gates/condition/describeStatus';
 import { isAbout } from '../gates/condition/isAbout';
 import { conditionRule } from '../gates/condition/rule';
 import {
@@ -14,34 +15,34 @@ import { toMillis } from '../time/instant';
 import { SnapshotIndex } from './SnapshotIndex';
 
 /**
- * What a step wants to know of a condition.
+ * The condition that a step waits for.
  *
  * @public
  */
 export interface StepConditionQuestion {
-  /** As a gate would ask. */
+  /** The condition, expressed as a gate. */
   gate: ConditionGate;
-  /** There is nothing to wait for any more where any of them compares so. */
+  /** Fails the wait if any matching condition satisfies these comparisons. */
   failWhen?: Comparisons;
-  /** ISO 8601: what was observed before does not count. */
+  /** ISO 8601. Earlier observations are ignored. */
   observedSince?: string;
-  /** Id of the freight that it is about. */
+  /** ID of the freight. */
   freight: string;
 }
 
 /** @public */
 export interface StepConditionAnswer {
   status: 'Met' | 'Waiting' | 'Failed';
-  /** One sentence. */
+  /** Human-readable explanation. */
   message: string;
-  /** ISO 8601: when the answer changes by the passing of time alone. */
+  /** ISO 8601 time at which the result changes without a new report. */
   until?: string;
-  /** What it was told by, where it was reported. */
+  /** The reported condition behind the result, if any. */
   condition?: Condition;
 }
 
 /**
- * How a condition compares, by the rule of condition gates.
+ * Evaluates a step's condition like a condition gate.
  *
  * @public
  */
@@ -82,7 +83,9 @@ export function askStepCondition(
   };
 }
 
-/** Too old to be in the snapshot, it is known to be nowhere now. */
+/**
+ * Placeholder for freight that is too old for the snapshot, and so in no stage.
+ */
 function unknownFreight(id: string): FreightWithStatus {
   return {
     id,
@@ -97,7 +100,7 @@ function unknownFreight(id: string): FreightWithStatus {
   };
 }
 
-/** One is enough, of the stage or of any of its targets. */
+/** One failing condition of the stage or any of its targets is enough. */
 function failure(
   index: SnapshotIndex,
   { gate, failWhen, freight }: StepConditionQuestion,
@@ -118,11 +121,9 @@ function failure(
   return (
     found && {
       status: 'Failed',
-      message: `${found.type} of ${
-        found.target === undefined
-          ? found.stage
-          : `${found.target} in ${found.stage}`
-      } is ${found.status}${aside(found.message ?? found.reason)}.`,
+      message: `${describeStatus(found)}${aside(
+        found.message ?? found.reason,
+      )}.`,
       condition: found,
     }
   );

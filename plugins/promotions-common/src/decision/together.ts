@@ -7,22 +7,22 @@ import type {
 import { createDecider } from './decide';
 
 /**
- * Decides about freight that goes together or not at all. Each member has to
- * meet everything; the answer is that of the one furthest from it, with the
- * others in `with`. Of one freight it is the usual decision.
+ * Decides for a set of freight that is promoted atomically. Every member must
+ * meet all requirements. Returns the decision of the member furthest from
+ * eligible, with the others in `with`.
  *
  * @public
  */
 export function decideTogether(options: {
   snapshot: PipelineSnapshot;
   stage: Stage;
-  /** At least one, and at most one of each origin. */
+  /** At least one, and at most one per origin. */
   members: readonly FreightWithStatus[];
   now: Date;
-  /** As for {@link createDecider}. */
+  /** See {@link createDecider}. */
   actor?: string;
   hidden?: ReadonlySet<string>;
-  /** As for a {@link Decider}. */
+  /** See {@link Decider}. */
   requestedBy?: string;
 }): Decision {
   const { snapshot, stage, members, now, requestedBy } = options;
@@ -37,7 +37,11 @@ export function decideTogether(options: {
   );
 }
 
-/** The decision for a set, from those for its members; at least one. @public */
+/**
+ * Combines the decisions of a set's members. Requires at least one.
+ *
+ * @public
+ */
 export function jointDecision(decisions: readonly Decision[]): Decision {
   const [furthest, ...others] = [...decisions].sort(
     (a, b) => distance(b) - distance(a),
@@ -45,7 +49,7 @@ export function jointDecision(decisions: readonly Decision[]): Decision {
   return others.length > 0 ? { ...furthest, with: others } : furthest;
 }
 
-/** Time alone is nearer than people, and they are nearer than a change. */
+/** Ranks waiting for time below waiting for users, and that below blocked. */
 function distance({ verdict, eligibleAt }: Decision): number {
   const never = Number.MAX_SAFE_INTEGER;
   return {
@@ -55,7 +59,11 @@ function distance({ verdict, eligibleAt }: Decision): number {
   }[verdict];
 }
 
-/** One decision for each freight that the decision is about. @public */
+/**
+ * Splits a joint decision into one decision per freight.
+ *
+ * @public
+ */
 export function memberDecisions({
   with: others = [],
   ...own

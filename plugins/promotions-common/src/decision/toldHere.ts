@@ -1,10 +1,10 @@
 import { Requirement } from '../model';
 
 /**
- * What a requirement says, for texts that are kept, or shown without their
- * decision: whoever may see the stage may read them, so they name no other
- * pipeline. Who holds a lock, and what is depended on, is told with the
- * decision, to those who may see it.
+ * Returns a requirement's message without the names of other pipelines, for
+ * text that is stored or shown to anyone who can view the stage. Lock holders
+ * and dependencies appear only in the decision, which is filtered by
+ * permission.
  *
  * @public
  */
@@ -12,13 +12,13 @@ export function toldHere(requirement: Requirement): string {
   const { kind, status, details = {}, message } = requirement;
   const isOpen = status === 'Waiting' || status === 'Unmet';
   if (kind === 'lock' && isOpen) {
-    return `Waits for the lock ${details.lock}.`;
+    return `Waiting for lock ${details.lock}.`;
   }
   if (kind === 'dependency' && isOpen) {
     const what = `related entities (${details.relation})`;
     return status === 'Waiting'
-      ? `Waits for a promotion to ${details.stage} of ${what}.`
-      : `Something is not ready in ${details.stage} of ${what}.`;
+      ? `Waiting for a promotion to ${details.stage} in ${what}.`
+      : `${details.stage} is not ready in ${what}.`;
   }
   return message;
 }

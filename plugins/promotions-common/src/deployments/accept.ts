@@ -4,28 +4,29 @@ import { impossibleDeployment } from './impossible';
 import { readReport } from './reading';
 
 /**
- * What an event does to its pipeline.
+ * The effect of a deployment event on its pipeline.
  *
  * @public
  */
 export interface DeploymentOutcome {
-  /** 202 accepted; 422 understood but impossible. */
+  /** 202 if accepted, 422 if the event cannot apply to the pipeline. */
   status: 202 | 422;
-  /** One sentence for the sender and the timeline. */
+  /** Message for the sender and the timeline. */
   message: string;
-  /** New state of the target; absent when the event changes nothing. */
+  /** New state of the target. Unset if the event changes nothing. */
   target?: TargetState;
-  /** The revision became freight, which enters the stage. */
+  /** Freight created from the revision. It enters the stage. */
   creates?: { id: string; origin: string; artifacts: Artifact[] };
-  /** What this event is about, which need not be the newest of the target. */
+  /** The subject of this event, which may not be the target's latest. */
   about?: { freight?: string; drift: boolean };
 }
 
 /**
- * Decides about one authenticated event. See domain.md, Deployment events.
- * Repetition (`id`) is the store's to notice.
+ * Evaluates an authenticated deployment event. The caller must deduplicate
+ * events by `id`.
  *
- * @param options - `now` is when it was received
+ * @param options - `now` is the time of receipt.
+ *
  * @public
  */
 export function acceptDeployment(options: {
@@ -64,8 +65,8 @@ export function acceptDeployment(options: {
     ? { status: 202, message, target, creates, about: { freight, drift } }
     : {
         status: 202,
-        message: `Nothing changed: there is a newer event for target ${
-          event.target
-        }${known ? `, from ${known.at}` : ''}.`,
+        message: `Event ignored: target ${event.target} has a newer event${
+          known ? `, from ${known.at}` : ''
+        }.`,
       };
 }

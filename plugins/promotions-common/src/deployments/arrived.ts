@@ -3,9 +3,9 @@ import { leftFor } from './meaning';
 import { reportAbout } from './reports';
 
 /**
- * What a promotion has left for a target, where all of it was there before:
- * nobody has anything to deploy, and so nobody will report it. Undefined where
- * it has changed something, or has left nothing that it told.
+ * Returns the revision that a promotion recorded for a target if the promotion
+ * changed nothing, so that no deployment will be reported. Undefined if it
+ * changed something or recorded no revision.
  *
  * @public
  */
@@ -22,7 +22,8 @@ export function hasArrived(
 
 /**
  * Whether the revision was written by an earlier promotion that the target has
- * not deployed yet. Finding nothing to change then does not mean that it runs.
+ * not deployed yet. In that case, an unchanged write does not mean that it is
+ * running.
  *
  * @internal
  */

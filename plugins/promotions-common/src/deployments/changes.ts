@@ -5,13 +5,13 @@ import { noChanges, PassChanges } from '../plan/changes';
 import { DeploymentOutcome } from './accept';
 
 /**
- * What an accepted event writes. Freight that it created enters the stage at
- * once: it was deployed there already, without a promotion. That it entered
- * counts from when the event was received, but never from before what was
- * there until then.
+ * Returns the changes that an accepted event writes. Freight that the event
+ * creates enters the stage immediately, because it is already deployed. It
+ * enters at the time of receipt, but never before the freight that it replaces.
  *
- * @param options - `alias` is for freight that is created; `receivedAt` is
- * when the event was received
+ * @param options - `alias` names new freight. `receivedAt` is the time of
+ * receipt.
+ *
  * @public
  */
 export function deploymentChanges(options: {

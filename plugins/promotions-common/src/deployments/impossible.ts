@@ -1,13 +1,17 @@
 import { DeploymentEvent } from '../api/schemas';
 
-/** What of a pipeline says which events about it are possible. @public */
+/**
+ * The stages and targets that a pipeline accepts events for.
+ *
+ * @public
+ */
 export interface ReportedPlaces {
   stages: Array<{ name: string; targets: Array<{ name: string }> }>;
 }
 
 /**
- * Why an event can never say anything about the pipeline, in one sentence;
- * undefined where it can. What is known of freight does not matter here.
+ * Returns why an event can never apply to the pipeline, or undefined if it can.
+ * Does not consider freight.
  *
  * @public
  */
@@ -17,14 +21,14 @@ export function impossibleDeployment(
 ): string | undefined {
   const stage = pipeline.stages.find(({ name }) => name === event.stage);
   if (!stage) {
-    return `The pipeline has no stage ${event.stage}; it has ${names(
+    return `Unknown stage ${event.stage}. Available stages: ${names(
       pipeline.stages,
     )}.`;
   }
   if (!stage.targets.some(({ name }) => name === event.target)) {
-    return `Stage ${stage.name} has no target ${event.target}; it has ${names(
-      stage.targets,
-    )}.`;
+    return `Unknown target ${event.target} in stage ${
+      stage.name
+    }. Available targets: ${names(stage.targets)}.`;
   }
   return event.revision?.trim() ? undefined : 'The event has no revision.';
 }

@@ -9,19 +9,23 @@ import {
   Stage,
 } from '../model';
 
-/** Where something was reported. @public */
+/**
+ * The stage and target of a report.
+ *
+ * @public
+ */
 export interface ReportedPlace {
   stage: Stage;
   target: string;
 }
 
 /**
- * What a revision means that is reported in a stage:
- * - freight, and with it what the stage has of other origins, as far as the
- *   revision holds that too;
- * - several, of which nobody can say which it is;
- * - nothing yet, as long as the history of its repository is not looked up;
- * - nothing that anybody knows.
+ * What a reported revision resolves to:
+ * - `freight`: one freight, plus freight of other origins that the revision
+ *   also contains
+ * - `ambiguous`: one of several freight
+ * - `open`: pending a lookup in the repository's history
+ * - `unknown`: no known freight
  *
  * @public
  */
@@ -32,21 +36,21 @@ export type Meaning =
   | { kind: 'unknown' };
 
 /**
- * Which of some commits lie in the history of another one, which somebody else
- * may have put on top of them.
+ * A query for which commits are ancestors of a reported commit, which may have
+ * been pushed on top of them.
  *
  * @public
  */
 export interface HistoryQuestion {
-  /** Whole hash. */
+  /** Full hash. */
   commit: string;
   /** Newest first. */
   among: Array<{ repository: string; commit: string }>;
 }
 
 /**
- * What promotions left outside for this place says most, then the artifacts of
- * freight, then the history of the repository.
+ * Resolves a revision by the revisions that promotions recorded, then by
+ * freight artifacts, then by repository history.
  *
  * @public
  */
@@ -64,7 +68,7 @@ export function meaningOf(
 }
 
 /**
- * What promotions have left for a target, newest first.
+ * Returns the revisions that promotions recorded for a target, newest first.
  *
  * @public
  */
@@ -91,7 +95,7 @@ function byPromotion(
     return undefined;
   }
   const meant = left.filter((_, index) => named[index] === best);
-  // What begins alike need not be the same.
+  // Revisions with the same prefix can differ.
   const isOne = best === 2 || new Set(meant.map(one => one.revision)).size < 2;
   return isOne
     ? withEarlier(snapshot, stage, left, meant[0])
@@ -99,8 +103,8 @@ function byPromotion(
 }
 
 /**
- * Promotions to one stage come one after the other, so that what was pushed to
- * a branch later holds what was pushed there before.
+ * Promotions to a stage are sequential, so a later push to a branch contains
+ * the earlier ones.
  */
 function withEarlier(
   snapshot: PipelineSnapshot,
@@ -129,7 +133,7 @@ function withEarlier(
   return { kind: 'freight', freight, also };
 }
 
-/** Each once, in that order. */
+/** The distinct freight of the revisions, in order. */
 function known(
   { freight }: PipelineSnapshot,
   left: PromotedRevision[],
@@ -171,8 +175,8 @@ function isOneSet(
 }
 
 /**
- * Those that are being promoted there, else those that the stage runs.
- * Undefined: there are none.
+ * Prefers freight that is being promoted to the stage, then its current
+ * freight. Undefined if there is neither.
  */
 function promotedAmong(
   snapshot: PipelineSnapshot,
@@ -213,7 +217,7 @@ function byHistory(
   );
 }
 
-/** Of freight whose own repository is deployed, with no step in between. */
+/** Commits of freight that is deployed straight from its own repository. */
 function promotedCommits(snapshot: PipelineSnapshot, stage: Stage) {
   return snapshot.freight
     .filter(freight => isPromotedTo(snapshot, stage, freight.id))
@@ -227,7 +231,7 @@ function promotedCommits(snapshot: PipelineSnapshot, stage: Stage) {
 }
 
 /**
- * Freight that the stage runs, or that a promotion is putting there.
+ * Whether the freight is current in the stage or being promoted to it.
  *
  * @internal
  */
@@ -264,10 +268,10 @@ function isBeingPromoted(
 }
 
 /**
- * The freight that an unknown revision becomes in a stage; undefined where it
- * becomes none: an origin that finds its freight by itself, or is given it by
- * others, takes none from who deploys, and where steps promote, a commit is one
- * of the repository that they write to.
+ * Returns the freight to create for an unknown revision. Undefined if the
+ * origin gets its freight from subscriptions or from other callers, or if the
+ * stage has steps and the revision is a commit, which then belongs to the
+ * repository that the steps write to.
  */
 export function freightOfUnknown(
   { pipeline, freight }: PipelineSnapshot,

@@ -15,25 +15,24 @@ import {
 } from './meaning';
 import { reportAbout, withReport } from './reports';
 
-/** What a target has reported, whatever it means. */
+/** A target's report before its revision is resolved. */
 export type Said = Omit<TargetState, 'freight' | 'drift' | 'reports'>;
 
-/** A report as it is understood now. */
+/** A report with its revision resolved. */
 export interface Reading {
-  /** One sentence. */
   message: string;
   freight?: string;
   drift: boolean;
-  /** The state of the target with it; absent where something newer is known. */
+  /** The updated target. Unset if a newer report exists. */
   target?: TargetState;
-  /** The revision becomes freight. */
+  /** Freight to create from the revision. */
   creates?: { id: string; origin: string; artifacts: Artifact[] };
 }
 
 /**
- * Understands what a target has reported.
+ * Resolves a report and applies it to the target.
  *
- * @param known - what was known of the target before
+ * @param previous - The target's state before the report.
  */
 export function readReport(
   snapshot: PipelineSnapshot,
@@ -68,7 +67,7 @@ export function readReport(
       message: drift
         ? `${freightVersion(freight)} was reported in ${nameOf(
             said,
-          )}, but it was not promoted there.`
+          )} but was not promoted there.`
         : `${freightVersion(freight)} in ${nameOf(said)}: ${said.phase}.`,
       freight: freight.id,
       drift,
@@ -83,7 +82,7 @@ export function readReport(
     return {
       message: `Revision ${said.revision} was reported in ${nameOf(
         said,
-      )} and was added as a new version.`,
+      )} and added as a new version.`,
       freight: creates.id,
       drift: false,
       target: add(known, creates, false),
@@ -118,8 +117,7 @@ function awaitsMerge(
 }
 
 /**
- * Why nobody knows what a target has reported, in one sentence; undefined
- * where it is known.
+ * Explains why a report's revision cannot be resolved. Undefined if it can.
  *
  * @internal
  */
@@ -139,14 +137,14 @@ function whyUnknown(
   const reported = `Revision ${said.revision} was reported in ${nameOf(said)}`;
   switch (meaning.kind) {
     case 'ambiguous':
-      return `${reported}. It may be ${listed(
+      return `${reported}. It could be ${listed(
         freightVersions(meaning.freight),
         'or',
       )}. Report a digest or a full commit hash instead.`;
     case 'open':
-      return `${reported}. Its history is being searched for a promoted commit.`;
+      return `${reported}. Searching its history for a promoted commit.`;
     default:
-      return `${reported}. It matches no version that the stage takes.`;
+      return `${reported}. It matches no version that the stage accepts.`;
   }
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../model';
 
 /**
- * What the target said about this freight, if that is what it has.
+ * Returns the target's current report for the freight, if it has one.
  *
  * @public
  */
@@ -62,7 +62,7 @@ function deployedBy({ phase, freight, running }: TargetReport) {
 }
 
 /**
- * The report by which the target has drifted.
+ * Returns the report that shows the target's drift, if any.
  *
  * @public
  */
@@ -73,8 +73,8 @@ export function driftOf(target: TargetState): TargetReport | undefined {
 }
 
 /**
- * The state without the drift of freight that has been promoted there; the
- * same one where there is none.
+ * Clears the drift of freight that has since been promoted. Returns the same
+ * object if nothing changes.
  *
  * @internal
  */
@@ -99,12 +99,13 @@ export function withoutDrift(
 }
 
 /**
- * What is known of a target once it has reported something. What it said about
- * other origins stays, and so does all, where nobody knows what it means.
+ * Applies a report to a target's state. Reports for other origins are kept, and
+ * an unresolved revision keeps all of them.
  *
- * @param known - what was known of it before
- * @param report - about freight of `origin`; of an unknown one where left out
- * @returns undefined where something newer is known, which it changes nothing of
+ * @param options - `known` is the previous state. `origin` is unset for an
+ * unresolved revision.
+ * @returns Undefined if a newer report exists.
+ *
  * @internal
  */
 export function withReport(options: {
@@ -146,8 +147,8 @@ export function withReport(options: {
 }
 
 /**
- * Older than what is known; of two at the same instant the one that ends the
- * deployment is the newer.
+ * Whether the report is older than the stored one. At the same time, a final
+ * phase wins over `Started`.
  */
 function isOvertaken(known: TargetReport, report: TargetReport): boolean {
   return (
@@ -155,13 +156,13 @@ function isOvertaken(known: TargetReport, report: TargetReport): boolean {
     (known.at === report.at &&
       report.phase === 'Started' &&
       known.revision === report.revision &&
-      // What was not understood then may be now.
+      // A revision that was unresolved may be resolved now.
       known.freight === report.freight &&
       known.drift === report.drift)
   );
 }
 
-/** By origin; also of a stage that has requested one origin alone so far. */
+/** Reports by origin, also for a stage that had only one origin until now. */
 function reportsOf(
   known: TargetState,
   freight: FreightWithStatus[],
@@ -182,7 +183,7 @@ function withReports(target: TargetState, all: OriginReport[]): TargetState {
   return {
     ...newest,
     reports: [...all].sort((a, b) => (a.origin < b.origin ? -1 : 1)),
-    // An unknown revision is of no origin.
+    // An unknown revision has no origin.
     drift:
       (target.freight === undefined && target.drift) ||
       all.some(({ drift }) => drift),

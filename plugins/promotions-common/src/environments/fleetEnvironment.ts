@@ -1,6 +1,6 @@
 /**
- * Where a stage counts in views of many pipelines: in the environment that it is
- * assigned to, or else under its own name.
+ * Returns the environment under which fleet views list a stage. Defaults to the
+ * stage's name.
  *
  * @public
  */

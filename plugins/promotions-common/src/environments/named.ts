@@ -10,21 +10,25 @@ import {
   StepDefinition,
 } from '../model';
 
-/** What a stage names, as far as its document tells. @public */
+/**
+ * The external resources that a stage's document refers to.
+ *
+ * @public
+ */
 export interface NamedPlaces {
-  /** What may be an address. */
+  /** Strings that may be URLs. */
   addresses: ReadonlySet<string>;
-  /** What may be a file or a folder. */
+  /** Strings that may be file or directory paths. */
   paths: ReadonlySet<string>;
   /** Branches and tags. */
   branches: ReadonlySet<string>;
   secrets: ReadonlySet<string>;
   targets: readonly string[];
-  /** Of configurations with the keys `cluster` and `namespace`. */
+  /** From configurations with `cluster` and `namespace` keys. */
   clusters?: readonly ClusterPlace[];
 }
 
-/** Keys whose texts are written or read somewhere, but lead nowhere. */
+/** Keys that hold content rather than a location. */
 const CONTENT = new Set([
   ...['body', 'comment', 'content', 'description', 'from', 'headers', 'json'],
   ...['labels', 'message', 'metadata', 'name', 'payload', 'set', 'text'],
@@ -32,10 +36,12 @@ const CONTENT = new Set([
 ]);
 
 /**
- * All places that the steps, tasks, conditions and gates of a stage name.
- * Expressions are filled in where their values are known before a promotion.
+ * Returns the resources that a stage's steps, tasks, conditions and gates refer
+ * to. Expressions are evaluated if their values are known before a promotion.
  *
- * @param entity - Optional. Without it, expressions that use `entity` are not filled in.
+ * @param entity - Optional. Without it, expressions that use `entity` are not
+ * evaluated.
+ *
  * @public
  */
 export function placesNamed(
@@ -65,7 +71,10 @@ export function placesNamed(
       memberNames(expression, 'secrets').forEach(name => secrets.add(name));
     }
   };
-  /** Of what is filled in elsewhere, only the address may be all that is known. */
+  /**
+   * A variable is substituted elsewhere, so only its use as a URL is
+   * recognized.
+   */
   const addVariables = (value: unknown) => {
     textsIn(value).forEach(({ text }) => addresses.add(text));
     expressionsIn(value).forEach(({ expression }) =>
@@ -105,7 +114,7 @@ export function placesNamed(
   };
 }
 
-/** Of each target, where the steps may name it. */
+/** The targets that a step runs for. */
 function targetsOf(
   { target: own }: StepDefinition,
   { promotion, targets }: Stage,
@@ -116,7 +125,7 @@ function targetsOf(
   return promotion.forEachTarget ? targets : [undefined];
 }
 
-/** What the steps of a bundle see as `parameters`. */
+/** The `parameters` that a bundle's steps receive. */
 function parametersOf(
   bundle: StepBundle | undefined,
   known: Record<string, unknown>,
@@ -156,7 +165,7 @@ function expressionsIn(value: unknown) {
   }
 }
 
-/** Each with the key that it stands at. */
+/** All strings in the value, each with its key. */
 function textsIn(
   value: unknown,
   key = '',

@@ -5,34 +5,35 @@ import { Report } from '../document/Report';
 import { Gate } from '../model';
 import { GateRule } from './GateRule';
 
-/** What is around the gates of a document, or of a policy, that are checked. */
+/** Context for validating the gates of a document or policy. */
 export interface GateSurroundings {
   report: Report;
   registry: Pick<DocumentRegistry, 'conditionSources'>;
-  /** Absent: what the gates will reach is not checked. */
+  /** Optional. Without it, outbound access is not validated. */
   reach?: DocumentReach;
-  /** Stages with the names of their targets; absent: they are not known. */
+  /** Target names by stage, if known. */
   targets?: ReadonlyMap<string, string[]>;
-  /** There is no other stage that the freight comes from. */
+  /** True if the stage has no upstream stage. */
   withoutUpstream?: boolean;
 }
 
-/** All that there is to one kind of gate, from how it is written to when it is met. */
+/** Defines a kind of gate: its schema, validation, defaults and rule. */
 export interface GateKind<
   TGate extends Gate = Gate,
   TSchema extends z.ZodType = z.ZodType,
 > {
-  /** What people write below the key that is called like the kind. */
+  /** Schema of the value under the kind's key. */
   schema: TSchema;
   /**
-   * Tells what is wrong and the schema cannot see. Called for every gate: what
-   * is asked may be missing, or have any shape.
+   * Reports problems that the schema cannot detect. Called for every gate, so
+   * the value may be missing or malformed.
    */
   check?(asked: Cursor, surroundings: GateSurroundings): void;
-  /** The same for all gates of the kind in a list, of which some may be missing. */
+  /**
+   * Like `check`, for all gates in a list at once. Some values may be missing.
+   */
   checkAll?(asked: readonly Cursor[], surroundings: GateSurroundings): void;
-  /** The gate as the engine has it: with every default, and in milliseconds. */
+  /** Applies defaults and converts durations to milliseconds. */
   normalize(asked: z.output<TSchema>): Omit<TGate, 'kind' | 'name'>;
-  /** When the gate is met. */
   rule: GateRule<TGate>;
 }

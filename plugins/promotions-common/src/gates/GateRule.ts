@@ -2,64 +2,63 @@ import { SnapshotIndex } from '../decision/SnapshotIndex';
 import { FreightWithStatus, Requirement, Stage } from '../model';
 
 /**
- * The order in which requirements are asked, cheapest first. A class is asked
- * only once every class before it is met; people may decide earlier.
- * Availability belongs to `static`.
+ * Evaluation order, cheapest first. A class is evaluated only once all earlier
+ * ones are met, except that users can approve earlier. Availability belongs to
+ * `static`.
  */
 export const EVALUATION_CLASSES = [
-  /** What is known without looking at anything outside. */
+  /** Needs no external state. */
   'static',
-  /** What has been reported about stages and other pipelines. */
+  /** Reported state of stages and other pipelines. */
   'state',
-  /** What people have to say. */
+  /** Approvals. */
   'people',
-  /** What external systems are asked. */
+  /** Calls to external systems. */
   'checks',
-  /** What is taken while a promotion runs. */
+  /** Locks held during a promotion. */
   'locks',
 ] as const;
 
 export type EvaluationClass = (typeof EVALUATION_CLASSES)[number];
 
-/** What is asked of a gate. */
+/** Input for evaluating a gate. */
 export interface GateQuestion {
   index: SnapshotIndex;
   /** The stage that the freight would enter. */
   stage: Stage;
   freight: FreightWithStatus;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   now: number;
-  /** Id of the requirement that the gate yields. */
+  /** ID of the gate's requirement. */
   id: string;
   /**
-   * Milliseconds since 1970: from when on the freight is available to the
-   * stage, by what is known now; Infinity while more than time is missing.
+   * When the freight is available to the stage, in epoch milliseconds. Infinity
+   * if waiting is not enough.
    */
   availableFrom: number;
-  /** Entity ref of who asks for the promotion, if anybody does. */
+  /** Entity ref of the requester, if any. */
   requestedBy: string | undefined;
 }
 
-/** A requirement without what every gate has: its id and kind. */
+/** A requirement without the fields that come from the gate itself. */
 export type GateAnswer = Omit<
   Requirement,
   'id' | 'kind' | 'status' | 'policy' | 'override'
 > & {
-  /** `NotEvaluated`: it has nothing to say before the freight is available. */
+  /** `NotEvaluated` if the gate depends on the freight being available. */
   status: 'Met' | 'Waiting' | 'Unmet' | 'NotEvaluated';
 };
 
 /**
- * How one kind of gate, or a freeze, is met. An answer holds until the instant
- * that is its `until`, at which its status changes; for ever without one. Its
- * words tell nothing that changes before. An answer that is the same each time
- * may be one frozen object.
+ * Evaluates one kind of gate, or a freeze. A result is valid until its `until`,
+ * when its status changes, or indefinitely without one. Its message must stay
+ * true for that long. A constant result can be a shared frozen object.
  */
 export interface GateRule<TAsked> {
   class: EvaluationClass;
   /**
-   * Whether the answer is the same for all freight of the stage, whoever asks:
-   * then it is asked once. Left out: it is not.
+   * Whether the result is independent of the freight and the requester, and so
+   * can be cached. Defaults to false.
    */
   sameForAllFreight?(asked: TAsked): boolean;
   evaluate(asked: TAsked, question: GateQuestion): GateAnswer;
@@ -69,8 +68,9 @@ export interface GateRule<TAsked> {
    */
   mandatory?: GateRule<TAsked>;
   /**
-   * The same without words, where these take long: what is asked at thousands
-   * of instants to find the one that people are told. Left out: `evaluate`.
+   * Evaluates only the status. Useful if messages are expensive, because
+   * searching for `eligibleAt` can evaluate a gate thousands of times. Defaults
+   * to `evaluate`.
    */
   probe?(
     asked: TAsked,

@@ -7,12 +7,12 @@ import { GateKind, GateSurroundings } from './GateKind';
 import { GATE_KINDS, gateKinds } from './kinds';
 import { defaultGateName, kindOf } from './normalizeGate';
 
-/** Requirements that every stage has; a gate cannot be told from them. */
+/** Names of the built-in requirements, which gates cannot use. */
 const REQUIREMENTS = ['origin', 'rejected', 'upstream', 'soak'];
 
 const kinds = Object.entries<GateKind>(gateKinds);
 
-/** Each gate makes sense by itself, and beside the others of its list. */
+/** Validates each gate, and the list as a whole. */
 export function* checkGates(
   gates: Cursor[],
   surroundings: GateSurroundings,
@@ -44,9 +44,9 @@ function checkName(name: Cursor, report: Report) {
   if (name.text !== undefined && REQUIREMENTS.includes(name.text)) {
     report.add(
       name.path,
-      `Every stage already has a requirement called ${shown(
+      `The name ${shown(
         name.text,
-      )}. Give the gate another name.`,
+      )} is reserved for a built-in requirement. Rename the gate.`,
     );
   }
 }
@@ -60,9 +60,9 @@ function checkKind(gate: Cursor, report: Report) {
   if (asked.length > 1) {
     report.add(
       gate.path,
-      `The gate is of ${asked.length} kinds: ${listed(
+      `The gate has ${asked.length} kinds: ${listed(
         asked,
-      )}. Make a gate of each.`,
+      )}. Use a separate gate for each.`,
     );
   }
   if (given.every(key => key === 'name')) {

@@ -2,8 +2,8 @@ import type { FreightWithStatus } from '../model';
 import type { GateQuestion } from './GateRule';
 
 /**
- * The other members of the set that is decided about, or else of the one in
- * which the freight waits or is on its way.
+ * The other members of the set under evaluation, or else of the freight's
+ * pending or running promotion.
  */
 export function comingWith({
   index,

@@ -6,8 +6,8 @@ import { GateAnswer, GateRule } from './GateRule';
 import { statusOf, windowStatus } from './window/rule';
 
 /**
- * Met while no window of the freeze is open. One that has no end is not
- * waited for: somebody has to end it. One that cannot be read holds.
+ * Met while no window of the freeze is active. A freeze without an end is Unmet
+ * rather than Waiting. Invalid windows block.
  */
 export const freezeRule: GateRule<Freeze> = {
   class: 'static',
@@ -19,7 +19,7 @@ export const freezeRule: GateRule<Freeze> = {
       const text = error instanceof Error ? error.message : String(error);
       return {
         status: 'Unmet',
-        message: `The windows of the freeze ${freeze.name} are not valid: ${text}`,
+        message: `Freeze ${freeze.name} has invalid windows: ${text}`,
         details: { error: text },
         ...who(freeze),
       };
@@ -30,8 +30,8 @@ export const freezeRule: GateRule<Freeze> = {
 };
 
 /**
- * Whether no window of the freeze is open or opens ever again, as far as is
- * looked ahead. One that cannot be read is not over.
+ * Returns whether a freeze has no active or future window within the search
+ * horizon. A freeze with invalid windows is never over.
  *
  * @public
  */
@@ -81,15 +81,15 @@ function messageOf(
     nextChangeAt === null ? undefined : describeInstant(nextChangeAt, timeZone);
   if (open) {
     return change
-      ? `The freeze ${name} begins ${change}.`
-      : `The freeze ${name} is over.`;
+      ? `Freeze ${name} starts ${change}.`
+      : `Freeze ${name} has ended.`;
   }
   const by = createdBy ? ` by ${personName(createdBy)}` : '';
-  const end = change ?? `somebody ends the freeze ${name}`;
+  const end = change ?? `freeze ${name} is lifted`;
   return `Frozen${by} until ${end}: ${sentence(reason)}`;
 }
 
-/** Those in the configuration end with the next configuration. */
+/** A freeze from the app configuration can only be ended there. */
 function who({ source }: Freeze): Pick<GateAnswer, 'who'> {
   return source === 'database'
     ? { who: ['permission:promotions.freeze.manage'] }

@@ -15,8 +15,8 @@ import { windowKind } from './window';
 type GateOf<TKind extends Gate['kind']> = Extract<Gate, { kind: TKind }>;
 
 /**
- * Every kind of gate, in the order in which they are listed to people. All that
- * there is to a kind is in the folder of its name.
+ * All gate kinds, in display order. Each is defined in the directory of its
+ * name.
  */
 export const gateKinds = {
   condition: conditionKind,
@@ -31,10 +31,8 @@ export const gateKinds = {
   verifiedIn: verifiedInKind,
 } satisfies { [TKind in Gate['kind']]: GateKind<GateOf<TKind>> };
 
-/** The names of all kinds. */
 export const GATE_KINDS = Object.keys(gateKinds) as Array<Gate['kind']>;
 
-/** When a gate is met, by its kind. */
 export function ruleOf<TKind extends Gate['kind']>(
   gate: GateOf<TKind>,
 ): GateRule<GateOf<TKind>> {

@@ -1,12 +1,11 @@
 /**
- * The first of the instants after now at which the status is another one than
- * now; undefined when it is the same at all of them. It must not change in
- * between.
+ * Returns the first of the given times after `now` at which the status differs,
+ * or undefined. The status must be constant between them.
  *
- * @param instants - Milliseconds since 1970, in any order; those that are not
- * finite, or not after now, are passed over.
- * @param tries - How many of them are looked at; the one after them counts as
- * a change, so that nothing takes for ever.
+ * @param instants - Epoch milliseconds in any order. Past and infinite ones are
+ * ignored.
+ * @param tries - Maximum number of times to evaluate. The next one counts as a
+ * change.
  */
 export function nextStatusChange<TStatus>(
   { now, status }: { now: number; status: TStatus },

@@ -3,9 +3,9 @@ import { Gate } from '../model';
 import { GATE_KINDS, gateKinds } from './kinds';
 
 /**
- * Gates with every default filled in; the documents must have been checked.
+ * Applies defaults to a validated gate.
  *
- * @param index - the place in the list, from which a gate without a name gets one
+ * @param index - Position in the list, used for the default name.
  */
 export function normalizeGate(gate: GateDocument, index: number): Gate {
   const kind = kindOf(gate);
@@ -16,12 +16,12 @@ export function normalizeGate(gate: GateDocument, index: number): Gate {
   } as Gate;
 }
 
-/** `condition-1`, `window-2`: the kind, and the place in the list. */
+/** The kind and position, such as `condition-1`. */
 export function defaultGateName(kind: Gate['kind'], index: number): string {
   return `${kind}-${index + 1}`;
 }
 
-/** The kind of a gate; the first one where it has wrongly got several. */
+/** The kind of a gate. If an invalid gate has several, the first. */
 export function kindOf(gate: object): Gate['kind'] {
   return GATE_KINDS.find(kind => Object.hasOwn(gate, kind)) ?? 'expression';
 }

@@ -3,7 +3,7 @@ import { nameField } from '../document/schema/fields';
 import { Gate } from '../model';
 import { GATE_KINDS, gateKinds } from './kinds';
 
-/** The most gates that a stage, or a policy, may have. */
+/** Maximum number of gates per stage or policy. */
 export const MAX_GATES = 50;
 
 type KindFields = {

@@ -11,9 +11,9 @@ import { healthTypes } from './health';
 /** @public */
 export interface DeployOutcome {
   state: TaskState;
-  /** One sentence: what it waits for, why it failed, or that it is through. */
+  /** Describes the progress, failure or success. */
   message: string;
-  /** ISO 8601: when the last of what was waited for came true. */
+  /** ISO 8601 time at which the last awaited event happened. */
   since: string;
 }
 
@@ -29,12 +29,12 @@ export interface DeployOutcome {
 export function evaluateDeploy(options: {
   stage: Stage;
   freight: string;
-  /** Ids of the freight of other origins that the stage has. */
+  /** IDs of the stage's freight of other origins. */
   alongside?: string[];
   since: string;
   targets: TargetState[];
   conditions: Condition[];
-  /** What is watched beside the conditions of the stage, while the freight is there. */
+  /** Additional conditions to watch while the freight is in the stage. */
   healthChecks?: ConditionWatch[];
 }): DeployOutcome {
   const { stage, freight, alongside = [], healthChecks = [] } = options;
@@ -87,15 +87,15 @@ export function whyReplaced(
 }
 
 /**
- * The first part of the deploy phase: whether enough targets report the
- * freight.
+ * Evaluates the first part of the deploy phase: whether enough targets report
+ * the freight.
  *
  * @public
  */
 export function evaluateTargets(options: {
   stage: Pick<Stage, 'name' | 'targets' | 'requiredTargets'>;
   freight: string;
-  /** When it came, or is to have come, there. */
+  /** When the freight entered the stage, or is assumed to have. */
   since: string;
   targets: TargetState[];
   /** A target whose pull request was closed is not waited for after a failure. */
@@ -109,7 +109,7 @@ export function evaluateTargets(options: {
       since,
     };
   }
-  // A target that was renamed or removed speaks for the stage no more.
+  // Ignore targets that were renamed or removed.
   const declared = new Set(stage.targets.map(({ name }) => name));
   const reported = all.flatMap(state => {
     const { target } = state;
@@ -152,13 +152,13 @@ export function evaluateTargets(options: {
       .join(', ');
     return {
       state: 'Failed',
-      message: `The deployment failed in ${why}.`,
+      message: `Deployment failed in ${why}.`,
       since: failed.map(target => target.receivedAt).reduce(later, since),
     };
   }
   return {
     state: 'Progressing',
-    message: `Deployed to ${count}; ${required} must report success.`,
+    message: `Deployed to ${count} (${required} required).`,
     since,
   };
 }
@@ -168,7 +168,7 @@ interface HealthFacts {
   conditions: Condition[];
   /** Names of the targets that have deployed the freight. */
   arrived: string[];
-  /** Ids of the freight that a result may be about. */
+  /** IDs of the freight that a result may be about. */
   versions: string[];
 }
 
@@ -208,11 +208,11 @@ function describeMissing(
 ): string {
   const where = place ? ` in ${place}` : '';
   if (!condition) {
-    return `Waiting for a new report of ${type}${where}.`;
+    return `Waiting for a new ${type} report${where}.`;
   }
-  // It is put into brackets, where a sentence needs no full stop.
+  // The text goes in parentheses, so drop its period.
   const why = (condition.message ?? condition.reason)?.replace(/\.$/, '');
-  return `Waiting for ${type}${where}: it is ${condition.status}${
+  return `Waiting for ${type}${where}, currently ${condition.status}${
     why ? ` (${why})` : ''
   }.`;
 }

@@ -1,23 +1,23 @@
 import { RunState, TaskState } from '../model';
 
 /**
- * One task of a phase as far as the phase's state depends on it.
+ * The part of a task that determines the state of its phase.
  *
  * @public
  */
 export interface TaskOutcome {
   state: TaskState;
-  /** A failed task that does not block is a warning. Default: true. */
+  /** If false, a failure is only a warning. Defaults to true. */
   blocking?: boolean;
 }
 
 /**
- * State of a phase from the states of its tasks. The order is Keptn's: failure
- * before progress before pending before unknown before tasks that are missing,
- * and a warning only where everything else is through.
+ * Derives the state of a phase from its tasks. Precedence follows Keptn:
+ * failed, progressing, pending, unknown, missing tasks, warning, succeeded.
  *
- * @param tasks - the tasks that exist
- * @param total - how many there should be
+ * @param tasks - The existing tasks.
+ * @param total - The expected number of tasks.
+ *
  * @public
  */
 export function aggregatePhase(
@@ -48,7 +48,7 @@ export interface PhaseOutcome {
 }
 
 /**
- * A phase that is over without having failed.
+ * Returns whether a phase finished without failing.
  *
  * @public
  */
@@ -57,8 +57,8 @@ export function hasPassed(state: TaskState): boolean {
 }
 
 /**
- * State of a run from its phases in order: a failed phase deprecates those
- * after it and fails the run.
+ * Derives the state of a run from its ordered phases. A failed phase fails the
+ * run and deprecates the later phases.
  *
  * @public
  */

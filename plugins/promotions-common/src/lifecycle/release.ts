@@ -27,8 +27,7 @@ const WHILE: Record<(typeof PHASES)[number], ReleaseState> = {
 };
 
 /**
- * The phase of a run that has failed, if one has. A run that was superseded
- * keeps it.
+ * Returns the failed phase of a run, if any, even if the run was superseded.
  *
  * @public
  */
@@ -37,7 +36,7 @@ export function failedPhase(run: StageRun): 'deploy' | TaskPhase | undefined {
 }
 
 /**
- * The phase that a run is in while it goes on.
+ * Returns the current phase of a run in progress.
  *
  * @public
  */
@@ -46,15 +45,18 @@ export function presentPhase(run: StageRun): 'deploy' | TaskPhase {
 }
 
 /**
- * One state for all that comes of a promotion: the worst that is true.
+ * Summarizes a promotion, its run and any rollback in one state. The worst
+ * wins.
  *
  * @public
  */
 export function releaseOutcome(options: {
   promotion: Pick<Promotion, 'phase' | 'message' | 'abortRequestedBy'>;
-  /** What followed from it. */
+  /** The run that the promotion started. */
   run?: StageRun;
-  /** The promotion that took the stage back from it: why a policy did, or who did. */
+  /**
+   * The promotion that rolled it back, with the policy's reason or the user.
+   */
   rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }): ReleaseOutcome {
   const { promotion, run, rollback } = options;
@@ -79,18 +81,18 @@ function stateOf(run: StageRun): ReleaseState {
   return run.state === 'Progressing' ? WHILE[presentPhase(run)] : run.state;
 }
 
-/** The promotion itself was not aborted: that is told apart. */
+/** Distinguishes aborted checks from an aborted promotion. */
 function messageOf({ abortedBy, message }: StageRun): string {
   return abortedBy === undefined
     ? message
-    : `The checks were aborted by ${personName(abortedBy)}.`;
+    : `Checks aborted by ${personName(abortedBy)}.`;
 }
 
-/** What had failed is still told; that all went well is not. */
+/** Keeps a failure message, but drops a success message. */
 function takenBack(run: StageRun, by: string | undefined): string {
   return [
     stateOf(run) === 'Failed' && messageOf(run),
-    by && `It was rolled back by ${personName(by)}.`,
+    by && `Rolled back by ${personName(by)}.`,
   ]
     .filter(Boolean)
     .join(' ');

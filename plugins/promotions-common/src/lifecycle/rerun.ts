@@ -3,12 +3,16 @@ import { hasPassed } from './phase';
 import { declaredTasks } from './run';
 import { isUnfinished } from './tasks';
 
-/** Whether something can be done with a run now. @public */
+/**
+ * Whether an action on a run is possible now.
+ *
+ * @public
+ */
 export type Possible =
   | { possible: true; reason?: undefined }
   | {
       possible: false;
-      /** One sentence or two: why not, and what to do instead. */
+      /** Why not, and what to do instead. */
       reason: string;
     };
 
@@ -18,15 +22,15 @@ function no(reason: string): Possible {
   return { possible: false, reason };
 }
 
-/** What a phase is called within a sentence. */
+/** Phase names for use in messages. */
 const NAMES: Record<TaskPhase, string> = {
   verification: 'verification',
   promotionTasks: 'promotion tasks',
 };
 
 /**
- * Whether a phase of the run can be run again now, with the phases after it:
- * only for what the stage runs now, and when nothing is under way.
+ * Returns whether a phase and the ones after it can be rerun. The freight must
+ * be current in the stage, and no task may be running.
  *
  * @public
  */
@@ -38,7 +42,7 @@ export function canRerun(options: {
   const { snapshot, run, phase } = options;
   const stage = snapshot.pipeline.stages.find(({ name }) => name === run.stage);
   if (!stage) {
-    return no(`The pipeline no longer has a stage ${run.stage}.`);
+    return no(`Stage ${run.stage} no longer exists.`);
   }
   const isCurrent = snapshot.current.some(
     entry =>
@@ -55,16 +59,16 @@ export function canRerun(options: {
     return no(
       run.state === 'Failed'
         ? 'The deployment failed, so there is nothing to verify. Fix the deployment, or promote the version again.'
-        : 'The version is still being deployed. The tasks start after that.',
+        : 'The version is still being deployed. Tasks start afterwards.',
     );
   }
   if (run.state === 'Progressing' || hasUnfinished(snapshot, run)) {
     return no(
-      'The tasks are still running. Wait until they have ended, or abort them.',
+      'Tasks are still running. Wait for them to finish, or abort them.',
     );
   }
   if (phase === 'promotionTasks' && !hasPassed(run.verification)) {
-    return no('The verification has not succeeded. Run that again instead.');
+    return no('Verification has not succeeded. Rerun it instead.');
   }
   if (declaredTasks(stage, phase).length === 0 && hasPassed(run[phase])) {
     return no(`${run.stage} has no ${NAMES[phase]}.`);
@@ -73,9 +77,8 @@ export function canRerun(options: {
 }
 
 /**
- * The run with a phase, and those after it, to be run again. The next pass
- * makes their tasks, as the document declares them then. That its freight is
- * verified is not taken back.
+ * Resets a phase and the ones after it. The next pass creates their tasks from
+ * the document at that time. The freight stays verified.
  *
  * @public
  */
@@ -90,9 +93,7 @@ export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
     state: 'Progressing',
     round: run.round + 1,
     promotionTasks: 'Pending',
-    message: `The ${NAMES[phase]} ${
-      phase === 'verification' ? 'is' : 'are'
-    } running again.`,
+    message: `Rerunning ${NAMES[phase]}.`,
   };
   return phase === 'verification'
     ? {
@@ -104,7 +105,7 @@ export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
 }
 
 /**
- * Whether the run can be aborted now: while tasks of it are under way.
+ * Returns whether the run can be aborted, which requires unfinished tasks.
  *
  * @public
  */
@@ -114,7 +115,7 @@ export function canAbort(options: {
 }): Possible {
   const { snapshot, run } = options;
   if (run.state !== 'Progressing') {
-    return no(`The stage run has already ended: it is ${run.state}.`);
+    return no(`The stage run has already ended as ${run.state}.`);
   }
   return hasUnfinished(snapshot, run)
     ? YES

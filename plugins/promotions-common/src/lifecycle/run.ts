@@ -20,27 +20,35 @@ import {
   tasksOf,
 } from './tasks';
 
-/** What a run has come to. @public */
+/**
+ * The result of evaluating a run.
+ *
+ * @public
+ */
 export interface RunOutcome {
   run: StageRun;
-  /** ISO 8601: when its verification passed, where it does so now. */
+  /**
+   * ISO 8601 time at which verification passed. Set only when it has just
+   * passed.
+   */
   verifiedAt?: string;
   /**
-   * The phase that begins: its tasks are to be made, as the document declares
-   * them now, and then the run is to be looked at again.
+   * The phase that starts. The caller must create its tasks from the current
+   * document, then evaluate the run again.
    */
   begins?: TaskPhase;
-  /** A sentence about each phase that was looked at. */
+  /** A message for each evaluated phase. */
   messages: Partial<Record<'deploy' | TaskPhase, string>>;
 }
 
 /**
- * The run as it follows from what is known now. What has passed stays so: a
- * later loss of health shows as a condition, and does not take *verified*
- * back. A run that failed recovers when its targets report success after all;
- * one that failed in a later phase only when that is run again.
+ * Computes the next state of a run. A passed phase stays passed: a later loss
+ * of health shows as a condition and does not revoke verification. A failed
+ * deployment recovers if its targets later report success. A failed task phase
+ * recovers only when it is rerun.
  *
- * @param options - `tasks` may be those of other runs too
+ * @param options - `tasks` may include tasks of other runs.
+ *
  * @public
  */
 export function evaluateRun(options: {
@@ -48,9 +56,9 @@ export function evaluateRun(options: {
   stage: Stage;
   targets: TargetState[];
   conditions: Condition[];
-  /** What is watched beside the conditions of the stage, while the freight is there. */
+  /** Additional conditions to watch while the freight is in the stage. */
   healthChecks?: ConditionWatch[];
-  /** Ids of the freight of other origins that the stage has. */
+  /** IDs of the stage's freight of other origins. */
   alongside?: string[];
   tasks: StageTask[];
   now: Date;
@@ -134,7 +142,7 @@ export function evaluateRun(options: {
   if (overall === 'Progressing') {
     delete next.finishedAt;
   } else if (overall !== run.state || run.finishedAt === undefined) {
-    // A failure that is reported again keeps the time at which it began.
+    // A repeated failure keeps its original time.
     next.finishedAt = since ?? now;
   }
   return { run: next, messages, verifiedAt, begins };
@@ -161,7 +169,7 @@ function pauseOrResume(options: {
   const pause =
     whyReplaced(stage, run.freight, targets) ??
     (isStale && tasks.some(isUnfinished)
-      ? 'Verification restarts when its earlier tasks have ended.'
+      ? 'Verification restarts when its earlier tasks have finished.'
       : undefined);
   if (pause) {
     return { run: { ...paused, message: pause }, pause };
@@ -172,8 +180,8 @@ function pauseOrResume(options: {
 }
 
 /**
- * Whether nothing changes the run any more, unless it is run again: all but
- * one that goes on, or whose deployment failed and may still succeed.
+ * Returns whether a run is final unless it is rerun. A failed deployment is not
+ * final, because it can still succeed.
  *
  * @public
  */
@@ -186,12 +194,12 @@ export function isRunOver({ state, deploy }: StageRun): boolean {
 }
 
 /**
- * Whether freight has failed in the stage: to be deployed, to be verified, or
- * in a promotion task that blocks. A run that was superseded keeps how far it
- * had come; one that was superseded while it was verified again, without ever
- * having been verified, had failed before.
+ * Returns whether a run failed in deployment, in verification or in a blocking
+ * promotion task. A superseded run keeps its phase results. If it was
+ * superseded during a rerun and never verified, it had already failed.
  *
- * @param status - of the freight
+ * @param status - The freight's status.
+ *
  * @public
  */
 export function hasRunFailed(run: StageRun, status: FreightStatus): boolean {

@@ -4,10 +4,14 @@ import { formatDuration } from '../time';
 import { toInstant, toMillis } from '../time/instant';
 import { aggregatePhase } from './phase';
 
-/** The two phases of tasks, in the order in which they come. @public */
+/**
+ * The two task phases, in order.
+ *
+ * @public
+ */
 export const TASK_PHASES = ['verification', 'promotionTasks'] as const;
 
-/** What people call a task of the phase. */
+/** Names for use in messages. */
 const WORDS: Record<TaskPhase, { one: string; many: string }> = {
   verification: { one: 'verification task', many: 'verification tasks' },
   promotionTasks: { one: 'promotion task', many: 'promotion tasks' },
@@ -20,7 +24,7 @@ const UNFINISHED: ReadonlySet<TaskState> = new Set<TaskState>([
 ]);
 
 /**
- * Whether something of it is still to come.
+ * Returns whether a task is pending, running or in an unknown state.
  *
  * @public
  */
@@ -29,8 +33,7 @@ export function isUnfinished({ state }: Pick<StageTask, 'state'>): boolean {
 }
 
 /**
- * Tasks of one phase of a run, of its present round, in the order of the
- * document.
+ * Returns the tasks of one phase in a run's current round, in document order.
  *
  * @public
  */
@@ -50,7 +53,7 @@ export function tasksOf(
 }
 
 /**
- * Whether a task that blocks has failed, while others may still be under way.
+ * Whether a blocking task has failed, even if others are still running.
  *
  * @internal
  */
@@ -62,19 +65,18 @@ function isFailure({ state, blocking }: StageTask): boolean {
   return state === 'Failed' && blocking;
 }
 
-/** Where a phase of tasks stands. @internal */
+/** @internal */
 export interface TaskPhaseOutcome {
   state: TaskState;
-  /** One sentence: what it waits for, why it failed, or that it is through. */
+  /** Describes the progress, failure or success. */
   message: string;
-  /** ISO 8601: when the last of its tasks ended; undefined: there is none. */
+  /** ISO 8601 time at which the last task finished, if any has. */
   endedAt?: string;
 }
 
 /**
- * State of a phase whose tasks were made. All of them are made together, so
- * that none of them is missing. One that fails lets the others go on to their
- * end, unless the phase is to fail with the first.
+ * Computes the state of a phase whose tasks have all been created. After a
+ * failure, the other tasks run to completion unless `failFast` is set.
  *
  * @internal
  */
@@ -101,7 +103,7 @@ function describe(
   tasks: readonly StageTask[],
 ): string {
   const { one, many } = WORDS[phase];
-  // What was ended because of a failure is no reason of it.
+  // Tasks that were cancelled after a failure are not its cause.
   const failed = tasks.filter(isFailure);
   const reasons =
     failed.length > 0 && `The ${counted(failed, one, many)} failed`;
@@ -114,14 +116,14 @@ function describe(
       const left = tasks.filter(task => task.state === 'Deprecated');
       return reasons
         ? `${reasons}.`
-        : `The ${counted(left, one, many)} did not end.`;
+        : `The ${counted(left, one, many)} did not finish.`;
     }
     case 'Warning':
       return `The ${counted(
         tasks.filter(task => task.state !== 'Succeeded'),
         one,
         many,
-      )} failed, which is only a warning.`;
+      )} failed (non-blocking).`;
     case 'Succeeded':
       return tasks.length === 1
         ? `The ${one} ${nameOf(tasks[0])} succeeded.`
@@ -137,14 +139,14 @@ function describe(
           )}.`
         : `${tasks.length - open.length} of ${
             tasks.length
-          } ${many} have ended; waiting for ${listed(open.map(nameOf))}.`;
+          } ${many} finished; waiting for ${listed(open.map(nameOf))}.`;
     }
   }
 }
 
 /**
- * Whether the first task of the phase that blocks and fails ends those beside
- * it. What the document says now counts.
+ * Whether the first blocking failure cancels the other tasks of the phase,
+ * according to the current document.
  *
  * @internal
  */
@@ -157,7 +159,7 @@ export function failsFast(
   return own ?? stage.failFast ?? false;
 }
 
-/** `verification tasks a (why) and b`. */
+/** For example "verification tasks a (reason) and b". */
 function counted(
   tasks: readonly StageTask[],
   one: string,
@@ -168,14 +170,14 @@ function counted(
   )}`;
 }
 
-/** What people call the task. @internal */
+/** @internal */
 export function nameOf({ title, name }: StageTask): string {
   return title ?? name;
 }
 
 /**
- * The instant at which the verification has taken too long; undefined where
- * it may take forever or has not begun. What the document says now counts.
+ * Returns when verification times out, according to the current document.
+ * Undefined if it has no timeout or has not started.
  *
  * @public
  */
@@ -189,8 +191,12 @@ export function verificationEndsAt(
     : toInstant(toMillis(run.verifyingSince) + timeout);
 }
 
-/** What is told of a task that was still under way then. @internal */
+/**
+ * The message for tasks that are still running at the timeout.
+ *
+ * @internal
+ */
 export function tookTooLong(stage: Pick<Stage, 'verification'>): string {
   const limit = formatDuration(stage.verification?.timeout ?? 0);
-  return `The verification timed out after ${limit}.`;
+  return `Verification timed out after ${limit}.`;
 }

@@ -8,18 +8,18 @@ import { PassContext } from './context';
 import { gateOf } from './gates';
 import { Watched } from './watched';
 
-/** A check that some watched freight has reached. */
+/** A check gate that watched freight has reached. */
 interface ReachedCheck {
   key: Pick<CheckAnswer, 'stage' | 'freight' | 'gate'>;
   check: CheckGate;
-  /** What is known of this very gate; another one says nothing about it. */
+  /** The stored result, if it matches the gate's fingerprint. */
   known?: CheckAnswer;
 }
 
 /**
- * Puts down what external systems are asked from now on, so that nobody else
- * asks them at the same time. Whoever writes it asks; should they not come to
- * an answer, it is asked again at `askAgainAt`.
+ * Claims the checks that are due, so that no other worker runs them at the same
+ * time. The worker that commits the claim runs the check. If it stores no
+ * result, the check is retried at `askAgainAt`.
  *
  * @internal
  */
@@ -35,7 +35,7 @@ export function planAsks(
 }
 
 /**
- * When what was asked is to be asked again.
+ * The times at which checks are next due.
  *
  * @internal
  */
@@ -48,7 +48,9 @@ export function askInstants(
   );
 }
 
-/** One freight and stage may be watched for two reasons, and is asked once. */
+/**
+ * Deduplicates, because freight can be watched in a stage for several reasons.
+ */
 function reachedChecks(
   { snapshot }: PassContext,
   watched: readonly Watched[],

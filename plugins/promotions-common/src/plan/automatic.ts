@@ -7,7 +7,7 @@ import { PassContext, policyActor } from './context';
 import { newPromotion } from './promotions';
 
 /**
- * Makes the promotions that policies ask for.
+ * Creates the promotions that policies select.
  *
  * @internal
  */
@@ -55,9 +55,9 @@ export function planAutomatic(context: PassContext): PassChanges {
         stage: stage.name,
         freight: freight.id,
         promotionId: created.promotion.id,
-        message: `Policy ${candidate.policy} promotes ${setName(members)} to ${
-          stage.name
-        }.`,
+        message: `Policy ${candidate.policy} requested a promotion of ${setName(
+          members,
+        )} to ${stage.name}.`,
         data: {
           policy: candidate.policy,
           decision: created.promotion.decision,

@@ -31,7 +31,7 @@ import {
 } from '../state';
 
 /**
- * What a pass wants to be written; all of it or nothing.
+ * The changes that a pass writes, atomically.
  *
  * @public
  */
@@ -45,9 +45,9 @@ export interface PassChanges {
   eventsSettled: SettledEvent[];
   targets: TargetState[];
   conditions: Condition[];
-  /** By stage and origin. */
+  /** Keyed by stage and origin. */
   holdsSet: Hold[];
-  /** By stage, freight and gate: that a question is asked, or what came of it. */
+  /** Claims and results of checks, keyed by stage, freight and gate. */
   checks: CheckAnswer[];
   promotionsCreated: NewPromotion[];
   promotionsUpdated: PromotionUpdate[];
@@ -88,7 +88,7 @@ export function isEmpty(changes: PassChanges): boolean {
 }
 
 /**
- * The snapshot with the changes in it.
+ * Returns the snapshot with the changes applied.
  *
  * @public
  */

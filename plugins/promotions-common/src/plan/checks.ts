@@ -11,25 +11,25 @@ import { backoffDelay } from '../support/backoff';
 import { gateOf } from './gates';
 
 /**
- * A question of a `check` gate that is to be asked, by whoever writes the pass:
- * that it is asked is among its changes.
+ * A check to run. The pass's changes include the claim, so the worker that
+ * commits them must run it.
  *
  * @public
  */
 export interface CheckAsk {
   stage: string;
   freight: string;
-  /** Id of the requirement. */
+  /** ID of the requirement. */
   gate: string;
   /**
-   * ISO 8601, as in what is kept of the check: until then nobody else asks.
-   * Where something else is kept, the question is not asked any more.
+   * ISO 8601 time at which the claim expires. If the stored value differs, the
+   * claim was lost.
    */
   askAgainAt: string;
 }
 
 /**
- * What is needed to ask.
+ * The input for running a check.
  *
  * @public
  */
@@ -37,20 +37,20 @@ export interface CheckQuestion {
   stage: Stage;
   freight: FreightWithStatus;
   check: CheckGate;
-  /** That it is asked, and what was answered before. */
+  /** The stored claim and the previous result. */
   known: CheckAnswer;
 }
 
 /**
- * What an external system said.
+ * The response of an external system.
  *
  * @public
  */
 export type CheckReply = Omit<NonNullable<CheckAnswer['answer']>, 'at'>;
 
 /**
- * The question, as long as it is still to be asked: the gate is the one that
- * it was, and nobody else has come to an answer or asks anew.
+ * Returns the input for a check, or undefined if the gate has changed or
+ * another worker has completed or reclaimed the check.
  *
  * @public
  */
@@ -73,8 +73,7 @@ export function findQuestion(
 }
 
 /**
- * What is kept of a check that was answered: it is asked again when the answer
- * does not count any more.
+ * Returns the record of a completed check. It is due again after its TTL.
  *
  * @public
  */
@@ -98,8 +97,8 @@ export function answeredCheck(
 const BACKOFF = { initialMs: 5_000, maxMs: 5 * 60_000 };
 
 /**
- * What is kept of a check that was not answered: it is asked again, less and
- * less often. What was answered before counts as long as it does.
+ * Returns the record of a check that got no response. It is retried with
+ * backoff. The previous result stays valid until its TTL ends.
  *
  * @public
  */
@@ -118,13 +117,13 @@ export function unansweredCheck(
 }
 
 /**
- * What a question may take beside the time that its gate gives to an answer:
- * to be begun, and to be written. Then it counts as lost, and is asked again.
+ * Time to start a check and store its result, on top of the gate's timeout.
+ * After that, the claim expires.
  */
 const GRACE_MS = 30_000;
 
 /**
- * What is kept of a check from when it is asked on.
+ * Returns the record that claims a check.
  *
  * @internal
  */

@@ -11,7 +11,7 @@ import {
 import { ENGINE_ACTOR } from './context';
 import { RunProgress } from './runOn';
 
-/** The phases of a run, and the conditions that tell how they stand. */
+/** The phases of a run and their condition types. */
 const PHASES = [
   ['deploy', 'Deployed'],
   ['verification', 'Verified'],
@@ -19,10 +19,9 @@ const PHASES = [
 ] as const;
 
 /**
- * The conditions that promotions themselves report about a stage: `Deployed`,
- * `Verified` and, where it has such tasks, `PromotionTasks` of what it runs,
- * and `Drifted` of each target that has reported. Only those whose content has
- * changed are returned.
+ * Returns the conditions that the engine reports for a stage, if they changed:
+ * `Deployed`, `Verified` and `PromotionTasks` for its current freight, and
+ * `Drifted` for each target that has reported.
  *
  * @internal
  */
@@ -53,7 +52,7 @@ export function stageConditions(options: {
     const { run, messages } = newest;
     const about = { ...base, type, freight: run.freight };
     const before = known(about);
-    // Of a phase that waits for the one before it, that one tells.
+    // A pending phase shows the message of the phase before it.
     message = messages[phase] ?? message;
     if (phase === 'promotionTasks' && !before && !hasPromotionTasks(stage)) {
       continue;

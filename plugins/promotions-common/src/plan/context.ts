@@ -2,8 +2,8 @@ import { Decider } from '../decision';
 import { CurrentFreight, PipelineSnapshot, Stage, StageRun } from '../model';
 
 /**
- * What a part of a pass looks at. Every part gets a fresh one, so that it sees
- * what the parts before it have planned.
+ * Input of one planner in a pass. Each planner gets a fresh context that
+ * includes the changes planned so far.
  *
  * @internal
  */
@@ -12,18 +12,25 @@ export interface PassContext {
   now: Date;
   newId: () => string;
   decide: Decider;
-  /** Aliases of freight that is too old to be in the snapshot, as far as they matter. */
+  /**
+   * Potentially colliding aliases of freight that is too old for the snapshot.
+   */
   takenAliases?: ReadonlySet<string>;
 }
 
-/** Who did what the engine does on its own. @public */
+/**
+ * The actor for actions that the engine takes itself.
+ *
+ * @public
+ */
 export const ENGINE_ACTOR = 'promotions';
 
 /**
- * The alias of the freight; the beginning of its id where it is too old to be
- * in the snapshot.
+ * Returns the freight's alias, or a prefix of its ID if it is not in the
+ * snapshot.
  *
  * @deprecated Messages name the version: use `freightVersion`.
+ *
  * @public
  */
 export function aliasOf(
@@ -40,13 +47,14 @@ export function requestsOrigin(stage: Stage, origin: string): boolean {
   return stage.freight.some(request => request.origin === origin);
 }
 
-/** Who a policy is where it asks for something. @internal */
+/** @internal */
 export function policyActor(policy: string | undefined): string {
   return `policy:${policy}`;
 }
 
 /**
- * A run belongs to one stay: the same freight promoted again starts anew.
+ * Returns whether a run belongs to this stay. Promoting the same freight again
+ * starts a new run.
  *
  * @public
  */

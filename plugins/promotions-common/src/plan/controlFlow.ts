@@ -8,8 +8,8 @@ import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext, requestsOrigin } from './context';
 
 /**
- * How much freight enters one stage at a time, so that a pass stays short; the
- * pass after it goes on.
+ * Maximum entries per stage and round, to keep a pass short. The next pass
+ * continues.
  */
 const MAX_ENTRIES = 500;
 
@@ -21,8 +21,8 @@ const AVAILABILITY: Array<Requirement['kind']> = [
 ];
 
 /**
- * Freight enters a control-flow stage, and is verified in it, at the instant
- * at which the stage's requirements were met, however late the pass is.
+ * Passes freight through control-flow stages. Entry and verification are
+ * backdated to when the requirements were met.
  *
  * @internal
  */
@@ -47,7 +47,7 @@ export function planControlFlow(context: PassContext): PassChanges {
             ]
           : [];
       })
-      // The newest comes last, since it is what the stage shows.
+      // The newest enters last, so that it becomes current.
       .sort((a, b) => compareFreight(b.freight, a.freight))
       .slice(0, MAX_ENTRIES);
     for (const { freight, at } of entries) {
@@ -78,9 +78,8 @@ export function planControlFlow(context: PassContext): PassChanges {
 }
 
 /**
- * The instant at which the last of the requirements came to be met: the freight
- * became available, and each gate was met or passed over. Of some, an
- * expression for one, nobody knows since when they are met: then it is now.
+ * When the last requirement was met or overridden. Defaults to now for
+ * requirements without `since`, such as expressions.
  */
 function metSince(
   stage: Stage,

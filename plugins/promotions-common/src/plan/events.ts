@@ -10,22 +10,21 @@ import {
 import { PassContext } from './context';
 
 /**
- * How many events a snapshot holds at the most; where it holds that many,
- * there may be more.
+ * Maximum number of events in a snapshot. If it is reached, more may be
+ * waiting.
  *
  * @public
  */
 export const EVENTS_IN_SNAPSHOT = 500;
 
-/** Decisions about freight and stages that one pass may make for events. */
+/** Maximum number of decisions that one pass makes while processing events. */
 const PASS_BUDGET = 100_000;
 const MOST_WAVES = 100;
 
 /**
- * Looks at the next events, in the order in which they came. What follows from
- * one (freight verified, a promotion begun) may be what the next is about, so
- * that as many are looked at as are the same news of different targets; the
- * rest of the pass comes before those after them.
+ * Processes the next wave of events in arrival order. A wave reports one
+ * revision for different targets of one stage. Later events wait for the rest
+ * of the pass, because they may depend on its effects.
  *
  * @internal
  */
@@ -41,8 +40,8 @@ export function planEvents(context: PassContext): PassChanges {
 }
 
 /**
- * How often a pass may turn to events. A pass is short, whatever has come; the
- * one after it goes on at once.
+ * Limits the event waves per pass to keep it short. The next pass continues
+ * immediately.
  *
  * @internal
  */

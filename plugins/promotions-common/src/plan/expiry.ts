@@ -3,9 +3,8 @@ import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 
 /**
- * Conditions that nobody has reported again in time become `Unknown` at the
- * instant at which they expired, however late the pass is. So they are for
- * every decision from that instant on; here it is written down.
+ * Stores expired conditions as `Unknown`, backdated to their expiry. Decisions
+ * already treat them that way.
  *
  * @internal
  */

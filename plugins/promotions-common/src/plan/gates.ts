@@ -4,10 +4,11 @@ import { Gate, PipelineSnapshot, Requirement, Stage } from '../model';
 type GateOf<TKind extends Gate['kind']> = Extract<Gate, { kind: TKind }>;
 
 /**
- * The gate of one kind that a requirement of the stage stands for: of the
- * document, or what a policy adds.
+ * Finds the gate of the given kind behind a requirement, from the document or a
+ * policy.
  *
- * @param id - of the requirement
+ * @param id - ID of the requirement.
+ *
  * @internal
  */
 export function gateOf<TKind extends Gate['kind']>(
@@ -35,7 +36,7 @@ type GatesById = ReadonlyMap<string, StageGate>;
 
 const known = new WeakMap<PipelineSnapshot, Map<Stage, GatesById>>();
 
-/** Asked for of much freight of one snapshot, so that it is kept. */
+/** Cached per snapshot. */
 function gatesOf(snapshot: PipelineSnapshot, stage: Stage): GatesById {
   let stages = known.get(snapshot);
   if (!stages) {
@@ -50,7 +51,7 @@ function gatesOf(snapshot: PipelineSnapshot, stage: Stage): GatesById {
   return gates;
 }
 
-/** Not met, and asked: somebody or something outside may meet it. */
+/** Whether the requirement was evaluated and is not met. */
 export function isOpen({ status }: Requirement): boolean {
   return status === 'Waiting' || status === 'Unmet';
 }

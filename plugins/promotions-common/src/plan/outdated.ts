@@ -14,7 +14,7 @@ import { incidentsOf } from './rollback';
 type Ending = Required<Pick<Promotion, 'abortRequestedBy' | 'message'>>;
 
 /**
- * Ends pending promotions that events have overtaken, whatever they wait for.
+ * Aborts pending promotions that are outdated.
  *
  * @internal
  */
@@ -52,7 +52,7 @@ export function planOutdated(context: PassContext): PassChanges {
         message: `The promotion of ${setNameIn(
           snapshot,
           freight,
-        )} to ${stage} ended before it started. ${ending.message}`,
+        )} to ${stage} was aborted before it started. ${ending.message}`,
       });
     }
   }
@@ -61,7 +61,7 @@ export function planOutdated(context: PassContext): PassChanges {
 
 /**
  * A newer version has entered the stage since the request. A rollback is
- * overtaken by any version that it was not meant to replace.
+ * superseded by any version that it was not meant to replace.
  */
 function overtaken(
   { snapshot }: PassContext,
@@ -108,7 +108,10 @@ function discredited(
     : undefined;
 }
 
-/** Ends an automatic rollback to a rejected version, so that another is chosen. */
+/**
+ * Aborts an automatic rollback to a rejected version, so that another is
+ * chosen.
+ */
 function misdirected(
   { snapshot }: PassContext,
   { stage: name, rollbackOf }: Promotion,
@@ -123,7 +126,10 @@ function misdirected(
     : undefined;
 }
 
-/** An automatic rollback is no longer wanted, or its failure is over. */
+/**
+ * An automatic rollback was disabled or put on hold, or the stage has
+ * recovered.
+ */
 function calledOff(
   { snapshot }: PassContext,
   promotion: Promotion,
@@ -139,7 +145,7 @@ function calledOff(
     message,
   });
   if (!own(snapshot.autoRollback, name)?.enabled) {
-    return ending(`Automatic rollback of ${name} was turned off.`);
+    return ending(`Automatic rollback was disabled for ${name}.`);
   }
   const isHeld = snapshot.holds.some(
     hold =>
@@ -149,7 +155,7 @@ function calledOff(
       compareInstants(hold.at, createdAt) >= 0,
   );
   if (isHeld) {
-    return ending(`A person has set a hold on ${name}.`);
+    return ending(`A user put ${name} on hold.`);
   }
   const failed = promotion.rollback?.evidence?.condition;
   const isFailing =

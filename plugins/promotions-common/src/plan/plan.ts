@@ -25,8 +25,8 @@ import { Waking, waking } from './wake';
 import { watchedDecisions } from './watched';
 
 /**
- * What a pass does once it has turned to events, in this order, until none of
- * it has anything to add.
+ * The planners that run after each wave of events, in order, until none adds
+ * changes.
  */
 const PARTS = [
   planExpiry,
@@ -43,25 +43,26 @@ const PARTS = [
 export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   extends Waking {
   changes: PassChanges;
-  /** The snapshot with the changes in it. */
+  /** The snapshot with the changes applied. */
   snapshot: S;
-  /** What the pipeline waits for that lies outside of it. */
+  /** The external things that the pipeline is waiting for. */
   waits: Wait[];
-  /** What external systems are to be asked now. */
+  /** The checks to run now. */
   asks: CheckAsk[];
-  /** What is to be looked up in repositories; the answers are `histories` of a snapshot. */
+  /** Commit lookups to make. Their results go into a snapshot's `histories`. */
   questions: HistoryQuestion[];
 }
 
 /**
- * What should happen in a pipeline now: a pure function of what is known. It
- * runs its parts until none has anything to add, since what one plans (freight
- * verified) is what another waits for (freight available downstream).
+ * Plans the next changes to a pipeline as a pure function of its snapshot.
+ * Repeats its planners until none adds changes, because one can enable another:
+ * verifying freight makes it available downstream.
  *
- * Events that have come are looked at first, each as if it had come alone.
+ * Pending events are processed first, each as if it had arrived alone.
  *
- * @param options - `newId` makes ids for promotions and runs; `takenAliases`
- * are of freight that is too old to be in the snapshot
+ * @param options - `newId` generates IDs for promotions and runs.
+ * `takenAliases` holds aliases of freight that is too old for the snapshot.
+ *
  * @public
  */
 export function planPass<S extends PipelineSnapshot>(options: {
@@ -87,14 +88,13 @@ export function planPass<S extends PipelineSnapshot>(options: {
       snapshot = applyToSnapshot(snapshot, planned);
     }
   };
-  // Freight moves on by at least one stage a round; a target that had
-  // nothing to change learns of one member of a set a round.
+  // Each round, freight advances at least one stage, and an unchanged target is
+  // credited with one member of a set.
   const { stages, origins } = snapshot.pipeline;
   const rounds = stages.length + Math.max(1, origins.length) + 1;
   const settle = () => {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;
-      // Every part is asked in every round.
       PARTS.forEach(plan);
       if (snapshot === before) {
         return;

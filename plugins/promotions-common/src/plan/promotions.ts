@@ -15,7 +15,7 @@ import { NewPromotion } from '../state';
 import { stepRecords } from './stepRecords';
 
 /**
- * A promotion that has not started, with the stage as it is declared now.
+ * Creates a pending promotion from the stage's current definition.
  *
  * @public
  */
@@ -24,15 +24,15 @@ export function newPromotion(options: {
   pipelineId: string;
   stage: Stage;
   freight: Freight;
-  /** Freight of other origins that goes with it. */
+  /** Freight of other origins to promote with it. */
   with?: Freight[];
-  /** What the stages run now. */
+  /** The current freight of all stages. */
   current: CurrentFreight[];
   decision: Decision;
   trigger: PromotionTrigger;
   requestedBy: string;
   reason?: string;
-  /** Id of the freight that it takes the stage back from. */
+  /** ID of the freight to roll back from. */
   rollbackOf?: string;
   rollback?: Rollback;
   now: Date;
@@ -84,9 +84,9 @@ export function plannedWork(stage: Stage): {
 }
 
 /**
- * The steps of a promotion into the stage: those that are declared, or, where
- * they are run for each target, all of them once for each in the order of the
- * document, with `@<target>` after their ids.
+ * Returns the steps of a promotion to the stage. With `forEachTarget`, they are
+ * repeated for each target in document order, with `@<target>` appended to
+ * their IDs.
  *
  * @public
  */
@@ -106,7 +106,7 @@ export function promotionSteps({
 }
 
 /**
- * Pending promotions in the order in which they start: priority, then age.
+ * Sorts pending promotions in start order: by priority, then by age.
  *
  * @public
  */

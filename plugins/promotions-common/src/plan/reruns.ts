@@ -6,24 +6,32 @@ import { personName } from '../support/sentences';
 import { PassChanges } from './changes';
 import { endUnfinished } from './tasks';
 
-/** What running again, or aborting, writes. @public */
+/**
+ * The changes that rerunning or aborting a run writes.
+ *
+ * @public
+ */
 export type RunChanges = Pick<
   PassChanges,
   'runs' | 'tasksUpdated' | 'timeline'
 >;
 
-/** What somebody asks for, about a run. @public */
+/**
+ * A user's request to act on a run.
+ *
+ * @public
+ */
 export interface RunRequest {
   snapshot: PipelineSnapshot;
   run: StageRun;
-  /** Entity ref of who asks for it. */
+  /** Entity ref of the caller. */
   actor: string;
   now: Date;
 }
 
 /**
- * What is to be written so that a phase of a run, and the phases after it, are
- * run again. Whether that may be is for `canRerun` to say.
+ * Returns the changes that rerun a phase and the ones after it. Check
+ * `canRerun` first.
  *
  * @public
  */
@@ -34,7 +42,7 @@ export function rerunRun(
   const stage = snapshot.pipeline.stages.find(({ name }) => name === run.stage);
   const again: StageRun = {
     ...rerunOf(run, phase, now),
-    // Who runs it again may promote to the stage as it is now.
+    // The caller is authorized for the stage's current environment.
     environment: stage?.environment,
   };
   const what =
@@ -46,10 +54,10 @@ export function rerunRun(
       {
         ...about(options),
         kind: 'run.rerun',
-        message: `${personName(options.actor)} runs ${what} of ${versionIn(
+        message: `${personName(options.actor)} restarted ${what} of ${versionIn(
           snapshot,
           run.freight,
-        )} in ${run.stage} again.`,
+        )} in ${run.stage}.`,
         data: { run: run.id, phase, round: again.round },
       },
     ],
@@ -57,9 +65,8 @@ export function rerunRun(
 }
 
 /**
- * What is to be written so that a run ends before its tasks have: those under
- * way are of no use any more, their phase fails, and the run with it. Whether
- * that may be is for `canAbort` to say.
+ * Returns the changes that abort a run: unfinished tasks are deprecated, and
+ * their phase and the run fail. Check `canAbort` first.
  *
  * @public
  */

@@ -20,7 +20,11 @@ import { ENGINE_ACTOR, PassContext } from './context';
 import { taskSource } from './taskAuthorization';
 import { endUnfinished, newTasks, taskFailed, withUpdates } from './tasks';
 
-/** What a pass does with one run. @internal */
+/**
+ * The changes that a pass makes to one run.
+ *
+ * @internal
+ */
 export interface RunProgress
   extends Pick<RunOutcome, 'run' | 'verifiedAt' | 'messages'> {
   tasksCreated: NewTask[];
@@ -29,8 +33,8 @@ export interface RunProgress
 }
 
 /**
- * Takes a run as far as it comes now: ends what takes too long, makes the
- * tasks of each phase that begins, and ends the tasks of a run that failed.
+ * Advances a run as far as possible: fails timed-out tasks, creates the tasks
+ * of each phase that starts, and cancels the tasks of a failed run.
  *
  * @internal
  */
@@ -104,7 +108,7 @@ function withTasksOf(stage: Stage, source: Stage): Stage {
   };
 }
 
-/** Tasks of a verification that has taken longer than it may. */
+/** Fails the unfinished tasks of a verification that has timed out. */
 function endOverdue(
   { snapshot, now }: PassContext,
   stage: Stage,
@@ -123,7 +127,7 @@ function endOverdue(
     : [];
 }
 
-/** What nobody needs any more since something that blocks has failed. */
+/** Cancels the remaining tasks after a blocking failure. */
 function endOfFailed(
   run: StageRun,
   tasks: readonly StageTask[],

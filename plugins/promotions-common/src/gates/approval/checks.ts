@@ -3,7 +3,7 @@ import { Cursor } from '../../document/Cursor';
 import { shown } from '../../document/suggest';
 import { GateSurroundings } from '../GateKind';
 
-/** Nobody is named twice, and enough people are named. */
+/** Reports duplicate approvers, and a `count` that exceeds their number. */
 export function checkApprovalGate(
   approval: Cursor,
   { report }: GateSurroundings,
@@ -16,10 +16,7 @@ export function checkApprovalGate(
     if (person === undefined) {
       isReadable = false;
     } else if (people.has(person)) {
-      report.add(
-        item.path,
-        `${shown(person)} is already in the list. Remove it.`,
-      );
+      report.add(item.path, `Duplicate approver ${shown(person)}. Remove it.`);
     } else {
       people.add(person);
     }
@@ -35,18 +32,14 @@ export function checkApprovalGate(
   ) {
     report.add(
       count.path,
-      `${
-        people.size === 1
-          ? 'Only 1 person is'
-          : `Only ${people.size} people are`
-      } named in \`from\`, so ${count.number} can never approve. Use at most ${
-        people.size
-      }, or name more people.`,
+      `\`count\` is ${count.number}, but \`from\` lists only ${
+        people.size === 1 ? '1 user' : `${people.size} users`
+      }. Use at most ${people.size}, or add approvers.`,
     );
   }
 }
 
-/** Nothing where it is no approver, which the schema tells. */
+/** Undefined for an invalid approver, which the schema reports. */
 function approver({ text }: Cursor): string | undefined {
   try {
     return text === undefined ? undefined : normalizeApprover(text);

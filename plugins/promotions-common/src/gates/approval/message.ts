@@ -2,14 +2,14 @@ import { Approvers } from '../../decision/approvers';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../model';
 import { aside, entityName, listed, personName } from '../../support/sentences';
 
-/** A person as colleagues know them. */
+/** The display name of an approval's author. */
 export function personIn({ by }: Pick<Approval, 'by'>): string {
   return personName(by);
 }
 
 /**
- * Says who has spoken, who is still to speak, and why what somebody said does
- * not count.
+ * Describes who has approved, who still has to, and why any approval is
+ * ignored.
  */
 export function approvalMessage(
   gate: ApprovalGate,
@@ -31,17 +31,16 @@ function rejected(rejections: readonly Approval[]): string {
   const told = rejections.map(
     said => `${personIn(said)}${aside(said.comment)}`,
   );
-  const verb = rejections.length === 1 ? 'rejects' : 'reject';
-  return `${listed(
+
+  return `Rejected by ${listed(
     told,
-  )} ${verb} it. A single rejection keeps it out until it is withdrawn.`;
+  )}. Blocked until every rejection is withdrawn.`;
 }
 
 function approved({ approvals }: ApprovalProgress): string {
-  const verb = approvals.length === 1 ? 'has' : 'have';
   return approvals.length === 0
-    ? 'It needs no approval.'
-    : `${listed(approvals.map(personIn))} ${verb} approved it.`;
+    ? 'No approval required.'
+    : `Approved by ${listed(approvals.map(personIn))}.`;
 }
 
 function waiting(
@@ -50,27 +49,27 @@ function waiting(
   approvers: Approvers,
 ): string {
   if (!approvers.anyone && approvers.users.size === 0) {
-    return `Nobody can approve it: there are no people in ${askedOf(from)}.`;
+    return `No eligible approvers in ${askedOf(from)}.`;
   }
-  const verb = approvals.length === 1 ? 'has' : 'have';
+
   const sofar =
     approvals.length === 0
       ? ''
-      : `${listed(approvals.map(personIn))} ${verb} approved it. `;
+      : `Approved by ${listed(approvals.map(personIn))}. `;
   const more = approvals.length === 0 ? '' : ' more';
   const whom = approvers.anyone
-    ? ' with the permission'
+    ? ' from anyone with permission'
     : ` from ${askedOf(from, approvers)}`;
   const few =
     !approvers.anyone && approvers.users.size < count
-      ? ` There are only ${approvers.users.size} of them.`
+      ? ` Too few eligible approvers (${approvers.users.size}).`
       : '';
-  return `${sofar}Waits for the approval of ${missing}${more} ${
-    missing === 1 ? 'person' : 'people'
+  return `${sofar}Waiting for ${missing}${more} ${
+    missing === 1 ? 'approval' : 'approvals'
   }${whom}.${few}`;
 }
 
-/** What the gate asks, as it follows `of`. */
+/** Lists the gate's approvers for use in a message. */
 function askedOf(from: readonly string[], approvers?: Approvers): string {
   const names = from.map(ref => {
     if (ref !== 'owner') {
@@ -79,7 +78,7 @@ function askedOf(from: readonly string[], approvers?: Approvers): string {
     const owners = approvers?.owners.map(entityName) ?? [];
     return owners.length > 0
       ? `the owner (${listed(owners)})`
-      : 'the owner of the entity';
+      : "the entity's owner";
   });
   return listed(names, 'or');
 }
@@ -91,7 +90,7 @@ function unknownNote(
   return [
     ...(unowned && from.length > 1 ? ['The entity has no owner.'] : []),
     ...(unknown.length > 0
-      ? [`The catalog does not know ${listed(unknown)}.`]
+      ? [`Not found in the catalog: ${listed(unknown)}.`]
       : []),
   ];
 }

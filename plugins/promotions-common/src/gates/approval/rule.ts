@@ -9,16 +9,16 @@ import { toInstant } from '../../time/instant';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 import { approvalMessage, personIn } from './message';
 
-/** Who meets a gate that names nobody: whoever has it. */
+/** The `who` of a gate that lists no approvers. */
 const APPROVE_PERMISSION = 'permission:promotions.gate.approve';
 
 const TOO_FEW = { approvals: [], rejections: [], missing: 1 };
 
 /**
- * Met when enough different people of those whom the gate names have approved
- * the freight for the stage, and none of them rejects it. Each person's latest
- * decision counts, an approval only for its plan. What people outside of them say counts neither way. While
- * nobody knows who they are, it waits.
+ * Met when enough distinct approvers have approved the freight for the stage
+ * and none has rejected it. Only each user's latest decision counts, and an
+ * approval counts only for its plan. Decisions of other users are ignored.
+ * Waits while the approvers cannot be resolved.
  */
 export const approvalRule: GateRule<ApprovalGate> = {
   class: 'people',
@@ -40,7 +40,7 @@ export const approvalRule: GateRule<ApprovalGate> = {
     if (!known || said.length === 0) {
       return approvalRule.evaluate(gate, question);
     }
-    // Whoever they are, fewer than it asks for are not enough.
+    // Too few approvals, no matter who gave them.
     const progress =
       said.length < gate.count && said.every(isApproval)
         ? TOO_FEW
@@ -53,10 +53,10 @@ function isApproval({ decision }: Approval): boolean {
   return decision === 'approve';
 }
 
-/** Of a snapshot: what there is to say of freight that nobody has spoken of. */
+/** Results for freight without any decisions, per snapshot. */
 const silence = new WeakMap<SnapshotIndex, Map<ApprovalGate, GateAnswer>>();
 
-/** The same for all freight, of which there is much. */
+/** Cached, because the result is the same for all such freight. */
 function unheard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
   let ofIndex = silence.get(question.index);
   if (!ofIndex) {
@@ -76,7 +76,7 @@ function heard(gate: ApprovalGate, question: GateQuestion): GateAnswer {
   const progress = progressOf(gate, question);
   const { approvals, rejections } = progress;
   const status = statusOf(gate, progress, approvers);
-  // Without enough of them there is none of that number.
+  // Undefined if there are too few approvals.
   const last = approvals[Math.max(0, gate.count - 1)];
   const since = (rejections[0] ?? last)?.at;
   return {
@@ -123,7 +123,7 @@ function statusOf(
     : { status: 'Met', until: toInstant(until) };
 }
 
-/** Whose decisions count is not known: none of them does, neither way. */
+/** The approvers cannot be resolved, so no decision counts. */
 function notKnown(
   gate: ApprovalGate,
   question: GateQuestion,
@@ -132,7 +132,7 @@ function notKnown(
   const { count, from } = gate;
   return {
     status: 'Waiting',
-    message: `The approvers are not known now. ${why}`,
+    message: `Cannot resolve the approvers. ${why}`,
     who: question.index.approvers(from).named,
     approval: {
       count,
@@ -142,7 +142,7 @@ function notKnown(
       rejections: [],
       ignored: latestOfEach(question).map(said => ({
         ...said,
-        why: `It is not known now whether ${personIn(said)} is an approver.`,
+        why: `Cannot verify that ${personIn(said)} is an approver.`,
       })),
       unknown: [],
     },
@@ -168,15 +168,13 @@ function progressOf(
       const age = roughly(gate.expiresAfter ?? 0);
       ignored.push({
         ...said,
-        why: `The approval of ${personIn(said)} expired after ${age}.`,
+        why: `${personIn(said)}'s approval expired after ${age}.`,
       });
     } else if (isStale(index.snapshot, said)) {
       ignored.push({
         ...said,
         stale: true,
-        why: `The approval of ${personIn(
-          said,
-        )} is stale: the plan has changed.`,
+        why: `${personIn(said)}'s approval is stale: the plan has changed.`,
       });
     } else {
       approvals.push(said);
@@ -193,7 +191,7 @@ function progressOf(
   };
 }
 
-/** The oldest first. */
+/** Each user's latest decision, oldest first. */
 function latestOfEach({ index, stage, freight, id }: GateQuestion): Approval[] {
   const sorted = index
     .approvals(stage.name, freight.id)
@@ -203,7 +201,7 @@ function latestOfEach({ index, stage, freight, id }: GateQuestion): Approval[] {
   return sorted.filter(said => latest.get(asKept(said.by)) === said);
 }
 
-/** A sentence, where it counts neither way. */
+/** Returns why a decision is ignored, if it is. */
 function ignoredWhy(
   gate: ApprovalGate,
   said: Approval,
@@ -213,14 +211,13 @@ function ignoredWhy(
     return `${personIn(said)} is not an approver for this gate.`;
   }
   return isSelfApproval(gate, said, requestedBy)
-    ? `${personIn(said)} cannot approve a promotion of their own.`
+    ? `${personIn(said)} cannot approve their own promotion.`
     : undefined;
 }
 
-/** When so many have expired that there are not enough. */
+/** When enough approvals have expired that the gate is no longer met. */
 function endOf(gate: ApprovalGate, approvals: readonly Approval[]): number {
-  // All expire after the same time, the oldest first. Of what asks for none,
-  // there is none that ends it.
+  // Approvals expire oldest first. With a count of 0, the gate never expires.
   const last = approvals[approvals.length - gate.count];
   return last ? approvalExpiry(gate, last) : Infinity;
 }

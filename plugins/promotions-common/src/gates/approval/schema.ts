@@ -3,11 +3,11 @@ import { normalizeApprover } from '../../document/approvers';
 import { checkedField } from '../../document/schema/checkedField';
 import { durationField } from '../../document/schema/fields';
 
-/** More people than these are a group. */
+/** Larger lists should use a group. */
 const MAX_APPROVERS = 100;
 
 const approverField = checkedField(normalizeApprover)(
-  'A user or group of the catalog, such as `group:default/release`, or `owner` for the owner of the entity.',
+  "A catalog user or group, such as `group:default/release`, or `owner` for the entity's owner.",
 );
 
 export const approvalGateSchema = z
@@ -16,16 +16,16 @@ export const approvalGateSchema = z
       .int()
       .min(1, {
         error: issue =>
-          `An approval by ${issue.input} people requires nothing. Use at least 1, or remove the gate.`,
+          `A count of ${issue.input} requires no approval. Use at least 1, or remove the gate.`,
       })
       .max(MAX_APPROVERS)
-      .describe('Number of different people who have to approve. Default: 1.')
+      .describe('Number of distinct users who must approve. Default: 1.')
       .optional(),
     from: z
       .array(approverField)
       .min(1, {
         error:
-          'The list is empty. Name users, groups or `owner`, or leave `from` out: then anyone may approve who has the permission.',
+          'The list is empty. Add users, groups or `owner`, or omit `from` to allow anyone with the permission.',
       })
       .max(MAX_APPROVERS)
       .describe(
@@ -35,7 +35,7 @@ export const approvalGateSchema = z
     preventSelfApproval: z
       .boolean()
       .describe(
-        'Whether the person who requested the promotion cannot approve it. Default: true.',
+        'Prevents the requester from approving their own promotion. Default: true.',
       )
       .optional(),
     expiresAfter: durationField(
@@ -43,4 +43,4 @@ export const approvalGateSchema = z
       1000,
     ).optional(),
   })
-  .describe('Requires approvals. A single rejection keeps the freight out.');
+  .describe('Requires approvals. A single rejection blocks the freight.');

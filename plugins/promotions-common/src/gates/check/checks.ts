@@ -11,7 +11,7 @@ import { SECRETS } from '../../expression/secrets';
 import { GateSurroundings } from '../GateKind';
 import { GIVE_UP_AFTER, TIMEOUT } from './defaults';
 
-/** The source exists and accepts its configuration, and has time to answer. */
+/** Validates the source, its configuration and the timeouts. */
 export function checkCheckGate(
   check: Cursor,
   { registry, reach, report }: GateSurroundings,
@@ -49,7 +49,7 @@ function checkPatience(check: Cursor, report: Report) {
   if (durationAt(giveUpAfter, GIVE_UP_AFTER) < durationAt(timeout, TIMEOUT)) {
     report.add(
       giveUpAfter.exists ? giveUpAfter.path : timeout.path,
-      'The check gives up before the first answer can time out. Make `giveUpAfter` (default: 1h) longer than `timeout` (default: 10s).',
+      '`giveUpAfter` (default: 1h) is shorter than `timeout` (default: 10s). Increase `giveUpAfter`.',
     );
   }
 }

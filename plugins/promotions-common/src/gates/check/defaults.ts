@@ -1,4 +1,4 @@
-/** Milliseconds, of a gate that does not say. */
+/** Defaults, in milliseconds. */
 export const TTL = 5 * 60_000;
 export const TIMEOUT = 10_000;
 export const GIVE_UP_AFTER = 60 * 60_000;

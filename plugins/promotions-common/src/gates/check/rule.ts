@@ -11,9 +11,9 @@ import { nextStatusChange } from '../nextStatusChange';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 
 /**
- * Met while an external system has answered as expected, no longer ago than
- * its time to live. Reading a decision asks nobody: the engine does, and keeps
- * the answer.
+ * Met while the last result of an external check is as expected and within its
+ * TTL. Evaluation makes no requests: the engine runs the check and stores the
+ * result.
  */
 export const checkRule: GateRule<CheckGate> = {
   class: 'checks',
@@ -33,7 +33,7 @@ export const checkRule: GateRule<CheckGate> = {
   },
 };
 
-/** What was asked for another gate, or for this one as it was, says nothing. */
+/** Ignores results for an earlier version of the gate. */
 function knownAnswer(
   gate: CheckGate,
   { index, stage, freight, id }: GateQuestion,
@@ -93,13 +93,13 @@ function evaluateAt(
     return {
       ...answer,
       status: 'Unmet',
-      message: `The check by ${gate.uses} has had no answer for ${since}.${told}`,
+      message: `No response from the ${gate.uses} check for ${since}.${told}`,
     };
   }
   return {
     ...answer,
     status: 'Waiting',
-    message: `The check by ${gate.uses} has not answered yet.${told}`,
+    message: `Waiting for the ${gate.uses} check.${told}`,
   };
 }
 
@@ -110,9 +110,7 @@ function answered(
 ): GateAnswer {
   const { expect, uses } = gate;
   const { at, status, reason, message, url, response } = answer;
-  const is = `The check by ${uses} has answered ${status}${aside(
-    message ?? reason,
-  )}`;
+  const is = `The ${uses} check returned ${status}${aside(message ?? reason)}`;
   const base = {
     since: at,
     who: [uses],
@@ -127,7 +125,7 @@ function answered(
     return {
       ...base,
       status: 'Waiting',
-      message: `The check by ${uses} has no result yet${aside(message)}.`,
+      message: `The ${uses} check has no result yet${aside(message)}.`,
       details,
     };
   }
@@ -137,7 +135,7 @@ function answered(
       : {
           ...base,
           status: 'Unmet',
-          message: `${is}; it must be True.`,
+          message: `${is}. Expected True.`,
           details,
         };
   }

@@ -13,22 +13,22 @@ export const checkGateSchema = z
       'Configuration of the source. `${{ }}` contains a CEL expression over `freight`, `stage`, `pipeline`, `entity`, `conditions`, `upstream` and `secrets`.',
     ).optional(),
     expect: expressionField(
-      'CEL expression that is true if the gate is met, over `response` and `status` of the answer and the names of expression gates. Default: the status must be `True`.',
+      "CEL expression that must be true. It can use the check's `response` and `status`, and the variables of expression gates. Default: the status must be `True`.",
       checkScope,
     ).optional(),
     ttl: durationField(
-      'How long an answer is valid. Default: 5m.',
+      'How long a result is valid. Default: 5m.',
       1000,
     ).optional(),
     timeout: durationField(
-      'Time limit for one answer. Default: 10s.',
+      'Timeout of one request. Default: 10s.',
       100,
     ).optional(),
     giveUpAfter: durationField(
-      'Time without an answer after which the gate is not met. Default: 1h.',
+      'Time without a response after which the gate is blocked. Default: 1h.',
       1000,
     ).optional(),
   })
   .describe(
-    'Checks an external system, as soon as all earlier requirements are met.',
+    'Queries an external system once all earlier requirements are met.',
   );

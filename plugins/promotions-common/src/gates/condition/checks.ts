@@ -4,7 +4,7 @@ import { listed, noSuch } from '../../document/suggest';
 import { GateSurroundings } from '../GateKind';
 import { COMPARISONS } from './schema';
 
-/** The stage and target exist, and something is compared. */
+/** Validates that the stage and target exist and that a comparison is set. */
 export function checkConditionGate(
   condition: Cursor,
   { report, targets }: GateSurroundings,
@@ -27,7 +27,7 @@ export function checkConditionGate(
   if (!COMPARISONS.some(key => condition.get(key).exists)) {
     report.add(
       condition.path,
-      `The gate does not say what the status must be. Add one of ${listed(
+      `The gate has no comparison. Add one of ${listed(
         COMPARISONS,
       )}, such as \`equals: 'True'\`.`,
       'key',

@@ -3,12 +3,12 @@ import { ConditionGate } from '../../model';
 import { compilePattern } from '../../support/patterns';
 import { listed } from '../../support/sentences';
 
-/** Longer texts are not compared with a pattern. */
+/** Maximum length of a status that is matched against a pattern. */
 const MAX_TEXT = 1_000;
 const MAX_PATTERN = 256;
 
 /**
- * The ways in which a status may be compared.
+ * The comparisons that a status can be tested with.
  *
  * @public
  */
@@ -18,10 +18,11 @@ export type Comparisons = Pick<
 >;
 
 /**
- * Whether a status compares as the gate asks: in every way that it names.
+ * Returns whether a status satisfies all given comparisons.
  *
- * @throws Error with a sentence, when the pattern or the status is nothing to
- * match.
+ * @throws Error if the pattern is invalid, or the pattern or status is too
+ * long.
+ *
  * @public
  */
 export function compares(status: string, asked: Comparisons): boolean {
@@ -33,7 +34,7 @@ export function compares(status: string, asked: Comparisons): boolean {
   );
 }
 
-/** RE2 takes time in proportion to the text, whatever the pattern. */
+/** RE2 runs in linear time for any pattern. */
 function matchesWhole(text: string, pattern: string): boolean {
   if (pattern.length > MAX_PATTERN) {
     throw new Error(`The pattern is longer than ${MAX_PATTERN} characters.`);
@@ -49,14 +50,14 @@ function compiled(pattern: string): RE2JS {
     return compilePattern(pattern);
   } catch (error) {
     throw new Error(
-      `The pattern ${pattern} is not a valid RE2 expression: ${
+      `Invalid RE2 pattern ${pattern}: ${
         error instanceof Error ? error.message : error
       }.`,
     );
   }
 }
 
-/** What is asked, as it follows `it must `. */
+/** Describes the comparisons, to follow "It must". */
 export function describeComparison(asked: Comparisons): string {
   const parts: string[] = [];
   if (asked.equals !== undefined) {

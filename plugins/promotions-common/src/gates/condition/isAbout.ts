@@ -4,8 +4,9 @@ import type { Condition } from '../../model';
 import { compareInstants } from '../../time/instant';
 
 /**
- * What is said about one member of a set is about all of it, from the start of
- * its promotion on: before that, the member was there in other company.
+ * Whether a condition is about the freight. A report about one member of a set
+ * covers the whole set, but only from the start of its promotion: before that,
+ * the member ran with other versions.
  */
 export function isAbout(
   index: SnapshotIndex,

@@ -4,17 +4,17 @@ import { own } from '../../support/own';
 import { aside, roughly } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import { nextStatusChange } from '../nextStatusChange';
+import { describeStatus, placeName } from './describeStatus';
 import { isAbout } from './isAbout';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 import { compares, describeComparison } from './comparison';
 
 /**
- * Met when the named condition of the named stage compares as asked, and has
- * done so for as long as is asked. What nobody has reported is Unmet.
+ * Met when the condition has satisfied the comparisons for the required time.
+ * Unmet if it was never reported. An expired condition is `Unknown`.
  *
- * Without a `target` it means the condition of the stage and of each of its
- * targets that has, or is to have, one of that type: all must be as asked. One
- * that has expired is `Unknown`.
+ * Without a `target`, the stage and every target that reports or watches this
+ * type must satisfy the comparisons.
  */
 export const conditionRule: GateRule<ConditionGate> = {
   class: 'state',
@@ -23,7 +23,7 @@ export const conditionRule: GateRule<ConditionGate> = {
     if (!isInEnvironment(gate, question)) {
       return {
         status: 'Unmet',
-        message: `${gate.stage} runs no verified version in the environment ${gate.environment}.`,
+        message: `${gate.stage} has no verified version in environment ${gate.environment}.`,
         who: [gate.stage],
       };
     }
@@ -69,7 +69,7 @@ function isInEnvironment(
   );
 }
 
-/** When what is said about the condition may change by itself. */
+/** Times at which the result can change without a new report. */
 function changes(
   gate: ConditionGate,
   condition: Condition,
@@ -82,7 +82,7 @@ function changes(
   ]);
 }
 
-/** The stage, or one target of it, and what was reported about it. */
+/** The stage or one of its targets, with its reported condition. */
 interface Subject {
   target?: string;
   condition?: Condition;
@@ -101,7 +101,7 @@ function subjects(gate: ConditionGate, { index }: GateQuestion): Subject[] {
   return targets.map(target => ({ target, condition: reported.get(target) }));
 }
 
-/** Undefined stands for the stage itself. */
+/** Undefined represents the stage itself. */
 function concerned(
   gate: ConditionGate,
   stage: ReturnType<GateQuestion['index']['stage']>,
@@ -124,13 +124,11 @@ function evaluateSubject(
   { target, condition }: Subject,
   question: GateQuestion,
 ): GateAnswer {
-  const name = `${gate.type} of ${
-    target === undefined ? gate.stage : `${target} in ${gate.stage}`
-  }`;
+  const place = placeName(gate.stage, target);
   if (!condition) {
     return {
       status: 'Unmet',
-      message: `Nobody has reported ${name}.`,
+      message: `${gate.type} has not been reported for ${place}.`,
       who: [gate.stage],
     };
   }
@@ -142,10 +140,10 @@ function evaluateSubject(
     return {
       ...found,
       status: 'Unmet',
-      message: `Nobody has reported ${name} for this version.`,
+      message: `${gate.type} has not been reported for this version in ${place}.`,
     };
   }
-  const failure = comparisonFailure(gate, condition, name);
+  const failure = comparisonFailure(gate, condition);
   if (failure) {
     return {
       ...found,
@@ -155,21 +153,25 @@ function evaluateSubject(
       since: condition.lastTransitionAt,
     };
   }
-  return heldFor(gate, condition, name, question);
+  return heldFor(gate, condition, question);
 }
 
-/** Undefined when it compares as asked. */
+/** Undefined if the comparisons are satisfied. */
 function comparisonFailure(
   gate: ConditionGate,
   condition: Condition,
-  name: string,
 ): Pick<GateAnswer, 'message' | 'details'> | undefined {
   const told = aside(condition.message ?? condition.reason);
-  const is = `${name} is ${condition.status}${told}`;
+  const is = `${describeStatus(condition)}${told}`;
+  const isObvious =
+    gate.type === 'Healthy' &&
+    gate.equals === 'True' &&
+    condition.status === 'False';
+  const expected = isObvious ? '' : ` It must ${describeComparison(gate)}.`;
   try {
     return compares(condition.status, gate)
       ? undefined
-      : { message: `${is}; it must ${describeComparison(gate)}.` };
+      : { message: `${is}.${expected}` };
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     return {
@@ -182,39 +184,42 @@ function comparisonFailure(
 function heldFor(
   gate: ConditionGate,
   condition: Condition,
-  name: string,
+
   question: GateQuestion,
 ): GateAnswer {
   const found = answerBase(gate, condition);
   const since = heldSince(gate, condition, question);
   const until = since + gate.for;
-  const { status } = condition;
+
   if (until > question.now) {
     return {
       ...found,
       status: 'Waiting',
-      message: `${name} is ${status}, but not yet for ${roughly(gate.for)}.`,
+      message: `${describeStatus(condition)}, but not yet for ${roughly(
+        gate.for,
+      )}.`,
       since: toInstant(since),
       until: toInstant(until),
     };
   }
-  const held = gate.for > 0 ? `, for at least ${roughly(gate.for)}` : '';
+  const held =
+    gate.for > 0 ? ` and has been for at least ${roughly(gate.for)}` : '';
   return {
     ...found,
     status: 'Met',
-    message: `${name} is ${status}${held}.`,
+    message: `${describeStatus(condition)}${held}.`,
     since: toInstant(until),
   };
 }
 
-/** Milliseconds since 1970. */
+/** Epoch milliseconds. */
 function heldSince(
   gate: ConditionGate,
   condition: Condition,
   { freight }: GateQuestion,
 ): number {
   const since = toMillis(condition.lastTransitionAt);
-  // What the status was before this freight came is about other freight.
+  // The status before this freight arrived is about other freight.
   const stay = gate.sameFreight
     ? own(freight.status.currentlyIn, gate.stage)
     : undefined;
@@ -234,7 +239,7 @@ function answerBase(
 
 const SEVERITY = { Met: 0, NotEvaluated: 0, Waiting: 1, Unmet: 2 } as const;
 
-/** The one that is furthest from being met, or is met last. */
+/** The result that is furthest from being met, or is met last. */
 function worst(answers: GateAnswer[]): GateAnswer {
   const lateness = ({ until, since }: GateAnswer) => until ?? since ?? '';
   return answers.reduce((a, b) => {

@@ -7,10 +7,10 @@ import {
   patternField,
 } from '../../document/schema/fields';
 
-/** The ways in which a condition gate compares; all that are given must hold. */
+/** The comparisons of a condition gate. All that are set must hold. */
 export const COMPARISONS = ['equals', 'notEquals', 'in', 'matches'] as const;
 
-/** Whether what stands at the path is compared with the status of a condition. */
+/** Whether the value at the path is compared with a condition's status. */
 export function isComparedStatus(path: Path): boolean {
   return COMPARISONS.some(comparison =>
     path.some(
@@ -29,29 +29,24 @@ export const conditionGateSchema = z
     target: nameField(
       'Target of the condition. Default: the whole stage.',
     ).optional(),
-    equals: z
-      .string()
-      .describe('The gate is met while the status is this text.')
-      .optional(),
+    equals: z.string().describe('The status must equal this value.').optional(),
     notEquals: z
       .string()
-      .describe(
-        'The gate is met while the status is reported and is not this text.',
-      )
+      .describe('The status must be reported and differ from this value.')
       .optional(),
     in: z
       .array(z.string())
       .min(1, {
         error:
-          'The list is empty, so nothing meets the gate. Name at least one status.',
+          'The list is empty, so the gate can never be met. Add at least one status.',
       })
-      .describe('The gate is met while the status is one of these texts.')
+      .describe('The status must be one of these values.')
       .optional(),
     matches: patternField(
-      'The gate is met while this RE2 pattern matches the whole status.',
+      'The whole status must match this RE2 pattern.',
     ).optional(),
     for: durationField(
-      'How long this must have been the case without interruption.',
+      'How long the comparisons must have held without interruption.',
     ).optional(),
     sameFreight: z
       .boolean()
@@ -61,5 +56,5 @@ export const conditionGateSchema = z
       .optional(),
   })
   .describe(
-    'Requires a certain status of a condition. The gate is not met if the condition was never reported.',
+    'Requires a condition to have a given status. The gate is not met if the condition was never reported.',
   );

@@ -18,7 +18,7 @@ import { Cursor } from '../../document/Cursor';
 import { didYouMean, shown } from '../../document/suggest';
 import { GateSurroundings } from '../GateKind';
 
-/** Those of every catalog; a catalog may have others. */
+/** The well-known relations. A catalog may define others. */
 const RELATIONS = [
   RELATION_API_CONSUMED_BY,
   RELATION_API_PROVIDED_BY,
@@ -36,10 +36,7 @@ const RELATIONS = [
   RELATION_PROVIDES_API,
 ];
 
-/**
- * A gate that looks at a relation that nothing has is always met, so that a
- * slip of a known one is refused.
- */
+/** Reports likely typos, because a gate on an unused relation is always met. */
 export function checkDependencyGate(
   dependency: Cursor,
   { report }: GateSurroundings,
@@ -52,7 +49,7 @@ export function checkDependencyGate(
   if (meant) {
     report.add(
       relation.path,
-      `The catalog has no relation ${shown(relation.text)}.${meant}`,
+      `Unknown relation ${shown(relation.text)}.${meant}`,
     );
   }
 }

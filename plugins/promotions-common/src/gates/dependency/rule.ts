@@ -5,9 +5,9 @@ import { compareText } from '../../time/instant';
 import { GateAnswer, GateRule } from '../GateRule';
 
 /**
- * Met when every entity that this one points to by the relation, and that has
- * a pipeline with a stage of that name, has promoted to it with success, runs
- * no promotion there, and where a range is asked for, a version within it.
+ * Met when, in every related pipeline that has the named stage, the last
+ * promotion succeeded, none is running, and the version satisfies `constraint`
+ * if one is set.
  */
 export const dependencyRule: GateRule<DependencyGate> = {
   class: 'state',
@@ -49,7 +49,7 @@ function met(
   };
 }
 
-/** By what they are called. */
+/** Sorts by name. */
 function inOrder(states: readonly DependencyState[]): DependencyState[] {
   return [...states].sort(
     (a, b) =>
@@ -59,7 +59,7 @@ function inOrder(states: readonly DependencyState[]): DependencyState[] {
   );
 }
 
-/** A sentence that says what is waited for; undefined: nothing. */
+/** Returns why the dependency is not ready, if it is not. */
 function problemOf(
   state: DependencyState,
   { stage, constraint }: DependencyGate,
@@ -67,14 +67,14 @@ function problemOf(
   const name = nameOf(state);
   const { last } = state;
   if (state.running) {
-    return `Waits for ${name}: a promotion to its ${stage} is running.`;
+    return `Waiting for ${name} to finish its promotion to ${stage}.`;
   }
   if (!last) {
-    return `Nothing has been promoted to ${stage} of ${name} yet.`;
+    return `${name} has not been promoted to ${stage} yet.`;
   }
   const [promoted = last.alias] = last.versions;
   if (last.phase !== 'Succeeded') {
-    return `The last promotion to ${stage} of ${name} ended as ${last.phase}, with ${promoted}.`;
+    return `The last promotion of ${name} to ${stage} (${promoted}) ended as ${last.phase}.`;
   }
   if (
     constraint !== undefined &&
@@ -82,12 +82,12 @@ function problemOf(
       .flatMap(version => readVersion(version) ?? [])
       .some(version => isInVersionRange(version, constraint))
   ) {
-    return `${name} has ${promoted} in ${stage}, which is not in the range ${constraint}.`;
+    return `${name} has ${promoted} in ${stage}, which does not satisfy ${constraint}.`;
   }
   return undefined;
 }
 
-/** A pipeline is named as well where it has a name of its own. */
+/** Includes the pipeline's name if it differs from the entity's. */
 function nameOf({ entityRef, pipelineName }: DependencyState): string {
   const name = entityName(entityRef);
   const [bare] = name.split('/').slice(-1);

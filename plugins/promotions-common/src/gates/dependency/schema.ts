@@ -14,9 +14,9 @@ export const dependencyGateSchema = z
       'Stage in the pipelines of these entities. Entities without such a stage are ignored.',
     ),
     constraint: constraintField(
-      'Range of semantic versions for the freight there, such as `^2.1.0`.',
+      'Semantic version range that their freight must satisfy, such as `^2.1.0`.',
     ).optional(),
   })
   .describe(
-    'Requires that related entities have been promoted into their stage: the last promotion succeeded, and none is running.',
+    'Requires that the last promotion to a stage of each related entity succeeded, and that none is running.',
   );

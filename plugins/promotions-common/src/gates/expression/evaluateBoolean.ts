@@ -8,21 +8,20 @@ import { freightWithOrigins } from './origins';
 
 const NONE: readonly number[] = [];
 
-/** A truth value, or a sentence that says why there is none. */
 export type BooleanResult = { value: boolean } | { error: string };
 
-/** What is the same for all stages. */
+/** Variables that do not depend on the stage. */
 const OF_FREIGHT = new Set(['freight', 'entity', 'pipeline']);
 
-/** Of a snapshot: expression to freight to result. */
+/** Results by snapshot, expression and freight. */
 const known = new WeakMap<
   SnapshotIndex,
   Map<string, Map<FreightWithStatus, BooleanResult>>
 >();
 
 /**
- * The value of an expression that has to be true or false. Gates fail closed.
- * What depends on the freight alone is evaluated once for all stages.
+ * Evaluates a boolean expression. The result is cached across stages if it
+ * depends only on the freight.
  */
 export function evaluateBoolean(
   expression: string,
@@ -58,9 +57,9 @@ export function evaluateBoolean(
 }
 
 /**
- * The value of an expression that has to be true or false.
+ * Evaluates a boolean expression without caching.
  *
- * @param more - What it sees beside what every gate sees.
+ * @param extraVariables - Added to the variables that every gate has.
  */
 export function evaluateWith(
   expression: string,
@@ -82,7 +81,7 @@ export function evaluateWith(
   return typeof value === 'boolean'
     ? { value }
     : {
-        error: `It must be true or false, not ${typeName(value)}.`,
+        error: `The result must be true or false, not ${typeName(value)}.`,
       };
 }
 
@@ -96,15 +95,15 @@ function typeName(value: unknown): string {
   return typeof value === 'object' ? 'a map' : `a ${typeof value}`;
 }
 
-/** Of each snapshot, what expressions of a stage look at: ascending instants. */
+/** Sorted expiry times by snapshot, stage and expression. */
 const expiries = new WeakMap<
   SnapshotIndex,
   Map<Stage, Map<string, readonly number[]>>
 >();
 
 /**
- * Instants at which conditions expire that the expression may look at: the
- * only ones at which time alone can change its value. Some may be over.
+ * Returns the expiry times of the conditions that the expression can read,
+ * including past ones. Its value changes by itself only at these times.
  */
 export function conditionChanges(
   expression: string,
@@ -147,10 +146,10 @@ function expiriesOf(
 }
 
 /**
- * How many instants an expression is tried at for each freight; at the one
- * after them the decision is taken again, changed or not.
+ * Maximum number of future times to evaluate an expression at, per freight. The
+ * next one triggers a new decision regardless.
  */
 export const MAX_TRIES = 50;
 
-/** The same where it is tried once for all freight. */
+/** The same limit for expressions that do not depend on the freight. */
 export const MAX_SHARED_TRIES = 1_000;

@@ -5,8 +5,9 @@ import { GateKind } from '../GateKind';
 import { expressionRule } from './rule';
 
 const schema = expressionField(
-  'CEL expression that is true if the gate is met, over `freight`, `stage`, `pipeline`, `entity`, `conditions` and `upstream`.',
-  // Unlike a check it is evaluated each time, so it may see `freight.origins`.
+  'CEL expression that must be true. It can use `freight`, `stage`, `pipeline`, `entity`, `conditions` and `upstream`.',
+  // Unlike a check, it is evaluated every time, so it can use
+  // `freight.origins`.
   { variables: gateScope.variables },
 );
 

@@ -6,8 +6,8 @@ import { comingWith } from '../comingWith';
 import type { GateQuestion } from '../GateRule';
 
 /**
- * `freight` with `origins`: all that the stage would run after the promotion.
- * Freight that is on its way in a set is looked at with that set.
+ * The `freight` variable with `origins`: everything that the stage would run
+ * after the promotion, including the other members of a set.
  */
 export function freightWithOrigins(
   question: GateQuestion,
@@ -17,7 +17,7 @@ export function freightWithOrigins(
     ({ origin }) =>
       index.freight(index.current(stage.name, origin) ?? '') ?? [],
   );
-  // Of one origin the last counts.
+  // The last entry of each origin wins.
   return {
     ...freightContext([freight]),
     origins: originsContext([...kept, ...comingWith(question), freight]),

@@ -11,21 +11,21 @@ import {
   MAX_TRIES,
 } from './evaluateBoolean';
 
-/** Expressions whose answers are kept. */
+/** Maximum number of expressions with cached results. */
 const KEPT = 500;
 
-/** The two answers that there are, but for errors. */
+/** The two constant results of each expression. */
 const answers = keptByText(KEPT, expression => ({
   met: toldOf(expression, true),
   unmet: toldOf(expression, false),
 }));
 
-/** What differs from one freight to the next. */
+/** Variables that depend on the freight. */
 const ABOUT_FREIGHT = ['freight', 'upstream'];
 
 /**
- * Met when the CEL expression is true. What cannot be evaluated, or is not a
- * boolean, is Unmet and says so: gates fail closed.
+ * Met when the CEL expression is true. Fails closed: an error or a non-boolean
+ * result is Unmet.
  */
 const rule: GateRule<ExpressionGate> = {
   class: 'static',
@@ -56,7 +56,7 @@ export const expressionRule: GateRule<ExpressionGate> = {
         ({ origin, sources }) =>
           origin === freight.origin && sources.stages.length > 0,
       );
-      // `upstream.all(…)` is true of no stages.
+      // `upstream.all(…)` would be vacuously true.
       return hasUpstream || !variablesOf(expression).has('upstream')
         ? rule.evaluate(gate, question)
         : {
@@ -78,7 +78,7 @@ function evaluateAt(expression: string, question: GateQuestion): GateAnswer {
   return 'error' in result
     ? {
         status: 'Unmet',
-        message: `The expression ${expression} is not met: ${result.error}`,
+        message: `Cannot evaluate ${expression}: ${result.error}`,
         details: { expression, error: result.error },
       }
     : answers(expression)[result.value ? 'met' : 'unmet'];

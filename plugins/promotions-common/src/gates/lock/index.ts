@@ -5,21 +5,19 @@ import { GateKind } from '../GateKind';
 import { lockRule } from './rule';
 
 const schema = nameField(
-  'Lock that a promotion into the stage holds while it is running. Only one promotion in all pipelines can hold it.',
+  'Lock that a promotion to the stage holds while it runs. Only one promotion across all pipelines can hold it.',
 );
 
 export const lockKind: GateKind<LockGate, typeof schema> = {
   schema,
-  /** A promotion that wants a lock twice would wait for itself. */
+  /** A promotion that takes a lock twice would deadlock. */
   checkAll(locks, { report }) {
     const seen = new Set<string>();
     for (const { text, path } of locks) {
       if (text && seen.has(text)) {
         report.add(
           path,
-          `Another gate already takes the lock ${shown(
-            text,
-          )}. Remove one of them.`,
+          `Another gate already takes lock ${shown(text)}. Remove one of them.`,
         );
       }
       seen.add(text ?? '');

@@ -6,9 +6,8 @@ import { comingWith } from '../comingWith';
 import { GateQuestion, GateRule } from '../GateRule';
 
 /**
- * Met while no other promotion holds the lock, in whichever pipeline. The
- * promotion of this freight to this stage may hold it itself, and one that gives
- * way to it.
+ * Met while no other promotion in any pipeline holds the lock. Ignores this
+ * freight's own promotion to the stage, and promotions that yield to it.
  */
 export const lockRule: GateRule<LockGate> = {
   class: 'locks',
@@ -17,16 +16,16 @@ export const lockRule: GateRule<LockGate> = {
     if (!holder) {
       return {
         status: 'Met',
-        message: `No other promotion holds the lock ${lock}.`,
+        message: `Lock ${lock} is available.`,
         details: { lock },
       };
     }
     return {
       status: 'Waiting',
-      message: `Waits for the lock ${lock}, which ${holderName(
+      message: `Waiting for lock ${lock}, held by ${holderName(
         holder,
         question,
-      )} holds.`,
+      )}.`,
       since: holder.since,
       who: [holder.entityRef],
       details: { lock, holder: { ...holder } },
@@ -34,7 +33,7 @@ export const lockRule: GateRule<LockGate> = {
   },
 };
 
-/** Who holds it, other than the promotion that is asked about. */
+/** The holder of the lock, other than the promotion under evaluation. */
 function holderBeside(
   lock: string,
   question: GateQuestion,
@@ -55,7 +54,7 @@ function holderBeside(
 function holderName(holder: HeldLock, { index }: GateQuestion): string {
   const { snapshot } = index;
   if (holder.pipelineId !== snapshot.pipelineId) {
-    return `a promotion to ${holder.stage} of ${entityName(holder.entityRef)}`;
+    return `a promotion of ${entityName(holder.entityRef)} to ${holder.stage}`;
   }
   const freight = index
     .promotions(holder.stage)

@@ -7,12 +7,10 @@ const schema = z
   .literal(true, {
     error: issue =>
       issue.input === false
-        ? 'The gate requires nothing. Remove it, or write `noUpstreamFailure: true`.'
+        ? '`false` has no effect. Remove the gate, or set `noUpstreamFailure: true`.'
         : undefined,
   })
-  .describe(
-    'Keeps freight out if its last stage run failed in one of the upstream stages.',
-  );
+  .describe('Blocks freight whose last stage run failed in an upstream stage.');
 
 export const noUpstreamFailureKind: GateKind<
   NoUpstreamFailureGate,
@@ -23,7 +21,7 @@ export const noUpstreamFailureKind: GateKind<
     if (asked.value === true && withoutUpstream) {
       report.add(
         asked.path,
-        'The stage takes freight from no other stage, so this gate has nothing to check. Remove the gate, or name the stages in `freight`.',
+        'The stage has no upstream stage, so this gate has no effect. Remove it, or list the upstream stages in `freight`.',
         'key',
       );
     }

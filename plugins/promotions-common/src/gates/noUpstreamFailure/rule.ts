@@ -14,14 +14,14 @@ import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 
 const MET: GateAnswer = Object.freeze({
   status: 'Met',
-  message: 'It has not failed in any upstream stage.',
+  message: 'No upstream failures.',
 });
 
 /**
- * Met while the freight has failed in no stage that it may come from, even
- * where others have verified it. What failed and succeeded later has not; what
- * is being run again is waited for. A rollback in any earlier stage, however far
- * upstream, counts as a failure. As a mandatory gate, it counts all stages.
+ * Met while the freight's latest run has failed in no direct upstream, even if
+ * others have verified it. Waits while a run is repeated. A rollback in any
+ * earlier stage, however far upstream, counts as a failure. As a mandatory
+ * gate, it counts all stages.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
@@ -69,7 +69,7 @@ function evaluateIn(
   if (failed.length > 0) {
     return {
       status: 'Unmet',
-      message: `It has failed in ${listed(
+      message: `Failed in ${listed(
         namesOf(failed),
       )}. Promote or verify it there again.`,
       since: failed
@@ -86,7 +86,7 @@ function evaluateIn(
     const who = rollbacks.map(rollback => rollback.stage);
     return {
       status: 'Unmet',
-      message: `It was rolled back in ${listed(who)}. Promote it there again.`,
+      message: `Rolled back in ${listed(who)}. Promote it there again.`,
       since: rollbacks.map(({ at }) => at).sort(compareText)[0],
       who,
       details: { rolledBack: rollbacks },
@@ -95,7 +95,7 @@ function evaluateIn(
   return again.length > 0
     ? {
         status: 'Waiting',
-        message: `Its tasks in ${listed(namesOf(again))} are running again.`,
+        message: `Waiting for tasks to rerun in ${listed(namesOf(again))}.`,
         who: namesOf(again),
         details: { again: again.map(detailsOf) },
       }
@@ -121,8 +121,8 @@ function allUpstreams({ index, stage, freight }: GateQuestion): string[] {
 
 /**
  * Every other stage that has had the freight, even if it has been renamed or
- * removed. Two stages that have this gate and have both failed would block each
- * other for ever, so they may try again.
+ * removed. Two failed stages with this gate would block each other forever, so
+ * they may retry.
  */
 function otherStages(question: GateQuestion): string[] {
   const { index, stage, freight } = question;
@@ -145,7 +145,7 @@ function otherStages(question: GateQuestion): string[] {
   );
 }
 
-/** Those of its present round. */
+/** The tasks of the run's current round. */
 function tasksOfRun({ tasks }: PipelineSnapshot, { id, round }: StageRun) {
   return tasks.filter(task => task.runId === id && task.round === round);
 }

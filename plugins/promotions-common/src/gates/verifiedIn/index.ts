@@ -9,11 +9,11 @@ const schema = z
   .strictObject({
     environment: nameField('Name of the environment.'),
     soak: durationField(
-      'How long the freight must have been there. Default: no time.',
+      'Minimum time that the freight must have been there. Default: none.',
     ).optional(),
   })
   .describe(
-    'Requires that a stage has deployed the freight to an environment and verified it, whatever the stage is called.',
+    'Requires that the freight was deployed and verified in an environment, by any stage.',
   );
 
 export const verifiedInKind: GateKind<VerifiedInGate, typeof schema> = {

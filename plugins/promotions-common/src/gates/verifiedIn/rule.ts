@@ -25,7 +25,7 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
         status: 'Unmet',
         message:
           claimed.length > 0
-            ? `A stage of ${environment} has verified it, but has not deployed it to a place that ${environment} owns.`
+            ? `Verified by a stage in ${environment}, but not deployed to a location that ${environment} owns.`
             : notVerified(environment, index.snapshot.environmentReporters),
         details,
       };
@@ -36,7 +36,7 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
     if (enoughAt <= now) {
       return {
         status: 'Met',
-        message: `Verified in the environment ${environment}.`,
+        message: `Verified in environment ${environment}.`,
         since: toInstant(enoughAt),
         details,
       };
@@ -44,9 +44,9 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
     return enoughAt === Infinity
       ? {
           status: 'Unmet',
-          message: `It left ${environment} before the soak time of ${roughly(
+          message: `Replaced in ${environment} before the ${roughly(
             soak,
-          )} was over. Promote it there again.`,
+          )} soak time ended. Promote it there again.`,
           details,
         }
       : {
@@ -62,7 +62,7 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
 function notVerified(environment: string, declared?: object): string {
   const names = declared && Object.keys(declared);
   return !names || names.includes(environment)
-    ? `Not verified in the environment ${environment}.`
+    ? `Blocked until verified in environment ${environment}.`
     : `Unknown environment \`${environment}\`.${didYouMean(
         environment,
         names,

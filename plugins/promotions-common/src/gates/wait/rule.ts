@@ -3,10 +3,7 @@ import { roughly } from '../../support/sentences';
 import { toInstant, toMillis } from '../../time/instant';
 import { GateAnswer, GateQuestion, GateRule } from '../GateRule';
 
-/**
- * Met when so much time has passed since the freight became available to the
- * stage.
- */
+/** Met once the freight has been available to the stage for the duration. */
 export const waitRule: GateRule<WaitGate> = {
   class: 'static',
   evaluate,
@@ -36,14 +33,14 @@ function evaluate(
   if (availableFrom === Infinity) {
     return {
       status: 'NotEvaluated',
-      message: `The wait of ${asked} starts when it becomes available.`,
+      message: `The ${asked} wait starts when the version becomes available.`,
     };
   }
   const until = toInstant(availableFrom + duration);
   if (availableFrom + duration <= now) {
     return {
       status: 'Met',
-      message: `It has been available for ${asked} or longer.`,
+      message: `The ${asked} wait has ended.`,
       since: until,
     };
   }
@@ -51,8 +48,8 @@ function evaluate(
     status: 'Waiting',
     message:
       availableFrom > now
-        ? `The wait of ${asked} starts when it becomes available.`
-        : `It has not been available for ${asked} yet.`,
+        ? `The ${asked} wait starts when the version becomes available.`
+        : `Waiting until the version has been available for ${asked}.`,
     since: toInstant(Math.min(availableFrom, now)),
     until,
   };

@@ -17,7 +17,7 @@ import { GateSurroundings } from '../GateKind';
 import { DEFAULT_TIME_ZONE, normalizeWindows } from './normalize';
 import { windowGateSchema } from './schema';
 
-/** There are windows, and each of them opens and shuts. */
+/** Validates that the gate has windows, and that they can allow a promotion. */
 export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
   if (!gate.isMap) {
     return;
@@ -26,7 +26,7 @@ export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
   if (lists.every(list => !list.exists || isEmptyList(list))) {
     report.add(
       gate.path,
-      'The gate has no window. Put one into `allow` or `deny`.',
+      'The gate has no windows. Add one to `allow` or `deny`.',
       'key',
     );
   }
@@ -43,13 +43,13 @@ export function checkWindowGate(gate: Cursor, { report }: GateSurroundings) {
   ) {
     report.add(
       gate.path,
-      'The windows never let freight in: whenever one of `allow` is open, one of `deny` is open as well. Change them.',
+      'The gate is never open, because `deny` covers every window in `allow`. Change the windows.',
       'key',
     );
   }
 }
 
-/** Decisions search the windows again and again, so that counts several times. */
+/** Decisions repeat the search, so its cost is charged several times. */
 const SEARCH_WEIGHT = 5;
 
 function isAlwaysClosed(windows: ReturnType<typeof normalizeWindows>): boolean {
@@ -65,9 +65,9 @@ function isEmptyList(list: Cursor): boolean {
 }
 
 /**
- * A window is of one form, opens, and shuts after it has opened.
+ * Validates that a window is either recurring or a fixed range, and not empty.
  *
- * @param zone - what the gate says for windows that name none
+ * @param zone - The gate's default time zone.
  */
 export function checkTimeWindow(
   window: Cursor,
@@ -83,7 +83,7 @@ export function checkTimeWindow(
   if (recurs && isSpan) {
     report.add(
       window.path,
-      'The window has both a schedule and a beginning or an end. Split it into two windows.',
+      'A window cannot have both a schedule and `from` or `to`. Split it into two windows.',
     );
   } else if (recurs) {
     checkRecurring(window, report);
@@ -92,7 +92,7 @@ export function checkTimeWindow(
   } else {
     report.add(
       window.path,
-      'The window does not say when it is open. Give it a `schedule` and a `duration`, or `from` and `to`.',
+      'The window is empty. Set `schedule` and `duration`, or `from` and `to`.',
     );
   }
 }
@@ -100,28 +100,25 @@ export function checkTimeWindow(
 function checkRecurring(window: Cursor, report: Report) {
   const schedule = window.get('schedule');
   if (!window.get('duration').exists) {
-    report.add(
-      window.path,
-      'The window does not say how long it stays open. Add a `duration`, such as `8h`.',
-    );
+    report.add(window.path, 'Missing `duration`. Add one, such as `8h`.');
   }
   if (!schedule.exists) {
     report.add(
       window.path,
-      'The window does not say when it opens. Add a `schedule`, such as `0 9 * * 1-5`.',
+      'Missing `schedule`. Add one, such as `0 9 * * 1-5`.',
     );
   }
   if (schedule.text !== undefined && isNever(schedule.text)) {
     report.add(
       schedule.path,
-      `There is no day in any year on which ${shown(
+      `Schedule ${shown(
         schedule.text,
-      )} would open the window. Change its day or its month.`,
+      )} never matches a date. Change its day or month.`,
     );
   }
 }
 
-/** A schedule that cannot be read is told by the schema. */
+/** The schema reports invalid schedules. */
 function isNever(schedule: string): boolean {
   try {
     return neverOpens({ schedule, duration: 1, timeZone: DEFAULT_TIME_ZONE });
@@ -142,7 +139,10 @@ function checkSpan(window: Cursor, zone: string | undefined, report: Report) {
   }
 }
 
-/** In UTC, so that instants compare as text; nothing where it is none. */
+/**
+ * Returns the time in UTC, so that it compares as a string. Undefined if
+ * invalid.
+ */
 function instantAt(
   { text, path }: Cursor,
   zone: string | undefined,
@@ -154,7 +154,7 @@ function instantAt(
   if (needsTimeZone(text) && zone === undefined) {
     report.add(
       path,
-      'The time has no time zone. Add its offset, as in `2026-12-24T18:00:00+01:00` or `2026-12-24T18:00:00Z`, or add a `timeZone`.',
+      'Missing time zone. Add an offset, as in `2026-12-24T18:00:00+01:00` or `2026-12-24T18:00:00Z`, or set `timeZone`.',
     );
     return undefined;
   }

@@ -4,10 +4,8 @@ import { instantOf } from '../../document/instants';
 import { TimeWindow } from '../../model';
 import { timeWindowSchema, windowGateSchema } from './schema';
 
-/** Of windows that name none. */
 export const DEFAULT_TIME_ZONE = 'UTC';
 
-/** The windows of a gate. */
 export function normalizeWindows({
   allow = [],
   deny = [],
@@ -20,10 +18,10 @@ export function normalizeWindows({
 }
 
 /**
- * The window with its time zone and in milliseconds.
+ * Resolves a window's time zone and converts its duration to milliseconds.
  *
- * @param zone - of a window that names none
- * @throws Error with a sentence, where an instant does not exist in the zone
+ * @param zone - Used if the window has no time zone.
+ * @throws Error if a time does not exist in the zone.
  */
 export function normalizeTimeWindow(
   window: z.output<typeof timeWindowSchema>,

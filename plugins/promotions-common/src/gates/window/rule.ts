@@ -6,8 +6,8 @@ import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
 import { GateAnswer, GateRule } from '../GateRule';
 
 /**
- * Met while no deny window is open and, where any allow window is given, one
- * is. Windows that cannot be read let nothing in.
+ * Met while no deny window is open and, if there are allow windows, one of them
+ * is. Invalid windows block.
  */
 export const windowRule: GateRule<WindowGate> = {
   class: 'static',
@@ -19,7 +19,7 @@ export const windowRule: GateRule<WindowGate> = {
       const text = error instanceof Error ? error.message : String(error);
       return {
         status: 'Unmet',
-        message: `The windows are not valid: ${text}`,
+        message: `Invalid windows: ${text}`,
         details: { error: text },
       };
     }
@@ -28,8 +28,8 @@ export const windowRule: GateRule<WindowGate> = {
 };
 
 /**
- * Whether it is open, and when that changes. What is shut for ever, or cannot
- * be read, has to be changed first.
+ * The status and its next change. Unmet if the windows never open or are
+ * invalid.
  */
 export function windowStatus(
   asked: Parameters<typeof evaluateWindows>[0],
@@ -41,7 +41,7 @@ export function windowStatus(
   }
 }
 
-/** As {@link windowStatus}, of windows that were looked at already. */
+/** Like {@link windowStatus}, for windows that are already evaluated. */
 export function statusOf({
   open,
   nextChangeAt,
@@ -75,7 +75,7 @@ function messageOf(
   if (nextChangeAt === null) {
     return open
       ? 'The window stays open.'
-      : 'The window does not open in the next year. Change the windows of the gate, or override it.';
+      : "The window does not open within a year. Change the gate's windows, or override it.";
   }
   const change = describeInstant(nextChangeAt, timeZone);
   return open

@@ -6,10 +6,9 @@ import {
   timeZoneField,
 } from '../../document/schema/fields';
 
-/** More of them nobody reads, and every decision looks at them. */
+/** Every decision evaluates all windows. */
 const MAX_WINDOWS = 100;
 
-/** A time window: a schedule with a duration, or a beginning and an end. */
 export const timeWindowSchema = z
   .strictObject({
     schedule: scheduleField(
@@ -23,7 +22,7 @@ export const timeWindowSchema = z
       'Start of the window. Without it, the window is open until `to`.',
     ).optional(),
     to: instantField(
-      'End of the window, which is not included. Without it, the window never closes.',
+      'End of the window (exclusive). Without it, the window never closes.',
     ).optional(),
     timeZone: timeZoneField(
       'Time zone of the schedule, and of times without an offset.',
@@ -46,15 +45,13 @@ export const timeWindowSchema = z
     ],
   });
 
-/** Time windows, as a gate or a freeze lists them. */
+/** The windows of a gate or freeze. */
 export const timeWindowsSchema = z.array(timeWindowSchema).max(MAX_WINDOWS);
 
 export const windowGateSchema = z
   .strictObject({
     allow: timeWindowsSchema
-      .describe(
-        'One of these windows must be open. Without any, freight may always enter.',
-      )
+      .describe('One of these windows must be open. Default: always allowed.')
       .optional(),
     deny: timeWindowsSchema
       .describe(
@@ -65,4 +62,4 @@ export const windowGateSchema = z
       'Time zone of windows without their own. Default: `UTC`.',
     ).optional(),
   })
-  .describe('Limits the times at which freight may enter the stage.');
+  .describe('Restricts when freight can be promoted to the stage.');

@@ -113,7 +113,7 @@ function incidentOf(
   ]);
   const doubt = hasPassed(run.deploy)
     ? whyInDoubt(targets, entry)
-    : 'It has not been healthy since it arrived, and may still be starting.';
+    : 'It has not been healthy since it was deployed, and may still be starting.';
   return [
     {
       entries,

@@ -48,10 +48,10 @@ export function interruptedPromotions(
 }
 
 /**
- * Returns the rollback that the stage has already had, if nothing has been
- * released since. One that a person aborted counts, so that it is not repeated.
+ * Returns the stage's last rollback, if nothing has been released since. One
+ * that a user aborted counts, so that it is not repeated.
  *
- * @param entries - limits the search to their origins
+ * @param entries - Limits the search to their origins.
  */
 export function lastRollback(
   snapshot: PipelineSnapshot,
@@ -99,7 +99,7 @@ function hasEnteredAfter(entry: CurrentFreight, promotion: Promotion): boolean {
   );
 }
 
-/** Promotions start in another order than they are requested. */
+/** Start order can differ from creation order. */
 function newestFirst(snapshot: PipelineSnapshot, stage: Stage): Promotion[] {
   const at = ({ startedAt, createdAt }: Promotion) => startedAt ?? createdAt;
   return [...snapshotIndex(snapshot).promotions(stage.name)].sort(

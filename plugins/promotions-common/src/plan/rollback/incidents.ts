@@ -20,7 +20,7 @@ import { interruptedPromotions, touches } from './history';
 export interface Incident {
   /** The current freight of the affected origins. */
   entries: CurrentFreight[];
-  /** Ids of the freight to roll back. It need not have become current. */
+  /** IDs of the freight to roll back. It need not have become current. */
   from: string[];
   evidence: RollbackEvidence;
   /** Why the evidence may be about another version than the current one. */
@@ -93,7 +93,7 @@ function mayExplain(
   );
 }
 
-/** A run that a person aborted is no failure. */
+/** A run that a user aborted is not a failure. */
 export function hasFailedByItself(run: StageRun | undefined): boolean {
   return (
     run !== undefined &&

@@ -85,9 +85,9 @@ export function holdAfterRollback(
         stage,
         kind: 'hold.set',
         freight: rollbackOf,
-        message: `There is a hold on ${stage}: policies do not promote versions of ${originName(
+        message: `${stage} is on hold. Versions of ${originName(
           origin,
-        )} there until it is lifted.`,
+        )} are not promoted automatically until the hold is lifted.`,
         data: { ...hold },
       });
     }
@@ -140,7 +140,7 @@ function planCase(each: Case, changes: PassChanges) {
     rollBack(each, back, changes);
   } else {
     const grace = formatDuration(policy.gracePeriod ?? 0);
-    const message = `${incident.evidence.message} ${stage.name} is rolled back if this lasts for ${grace}.`;
+    const message = `${incident.evidence.message} ${stage.name} will be rolled back if this lasts for ${grace}.`;
     setStatus(each, 'GracePeriod', message, changes);
   }
 }
@@ -186,7 +186,7 @@ function rollBack(
     now,
   });
   const [bad, good] = namesOfChange(snapshot, from, created.promotion.freight);
-  const message = `${stage.name} is rolled back from ${bad} to ${good}. ${evidence.message}`;
+  const message = `Rolling back ${stage.name} from ${bad} to ${good}. ${evidence.message}`;
   changes.promotionsCreated.push(created);
   changes.timeline.push({
     at: now.toISOString(),
@@ -201,11 +201,11 @@ function rollBack(
   setStatus(each, 'Promoted', message, changes);
 }
 
-/** Notifies people once per incident. Every pass tries again. */
+/** Notifies once per incident. Every pass tries again. */
 function refuse(each: Case, why: string, changes: PassChanges) {
   const { context, stage, policy, incident } = each;
   const { evidence, entries, from } = incident;
-  const message = `${evidence.message} It is not rolled back. ${why}`;
+  const message = `${evidence.message} Automatic rollback is not possible. ${why}`;
   if (setStatus(each, 'NotPossible', message, changes)) {
     changes.timeline.push({
       at: context.now.toISOString(),

@@ -31,7 +31,7 @@ export function rollbackStatus(
 export function newRollbackStatus(options: {
   stage: Stage;
   entry: CurrentFreight;
-  /** Id of the freight that failed. */
+  /** ID of the freight that failed. */
   freight: string | undefined;
   reason: keyof typeof STATUS;
   message: string;

@@ -15,11 +15,11 @@ import { healthFailure } from './health';
 import { verifiedBefore } from './verifiedBefore';
 
 /**
- * The decision for the freight that a person would take a stage back to: of
- * what the rollback by policy would choose, what is older than the current one.
- * Who has gone back once is not offered the way forward as another rollback.
- * In a stage with several origins it is the one that is bad, where one is, and
- * else the one that came last. What came together goes back together.
+ * Returns the decision for the freight that a user would roll a stage back to:
+ * the most recently deployed verified freight that is older than the current
+ * one, so that a second rollback never goes forward. With several origins, it
+ * prefers one that has failed, then the latest to change. A set is rolled back
+ * as a whole.
  *
  * @public
  */
@@ -27,11 +27,11 @@ export function suggestRollback(options: {
   snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
-  /** Entity ref; nobody if absent. */
+  /** Entity ref of the caller. Optional. */
   actor?: string;
-  /** Id of the current freight to go back from, where the caller knows it. */
+  /** ID of the current freight to roll back from. Optional. */
   from?: string;
-  /** Freight not to go back to. */
+  /** Excludes freight as a rollback target. */
   avoid?: (freight: Freight) => boolean;
 }): Decision | undefined {
   const { snapshot, stage, now, actor, from, avoid } = options;
@@ -62,7 +62,7 @@ export function suggestRollback(options: {
   return undefined;
 }
 
-/** To a person also what was aborted has failed. */
+/** For a manual rollback, an aborted run also counts as failed. */
 function isBad(
   snapshot: PipelineSnapshot,
   stage: Stage,

@@ -46,7 +46,7 @@ export function wayBack(
     const freight = lastGood(snapshot, incident, entry);
     if (!freight) {
       return {
-        why: `${stage.name} has verified no other version of ${originName(
+        why: `${stage.name} has no other verified version of ${originName(
           entry.origin,
         )} that is not rejected or rolled back.`,
       };
@@ -80,11 +80,11 @@ export function wayBack(
     return { members, decision };
   }
   const [open] = decision.requirements.filter(isOpen);
-  // Stored without the decision, and read by people who may see only this stage.
+  // The message is stored, and shown to users who may only view this stage.
   const blocker =
     stagesOfRequirement(open).length === 0
       ? toldHere(open)
-      : `The requirement ${open.id} is not met.`;
+      : `Requirement ${open.id} is not met.`;
   return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
 }
 
@@ -109,7 +109,7 @@ function whyNotAutomatic(
   { entries, evidence, doubt }: Incident,
 ): string | undefined {
   if (stage.promotion.manual) {
-    return `The pipeline document allows only people to promote to ${stage.name}.`;
+    return `The pipeline document allows only manual promotion to ${stage.name}.`;
   }
   // Health belongs to the whole stage, so a rollback of any origin answers it.
   const earlier = lastRollback(
@@ -134,7 +134,7 @@ function whyNotAutomatic(
     ),
   );
   return hold
-    ? `There is a hold${hold.reason ? `: ${hold.reason}` : '.'}`
+    ? `The stage is on hold${hold.reason ? `: ${hold.reason}` : '.'}`
     : doubt;
 }
 
