@@ -8,14 +8,18 @@ import type {
 import { isRunOf } from './context';
 
 /*
- * Each member of a set has a run, so that what is asked about freight needs to
- * know nothing of sets. One of them leads: it has the tasks, and the others say
- * what it says. It is the one with the greatest id, which is what everybody
- * finds who asks for the newest run of a stage or promotion. When its freight
- * is replaced, the next one leads, with tasks of its own.
+ * Each member of a set has its own run, so that queries about freight can
+ * ignore sets. The leading run owns the tasks, and the others mirror its state.
+ * It has the greatest ID, so queries for the newest run of a stage or promotion
+ * find it. When its freight is replaced, the next run leads, with new tasks.
  */
 
-/** The run that has the tasks of this one: itself, except in a set. @public */
+/**
+ * Returns the run that owns this run's tasks. Outside a set, that is the run
+ * itself.
+ *
+ * @public
+ */
 export function leadingRun(
   { runs, current }: Pick<PipelineSnapshot, 'runs' | 'current'>,
   run: StageRun,
@@ -29,7 +33,11 @@ export function leadingRun(
         .reduce((a, b) => (b.id > a.id ? b : a), run);
 }
 
-/** Ids for the runs of a set, by which the first member leads. @internal */
+/**
+ * Generates run IDs so that the first member leads.
+ *
+ * @internal
+ */
 export function runIds(
   members: readonly CurrentFreight[],
   newId: () => string,
@@ -41,8 +49,8 @@ export function runIds(
 }
 
 /**
- * The targets as the leading run sees them: one has succeeded once it has all
- * members, and has failed when one of them has.
+ * Merges each target's reports for the leading run. A target succeeds once it
+ * has all members, and fails if any member fails.
  *
  * @internal
  */

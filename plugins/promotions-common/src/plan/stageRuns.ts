@@ -23,9 +23,9 @@ import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
 
 /**
- * Brings the run of every stage up to what is known now: freight that entered
- * without a run gets one, older runs are superseded, tasks are made and ended,
- * and freight whose run got through its verification phase is verified.
+ * Updates the runs of all stages: starts runs for new freight, supersedes older
+ * runs, creates and cancels tasks, and verifies freight that passed
+ * verification.
  *
  * @internal
  */
@@ -48,11 +48,11 @@ export function planStageRuns(context: PassContext): PassChanges {
   return changes;
 }
 
-/** Why nothing comes of a run in a stage that has none any more. */
+/** Explains why a stage no longer has runs. */
 function goneMessage({ snapshot }: PassContext, { stage }: StageRun): string {
   return snapshot.pipeline.stages.some(({ name }) => name === stage)
     ? `${stage} is now a control-flow stage.`
-    : `The pipeline no longer has a stage ${stage}.`;
+    : `Stage ${stage} no longer exists.`;
 }
 
 function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
@@ -72,7 +72,7 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   supersede(
     context,
     runs.filter(run => !current.some(entry => isRunOf(run, entry))),
-    () => 'Another version was promoted to the stage.',
+    () => 'Superseded by another version.',
     changes,
   );
   changes.conditions.push(
@@ -80,7 +80,7 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   );
 }
 
-/** What came together is deployed and verified as one. */
+/** A set is deployed and verified as a unit. */
 function planSet(
   context: PassContext,
   {
@@ -109,8 +109,9 @@ function planSet(
   changes.tasksCreated.push(...progress.tasksCreated);
   changes.tasksUpdated.push(...progress.tasksUpdated);
   changes.timeline.push(...progress.timeline);
-  // People hear of the first member. That stays the one that leads, which alone
-  // is aborted rather than failed, however the document orders them by now.
+  // Notifications are about the first member. Keep the leader first regardless
+  // of document order, because only its run is marked as aborted rather than
+  // failed.
   const members = [lead, ...runs.filter(run => run !== lead)];
   set.forEach((entry, n) => {
     const run = { ...progress.run, id: runs[n].id, freight: entry.freight };
@@ -155,7 +156,7 @@ function startRun(
   };
 }
 
-/** Ends those of the runs that are under way, with their tasks. */
+/** Supersedes the runs in progress and cancels their tasks. */
 function supersede(
   { snapshot, now }: PassContext,
   runs: StageRun[],
@@ -175,9 +176,8 @@ function supersede(
 }
 
 /**
- * What is current has a run that was superseded only where its stage had gone
- * from the document, and is back: it goes on with the phase that it was in,
- * with tasks of its own where there had been some.
+ * Resumes a superseded run of current freight, which exists only if its stage
+ * was removed and added again. Starts a new round if the run had tasks.
  */
 function goOn({ snapshot }: PassContext, run: StageRun): StageRun {
   if (run.state !== 'Superseded') {
@@ -195,8 +195,8 @@ function goOn({ snapshot }: PassContext, run: StageRun): StageRun {
 }
 
 /**
- * Phases that have ended are kept as they are. Nothing comes of the others,
- * but what has failed in them has failed.
+ * Keeps finished phases. Unfinished ones are deprecated, or failed if a task
+ * has failed.
  */
 function superseded(
   run: StageRun,
@@ -219,7 +219,10 @@ function superseded(
   };
 }
 
-/** Once verified it stays so: of a second time only the timeline tells. */
+/**
+ * Verification is permanent. A repeated one normally only adds a timeline
+ * entry.
+ */
 function verify(
   { snapshot, now }: PassContext,
   { stage, freight: id, promotionId }: CurrentFreight,
@@ -255,13 +258,15 @@ function verify(
     stage,
     freight: id,
     promotionId,
-    message: `${freightVersion(freight)} is verified in ${stage}${
+    message: `${freightVersion(freight)} was verified in ${stage}${
       again ? ' again' : ''
     }.`,
   });
 }
 
-/** That the run failed, or that a phase of it ended with a warning. */
+/**
+ * Timeline entries for a run that failed or a phase that ended with a warning.
+ */
 function told(
   { snapshot, now }: PassContext,
   members: StageRun[],
@@ -283,7 +288,7 @@ function told(
       entries.push({
         ...about,
         kind: 'stage.warned',
-        message: `There is a warning about ${version} in ${run.stage}. ${
+        message: `${version} has a warning in ${run.stage}. ${
           messages[phase] ?? run.message
         }`,
         data: { ...about.data, phase },
@@ -300,7 +305,7 @@ function told(
   return entries;
 }
 
-/** What was drift is none once its freight has been promoted there. */
+/** Clears drift once its freight has been promoted to the stage. */
 function settleDrift(
   target: TargetState,
   current: CurrentFreight[],

@@ -12,11 +12,11 @@ import { comparePending } from './promotions';
 import { holdAfterRollback } from './rollback';
 
 /**
- * Starts at most one pending promotion a stage. The decision is taken again,
- * for who asked for the promotion: what has become ineligible, or waits for
- * people, stays pending, says why, and lets the next one through. One that only
- * waits for its request to be merged gives way to a later one. What starts
- * takes its locks; of those that want the same one, the first starts.
+ * Starts at most one pending promotion per stage. The decision is re-evaluated
+ * for the requester. A promotion that is not eligible stays pending with a
+ * message and does not block the next one. A running promotion that only waits
+ * for a merge is superseded by a later one. A starting promotion takes its
+ * locks, and the first to start wins.
  *
  * @internal
  */
@@ -24,7 +24,7 @@ export function planStarts(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot, now } = context;
   const locked = new Set<string>();
-  // Not those of the document: a stage may be gone while promotions wait.
+  // Iterate over promotions, because a stage can be removed while they wait.
   for (const stage of new Set(snapshot.promotions.map(p => p.stage))) {
     const here = snapshot.promotions.filter(p => p.stage === stage);
     const declared = snapshot.pipeline.stages.find(s => s.name === stage);
@@ -41,7 +41,8 @@ export function planStarts(context: PassContext): PassChanges {
       if (!taken && !obsolete && decision?.verdict === 'Eligible') {
         const locks = locksOf(snapshot, stage, decision);
         if (locks.some(lock => locked.has(lock))) {
-          // What has just started holds it: the next round says so.
+          // A promotion that just started holds the lock. The next round
+          // reports it.
           continue;
         }
         locks.forEach(lock => locked.add(lock));
@@ -90,7 +91,7 @@ export function planStarts(context: PassContext): PassChanges {
         promotion.message !== message ||
         (decision && waitsUntil(decision) !== waitsUntil(promotion.decision))
       ) {
-        // The sentence and what it is about belong together.
+        // Keep the message and its decision in sync.
         changes.promotionsUpdated.push({
           id: promotion.id,
           message,
@@ -102,7 +103,11 @@ export function planStarts(context: PassContext): PassChanges {
   return changes;
 }
 
-/** When time alone lets in what waits; null where that is not known. @public */
+/**
+ * Returns when a waiting decision becomes eligible, or null if that is unknown.
+ *
+ * @public
+ */
 export function waitsUntil({ verdict, eligibleAt }: Decision): string | null {
   return verdict === 'Waiting' ? eligibleAt : null;
 }
@@ -115,7 +120,7 @@ function whyObsolete(
 ): string | undefined {
   const { stage } = promotion;
   if (hasStageMoved(snapshot, promotion)) {
-    return `${stage} belongs to another environment than when the promotion was requested. Abort it, and promote again.`;
+    return `${stage} has moved to another environment since the promotion was requested. Abort it, and promote again.`;
   }
   return plan === 'none'
     ? `The plan of ${stage} has changed since the promotion was requested. Abort it, and promote again.`
@@ -134,10 +139,13 @@ function whyPending(
   }
   return decision
     ? waitingFor(decision)
-    : `The pipeline no longer has a stage ${stage} to promote to. Abort the promotion, or declare the stage again.`;
+    : `Stage ${stage} no longer accepts promotions. Abort the promotion, or restore the stage.`;
 }
 
-/** Its worker ends it, and closes its request; then the newer one starts. */
+/**
+ * Requests an abort. The worker closes the pull request, and then the newer
+ * promotion starts.
+ */
 function supersede(
   changes: PassChanges,
   { snapshot, now }: PassContext,
@@ -162,13 +170,14 @@ function supersede(
     stage: running.stage,
     freight: running.freight[0],
     promotionId: running.id,
-    message: `The promotion of ${before} to ${running.stage}, whose pull request is open, is superseded by ${after}.`,
+    message: `The promotion of ${before} to ${running.stage} was superseded by ${after} while its pull request was open.`,
   });
 }
 
 /**
- * Whether the stage belongs to another environment by now. What it runs was
- * planned before, and must not escape the rules of where it goes.
+ * Returns whether the stage has moved to another environment since the
+ * promotion was requested. Its plan must not bypass the new environment's
+ * rules.
  *
  * @public
  */
@@ -180,7 +189,7 @@ export function hasStageMoved(
   return stage !== undefined && stage.environment !== environment;
 }
 
-/** Undefined where the stage is gone, or promotes nothing any more. */
+/** Undefined if the stage was removed or is now a control-flow stage. */
 function decisionOf(
   { snapshot, now }: PassContext,
   stageName: string,
@@ -211,10 +220,14 @@ function locksOf(
   return [...new Set(locks.flatMap(gate => gate?.lock ?? []))];
 }
 
-/** Why a promotion with that decision has not started. @public */
+/**
+ * Explains why a promotion with this decision has not started.
+ *
+ * @public
+ */
 export function waitingFor({ requirements }: Decision): string {
   const open = requirements.find(isOpen);
   return open
     ? toldHere(open)
-    : 'Waits until the previous promotion to the stage has ended.';
+    : 'Waiting for the previous promotion to finish.';
 }

@@ -1,7 +1,7 @@
 import { StepDefinition, StepRecord } from '../model';
 
 /**
- * The records of steps that have not started, one for each in this order.
+ * Creates a pending record for each step.
  *
  * @internal
  */

@@ -14,10 +14,9 @@ import { noChanges, PassChanges } from './changes';
 import { ENGINE_ACTOR, PassContext } from './context';
 
 /**
- * What is known of targets without a new event: a report that nobody
- * understood, or that came too early, is read again, since what it means may
- * have become known since; and what was promoted without anything to change is
- * there.
+ * Updates targets without a new event. Resolves reports again that were
+ * unresolved or arrived early, and marks freight as deployed if its promotion
+ * changed nothing.
  *
  * @internal
  */
@@ -49,7 +48,7 @@ export function planTargets(context: PassContext): PassChanges {
 }
 
 /**
- * What has to be looked up in repositories, so that reports are understood.
+ * The commit lookups needed to resolve reports.
  *
  * @internal
  */
@@ -67,7 +66,7 @@ export function historyQuestions(
 }
 
 interface Place extends ReportedPlace {
-  /** What is known of it. */
+  /** The target's stored state. */
   known?: TargetState;
 }
 
@@ -84,8 +83,9 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
 }
 
 /**
- * A controller may be faster than the step that pushed: until that has ended,
- * its commit means what was there before.
+ * Whether to resolve a report again. A controller can report a commit before
+ * the step that pushed it has finished, in which case it resolved to older
+ * freight.
  */
 function isOpen(
   snapshot: PipelineSnapshot,
@@ -119,13 +119,13 @@ function readAgain({ snapshot }: PassContext, place: Place): Told | undefined {
       ? reading.drift && !drift
       : reading.freight !== before ||
         tellsMoreOfSet(snapshot, known, reading.target);
-  // Only an event makes freight, as it comes.
+  // Only an incoming event creates freight.
   return reading.target && isNews && !reading.creates
     ? { state: reading.target, message: reading.message }
     : undefined;
 }
 
-/** A set may begin with freight that was there before, and bring other. */
+/** A set's first member can be unchanged while other members are new. */
 function tellsMoreOfSet(
   { promotions }: PipelineSnapshot,
   known: TargetState,
@@ -142,8 +142,8 @@ function tellsMoreOfSet(
 }
 
 /**
- * What the target said last before the promotion, it says of what is there now
- * as well. What it has said since counts by itself.
+ * If a promotion changed nothing, the target's last report also applies to the
+ * new freight. A report received since then takes precedence.
  */
 function arrival(
   { snapshot, now }: PassContext,
@@ -176,7 +176,7 @@ function arrival(
           phase: known?.phase ?? 'Succeeded',
           freight,
           drift: false,
-          // The clock of who reports may be ahead.
+          // The sender's clock may be ahead.
           at: known && known.at > at ? known.at : at,
           receivedAt: at,
           url: known?.url,
@@ -190,7 +190,7 @@ function arrival(
         message: `${versionIn(
           snapshot,
           freight,
-        )} was already in ${place}: there was nothing to change.`,
+        )} was already deployed to ${place}. No changes were needed.`,
       };
     }
   }

@@ -19,13 +19,13 @@ import { isOpen } from './gates';
 import { inputDigests, readsEditableFreight } from './taskInputs';
 
 const HOW_TO_AUTHORIZE =
-  'To authorize it, get the approvals that the stage requires and run the tasks again.';
+  "To authorize it, get the stage's required approvals and rerun the tasks.";
 
 /** A task's plan, and whether it may write. @public */
 export interface PlannedTask {
   definition: TaskDefinition;
   plan: TaskPlan;
-  /** Why it may not write to the places of its environment. */
+  /** Why it may not write to its environment. */
   readOnly?: string;
 }
 
@@ -230,7 +230,7 @@ function restrict(
         plan: { ...plan, keepsSecrets: true },
         readOnly: `This task is read-only. ${toldHere(
           obstacle,
-        )} Run the tasks again when that no longer applies.`,
+        )} Rerun the tasks once that is resolved.`,
       }
     : { plan };
 }

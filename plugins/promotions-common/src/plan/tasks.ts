@@ -52,8 +52,8 @@ export function newTasks(
 }
 
 /**
- * Ends those of the tasks that are under way, for a reason that lies outside
- * of them. Whoever works on them is told to stop.
+ * Ends unfinished tasks for an external reason, and asks their workers to
+ * abort.
  *
  * @internal
  */
@@ -62,7 +62,7 @@ export function endUnfinished(
   end: {
     state: 'Failed' | 'Deprecated';
     message: string;
-    /** Who wants that. */
+    /** The actor that requested it. */
     by: string;
     now: Date;
   },
@@ -76,7 +76,7 @@ export function endUnfinished(
   }));
 }
 
-/** The tasks with what is to be written about them. @internal */
+/** @internal */
 export function withUpdates(
   tasks: readonly StageTask[],
   updates: readonly TaskUpdate[],
@@ -85,7 +85,7 @@ export function withUpdates(
   return tasks.map(task => ({ ...task, ...byId.get(task.id) }));
 }
 
-/** Errors are failures; what was aborted is of no use any more. */
+/** Maps the result of a task's steps to the task's state. */
 const STATE_OF: Record<
   Exclude<PromotionPhase, 'Pending' | 'Running'>,
   TaskState
@@ -97,10 +97,11 @@ const STATE_OF: Record<
 };
 
 /**
- * What is to be written when the steps of a task have ended. The pass that
- * follows in the same transaction draws the conclusions.
+ * Returns the changes to write when a task's steps have finished. The pass that
+ * follows in the same transaction updates the run.
  *
- * @param options - `phase` is that of its steps, as for a promotion
+ * @param options - `phase` is the result of its steps, as for a promotion.
+ *
  * @public
  */
 export function taskEnded(options: {
@@ -144,12 +145,10 @@ export function taskFailed(
     stage: task.stage,
     freight: task.freight,
     promotionId: task.promotionId,
-    message: `The ${what} ${task.title ?? task.name} of ${versionIn(
+    message: `The ${what} ${task.title ?? task.name} failed for ${versionIn(
       snapshot,
       task.freight,
-    )} in ${task.stage} failed${
-      task.blocking ? '' : ', which is only a warning'
-    }.${why}`,
+    )} in ${task.stage}${task.blocking ? '' : ' (non-blocking)'}.${why}`,
     data: {
       run: task.runId,
       task: task.id,

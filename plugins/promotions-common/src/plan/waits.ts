@@ -6,9 +6,9 @@ import { gateOf, isOpen } from './gates';
 import { Watched } from './watched';
 
 /**
- * What lies outside of the pipeline and keeps watched freight back: locks that
- * others hold, stages of other entities, and people. Of a lock or a stage one
- * is enough, whatever freight waits for it, since its release has all looked at.
+ * Returns the external things that block watched freight: locks, stages of
+ * other entities and approvals. A lock or stage needs only one wait, because
+ * its release triggers a pass over all freight.
  *
  * @internal
  */
@@ -50,7 +50,7 @@ export function waitsOf(
   return [...waits.values(), ...askedBySteps(context)];
 }
 
-/** Of people, by steps that are under way. */
+/** Approvals that running steps wait for. */
 function askedBySteps({ snapshot, now }: PassContext): Wait[] {
   return stepApprovals(snapshot)
     .filter(asked => askStepApproval(snapshot, asked, now).status === 'Waiting')
@@ -63,7 +63,7 @@ function askedBySteps({ snapshot, now }: PassContext): Wait[] {
     }));
 }
 
-/** The locks and stages that a requirement looks at. */
+/** The locks and stages that a requirement depends on. */
 function outside(
   { snapshot }: PassContext,
   stage: Stage,

@@ -9,32 +9,35 @@ import { graceInstants } from './rollback';
 import { historyQuestions } from './targets';
 import { Watched } from './watched';
 
-/** How soon it is looked again whether it is known who belongs to what. */
+/** Retry interval while group membership cannot be resolved. */
 const PEOPLE_AGAIN_MS = 30_000;
-/** How soon it is looked again whether somebody is asked again. */
+/** Interval for checking whether an ignored approver has become eligible. */
 const MEMBERS_AGAIN_MS = 5 * 60_000;
-/** How soon a repository is asked again that has not answered. */
+/** Retry interval for commit lookups. */
 const HISTORY_AGAIN_MS = 60_000;
-/** How soon it is looked again where a gate asks when something was observed. */
+/** Poll interval for gates whose expression reads `observedAt`. */
 const OBSERVED_AGAIN_MS = 60_000;
 
-/** When a pipeline is to be looked at again. @public */
+/**
+ * When a pipeline needs its next pass.
+ *
+ * @public
+ */
 export interface Waking {
-  /** ISO 8601; null: nothing happens by the passing of time alone. */
+  /** ISO 8601. Null if nothing changes with time alone. */
   wakeAt: string | null;
   /**
-   * Where only a condition expires at `wakeAt`: when to look if its time is
-   * extended before. Null: not on its own.
+   * Set if `wakeAt` is only a condition's expiry: the wake time to use if that
+   * expiry is extended. Null if there is none.
    */
   restsUntil?: string | null;
 }
 
 /**
- * The earliest instant at which a pass could find something to do without
- * anything else having happened: a decision that matters changes on its own, a
- * condition expires, an external system is to be asked again, people may be
- * known, or be asked, again, a verification has taken too long, a grace period
- * ends, or a repository is to be asked again.
+ * Returns the earliest time at which a pass could have work without an external
+ * trigger: a watched decision changes, a condition expires, a check is due,
+ * approvers need resolving again, a verification times out, a grace period
+ * ends, or a commit lookup is retried.
  *
  * @internal
  */
@@ -45,12 +48,12 @@ export function waking(
   const instants = watched.flatMap(({ stage, decision }) => {
     const { verdict, nextChangeAt } = decision;
     if (isControlFlow(stage) && verdict === 'Eligible') {
-      // It did not enter with the others of this pass.
+      // It exceeded this pass's entry limit.
       return [context.now.toISOString()];
     }
     return nextChangeAt ? [nextChangeAt] : [];
   });
-  // What has expired was written as that.
+  // Expired conditions are already stored without an expiry.
   const expiries = context.snapshot.conditions.flatMap(
     ({ expiresAt }) => expiresAt ?? [],
   );
@@ -69,7 +72,10 @@ export function waking(
   return wakeAt === restsUntil ? { wakeAt } : { wakeAt, restsUntil };
 }
 
-/** What is observed as before wakes nobody, but an expression may name the time. */
+/**
+ * An unchanged observation triggers no pass, but an expression may read its
+ * time.
+ */
 function observedInstants(
   { snapshot, now }: PassContext,
   watched: readonly Watched[],
@@ -92,7 +98,7 @@ function historyInstants({ snapshot, now }: PassContext): string[] {
     : [];
 }
 
-/** When verifications that are under way have taken too long. */
+/** When running verifications time out. */
 function timeouts({ snapshot }: PassContext): string[] {
   const underWay = snapshot.runs.filter(run =>
     tasksOf(snapshot.tasks, run, 'verification').some(isUnfinished),
@@ -104,8 +110,8 @@ function timeouts({ snapshot }: PassContext): string[] {
 }
 
 /**
- * Nobody tells when it is known again whom gates ask that something waits for,
- * nor when somebody is asked again whose approval does not count meanwhile.
+ * Polls, because no event signals that the catalog is available again or that a
+ * user has joined an approver group.
  */
 function peopleInstants(
   context: PassContext,
@@ -131,7 +137,7 @@ function peopleInstants(
   return mayCount ? after(MEMBERS_AGAIN_MS) : [];
 }
 
-/** Whether somebody has approved it whom the gate does not ask now. */
+/** Whether a user who is currently not an approver has approved. */
 function hasStrangers(
   { snapshot }: PassContext,
   stage: Stage,

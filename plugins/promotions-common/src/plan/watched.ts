@@ -18,7 +18,7 @@ import { PassContext, policyActor } from './context';
 import { hasGate } from './gates';
 
 /**
- * Freight whose decision for a stage would set something off.
+ * Freight whose decision for a stage can trigger an action.
  *
  * @internal
  */
@@ -26,22 +26,22 @@ export interface Watched {
   stage: Stage;
   freight: FreightWithStatus;
   decision: Decision;
-  /** It would move next: people are asked about it. */
+  /** It is next to be promoted, so approvals are requested for it. */
   next: boolean;
-  /** It would move next, or a person is offered it: its checks are asked. */
+  /** It is next or is suggested to users, so its checks run. */
   checked: boolean;
 }
 
 /**
- * Of freight that nobody asked for, so much of one origin and stage is what
- * people and external systems are asked about.
+ * Maximum number of unrequested freight per origin and stage for which
+ * approvals are requested and checks run.
  */
 const MAX_NEXT = 20;
 
 /**
- * Everything that the pipeline keeps an eye on: what is pending, what a policy
- * would promote, what would pass a control-flow stage, and, where external
- * systems are asked, what the button of a stage offers.
+ * Returns the decisions to watch: pending promotions, policy candidates,
+ * freight that could pass a control-flow stage, and the suggested freight of
+ * stages with check gates.
  *
  * @internal
  */
@@ -101,7 +101,7 @@ function watchSet(
   );
 }
 
-/** What a policy would promote together. */
+/** The set that a policy would promote next. */
 function watchNextSet(
   context: PassContext,
   stage: Stage,
@@ -142,12 +142,12 @@ function isAutomatic(
 }
 
 /**
- * Freight of one origin that moves on its own, as soon as it may. What nothing
- * but more than time makes available is none of it.
+ * Freight of one origin that advances automatically once eligible. Skips
+ * freight that waiting alone cannot make available.
  *
- * A policy promotes the newest that may: nothing older is watched than what
- * may, and nothing older is next than what only waits. What is blocked lets
- * the older one go first; a control-flow stage lets in all.
+ * A policy promotes the newest eligible freight, so nothing older is watched,
+ * and nothing older than waiting freight is next. Blocked freight lets older
+ * freight go first. A control-flow stage admits all.
  */
 function watchMoving(
   context: PassContext,
@@ -222,7 +222,7 @@ function runsInUpstream(
   );
 }
 
-/** What is offered to people is watched only where something is asked for it. */
+/** The suggested freight is watched only if the stage has check gates. */
 function withSuggested(
   context: PassContext,
   stage: Stage,

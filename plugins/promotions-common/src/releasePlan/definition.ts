@@ -34,7 +34,7 @@ function tasksOf(tasks: readonly TaskDefinition[] = []) {
   );
 }
 
-/** Keyed by id, so that an inserted step is reported as one change. */
+/** Keyed by ID, so that an inserted step is reported as one change. */
 function stepsOf(steps: readonly StepDefinition[]) {
   const entries = steps.map(step => {
     const { id: _id, name: _name, target: _target, bundle, ...rest } = step;

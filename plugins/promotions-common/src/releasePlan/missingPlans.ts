@@ -44,7 +44,7 @@ export function withEnvironment(
   approval: Approval,
 ): Approval {
   const { decision, gate, stage } = approval;
-  // The id of a mandatory gate is `<policy>/<gate>`.
+  // The ID of a mandatory gate is `<policy>/<gate>`.
   const environment =
     decision === 'reject' &&
     approval.environment === undefined &&

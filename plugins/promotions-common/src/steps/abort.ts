@@ -1,9 +1,10 @@
 import { personName } from '../support/sentences';
 
 /**
- * What is told of a promotion, a task or a run that somebody has ended.
+ * Returns the message for an aborted promotion, task or run.
  *
- * @param actor - entity ref
+ * @param actor - Entity ref.
+ *
  * @public
  */
 export function abortedBy(actor: string): string {

@@ -13,7 +13,7 @@ import {
 import { definitionsOf, StepWork, variablesForCondition } from './variables';
 
 /**
- * Whether a step is to start.
+ * Whether a step should start.
  *
  * @public
  */
@@ -22,16 +22,16 @@ export type StartDecision =
   | { start: false; state: 'Skipped' | 'Errored'; message: string };
 
 /**
- * Asks the `if` of a step, which is done once, before its first start. Without
- * one it starts unless an earlier step failed that may not be passed over. An
- * `if` that cannot be evaluated, or is not a boolean, is an error.
+ * Evaluates a step's `if`, once, before its first attempt. Without one, the
+ * step starts unless an earlier step failed without `continueOnError`. An `if`
+ * that is invalid or not a boolean is an error.
  *
- * The `if` of a bundle is asked first, over what comes before the bundle. It
- * skips all of its steps, or lets them look only at what fails within it.
+ * A bundle's `if` is evaluated first, against the steps before the bundle. If
+ * it is false, all of the bundle's steps are skipped. If it is true, they
+ * consider only failures within the bundle.
  *
- * An `if` may call `always()`, `success()` and `failure()`, which say whether
- * such a step failed, and `status('id')`, the state of an earlier step or
- * bundle.
+ * An `if` can call `always()`, `success()`, `failure()` and `status('id')`,
+ * which returns the state of an earlier step or bundle.
  *
  * @public
  */
@@ -60,7 +60,7 @@ function decideBundle(
 ): StartDecision {
   const definitions = definitionsOf(work);
   const { target } = definitions[index];
-  // Once something of it has been done, the answer was yes.
+  // If any of its steps has started, the condition was true.
   const began = definitions.some(
     (step, i) => isWithin(step, bundle, target) && work.steps[i].attempts > 0,
   );
@@ -68,10 +68,10 @@ function decideBundle(
     return { start: true };
   }
   const place = placeOfBundle(definitions, bundle, target);
-  const of = `the bundle '${bundle.id}'`;
+  const of = `bundle '${bundle.id}'`;
   const decision = ask(work, place, { condition: bundle.if, of });
   return !decision.start && decision.state === 'Errored' && place.index < index
-    ? skipped(`The condition of ${of} is not valid.`)
+    ? skipped(`The condition of ${of} is invalid.`)
     : decision;
 }
 
@@ -91,18 +91,18 @@ function ask(
     if (!(error instanceof ExpressionError)) {
       throw error;
     }
-    return errored(`The condition of ${of} is not valid: ${error.message}`);
+    return errored(`The condition of ${of} is invalid: ${error.message}`);
   }
   if (typeof result !== 'boolean') {
     return errored(
-      `The condition of ${of} must be true or false, but it is ${JSON.stringify(
+      `The condition of ${of} must be true or false, not ${JSON.stringify(
         result,
       )?.slice(0, 100)}.`,
     );
   }
   return result
     ? { start: true }
-    : skipped(`The condition of ${of} is not true: ${condition.trim()}`);
+    : skipped(`The condition of ${of} is false: ${condition.trim()}`);
 }
 
 function conditionFunctions(
@@ -118,7 +118,7 @@ function conditionFunctions(
     status: (id: unknown) => {
       const state = stateAt(definitions, work.steps, place, String(id));
       if (!state) {
-        throw new Error(`there is no earlier step '${id}'`);
+        throw new Error(`unknown earlier step '${id}'`);
       }
       return state;
     },

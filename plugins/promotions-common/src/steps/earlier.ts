@@ -17,10 +17,9 @@ import {
 } from './scope';
 
 /**
- * The steps whose failure counts at a place: all that come before it, without
- * those of other targets that went on beside its own. Within a bundle whose own
- * `if` was asked, only those of the bundle: the answer stands for what was
- * before.
+ * The earlier steps whose failure counts at a position. Excludes steps of other
+ * targets that ran concurrently. Inside a bundle with its own `if`, only the
+ * bundle's steps count, because the `if` covers the rest.
  *
  * @internal
  */
@@ -43,8 +42,8 @@ export function earlierSteps(
 }
 
 /**
- * The state of an earlier step, or of a bundle, by its id as it is known at
- * the place: its own, then those of around it. Undefined: there is none.
+ * The state of an earlier step or bundle. The ID is resolved from the innermost
+ * scope outwards. Undefined if there is no such step.
  *
  * @internal
  */
@@ -81,7 +80,10 @@ export function stateAt(
   return undefined;
 }
 
-/** A bundle is skipped where all of it is, else as bad as its worst step. */
+/**
+ * A bundle is skipped if all its steps are. Otherwise it has the state of its
+ * worst step.
+ */
 function stateOf(
   id: string,
   steps: Array<{ step: StepDefinition; record: StepRecord }>,

@@ -2,28 +2,28 @@ import { StepDefinition, StepRecord } from '../model';
 import { backoffDelay } from '../support/backoff';
 
 /**
- * When a step is given up.
+ * The retry and timeout limits of a step.
  *
  * @public
  */
 export interface StepLimits {
-  /** Failures in a row after which it is given up. */
+  /** Number of consecutive errors after which the step fails. */
   errorThreshold: number;
-  /** Milliseconds since its first start; undefined: it may take forever. */
+  /** Milliseconds from its first attempt. Optional. Defaults to no timeout. */
   timeout?: number;
 }
 
 /**
- * So often a step is started without an answer before it is given up: it may be
- * what ends the processes that run it, one replica after the other.
+ * Maximum number of attempts without a result. The step itself may be crashing
+ * one replica after another.
  */
 const MOST_UNANSWERED = 10;
 
 const BACKOFF = { initialMs: 1_000, maxMs: 60_000 };
 
 /**
- * The limits of a step: its own, else its runner's, else one failure and no
- * timeout.
+ * Returns a step's limits. They default to its runner's, then to one error and
+ * no timeout.
  *
  * @public
  */
@@ -39,8 +39,8 @@ export function stepLimits(
 }
 
 /**
- * Milliseconds to wait after so many failures in a row: 1 s, doubled each
- * time, at most a minute.
+ * Returns the retry delay in milliseconds. It starts at 1 s and doubles with
+ * each consecutive error, up to a minute.
  *
  * @public
  */
@@ -49,8 +49,8 @@ export function retryDelay(consecutiveErrors: number): number {
 }
 
 /**
- * The instant at which a step that has started times out. Undefined: never,
- * or it has not started.
+ * Returns when a step times out. Undefined if it has no timeout or has not
+ * started.
  *
  * @public
  */
@@ -64,9 +64,8 @@ export function timesOutAt(
 }
 
 /**
- * Why a step is not started once more, although nothing has failed: it has been
- * started often, and no process that ran it lived to tell how it ended.
- * Undefined: it may be started.
+ * Returns an error message if too many attempts of a step ended without a
+ * result, so that it must not start again.
  *
  * @public
  */
@@ -76,5 +75,5 @@ export function whyAbandoned(
   const { unanswered = 0 } = step;
   return unanswered < MOST_UNANSWERED
     ? undefined
-    : `The step was started ${unanswered} times, and each time its process ended or lost the database before the step had finished. The step may be the cause.`;
+    : `The step was started ${unanswered} times, and each time its process exited or lost its database connection before it finished. The step may be the cause.`;
 }

@@ -8,9 +8,8 @@ import type {
 const HASH = /^[0-9a-f]{40,64}$/;
 
 /**
- * The commits that steps have pushed: what their outputs call `commit`, each
- * once, with the repository and branch that the latest of them knows. Reading
- * a repository is not making a commit, so outputs of `git-clone` do not count.
+ * Returns the distinct commits in the steps' `commit` outputs, with the last
+ * reported repository and branch. Ignores `git-clone`, which only reads.
  *
  * @public
  */
@@ -25,7 +24,7 @@ export function stepCommits(steps: StepRecord[]): StepCommit[] {
         commit,
         ...present('repository', text(output?.repository) ?? place?.repository),
         ...present('branch', text(output?.branch) ?? place?.branch),
-        // What has a number is the page of a change request.
+        // With a `number`, the URL is that of a change request.
         ...present('url', output?.number ? undefined : page(output?.url)),
       });
     }
@@ -33,7 +32,11 @@ export function stepCommits(steps: StepRecord[]): StepCommit[] {
   return [...commits.values()];
 }
 
-/** The pull and merge requests that steps have opened or waited for, each once. @public */
+/**
+ * Returns the distinct pull and merge requests that steps opened or waited for.
+ *
+ * @public
+ */
 export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
   const requests = new Map<string, StepChangeRequest>();
   for (const { output } of steps) {
@@ -47,8 +50,9 @@ export function stepChangeRequests(steps: StepRecord[]): StepChangeRequest[] {
 }
 
 /**
- * What can be found on a forge: no commit that stayed in the work directory,
- * and none that was there before. Undefined if that leaves nothing.
+ * Returns the commits and change requests that the steps published. Omits
+ * commits that were never pushed or already existed. Undefined if there are
+ * none.
  *
  * @public
  */
@@ -70,7 +74,7 @@ function text(value: unknown): string | undefined {
   return typeof value === 'string' && value ? value : undefined;
 }
 
-/** Steps can say anything; only a page of the web is a link. */
+/** Step output is untrusted, so accept only HTTP(S) URLs. */
 function page(value: unknown): string | undefined {
   const url = text(value);
   return url && /^https?:\/\//i.test(url) ? url : undefined;

@@ -2,7 +2,11 @@ import { StepDefinition, StepRecord } from '../model';
 import { hasEnded } from './phase';
 import { isBelow, pathOf, placeOfStep, scopesAround, StepPlace } from './scope';
 
-/** The reserved member of a stored output that has its secret values. @public */
+/**
+ * The reserved key under which a stored output keeps its secret values.
+ *
+ * @public
+ */
 export const SEALED_OUTPUT = '$sealed';
 
 /**
@@ -33,11 +37,12 @@ export function withoutSealedOutput(step: StepRecord): StepRecord {
 }
 
 /**
- * What a step sees as `outputs`: `outputs.<id>` of each earlier step, which is
- * empty where the step gave none, and `outputs.<bundle>.<id>` of bundles.
+ * Returns the `outputs` variable of a step: `outputs.<id>` for each earlier
+ * step (empty if it had no output), and `outputs.<bundle>.<id>` for steps in
+ * bundles.
  *
- * Within a bundle its own steps come first: those of around it are seen by ids
- * that no step of the bundle has. Steps of other targets are not seen.
+ * Inside a bundle, its own step IDs shadow the outer ones. Steps of other
+ * targets are not visible.
  *
  * @public
  */
@@ -63,7 +68,7 @@ export function outputsAt(
         ? { index, path: paths[index].slice(scope.length) }
         : [],
     );
-    // What the bundle calls so is meant, even before it has run.
+    // The bundle's IDs shadow outer ones even before their steps have run.
     mine.forEach(({ path }) => seen.delete(path[0]));
     for (const { index, path } of mine) {
       const record = records[index];
@@ -71,7 +76,7 @@ export function outputsAt(
         put(seen, path, withoutSealedOutput(record).output ?? {});
       }
     }
-    // The bundle that the place is in has not ended.
+    // The enclosing bundle has not finished.
     bundleAround(place, scope).forEach(id => seen.delete(id));
   }
   return toObject(seen);
@@ -79,7 +84,7 @@ export function outputsAt(
 
 type Outputs = Map<string, Outputs | Record<string, unknown>>;
 
-/** The id that the bundle around the place has in a scope. */
+/** The ID of the enclosing bundle within a scope. */
 function bundleAround(place: StepPlace, scope: string[]): string[] {
   return scopesAround(place)
     .filter(path => path.length === scope.length + 1)

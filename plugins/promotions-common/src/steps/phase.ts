@@ -7,7 +7,7 @@ import {
 import { compareInstants } from '../time/instant';
 import { bundlesAround, isWithin, StepPlace } from './scope';
 
-/** States from which a step does not change any more. */
+/** Terminal step states. */
 const ENDED: ReadonlySet<StepState> = new Set<StepState>([
   'Succeeded',
   'Skipped',
@@ -16,30 +16,41 @@ const ENDED: ReadonlySet<StepState> = new Set<StepState>([
   'Errored',
 ]);
 
-/** What they wait for may take people days. @internal */
+/**
+ * These steps can wait for days.
+ *
+ * @internal
+ */
 export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
   'git-wait-for-pr',
   'git-merge-pr',
 ];
 
-/** How a promotion ends that did not succeed: the worst first. */
+/** Unsuccessful results, worst first. */
 const BAD = ['Errored', 'Failed', 'Aborted'] as const;
 
-/** What the rules about several steps look at. @internal */
+/**
+ * The part of a step that determines the overall result.
+ *
+ * @internal
+ */
 export interface StepOutcome {
   state: StepState;
-  /** A failure of it may be passed over. */
+  /** Whether a failure is ignored because of `continueOnError`. */
   passedOver: boolean;
 }
 
-/** Whether a step has ended. @public */
+/**
+ * Returns whether a step is in a terminal state.
+ *
+ * @public
+ */
 export function hasEnded(step: Pick<StepRecord, 'state'>): boolean {
   return ENDED.has(step.state);
 }
 
 /**
- * The place of the step that is to be looked at next: the first that has not
- * ended. Undefined when all have.
+ * Returns the index of the first unfinished step, if any.
  *
  * @public
  */
@@ -51,19 +62,20 @@ export function nextStep(
 }
 
 /**
- * What is to be done next: a step that is due, or nothing before `wakeAt`.
+ * The next action: run the step at `index`, or sleep until `wakeAt`.
  *
  * @public
  */
 export type Turn = { index: number } | { wakeAt: string };
 
 /**
- * Whose turn it is. The steps of one target are done in their order, and one
- * target after the other; the next begins as soon as those before it have ended
- * or wait for people to merge a request. Undefined when all have ended.
+ * Selects the next step to run. Targets run one after another, each with its
+ * steps in order. A target starts once the earlier ones have finished or are
+ * waiting for a merge. Undefined when all steps have finished.
  *
- * @param last - the step that was looked at last: its target goes on if it can,
- * then come those after it, so that none is left behind
+ * @param last - The step that ran last. Its target goes first, then the later
+ * ones, so that no target starves.
+ *
  * @public
  */
 export function nextTurn(
@@ -93,7 +105,7 @@ export function nextTurn(
   return wakeAt === undefined ? undefined : { wakeAt };
 }
 
-/** Of each target that has begun or may begin, the first step that has not ended. */
+/** The first unfinished step of each target that has started or can start. */
 function openSteps(
   steps: ReadonlyArray<Pick<StepRecord, 'uses' | 'state' | 'target'>>,
 ): number[] {
@@ -120,8 +132,7 @@ export function waitsForMerge({
 }
 
 /**
- * Whether the promotion may pass over a failure of the step: it, or a bundle
- * that it belongs to, has `continueOnError`.
+ * Returns whether the step or an enclosing bundle has `continueOnError`.
  *
  * @public
  */
@@ -130,8 +141,8 @@ export function isPassedOver(step: StepDefinition): boolean {
 }
 
 /**
- * The same, seen from a place: within a bundle, a failure in it counts also
- * where the promotion may pass over the bundle.
+ * Like `isPassedOver`, but a bundle's `continueOnError` does not apply inside
+ * that bundle.
  *
  * @internal
  */
@@ -147,7 +158,11 @@ export function isPassedOverAt(
   );
 }
 
-/** Whether a step failed that may not be passed over. @internal */
+/**
+ * Whether a step was aborted, or failed without `continueOnError`.
+ *
+ * @internal
+ */
 export function hasFailure(steps: readonly StepOutcome[]): boolean {
   return steps.some(
     ({ state, passedOver }) =>
@@ -157,8 +172,8 @@ export function hasFailure(steps: readonly StepOutcome[]): boolean {
 }
 
 /**
- * The worst of the steps that may not be passed over. Skipped ones leave it
- * Succeeded; while any step has not ended it is Running.
+ * The worst result, ignoring skipped steps and ignored failures. Running while
+ * any step is unfinished.
  *
  * @internal
  */
@@ -175,17 +190,18 @@ export function worstOf(
 }
 
 /**
- * The phase of a promotion that has started: the worst of the steps that may
- * not be passed over. Skipped steps leave it Succeeded; while any step has not
- * ended it is Running.
+ * Returns the phase of a started promotion: the worst result of its steps,
+ * ignoring skipped steps and failures with `continueOnError`. It is Running
+ * while any step is unfinished.
  *
- * Where each target has a request of its own, each counts for itself: as many
- * as the stage requires are enough, whatever became of the requests of the
- * others. Who aborts a promotion means all of it.
+ * If each target has its own pull request, the promotion succeeds when the
+ * required number of targets does, even if other pull requests were not merged.
+ * An abort applies to all targets.
  *
- * @param definitions - as in the plan
- * @param records - one for each
- * @param requiredTargets - of the stage; all if left out
+ * @param definitions - The steps of the plan.
+ * @param records - One record per step.
+ * @param requiredTargets - Optional. Defaults to all targets.
+ *
  * @public
  */
 export function promotionPhase(
@@ -223,11 +239,12 @@ export function fatalFailure(
 }
 
 /**
- * What each target came to, in the order of the steps, without those that were
- * left out since one before had failed; empty where they are not run for each.
+ * Returns the result of each target in step order, omitting targets that were
+ * skipped after an earlier failure. Empty unless the steps run for each target.
  *
- * @param definitions - as in the plan
- * @param records - one for each
+ * @param definitions - The steps of the plan.
+ * @param records - One record per step.
+ *
  * @public
  */
 export function targetPhases(
@@ -260,11 +277,19 @@ function isLeftOut(
   );
 }
 
-/** A step as far as its phase is about it. @public */
+/**
+ * The fields of a step that determine a promotion's phase.
+ *
+ * @public
+ */
 export type TimedStep = Pick<StepRecord, 'state'> &
   Partial<Pick<StepRecord, 'startedAt' | 'finishedAt'>>;
 
-/** When the first step of a target was started; undefined: none was. @internal */
+/**
+ * When a target's first step started, if any has.
+ *
+ * @internal
+ */
 export function beginOf(
   definitions: readonly StepDefinition[],
   records: readonly TimedStep[],
@@ -277,7 +302,12 @@ export function beginOf(
   return begun;
 }
 
-/** Whether a step had ended when something else began, or that has not yet. @internal */
+/**
+ * Whether a step finished before the given start time. True if there is none
+ * yet.
+ *
+ * @internal
+ */
 export function endedBefore(
   { finishedAt }: TimedStep,
   begun: string | undefined,

@@ -1,15 +1,15 @@
 import { StepBundle, StepDefinition } from '../model';
 
 /**
- * From where steps are looked at: from a step, or from a bundle as a whole,
- * which stands where its first step does but outside of the bundle.
+ * A position from which earlier steps are resolved. A bundle's position is that
+ * of its first step, but outside the bundle.
  *
  * @internal
  */
 export interface StepPlace {
-  /** Place in the list; only what comes before it is known. */
+  /** Index in the step list. Only earlier steps are visible. */
   index: number;
-  /** The innermost bundle around it. */
+  /** The innermost enclosing bundle. */
   bundle?: StepBundle;
   target?: string;
 }
@@ -33,7 +33,11 @@ export function placeOfBundle(
   return { index, bundle: bundle.parent, target };
 }
 
-/** The bundles around something, innermost first. @internal */
+/**
+ * The enclosing bundles, innermost first.
+ *
+ * @internal
+ */
 export function bundlesAround({
   bundle,
 }: {
@@ -42,7 +46,11 @@ export function bundlesAround({
   return bundle ? [bundle, ...bundlesAround({ bundle: bundle.parent })] : [];
 }
 
-/** Whether a step belongs to the bundle, as it is run for the target. @internal */
+/**
+ * Whether a step belongs to the bundle for the given target.
+ *
+ * @internal
+ */
 export function isWithin(
   step: { bundle?: StepBundle; target?: string },
   bundle: StepBundle,
@@ -54,12 +62,18 @@ export function isWithin(
   );
 }
 
-/** Whether anything is asked. @internal */
+/**
+ * Whether an `if` is set and not blank.
+ *
+ * @internal
+ */
 export function isCondition(text: string | undefined): text is string {
   return text !== undefined && text.trim() !== '';
 }
 
-/** Ids from the outermost bundle to the step: `['deploy', 'update']`. */
+/**
+ * IDs from the outermost bundle to the step, such as `['deploy', 'update']`.
+ */
 export function pathOf({ id, target }: StepDefinition): string[] {
   return idPath(
     target === undefined ? id : id.slice(0, id.lastIndexOf(`@${target}`)),
@@ -71,7 +85,11 @@ export function idPath(id: string): string[] {
   return id.split('/');
 }
 
-/** Paths of what is around a place, from the outside inwards. @internal */
+/**
+ * Paths of the enclosing scopes, outermost first.
+ *
+ * @internal
+ */
 export function scopesAround(place: StepPlace): string[][] {
   return [
     [],

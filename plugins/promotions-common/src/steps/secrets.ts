@@ -3,17 +3,17 @@ import { PARAMETERS } from '../expression/secrets';
 import { memberNames } from '../expression/uses';
 import { StepBundle, StepDefinition } from '../model';
 
-/** Parameters that hold secrets, with the names of these. */
+/** Secret names by the parameter that contains them. */
 export type SecretParameters = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * The secrets that a step is handed: those that its `with` names, and those
- * within the parameters of its bundle that it names.
+ * Returns the names of the secrets that a step receives, directly in `with` or
+ * through bundle parameters.
  *
- * A parameter that holds a secret can only be handed on whole, like the secret
- * itself.
+ * Like a secret, a parameter that contains one can only be passed on unchanged.
  *
- * @throws ExpressionError where more is done with one
+ * @throws ExpressionError if an expression transforms one.
+ *
  * @public
  */
 export function stepSecrets(
@@ -54,9 +54,10 @@ export function secretFieldRefusal(
 }
 
 /**
- * Secrets in a value.
+ * The names of the secrets that a value refers to.
  *
- * @param holding - what the `parameters` that its expressions name hold
+ * @param secretParams - The secrets in the `parameters` that it can use.
+ *
  * @internal
  */
 export function secretsWithin(
@@ -72,7 +73,11 @@ export function secretsWithin(
   return names;
 }
 
-/** The parameters of a bundle that hold secrets. @internal */
+/**
+ * The parameters of a bundle that contain secrets.
+ *
+ * @internal
+ */
 export function secretParameters(
   bundle: StepBundle | undefined,
 ): SecretParameters {

@@ -7,11 +7,11 @@ type Known = Pick<PipelineSnapshot, 'conditions' | 'freight'>;
 
 const ACTOR = 'promotion:';
 
-/** Who reports the condition while a step waits for the merge. */
+/** Sources of the condition while a step waits for the merge. */
 const WAITING = STEPS_THAT_WAIT_FOR_MERGE.map(uses => `${ACTOR}${uses}`);
 
 /**
- * Who ends a promotion that a newer one supersedes, in place of a person.
+ * The actor that aborts a superseded promotion.
  *
  * @internal
  */
@@ -20,8 +20,7 @@ export function supersedingActor(newer: Pick<Promotion, 'id'>): string {
 }
 
 /**
- * The id of the promotion by which one was superseded; undefined where nothing
- * or a person has ended it.
+ * Returns the ID of the promotion that superseded this one, if any.
  *
  * @public
  */
@@ -34,11 +33,10 @@ export function supersededBy({
 }
 
 /**
- * Whether a promotion gives way to another one of the same origin and stage: it
- * has proposed its change, and waits for people to merge that. One that goes on
- * while its request is open is let through, and what is merged without people,
- * once checks have passed: a flow of new versions would else never have one of
- * them merged.
+ * Whether a running promotion yields to another of the same origins and stage,
+ * because it only waits for users to merge its pull request. It does not yield
+ * if it continues without the merge, or merges automatically after checks: a
+ * steady flow of versions would otherwise never get one merged.
  *
  * @internal
  */
@@ -60,7 +58,7 @@ export function givesWay(
   return (
     phase === 'Running' &&
     promotion.abortRequestedBy === undefined &&
-    // Nothing of a set is left behind.
+    // Every member of a set must be replaced.
     freight.every(id =>
       newer.some(
         ({ origin }) =>
@@ -75,8 +73,7 @@ export function givesWay(
 }
 
 /**
- * Whether a promotion that is pending takes the place of the one that runs in
- * its stage, which gives way to what was asked for later.
+ * Whether a pending promotion supersedes the running one, which must be older.
  *
  * @internal
  */
@@ -94,8 +91,7 @@ export function isSuperseding(
 }
 
 /**
- * Whether a policy may promote freight although a promotion is in flight, which
- * gives way to what is newer.
+ * Whether a policy may promote newer freight while a promotion is in flight.
  *
  * @internal
  */

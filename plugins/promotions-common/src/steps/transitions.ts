@@ -3,7 +3,7 @@ import { StepRecord } from '../model';
 import { retryDelay, StepLimits, timesOutAt } from './limits';
 
 /**
- * How one attempt at a step ended, whether its runner returned or threw that.
+ * The result of one attempt at a step, whether returned or thrown.
  *
  * @public
  */
@@ -12,7 +12,7 @@ export type AttemptResult =
       status: 'Succeeded' | 'Skipped' | 'Failed' | 'Errored';
       message?: string;
       output?: Record<string, unknown>;
-      /** Trying again cannot help. */
+      /** If true, the step is not retried. */
       terminal?: boolean;
     }
   | {
@@ -23,15 +23,14 @@ export type AttemptResult =
       retryAfterMs: number;
     };
 
-/** What a running step may ask to be left alone for, milliseconds. */
+/** Bounds of `retryAfterMs`. */
 const SHORTEST_WAIT = 1_000;
 const LONGEST_WAIT = 60 * 60_000;
 
 /**
- * A step as it is stored before its runner is started. Whatever ends the
- * attempt other than its result (a crash, a worker that must stop) leaves it
- * like this: it is then started again, which counts as an attempt and not as
- * a failure.
+ * Returns the record to store before a step's runner starts. If a crash or
+ * shutdown interrupts the attempt, the step is started again, which counts as
+ * an attempt but not as an error.
  *
  * @public
  */
@@ -47,10 +46,9 @@ export function startAttempt(step: StepRecord, now: Date): StepRecord {
 }
 
 /**
- * A step after an attempt. Failing for any reason, thrown or returned, counts
- * towards the error threshold; below it the step is Running, and tried again
- * at `wakeAt`. Terminal failures are never tried again. An answer that is not
- * a failure starts the count anew.
+ * Returns the record after an attempt. Every failure counts towards the error
+ * threshold. Below it, the step stays Running and is retried at `wakeAt`,
+ * unless the failure is terminal. Any other result resets the count.
  *
  * @public
  */
@@ -87,7 +85,7 @@ export function endAttempt(
   }
 }
 
-/** It is looked at when it wants to, or when it times out. */
+/** Wakes after the delay or at the timeout, whichever is first. */
 function waiting(
   step: StepRecord,
   delay: number,
@@ -106,8 +104,7 @@ function waiting(
 }
 
 /**
- * A step that ends without, or after, any attempt: skipped by its condition,
- * aborted, or in error.
+ * Ends a step outside an attempt, as skipped, aborted or errored.
  *
  * @public
  */
@@ -121,9 +118,9 @@ export function endStep(
 }
 
 /**
- * A step that is to be done anew, although it has ended, because what it worked
- * on has changed: its condition is asked again, and nothing that it told counts
- * any more. Only its attempts are still counted on.
+ * Resets a finished step to run it again, because its input has changed. Its
+ * condition is re-evaluated and its output is discarded. Only the attempt count
+ * is kept.
  *
  * @public
  */
@@ -143,8 +140,8 @@ export function beginAnew(step: StepRecord): StepRecord {
 }
 
 /**
- * Whether the time of a step is over. It counts from its first start; exactly
- * the timeout is over.
+ * Returns whether a step has reached its timeout, counted from its first
+ * attempt.
  *
  * @public
  */
@@ -158,7 +155,7 @@ export function isTimedOut(
 }
 
 /**
- * A step whose time is over.
+ * Ends a step with a timeout error.
  *
  * @public
  */

@@ -22,42 +22,44 @@ import { placeOfBundle, placeOfStep, StepPlace } from './scope';
 import { secretParameters, stepSecrets } from './secrets';
 
 /**
- * What the expressions of a promotion are about.
+ * The inputs of a promotion's expressions.
  *
  * @public
  */
 export interface PromotionFacts {
   pipeline: { id: string; name: string; entityRef: string };
   entity: Record<string, unknown>;
-  /** What is promoted first, then what the stage keeps of other origins. */
+  /**
+   * The promoted freight, followed by the stage's current freight of other
+   * origins.
+   */
   freight: Freight[];
 }
 
 /**
- * A promotion or a task, with what was stored of its steps and what their
- * expressions are about.
+ * A promotion or task, with its step records and expression inputs.
  *
  * @public
  */
 export interface StepWork {
-  /** Absent for a task where the freight came by a deployment event. */
+  /** Unset for a task whose freight arrived through a deployment event. */
   promotion?: Promotion;
   plan: { stage: Stage };
-  /** One for each step of the plan. */
+  /** One record per step of the plan. */
   steps: readonly StepRecord[];
   facts: PromotionFacts;
 }
 
-/** The steps of the plan. @internal */
+/** @internal */
 export function definitionsOf(work: StepWork): StepDefinition[] {
   return work.plan.stage.promotion.steps;
 }
 
 /**
- * What the expressions in `vars` see: `freight` (with `origins.<name>`, which is
- * the same of one origin), `stage`, `pipeline`, `entity`, `promotion` (`id`,
- * `stage`, `reason`, `trigger`, `requestedBy`, `createdAt`), and `target` where
- * the steps are run for one.
+ * Returns the variables available in `vars`: `freight` (with `origins.<name>`
+ * for each origin), `stage`, `pipeline`, `entity`, `promotion` (`id`, `stage`,
+ * `reason`, `trigger`, `requestedBy`, `createdAt`), and `target` if the steps
+ * run for each target.
  *
  * @public
  */
@@ -89,12 +91,13 @@ function targetContext(stage: Stage, name: string) {
 }
 
 /**
- * What the expressions in the `with` of a step see: what those of `vars` see,
- * the rendered `vars`, the outputs of the steps before it, and the
- * `parameters` of its bundle that it names.
+ * Returns the variables available in a step's `with`: those of
+ * `promotionVariables`, the rendered `vars`, the outputs of earlier steps, and
+ * the bundle `parameters` that it uses.
  *
- * @param secrets - values of those that `stepSecrets` names
- * @throws ExpressionError naming the place in `vars` or in the parameters
+ * @param secrets - Values of the secrets that `stepSecrets` lists.
+ * @throws ExpressionError with the path in `vars` or the parameters.
+ *
  * @public
  */
 export function stepVariables(
@@ -104,14 +107,18 @@ export function stepVariables(
 ): Record<string, unknown> {
   const definitions = definitionsOf(work);
   const step = definitions[index];
-  // Nothing more than that is done with them, whoever wrote the document.
+  // Throws if an expression transforms a secret.
   stepSecrets(step);
   const place = placeOfStep(definitions, index);
   const named = parametersNamedIn({ with: step.with });
   return { ...variablesAt(work, place, named, secrets), secrets };
 }
 
-/** The same for an `if`, which sees no secrets. @internal */
+/**
+ * The variables available in an `if`, which exclude secrets.
+ *
+ * @internal
+ */
 export function variablesForCondition(
   work: StepWork,
   place: StepPlace,
@@ -122,14 +129,14 @@ export function variablesForCondition(
   for (const name of named) {
     if (holding.has(name)) {
       throw new ExpressionError(
-        `The parameter '${name}' holds a secret, which no condition can use.`,
+        `Parameter '${name}' contains a secret and cannot be used in a condition.`,
       );
     }
   }
   return variablesAt(work, place, named, {});
 }
 
-/** @param named - parameters that are not among them are not worked out */
+/** @param named - Only these parameters are evaluated. */
 function variablesAt(
   work: StepWork,
   place: StepPlace,
@@ -152,7 +159,7 @@ function variablesAt(
   };
 }
 
-/** They are filled in with what is seen around the bundle, before it. */
+/** Parameters are evaluated in the scope just outside and before the bundle. */
 function parametersOf(
   work: StepWork,
   place: StepPlace,
