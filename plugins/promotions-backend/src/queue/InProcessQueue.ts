@@ -1,14 +1,18 @@
 import { Knex } from 'knex';
 import { WakeRef } from '../database/Store';
+import { KeyedScheduler } from '../lib/KeyedScheduler';
 import { Agenda } from './Agenda';
-import { Pool } from './Pool';
 import { QueueOptions } from './QueueOptions';
-import { DueWork, WorkHandlers, WorkQueue } from './WorkQueue';
+import { runHandler } from './runHandler';
+import { DueWork, WorkHandler, WorkHandlers, WorkQueue } from './WorkQueue';
 
 /** The queue within one process, for a database that serves only one. */
 export class InProcessQueue implements WorkQueue {
   readonly #agenda: Agenda;
-  #pools?: Record<WakeRef['kind'], Pool>;
+  #pools?: Record<
+    WakeRef['kind'],
+    { handler: WorkHandler; scheduler: KeyedScheduler }
+  >;
 
   constructor(
     private readonly options: Pick<
@@ -32,30 +36,47 @@ export class InProcessQueue implements WorkQueue {
   };
 
   start({ due, handlers }: { due: DueWork; handlers: WorkHandlers }) {
-    const pool = (kind: WakeRef['kind']) =>
-      new Pool({
-        kind,
-        handler: handlers[kind],
-        logger: this.options.logger,
-        rests: at => this.#agenda.schedule(at),
-        drained: () => this.#agenda.drained(),
-      });
+    const pool = (handler: WorkHandler) => ({
+      handler,
+      scheduler: new KeyedScheduler(handler.concurrency),
+    });
     this.#pools = {
-      pipeline: pool('pipeline'),
-      promotion: pool('promotion'),
-      task: pool('task'),
+      pipeline: pool(handlers.pipeline),
+      promotion: pool(handlers.promotion),
+      task: pool(handlers.task),
     };
     this.#agenda.start(due);
   }
 
   async stop() {
     const pools = Object.values(this.#pools ?? {});
-    await Promise.all([this.#agenda.stop(), ...pools.map(pool => pool.stop())]);
+    this.#pools = undefined;
+    await Promise.all([
+      this.#agenda.stop(),
+      ...pools.map(({ scheduler }) => scheduler.stop()),
+    ]);
   }
 
   /** What is woken before the start is found then. */
   wake({ kind, id }: WakeRef) {
-    this.#pools?.[kind].wake(id);
+    if (!this.#pools) {
+      return;
+    }
+    const { handler, scheduler } = this.#pools[kind];
+    const { logger } = this.options;
+    if (scheduler.isRunning(id)) {
+      handler.woken?.(id);
+    }
+    scheduler.set(id, async () => {
+      const at = await runHandler({ kind, handler, logger }, id);
+      if (at !== undefined) {
+        this.#agenda.schedule(at);
+      }
+      if (!scheduler.hasBacklog) {
+        this.#agenda.drained();
+      }
+      return undefined;
+    });
   }
 
   schedule(at: string) {

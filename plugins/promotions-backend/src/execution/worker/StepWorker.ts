@@ -7,7 +7,7 @@ import {
 } from '../../database/Store';
 import { advance } from './advance';
 import { endedTask, withdrawEnded } from './endedTask';
-import { LeaseKeeper } from '../leases/LeaseKeeper';
+import { LeaseRenewer } from '../leases/LeaseRenewer';
 import { workOf } from '../../engine/work/work';
 import { sweepWorkDirs } from '../workDirs/WorkDirs';
 import { logOf, workHost, WorkSurroundings } from './workHost';
@@ -31,7 +31,7 @@ export const LEASE_MS = 20_000;
 /** A promotion or task that this worker looks at. */
 interface Look {
   /** Once it holds the work. */
-  keeper?: LeaseKeeper;
+  renewer?: LeaseRenewer;
   /** Something happened to it meanwhile. */
   woken: boolean;
 }
@@ -67,7 +67,7 @@ export class StepWorker {
     }
     const idle = new Promise<void>(resolve => this.#idle.push(resolve));
     const drained = setTimeout(() => {
-      this.#looks.forEach(({ keeper }) => keeper?.halt('stop'));
+      this.#looks.forEach(({ renewer }) => renewer?.halt('stop'));
     }, drainMs);
     await idle;
     clearTimeout(drained);
@@ -78,7 +78,7 @@ export class StepWorker {
     const look = this.#looks.get(id);
     if (look) {
       look.woken = true;
-      void look.keeper?.check();
+      void look.renewer?.check();
     }
   }
 
@@ -117,17 +117,17 @@ export class StepWorker {
 
   async #look(ref: WorkRef, look: Look): Promise<string | undefined> {
     const { store, now, leaseMs = LEASE_MS } = this.options;
-    const reading = LeaseKeeper.read(now);
+    const reading = LeaseRenewer.read(now);
     const lease = await store.claimWork(ref, this.#id, now(), leaseMs);
     if (!lease) {
       await this.#cleanUp(ref, look);
       return undefined;
     }
-    const { work, keeper, log, host } = this.#equip(lease, look);
-    keeper.start(reading);
+    const { work, renewer, log, host } = this.#equip(lease, look);
+    renewer.start(reading);
     try {
       if (look.woken) {
-        await keeper.check();
+        await renewer.check();
       }
       const result = await advance(work, host);
       if (result.phase !== 'Running') {
@@ -136,7 +136,7 @@ export class StepWorker {
       await store.releaseWork(ref, lease.fence, result.wakeAt);
       return result.wakeAt;
     } finally {
-      keeper.stop();
+      renewer.stop();
       await log.flush();
     }
   }
@@ -148,9 +148,9 @@ export class StepWorker {
       !this.#stopped &&
       (await endedTask(this.options.store, id));
     if (ended) {
-      const { work, keeper, host } = this.#equip(ended, look);
+      const { work, renewer, host } = this.#equip(ended, look);
       // There is no lease to keep; it only tells when the worker must stop.
-      keeper.stop();
+      renewer.stop();
       await withdrawEnded(work, host);
     }
   }
@@ -161,7 +161,7 @@ export class StepWorker {
     const { fence } = lease;
     const work = workOf(lease);
     const { ref } = work;
-    const keeper = new LeaseKeeper({
+    const renewer = new LeaseRenewer({
       store,
       work: ref,
       fence,
@@ -170,13 +170,13 @@ export class StepWorker {
       logger,
     });
     const log = logOf(options, work);
-    look.keeper = keeper;
+    look.renewer = renewer;
     const host = workHost(
       options,
-      { work, lease, keeper, log },
+      { work, lease, renewer, log },
       () => this.#stopped,
     );
-    return { work, keeper, log, host };
+    return { work, renewer, log, host };
   }
 
   async #sweep() {

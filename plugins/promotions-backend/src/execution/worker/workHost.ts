@@ -13,7 +13,7 @@ import { Registry } from '../../engine/registry';
 import { readFacts, withPinnedInputs } from '../../engine/work/facts';
 import { secretNames } from '../secrets/secrets';
 import { writeUntilStored } from './writeUntilStored';
-import { LeaseKeeper } from '../leases/LeaseKeeper';
+import { LeaseRenewer } from '../leases/LeaseRenewer';
 import { LogSink } from '../logs/LogSink';
 import { WorkEnd, WorkHost, WorkLimits } from './pass';
 import {
@@ -63,13 +63,13 @@ export interface WorkSurroundings {
 /** How the steps of work that is held by this process reach everything else. */
 export function workHost(
   surroundings: WorkSurroundings,
-  parts: { work: Work; lease: WorkLease; keeper: LeaseKeeper; log: LogSink },
+  parts: { work: Work; lease: WorkLease; renewer: LeaseRenewer; log: LogSink },
   draining: () => boolean,
 ): WorkHost {
   const { store, engine, registry, now, logger, traced } = surroundings;
-  const { work, lease, keeper, log } = parts;
+  const { work, lease, renewer, log } = parts;
   const holder = { ref: workOf(lease).ref, fence: lease.fence };
-  const held = { halt: keeper.signal, logger };
+  const held = { halt: renewer.signal, logger };
   // Grants apply to the entity as it is now, not as it was pinned.
   let current: PromotionFacts | undefined;
   let attemptedOwnedWrite = false;
@@ -142,7 +142,7 @@ export function workHost(
     },
     finish: end => finish(engine, lease, end),
     beforeEffect: despiteAbort =>
-      despiteAbort ? keeper.confirmHeld() : keeper.confirm(),
+      despiteAbort ? renewer.confirmHeld() : renewer.confirm(),
     holder,
     earlierWork: {
       find: (origins, isCandidate) =>
@@ -159,7 +159,7 @@ export function workHost(
     }),
     limits: surroundings.limits,
     log,
-    halt: keeper.signal,
+    halt: renewer.signal,
     draining,
     workDirBase: surroundings.workDirBase,
     uiBaseUrl: surroundings.uiBaseUrl,

@@ -1,7 +1,7 @@
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForgeReports } from '../../database/forges/reports';
 import { PipelineChanges } from '../../database/Store';
-import { Ticker } from '../watcher/Ticker';
+import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { ReportOptions, ReportRound } from './ReportRound';
 import { reportsOf } from './reportsOf';
 
@@ -15,7 +15,7 @@ const POLL_MS = 5_000;
  * its stage is due, so no promotion ever waits for a forge.
  */
 export class DeploymentReporter {
-  readonly #ticker = new Ticker(LANES);
+  readonly #scheduler = new KeyedScheduler(LANES);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: ReportOptions) {}
@@ -29,19 +29,19 @@ export class DeploymentReporter {
 
   start() {
     for (let lane = 0; lane < LANES; lane++) {
-      this.#ticker.set(`lane/${lane}`, async () => ({
+      this.#scheduler.set(`lane/${lane}`, async () => ({
         nextInMs: (await this.reportNext()) ? 0 : POLL_MS,
       }));
     }
   }
 
   wake() {
-    this.#ticker.kick('lane/');
+    this.#scheduler.kick('lane/');
   }
 
   async stop() {
     this.#stopped.abort();
-    await this.#ticker.stop();
+    await this.#scheduler.stop();
   }
 
   /** Whether a stage was due. Never throws. */

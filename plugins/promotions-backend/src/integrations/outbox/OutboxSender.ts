@@ -4,6 +4,7 @@ import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/eng
 import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
+import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { Claim, Failure, idsOf, Settlements, toldOf } from './outboxParts';
 import { within } from '../../lib/inTime';
 
@@ -63,6 +64,7 @@ export type SendOutcome = 'sent' | 'failed' | 'given-up';
 const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
 /** What is written in quick succession is sent together. */
 const BETWEEN_CLAIMS_MS = 100;
+const POLL_KEY = 'poll';
 
 /**
  * Sends what lies in the outbox: woken after each write, and by itself. An
@@ -73,18 +75,15 @@ const BETWEEN_CLAIMS_MS = 100;
  * is older and was not sent. What only people are told holds nothing back.
  */
 export class OutboxSender {
+  readonly #scheduler = new KeyedScheduler(1);
   readonly #running = new Set<Promise<void>>();
   readonly #settlements;
   readonly #pipelines;
   readonly #notifications;
   #underWay = 0;
-  #timer?: NodeJS.Timeout;
-  #claiming = false;
-  #loop?: Promise<void>;
-  #again = false;
   /** There may be something that waits for what is under way. */
   #left = false;
-  #stopped = true;
+  #stopped = false;
 
   constructor(private readonly options: OutboxSenderOptions) {
     this.#settlements = new Settlements(options.store);
@@ -93,46 +92,31 @@ export class OutboxSender {
   }
 
   start() {
-    this.#stopped = false;
-    this.wake();
+    this.#scheduler.set(POLL_KEY, () => this.#poll());
   }
 
   /** Something may have been written. */
   wake() {
-    this.#again = true;
-    this.#left ||= this.#underWay > 0;
-    if (!this.#claiming && !this.#stopped) {
-      this.#loop = this.#claimAll();
-    }
+    this.#scheduler.kick(POLL_KEY);
   }
 
   /** Resolves when what is being sent was sent; the rest is given back. */
   async stop() {
     this.#stopped = true;
-    clearTimeout(this.#timer);
-    await this.#loop;
+    await this.#scheduler.stop();
     while (this.#running.size > 0) {
       await Promise.all(this.#running);
     }
   }
 
-  async #claimAll() {
-    const { limits } = this.options;
-    this.#claiming = true;
-    clearTimeout(this.#timer);
-    while (this.#again && !this.#stopped) {
-      if (this.#underWay >= limits.batch) {
-        this.#left = true;
-        break;
-      }
-      this.#again = false;
-      await this.#claim(limits.batch - this.#underWay);
+  async #poll() {
+    const { batch, pollMs } = this.options.limits;
+    this.#left ||= this.#underWay > 0;
+    if (this.#underWay < batch) {
+      await this.#claim(batch - this.#underWay);
       await sleep(BETWEEN_CLAIMS_MS);
     }
-    this.#claiming = false;
-    if (!this.#stopped) {
-      this.#timer = setTimeout(() => this.wake(), limits.pollMs);
-    }
+    return { nextInMs: pollMs };
   }
 
   async #claim(limit: number) {
@@ -145,7 +129,9 @@ export class OutboxSender {
         limits.leaseMs,
         limit,
       );
-      this.#again ||= entries.length >= limit;
+      if (entries.length >= limit) {
+        this.wake();
+      }
       this.#send(entries, claim);
     } catch (error) {
       logger.warn(

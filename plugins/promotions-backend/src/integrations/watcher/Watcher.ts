@@ -5,6 +5,7 @@ import {
 import { CheckAsk } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
 import { Observation, StageHealthChecks } from '../../database/Store';
+import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { askCheck, CheckContext } from '../probes/checks';
 import { Gathering } from './Gathering';
 import { stageWatches } from '../probes/healthChecks';
@@ -13,7 +14,6 @@ import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';
 import { withReporters } from '../probes/SeenDeployments';
 import { SharedLooks } from '../probes/SharedLooks';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
-import { Ticker } from './Ticker';
 import { Turns } from './Turns';
 
 /** Beside the time for an answer, for what is read before and written after. */
@@ -28,7 +28,7 @@ const LONGEST_HOLD_MS = 60_000;
  */
 export class Watcher {
   readonly #origins = new Map<string, Origin[]>();
-  readonly #ticker: Ticker;
+  readonly #scheduler: KeyedScheduler;
   readonly #shared: SharedLooks;
   readonly #turns: Turns;
   readonly #inputs: ProbeInputs;
@@ -47,7 +47,7 @@ export class Watcher {
     const { probes, concurrency } = options;
     const { store } = probes.access;
     const gathering = new Gathering();
-    this.#ticker = new Ticker(concurrency);
+    this.#scheduler = new KeyedScheduler(concurrency);
     this.#shared = new SharedLooks({ ...probes, gathering });
     this.#turns = new Turns(concurrency, gathering);
     this.#inputs = new ProbeInputs(store);
@@ -78,23 +78,23 @@ export class Watcher {
       const probe: Probe = { pipelineId, ...asked };
       const key = probeKey(probe);
       keys.add(key);
-      this.#ticker.set(key, () => this.#probe(key, probe));
+      this.#scheduler.set(key, () => this.#probe(key, probe));
     }
     this.#origins.set(pipelineId, pipeline.origins);
     for (const origin of pipeline.origins) {
       if (origin.subscriptions.length > 0) {
         const key = `${pipelineId}/origin/${origin.name}`;
         keys.add(key);
-        this.#ticker.set(key, () => this.#discover(pipelineId, origin));
+        this.#scheduler.set(key, () => this.#discover(pipelineId, origin));
       }
     }
-    this.#ticker.keepOnly(`${pipelineId}/`, keys);
+    this.#scheduler.keepOnly(`${pipelineId}/`, keys);
   }
 
   /** Stops watching anything of the pipeline. */
   forget(pipelineId: string) {
     this.#origins.delete(pipelineId);
-    this.#ticker.keepOnly(`${pipelineId}/`, new Set());
+    this.#scheduler.keepOnly(`${pipelineId}/`, new Set());
     this.#inputs.forget(pipelineId);
     this.#probes.deployments?.forget(pipelineId);
   }
@@ -103,9 +103,9 @@ export class Watcher {
   async probeStage(pipelineId: string, stage: string): Promise<void> {
     const prefix = `${pipelineId}/stage/${stage}/`;
     // Every replica watches the same: where nothing is, nobody has to know.
-    if (this.#ticker.has(prefix)) {
+    if (this.#scheduler.has(prefix)) {
       await this.#shared.wake(pipelineId, stage);
-      this.#ticker.kick(prefix);
+      this.#scheduler.kick(prefix);
     }
   }
 
@@ -122,7 +122,7 @@ export class Watcher {
         ask.freight,
         ask.gate,
       ]);
-      this.#ticker.set(key, () => this.#ask(pipelineId, ask));
+      this.#scheduler.set(key, () => this.#ask(pipelineId, ask));
     }
   }
 
@@ -140,19 +140,19 @@ export class Watcher {
   /** Looks at all origins of a pipeline at once. */
   async discover(pipelineId: string): Promise<void> {
     await this.#shared.wake(pipelineId, '');
-    this.#ticker.kick(`${pipelineId}/origin/`);
+    this.#scheduler.kick(`${pipelineId}/origin/`);
   }
 
   async stop() {
-    await this.#ticker.stop();
+    await this.#scheduler.stop();
   }
 
   /** What is taken is asked soon: the quicker that is, the more is taken together. */
   async #inTurn<T>(ask: () => Promise<T>): Promise<T> {
     const result = await this.#turns.take(ask);
     const { soon } = this.#turns;
-    this.#ticker.places = this.options.concurrency + soon;
-    this.#ticker.atOnce = Math.max(1, Math.floor(soon / 2));
+    this.#scheduler.places = this.options.concurrency + soon;
+    this.#scheduler.atOnce = Math.max(1, Math.floor(soon / 2));
     return result;
   }
 

@@ -2,7 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { PgBoss } from 'pg-boss';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WakeRef } from '../../database/Store';
-import { runHandler } from '../Pool';
+import { runHandler } from '../runHandler';
 import { WorkHandler } from '../WorkQueue';
 
 /** An instant that has passed. */

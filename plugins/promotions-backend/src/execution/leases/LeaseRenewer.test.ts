@@ -12,7 +12,7 @@ import {
 } from '@promotions/testkit/fixtures';
 import { fencedOutboundTo } from '@promotions/testkit/engine';
 import { LeaseLostError, Store, WorkRef } from '../../database/Store';
-import { LeaseKeeper } from './LeaseKeeper';
+import { LeaseRenewer } from './LeaseRenewer';
 import { LEASE_MS } from '../worker/StepWorker';
 
 const { logger } = createMockStepContext({ config: {} });
@@ -33,8 +33,8 @@ class Pausable {
     this.wall += ms;
   }
 
-  keeper(extendLease: Store['extendLease'], fence = 1) {
-    const keeper = new LeaseKeeper({
+  renewer(extendLease: Store['extendLease'], fence = 1) {
+    const renewer = new LeaseRenewer({
       store: { extendLease },
       work: WORK,
       fence,
@@ -43,8 +43,8 @@ class Pausable {
       elapsed: () => this.elapsed,
       logger,
     });
-    keeper.start(LeaseKeeper.read(this.now, () => this.elapsed));
-    return keeper;
+    renewer.start(LeaseRenewer.read(this.now, () => this.elapsed));
+    return renewer;
   }
 }
 
@@ -55,22 +55,22 @@ describe('a worker that is about to change something outside', () => {
   it('goes on at once while its lease is fresh', async () => {
     const extend = jest.fn();
     const time = new Pausable();
-    const keeper = time.keeper(extend);
+    const renewer = time.renewer(extend);
     time.pass(LEASE_MS * 0.6 - 1);
-    await keeper.confirm();
+    await renewer.confirm();
     expect(extend).not.toHaveBeenCalled();
   });
 
   it('asks first when its lease is not fresh any more', async () => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
     const time = new Pausable();
-    const keeper = time.keeper(extend);
+    const renewer = time.renewer(extend);
     time.pass(LEASE_MS * 0.6);
-    await keeper.confirm();
+    await renewer.confirm();
     expect(extend).toHaveBeenCalledTimes(1);
     // It has been extended, and is fresh again.
     time.pass(LEASE_MS * 0.6 - 1);
-    await keeper.confirm();
+    await renewer.confirm();
     expect(extend).toHaveBeenCalledTimes(1);
   });
 
@@ -81,69 +81,69 @@ describe('a worker that is about to change something outside', () => {
   ])('asks first when %s', async (_name, happen) => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
     const time = new Pausable();
-    const keeper = time.keeper(extend);
+    const renewer = time.renewer(extend);
     happen(time);
-    await keeper.confirm();
+    await renewer.confirm();
     expect(extend).toHaveBeenCalledTimes(1);
   });
 
   it('does not when it was overtaken', async () => {
     const time = new Pausable();
-    const keeper = time.keeper(async () => {
+    const renewer = time.renewer(async () => {
       throw new LeaseLostError('somebody else has it');
     });
     time.pass(LEASE_MS * 3);
-    await expect(keeper.confirm()).rejects.toThrow(LeaseLostError);
-    expect(keeper.signal.reason).toMatchObject({ kind: 'lost' });
-    await expect(keeper.confirm()).rejects.toThrow(LeaseLostError);
+    await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
+    expect(renewer.signal.reason).toMatchObject({ kind: 'lost' });
+    await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
   });
 
   it('does not once the work has ended or was given back', async () => {
     const extend = jest.fn();
-    const keeper = new Pausable().keeper(extend);
-    keeper.stop();
-    await expect(keeper.confirm()).rejects.toThrow(LeaseLostError);
-    await keeper.check();
+    const renewer = new Pausable().renewer(extend);
+    renewer.stop();
+    await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
+    await renewer.check();
     expect(extend).not.toHaveBeenCalled();
   });
 
   it('does not when somebody wants it to stop', async () => {
     const time = new Pausable();
-    const keeper = time.keeper(async () => ({ abortRequested: true }));
+    const renewer = time.renewer(async () => ({ abortRequested: true }));
     time.pass(LEASE_MS * 0.7);
-    await expect(keeper.confirm()).rejects.toThrow('It was aborted.');
+    await expect(renewer.confirm()).rejects.toThrow('It was aborted.');
     // What it has left open may still be taken back.
-    await keeper.confirmHeld();
-    keeper.stop();
-    await expect(keeper.confirmHeld()).rejects.toThrow('another worker');
+    await renewer.confirmHeld();
+    renewer.stop();
+    await expect(renewer.confirmHeld()).rejects.toThrow('another worker');
   });
 
   it('does not when the store fails', async () => {
     const time = new Pausable();
-    const keeper = time.keeper(async () => {
+    const renewer = time.renewer(async () => {
       throw new Error('The database is away.');
     });
     time.pass(LEASE_MS * 0.7);
-    await expect(keeper.confirm()).rejects.toThrow(LeaseLostError);
+    await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
   });
 
   it('does not when the store gives no answer in time', async () => {
     const time = new Pausable();
-    const keeper = time.keeper(() => new Promise(() => {}));
+    const renewer = time.renewer(() => new Promise(() => {}));
     time.pass(LEASE_MS * 0.7);
-    const confirmed = keeper.confirm();
+    const confirmed = renewer.confirm();
     jest.advanceTimersByTime(LEASE_MS);
     await expect(confirmed).rejects.toThrow(LeaseLostError);
   });
 
   it('does not when it is paused once more while it asks', async () => {
     const time = new Pausable();
-    const keeper = time.keeper(async () => {
+    const renewer = time.renewer(async () => {
       time.pass(LEASE_MS * 2);
       return { abortRequested: false };
     });
     time.pass(LEASE_MS * 0.7);
-    await expect(keeper.confirm()).rejects.toThrow(LeaseLostError);
+    await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
   });
 });
 
@@ -169,9 +169,9 @@ describeEachDatabase(
         const { store, database } = await withRunning(databases);
         const time = new Pausable();
         const old = await claim(store, 'paused', time.now());
-        const keeper = time.keeper(store.extendLease.bind(store), old!.fence);
+        const renewer = time.renewer(store.extendLease.bind(store), old!.fence);
         const outbound = fencedOutboundTo([server.host], () =>
-          keeper.confirm(),
+          renewer.confirm(),
         );
         await outbound.fetch(`${server.url}/before`, { method: 'POST' });
 
@@ -193,7 +193,7 @@ describeEachDatabase(
           '/before',
           '/look',
         ]);
-        keeper.stop();
+        renewer.stop();
       } finally {
         await server.stop();
       }

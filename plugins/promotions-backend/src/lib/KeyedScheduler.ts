@@ -1,4 +1,4 @@
-import { LONGEST_TIMER } from '../../lib/inTime';
+import { LONGEST_TIMER } from './inTime';
 
 /** What is to be done at about the same time is done together. */
 const LONGEST_MOMENT = 1_024;
@@ -10,7 +10,7 @@ const MOMENT = 1 / 32;
  * at once for a key, and never more than `places` at a time. There is one timer
  * for all of it, and what becomes due within a moment is begun together.
  */
-export class Ticker {
+export class KeyedScheduler {
   /**
    * Keys by what stands before their first slash, so that few are looked at, and
    * little is kept for each.
@@ -66,6 +66,17 @@ export class Ticker {
   /** Whether there is work whose key starts with `prefix`, up to a slash. */
   has(prefix: string): boolean {
     return this.#startingWith(prefix).length > 0;
+  }
+
+  isRunning(key: string): boolean {
+    return this.#startingWith(key).some(
+      entry => entry.key === key && entry.state !== 'idle',
+    );
+  }
+
+  /** Whether any work is due and waits for a free slot. */
+  get hasBacklog(): boolean {
+    return this.#due.size > 0;
   }
 
   /**

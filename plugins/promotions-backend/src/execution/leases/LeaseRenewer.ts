@@ -19,7 +19,7 @@ interface Reading {
  * end: an abort was asked for, or the lease is lost, or may be, because the
  * store does not answer.
  */
-export class LeaseKeeper {
+export class LeaseRenewer {
   readonly #controller = new AbortController();
   #timer?: NodeJS.Timeout;
   #deadline?: NodeJS.Timeout;
@@ -152,7 +152,7 @@ export class LeaseKeeper {
   }
 
   #read(): Reading {
-    return LeaseKeeper.read(this.options.now, this.options.elapsed);
+    return LeaseRenewer.read(this.options.now, this.options.elapsed);
   }
 
   #halted(): Promise<void> {
