@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
-import { isPostgres, leaseClock, rowsOf, tableOfRows } from '../sql/dialect';
+import { leaseClock, leaseTime } from '../leases/leaseClock';
+import { isPostgres, rowsOf, tableOfRows } from '../sql/dialect';
 import { sortedBy } from '../sql/batchedReads';
 import { Millis } from '../sql/rows';
 import { ProbeAsk, ProbeClaim, ProbeOutcome, ProbeRef } from '../types';
@@ -198,10 +199,6 @@ export async function makeProbesDue(
 /** Forgets what nobody has looked at for a day. @internal */
 export async function forgetProbes(tx: Knex, now: Date): Promise<void> {
   await tx('probes')
-    .where('due_at', '<', dueIn(tx, now, -FORGOTTEN_MS))
+    .where('due_at', '<', leaseTime(tx, now, -FORGOTTEN_MS))
     .delete();
-}
-
-function dueIn(tx: Knex, now: Date, ms: number): Knex.Raw {
-  return tx.raw('? + cast(? as bigint)', [leaseClock(tx, now), Math.round(ms)]);
 }

@@ -2,13 +2,14 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
-import { keyIn, leaseClock } from '../sql/dialect';
+import { leaseTime } from '../leases/leaseClock';
+import { keyIn } from '../sql/dialect';
 import { writeOutbox } from '../outbox/outbox';
 import { getPromotion } from '../promotions/promotions';
 import { Followed, readFollowed } from '../promotions/releases';
 import { fromJson, toJson } from '../sql/rows';
 import { readWatched } from '../snapshots/snapshot';
-import { WatchedSnapshot } from '../types';
+import { LeaseLostError, WatchedSnapshot } from '../types';
 import { appendTimeline } from '../history/timeline';
 import { CHANGED, ReportProgress, ReportSubject } from './reports';
 
@@ -41,9 +42,6 @@ export interface RoundEnd {
   /** Keys of those of which there is nothing more to tell. */
   finished: string[];
 }
-
-/** Another replica has taken the stage over. */
-export class HoldLostError extends Error {}
 
 /** What forges have been told of promotions, and who tells them next. */
 export class ReportStore {
@@ -115,7 +113,7 @@ export class ReportStore {
    * Saves the progress, and holds the stage anew.
    *
    * @param note - for the timeline
-   * @throws HoldLostError
+   * @throws LeaseLostError
    */
   async save(
     held: HeldStage,
@@ -149,7 +147,9 @@ export class ReportStore {
       return true;
     });
     if (!isHeld) {
-      throw new HoldLostError(`Another replica reports on stage ${stage} now.`);
+      throw new LeaseLostError(
+        `Another replica reports on stage ${stage} now.`,
+      );
     }
   }
 
@@ -175,10 +175,7 @@ export class ReportStore {
   }
 
   #in(tx: Knex, ms: number): Knex.Raw {
-    return tx.raw('? + cast(? as bigint)', [
-      leaseClock(tx, this.now()),
-      Math.round(ms),
-    ]);
+    return leaseTime(tx, this.now(), ms);
   }
 }
 

@@ -4,7 +4,6 @@ import {
   TaskPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { leaseClock } from '../sql/dialect';
 import { markDue } from '../scheduling/due';
 import { leaseLost } from '../sql/errors';
 import { fromJson, Millis, toIso, toMillis } from '../sql/rows';
@@ -19,6 +18,7 @@ import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { tasks } from '../tables/tasks';
 import { TASK_IS_OPEN } from '../stageRuns/tasks';
+import { leaseClock, leaseTime } from './leaseClock';
 
 /*
  * Literal, since a partial index is only used where the database can see that
@@ -107,10 +107,6 @@ export function leaseIsOver(tx: Knex, now: Date) {
       .orWhere('lease_until', '<', leaseClock(tx, now));
 }
 
-function leaseUntil(tx: Knex, now: Date, leaseMs: number): Knex.Raw {
-  return tx.raw('? + cast(? as bigint)', [leaseClock(tx, now), leaseMs]);
-}
-
 /**
  * Takes the lease for `leaseMs` and raises the fence; undefined when somebody
  * holds it, or there is nothing to run. Of several at once, one gets it. On
@@ -135,7 +131,7 @@ export async function claimWork(
     .where(leaseIsOver(tx, now))
     .update({
       lease_worker: worker,
-      lease_until: leaseUntil(tx, now, leaseMs),
+      lease_until: leaseTime(tx, now, leaseMs),
       fence: tx.raw('fence + 1'),
       // Until it is given back this tells whether it was woken meanwhile.
       wake_at: null,
@@ -204,7 +200,7 @@ export async function extendLease(
   leaseMs: number,
 ): Promise<{ abortRequested: boolean }> {
   const [extended] = await held(tx, work, fence)
-    .update({ lease_until: leaseUntil(tx, now, leaseMs) })
+    .update({ lease_until: leaseTime(tx, now, leaseMs) })
     .returning<Array<Pick<LeaseColumns, 'abort_requested_by'>>>(
       'abort_requested_by',
     );

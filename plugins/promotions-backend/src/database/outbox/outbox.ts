@@ -4,7 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { isPostgres, keyIn, leaseClock } from '../sql/dialect';
+import { leaseClock, leaseTime } from '../leases/leaseClock';
+import { isPostgres, keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import {
   compact,
@@ -178,7 +179,7 @@ export async function claimOutbox(
       .whereIn('id', chosen.select('waiting.id'))
       .update({
         lease_worker: worker,
-        due_at: later(tx, now, leaseMs),
+        due_at: leaseTime(tx, now, leaseMs),
         attempts: tx.raw('attempts + 1'),
       })
       .returning<ClaimedRow[]>([
@@ -252,13 +253,9 @@ export async function deferOutbox(
     .where(keyIn(tx, 'id', ids))
     .update({
       lease_worker: null,
-      due_at: later(tx, now, delayMs),
+      due_at: leaseTime(tx, now, delayMs),
       ...(as && { kind: as }),
     });
-}
-
-function later(tx: Knex, now: Date, ms: number): Knex.Raw {
-  return tx.raw('? + cast(? as bigint)', [leaseClock(tx, now), ms]);
 }
 
 function toEntry(row: ClaimedRow): OutboxEntry {

@@ -1,5 +1,13 @@
 import { Knex } from 'knex';
 
+/**
+ * Knex option that writes a constant `LIMIT` into the SQL. With a bound limit,
+ * SQLite plans the whole statement again when it executes it.
+ *
+ * @internal
+ */
+export const INLINE_LIMIT = { skipBinding: true };
+
 /** @internal */
 export function isPostgres(knex: Knex): boolean {
   return String(knex.client.config.client).includes('pg');
@@ -13,19 +21,6 @@ export function assertSupported(knex: Knex): void {
       `Promotions needs PostgreSQL or SQLite, but its database client is ${client}. Give it a database of its own in backend.database.plugin.promotions.`,
     );
   }
-}
-
-/**
- * The clock that leases go by, in milliseconds: that of the database where
- * several replicas share it, whose own clocks may differ by more than a lease
- * is long; the given one where there is one process.
- *
- * @internal
- */
-export function leaseClock(knex: Knex, now: Date): Knex.Raw {
-  return isPostgres(knex)
-    ? knex.raw('(extract(epoch from clock_timestamp()) * 1000)::bigint')
-    : knex.raw('?', [now.getTime()]);
 }
 
 /**

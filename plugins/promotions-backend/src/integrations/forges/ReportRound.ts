@@ -19,12 +19,11 @@ import { Outbounds, stagesOf } from '../../outbound';
 import {
   HeldStage,
   HOLD_MS,
-  HoldLostError,
   Report,
   ReportStore,
   RoundEnd,
 } from '../../database/forges/ReportStore';
-import { WatchedSnapshot } from '../../database/Store';
+import { LeaseLostError, WatchedSnapshot } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
 import { currentOf, SUCCESS, Wanted, wantedOf } from './wanted';
 
@@ -178,7 +177,7 @@ export class ReportRound {
 
   async #failed(report: Report, error: unknown): Promise<void> {
     const { store, now, logger, signal } = this.options;
-    if (error instanceof HoldLostError) {
+    if (error instanceof LeaseLostError) {
       throw error;
     }
     const end = this.#end;
