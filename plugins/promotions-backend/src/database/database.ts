@@ -5,7 +5,6 @@ import { assertSupported, isPostgres } from './sql/dialect';
 import { takeDue } from './scheduling/due';
 import { toStoreError } from './sql/errors';
 import { placeStoredFreight } from './freight/freightOrder';
-import { keepStatements } from './sql/keptStatements';
 import { migrate } from './migrations/migrate';
 import { isNotPrepared, prepareWithin } from './sql/preparedStatements';
 import { Enqueue } from './types';
@@ -41,9 +40,6 @@ export class Database {
       await migrate(knex);
     }
     await placeStoredFreight(knex);
-    if (!isPostgres(knex)) {
-      await keepStatements(knex);
-    }
     return new Database(knex, enqueue);
   }
 

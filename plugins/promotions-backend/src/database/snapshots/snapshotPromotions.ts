@@ -1,7 +1,6 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { keyIn, tableOfKeys } from '../sql/dialect';
-import { INLINE_LIMIT } from '../sql/keptStatements';
+import { INLINE_LIMIT, keyIn, tableOfKeys } from '../sql/dialect';
 import { IS_SET } from '../promotions/promotions';
 import { Part } from '../sql/batchedReads';
 import { promotions } from '../tables/promotions';

@@ -4,8 +4,7 @@ import {
   StageTask,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { keyIn, tableOfKeys } from '../sql/dialect';
-import { INLINE_LIMIT } from '../sql/keptStatements';
+import { INLINE_LIMIT, keyIn, tableOfKeys } from '../sql/dialect';
 import { fromCursor, toPage } from '../sql/paging';
 import { openRuns } from './openRuns';
 import { Part, sortedBy } from '../sql/batchedReads';
