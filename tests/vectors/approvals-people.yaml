@@ -1,7 +1,6 @@
 suite: approvals
 cases:
   - name: nested groups are resolved
-    source: domain.md, Gates
     input:
       approval:
         count: 2
@@ -24,8 +23,7 @@ cases:
     expect:
       status: Met
       missing: 0
-  - name: groups that contain each other end
-    source: domain.md, Gates
+  - name: mutually nested groups terminate
     input:
       approval:
         count: 2
@@ -44,7 +42,6 @@ cases:
       status: Waiting
       missing: 1
   - name: a person in two of the groups counts once
-    source: domain.md, Gates
     input:
       approval:
         count: 2
@@ -64,7 +61,6 @@ cases:
       status: Waiting
       missing: 1
   - name: owner is a list
-    source: domain.md, Gates
     input:
       approval:
         count: 2
@@ -85,7 +81,6 @@ cases:
       status: Met
       missing: 0
   - name: an outsider's approval does not count
-    source: domain.md, Gates
     input:
       approval:
         from:
@@ -97,7 +92,6 @@ cases:
       status: Waiting
       missing: 1
   - name: an outsider's rejection does not block
-    source: domain.md, Gates
     input:
       approval:
         from:
@@ -110,8 +104,7 @@ cases:
     expect:
       status: Met
       missing: 0
-  - name: who approved and then rejects blocks
-    source: domain.md, Gates
+  - name: a user who approves and then rejects blocks
     input:
       approval: {}
       decisions:
@@ -124,8 +117,7 @@ cases:
       now: 2026-01-10T12:00:00Z
     expect:
       status: Unmet
-  - name: latest is by time and not by order
-    source: domain.md, Gates
+  - name: the latest decision is chosen by time, not by list order
     input:
       approval: {}
       decisions:
@@ -139,8 +131,7 @@ cases:
     expect:
       status: Met
       missing: 0
-  - name: one may approve oneself where it is allowed
-    source: domain.md, Gates
+  - name: self-approval counts where it is allowed
     input:
       approval:
         preventSelfApproval: false
@@ -151,8 +142,7 @@ cases:
     expect:
       status: Met
       missing: 0
-  - name: an approval of exactly the age is not younger
-    source: domain.md, Gates
+  - name: an approval at exactly the maximum age has expired
     input:
       approval:
         expiresAfter: 7d
@@ -165,7 +155,6 @@ cases:
       status: Waiting
       missing: 1
   - name: an approval a second younger counts
-    source: domain.md, Gates
     input:
       approval:
         expiresAfter: P7D
@@ -178,7 +167,6 @@ cases:
       status: Met
       missing: 0
   - name: a rejection does not expire
-    source: domain.md, Gates (approvals are younger than expiresAfter)
     input:
       approval:
         expiresAfter: 7d
@@ -193,7 +181,6 @@ cases:
     expect:
       status: Unmet
   - name: a rejection that was withdrawn stays withdrawn when the approval expires
-    source: domain.md, Gates
     input:
       approval:
         expiresAfter: 1d

@@ -10,7 +10,6 @@ cases:
       }
     expect: { status: Waiting, missing: 1 }
   - name: the same person counts once
-    source: domain.md, approvals
     input:
       {
         approval: { count: 2 },
@@ -45,7 +44,7 @@ cases:
           ],
       }
     expect: { status: Unmet }
-  - name: as many different people as are asked for
+  - name: enough distinct approvers
     source: GitLab, deployment approvals
     input:
       {
@@ -53,15 +52,13 @@ cases:
         decisions: [{ by: 'user:default/bob' }, { by: 'user:default/cyd' }],
       }
     expect: { status: Met, missing: 0 }
-  - name: without anything said one person is missing
-    source: domain.md, gates
+  - name: without decisions, one approval is missing
     input: { approval: {} }
     expect: { status: Waiting, missing: 1 }
-  - name: no requester, nobody to be prevented
-    source: domain.md, gates
+  - name: self-approval is not checked without a requester
     input: { approval: {}, decisions: [{ by: 'user:default/ada' }] }
     expect: { status: Met, missing: 0 }
-  - name: who asks may approve where the gate lets them
+  - name: the requester may approve if the gate allows it
     source: GitHub, prevent self-review
     input:
       {
@@ -70,8 +67,7 @@ cases:
         decisions: [{ by: 'user:default/ada', decision: approve }],
       }
     expect: { status: Met }
-  - name: who asks may well reject
-    source: domain.md, gates
+  - name: the requester may reject
     input:
       {
         approval: {},
@@ -79,8 +75,7 @@ cases:
         decisions: [{ by: 'user:default/ada', decision: reject }],
       }
     expect: { status: Unmet }
-  - name: a rejection that became an approval does not block any more
-    source: domain.md, approvals
+  - name: a rejection changed to an approval no longer blocks
     input:
       approval: {}
       decisions:
@@ -92,7 +87,6 @@ cases:
           }
     expect: { status: Met }
   - name: the latest decision counts, in whatever order they are listed
-    source: domain.md, approvals
     input:
       approval: {}
       decisions:
@@ -104,7 +98,6 @@ cases:
         - { by: 'user:default/bob', decision: reject, at: 2026-01-10T10:00:00Z }
     expect: { status: Met }
   - name: an approval that became a rejection blocks
-    source: domain.md, approvals
     input:
       {
         approval: {},
@@ -115,8 +108,7 @@ cases:
           ],
       }
     expect: { status: Unmet, missing: 1 }
-  - name: an approval that was withdrawn is none
-    source: domain.md, approvals
+  - name: a withdrawn approval does not count
     input:
       {
         approval: {},
@@ -127,8 +119,7 @@ cases:
           ],
       }
     expect: { status: Waiting, missing: 1 }
-  - name: a rejection that was withdrawn blocks nothing
-    source: domain.md, approvals
+  - name: a withdrawn rejection does not block
     input:
       {
         approval: {},
@@ -148,7 +139,6 @@ cases:
       decisions: [{ by: 'user:default/bob' }]
     expect: { status: Met }
   - name: a member of a group within the group
-    source: domain.md, gates
     input:
       approval: { from: ['group:default/release'] }
       members:
@@ -160,7 +150,6 @@ cases:
       decisions: [{ by: 'user:default/bob' }]
     expect: { status: Met }
   - name: groups that are members of each other
-    source: domain.md, gates
     input:
       approval: { from: ['group:default/a'] }
       members:
@@ -170,8 +159,7 @@ cases:
         }
       decisions: [{ by: 'user:default/bob' }]
     expect: { status: Met }
-  - name: an outsider counts neither way
-    source: domain.md, gates
+  - name: an outsider can neither approve nor reject
     input:
       approval: { from: ['group:default/release'] }
       members: { 'group:default/release': ['user:default/bob'] }
@@ -181,8 +169,7 @@ cases:
           { by: 'user:default/fay', decision: reject },
         ]
     expect: { status: Waiting, missing: 1 }
-  - name: one person in two of the groups is one person
-    source: domain.md, gates
+  - name: a member of two groups counts once
     input:
       approval: { count: 2, from: ['group:default/a', 'group:default/b'] }
       members:
@@ -193,7 +180,6 @@ cases:
       decisions: [{ by: 'user:default/bob' }]
     expect: { status: Waiting, missing: 1 }
   - name: the owner is a group
-    source: domain.md, gates
     input:
       approval: { from: [owner] }
       owner: group:default/team
@@ -201,7 +187,6 @@ cases:
       decisions: [{ by: 'user:default/tom' }]
     expect: { status: Met }
   - name: the owner is a person
-    source: domain.md, gates
     input:
       {
         approval: { from: [owner] },
@@ -209,8 +194,7 @@ cases:
         decisions: [{ by: 'user:default/tom' }],
       }
     expect: { status: Met }
-  - name: who does not own it does not approve for the owner
-    source: domain.md, gates
+  - name: a non-owner cannot approve for the owner
     input:
       {
         approval: { from: [owner] },
@@ -218,8 +202,7 @@ cases:
         decisions: [{ by: 'user:default/bob' }],
       }
     expect: { status: Waiting, missing: 1 }
-  - name: the owner who asks needs somebody else
-    source: domain.md, gates
+  - name: an owner who requests needs another approver
     input:
       approval: { from: [owner, 'group:default/release'] }
       owner: user:default/tom
@@ -227,46 +210,40 @@ cases:
       requestedBy: user:default/tom
       decisions: [{ by: 'user:default/tom' }]
     expect: { status: Waiting, missing: 1 }
-  - name: a group that does not exist is nobody
-    source: domain.md, gates
+  - name: an unknown group has no approvers
     input:
       {
         approval: { from: ['group:default/gone'] },
         decisions: [{ by: 'user:default/bob' }],
       }
     expect: { status: Unmet, missing: 1 }
-  - name: an empty group is nobody
-    source: domain.md, gates
+  - name: an empty group has no approvers
     input:
       {
         approval: { from: ['group:default/empty'] },
         members: { 'group:default/empty': [] },
       }
     expect: { status: Unmet }
-  - name: an approval that is as old as it may be has expired
-    source: domain.md, gates
+  - name: an approval at its maximum age has expired
     input:
       now: 2026-01-10T12:00:00Z
       approval: { expiresAfter: 2h }
       decisions: [{ by: 'user:default/bob', at: 2026-01-10T10:00:00Z }]
     expect: { status: Waiting, missing: 1 }
   - name: an approval that is a moment younger counts
-    source: domain.md, gates
     input:
       now: 2026-01-10T12:00:00Z
       approval: { expiresAfter: PT2H }
       decisions: [{ by: 'user:default/bob', at: 2026-01-10T10:00:01Z }]
     expect: { status: Met }
   - name: rejections do not expire
-    source: domain.md, gates
     input:
       now: 2026-01-10T12:00:00Z
       approval: { expiresAfter: 1h }
       decisions:
         [{ by: 'user:default/bob', decision: reject, at: 2026-01-01T00:00:00Z }]
     expect: { status: Unmet }
-  - name: an approval that was given again is young again
-    source: domain.md, gates
+  - name: a renewed approval resets its age
     input:
       now: 2026-01-10T12:00:00Z
       approval: { expiresAfter: 1h }
@@ -274,7 +251,7 @@ cases:
         - { by: 'user:default/bob', at: 2026-01-10T08:00:00Z }
         - { by: 'user:default/bob', at: 2026-01-10T11:30:00Z }
     expect: { status: Met }
-  - name: references are the same in upper and lower case
+  - name: refs are case-insensitive
     source: Backstage, entity references
     input:
       approval: { from: ['Group:default/Release'] }

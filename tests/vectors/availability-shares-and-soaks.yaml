@@ -1,7 +1,6 @@
 suite: availability
 cases:
   - name: percentage 34 of three needs two
-    source: domain.md, Availability
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -25,7 +24,6 @@ cases:
       reasons:
         - upstream
   - name: percentage 33 of three needs one
-    source: domain.md, Availability
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -48,7 +46,6 @@ cases:
       available: true
       reasons: []
   - name: percentage 33.4 of three needs two
-    source: domain.md, Availability
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -72,7 +69,6 @@ cases:
       reasons:
         - upstream
   - name: majority of two needs two
-    source: domain.md, Availability
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -94,7 +90,6 @@ cases:
       reasons:
         - upstream
   - name: an unlisted stage does not soak
-    source: domain.md, Availability
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -120,8 +115,7 @@ cases:
       reasons:
         - soak
       availableAt: null
-  - name: stays are not added up
-    source: domain.md, Availability
+  - name: separate stays are not summed
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -147,8 +141,7 @@ cases:
       reasons:
         - soak
       availableAt: 2026-01-10T12:30:00Z
-  - name: time in a stage that has not verified it is nothing
-    source: domain.md, Availability
+  - name: time in a stage that has not verified the freight does not count
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -175,7 +168,6 @@ cases:
         - soak
       availableAt: null
   - name: the second of three to soak makes a majority
-    source: domain.md, Availability
     input:
       now: 2026-01-10T10:30:00Z
       stage:
@@ -208,8 +200,7 @@ cases:
       reasons:
         - soak
       availableAt: 2026-01-10T11:30:00Z
-  - name: all, one has left too early and never will
-    source: domain.md, Availability
+  - name: All is never met if the freight left one upstream too early
     input:
       now: 2026-01-10T10:30:00Z
       stage:
@@ -238,7 +229,6 @@ cases:
         - soak
       availableAt: null
   - name: quorum, one soaked before, one soaks now
-    source: domain.md, Availability
     input:
       now: 2026-01-10T10:30:00Z
       stage:
@@ -269,7 +259,6 @@ cases:
         - soak
       availableAt: 2026-01-10T11:30:00Z
   - name: rejected for another stage
-    source: domain.md, Availability
     input:
       now: 2026-01-10T10:30:00Z
       stage:
@@ -286,8 +275,7 @@ cases:
             reason: bad
     expect:
       available: true
-  - name: origin comes before rejection
-    source: domain.md, Availability
+  - name: the origin is checked before rejections
     input:
       now: 2026-01-10T10:30:00Z
       stage:

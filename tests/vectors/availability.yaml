@@ -1,6 +1,6 @@
 suite: availability
 cases:
-  - name: approval for a stage that asks for nothing from that origin does not count
+  - name: approval does not count for a stage that does not request the origin
     source: Kargo, IsFreightAvailable
     input:
       now: 2026-01-10T12:00:00Z
@@ -23,7 +23,7 @@ cases:
         { name: dev, freight: [{ origin: app, sources: { direct: true } }] }
       freight: { origin: app }
     expect: { available: true }
-  - name: verified upstream, no soak asked for
+  - name: verified upstream, no soak required
     source: Kargo, IsFreightAvailable
     input:
       now: 2026-01-10T12:00:00Z
@@ -35,7 +35,7 @@ cases:
           status: { verifiedIn: { u1: { verifiedAt: 2026-01-10T11:59:00Z } } },
         }
     expect: { available: true }
-  - name: verified upstream, soak asked for, none recorded
+  - name: verified upstream, soak required, none recorded
     source: Kargo, IsFreightAvailable
     input:
       now: 2026-01-10T12:00:00Z
@@ -51,7 +51,7 @@ cases:
           status: { verifiedIn: { u1: { verifiedAt: 2026-01-10T10:00:00Z } } },
         }
     expect: { available: false, reasons: [soak] }
-  - name: soaked for less than asked
+  - name: soaked for less than required
     source: Kargo, IsFreightAvailable
     input:
       now: 2026-01-10T12:00:00Z
@@ -71,7 +71,7 @@ cases:
             },
         }
     expect: { available: false, reasons: [soak] }
-  - name: soaked for exactly what is asked
+  - name: soaked for exactly the required time
     source: Kargo, IsFreightAvailable
     input:
       now: 2026-01-10T12:00:00Z
@@ -91,8 +91,7 @@ cases:
             },
         }
     expect: { available: true }
-  - name: still soaking in the upstream tells when it will be done
-    source: domain.md, soak
+  - name: freight that is still soaking reports when it will be available
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -194,7 +193,7 @@ cases:
             { verifiedIn: { staging-a: { verifiedAt: 2026-01-10T09:00:00Z } } },
         }
     expect: { available: true }
-  - name: OneOf is another word for Any
+  - name: OneOf is an alias of Any
     source: Kargo, availabilityStrategy
     input:
       now: 2026-01-10T12:00:00Z
@@ -295,7 +294,7 @@ cases:
             },
         }
     expect: { available: false, reasons: [upstream] }
-  - name: a percentage is reached when the share is at least that
+  - name: a percentage is met at exactly that share
     source: Kargo issue 3207, suggested strategies
     input:
       now: 2026-01-10T12:00:00Z
@@ -328,7 +327,6 @@ cases:
         }
     expect: { available: true }
   - name: rejected freight is not available, approved or not
-    source: domain.md, rejection
     input:
       now: 2026-01-10T12:00:00Z
       stage:

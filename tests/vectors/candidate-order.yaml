@@ -1,7 +1,6 @@
 suite: candidate
 cases:
-  - name: never one older than what is current
-    source: domain.md, Auto-promotion
+  - name: never selects freight older than the current one
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -26,8 +25,7 @@ cases:
           createdAt: 2026-01-10T11:00:00Z
     expect:
       promote: null
-  - name: no older one in place of one that failed
-    source: domain.md, Auto-promotion
+  - name: does not fall back to older freight after a failure
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -53,7 +51,6 @@ cases:
       promote: null
       reason: failed
   - name: the newest attempt counts, it succeeded
-    source: domain.md, Auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -84,7 +81,6 @@ cases:
     expect:
       promote: bbb
   - name: an expression picks an older one
-    source: domain.md, Auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -109,8 +105,7 @@ cases:
             risk: 9
     expect:
       promote: aaa
-  - name: what is current is rejected, nothing older is promoted
-    source: domain.md, Auto-promotion
+  - name: older freight is not promoted when the current one is rejected
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -135,7 +130,6 @@ cases:
     expect:
       promote: null
   - name: MatchUpstream takes what the upstream runs
-    source: domain.md, Auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
       stage:
@@ -166,7 +160,6 @@ cases:
     expect:
       promote: aaa
   - name: MatchUpstream and the upstream has not verified what it runs
-    source: domain.md, Auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
       stage:

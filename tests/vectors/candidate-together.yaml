@@ -1,7 +1,6 @@
 suite: candidate
 cases:
-  - name: the newest of each origin go together
-    source: domain, Promotion
+  - name: the newest freight of each origin is promoted together
     input:
       stage:
         name: dev
@@ -15,8 +14,7 @@ cases:
         - { id: a2, origin: app, createdAt: 2026-01-10T02:00:00Z }
         - { id: c2, origin: chart, createdAt: 2026-01-10T02:00:00Z }
     expect: { all: [a2, c2] }
-  - name: an origin without news keeps what it has
-    source: domain, Promotion
+  - name: an origin without new freight keeps its current one
     input:
       stage:
         name: dev
@@ -30,7 +28,6 @@ cases:
         - { id: c2, origin: chart, createdAt: 2026-01-10T02:00:00Z }
     expect: { all: [c2] }
   - name: an empty stage waits for all origins
-    source: domain, Promotion
     input:
       stage:
         name: dev
@@ -41,8 +38,7 @@ cases:
       freight:
         - { id: a1, origin: app, createdAt: 2026-01-10T01:00:00Z }
     expect: { all: [], reason: none }
-  - name: a member that may not enter keeps all out, and no older one takes its place
-    source: domain, Promotion
+  - name: an ineligible member blocks the set, without a fallback to older freight
     input:
       stage:
         name: dev
@@ -58,8 +54,7 @@ cases:
         - { id: c2, origin: chart, createdAt: 2026-01-10T02:00:00Z }
         - { id: c3, origin: chart, createdAt: 2026-01-10T03:00:00Z }
     expect: { all: [], reason: none }
-  - name: a gate sees what the stage keeps
-    source: domain, Promotion
+  - name: a gate sees the freight that the stage keeps
     input:
       stage:
         name: dev
@@ -74,7 +69,6 @@ cases:
         - { id: a2, origin: app, createdAt: 2026-01-10T02:00:00Z }
     expect: { all: [a2] }
   - name: a gate keeps an image waiting for its chart
-    source: domain, Promotion
     input:
       stage:
         name: dev
@@ -93,8 +87,7 @@ cases:
         - { id: c1, origin: chart, createdAt: 2026-01-10T01:00:00Z }
         - { id: a2, origin: app, createdAt: 2026-01-10T02:00:00Z }
     expect: { all: [], reason: none }
-  - name: a gate sees what goes with the freight
-    source: domain, Promotion
+  - name: a gate sees the other freight of the set
     input:
       stage:
         name: dev
@@ -114,8 +107,7 @@ cases:
         - { id: a2, origin: app, createdAt: 2026-01-10T02:00:00Z }
         - { id: c2, origin: chart, createdAt: 2026-01-10T02:00:00Z }
     expect: { all: [a2, c2] }
-  - name: a hold on one origin holds all
-    source: domain, Promotion
+  - name: a hold on one origin holds the whole set
     input:
       stage:
         name: dev
@@ -130,8 +122,7 @@ cases:
         - { id: c2, origin: chart, createdAt: 2026-01-10T02:00:00Z }
       holds: [{ origin: chart }]
     expect: { all: [], reason: hold }
-  - name: a promotion of one origin is waited for
-    source: domain, Promotion
+  - name: waits for a running promotion of one origin
     input:
       stage:
         name: dev
@@ -147,7 +138,6 @@ cases:
       promotions: [{ freight: c2, phase: Running }]
     expect: { all: [], reason: inFlight }
   - name: a set that failed is not repeated
-    source: domain, Promotion
     input:
       stage:
         name: dev
@@ -163,7 +153,6 @@ cases:
       promotions: [{ freight: [a2, c2], phase: Failed }]
     expect: { all: [], reason: failed }
   - name: one new member makes a new set
-    source: domain, Promotion
     input:
       stage:
         name: dev
@@ -179,8 +168,7 @@ cases:
         - { id: c3, origin: chart, createdAt: 2026-01-10T03:00:00Z }
       promotions: [{ freight: [a2, c2], phase: Failed }]
     expect: { all: [a2, c3] }
-  - name: a chart waits for the image that it was verified beside
-    source: domain, Promotion
+  - name: a chart waits for the image that it was verified with
     input:
       stage:
         name: prod
@@ -201,7 +189,6 @@ cases:
           status: { verifiedIn: { dev: { verifiedAt: 2026-01-10T09:00:00Z } } }
     expect: { all: [], reason: none }
   - name: a chart does not wait for an image that came after its verification
-    source: domain, Promotion
     input:
       stage:
         name: prod

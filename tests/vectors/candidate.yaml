@@ -16,7 +16,7 @@ cases:
           { id: bbb, origin: app, createdAt: 2026-01-10T11:00:00Z },
         ]
     expect: { promote: bbb }
-  - name: of two created at once the greater id wins
+  - name: the greater ID wins when creation times are equal
     source: Kargo, auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
@@ -32,7 +32,7 @@ cases:
           { id: bbb, origin: app, createdAt: 2026-01-10T11:00:00Z },
         ]
     expect: { promote: bbb }
-  - name: nothing is promoted where the policy does not say so
+  - name: nothing is promoted without an auto-promotion policy
     source: Kargo, auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
@@ -44,7 +44,7 @@ cases:
         }
       freight: [{ id: aaa, origin: app, createdAt: 2026-01-10T11:00:00Z }]
     expect: { promote: null, reason: policy }
-  - name: what is there already is not promoted again
+  - name: current freight is not promoted again
     source: Kargo, auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
@@ -57,7 +57,7 @@ cases:
         }
       freight: [{ id: aaa, origin: app, createdAt: 2026-01-10T11:00:00Z }]
     expect: { promote: null, reason: current }
-  - name: a failed promotion is not tried again on its own
+  - name: a failed promotion is not retried automatically
     source: Kargo, auto-promotion
     input:
       now: 2026-01-10T12:00:00Z
@@ -78,7 +78,7 @@ cases:
           },
         ]
     expect: { promote: null, reason: failed }
-  - name: a hold keeps the stage where a person put it
+  - name: a hold stops automatic promotion
     source: Kargo, auto-promotion holds
     input:
       now: 2026-01-10T12:00:00Z

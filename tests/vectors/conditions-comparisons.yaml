@@ -1,7 +1,6 @@
 suite: conditions
 cases:
-  - name: notEquals of what is not reported
-    source: domain.md, not reported is unmet
+  - name: notEquals on an unreported condition
     input:
       promoteIf:
         condition: h
@@ -9,8 +8,7 @@ cases:
       conditions: {}
     expect:
       status: Unmet
-  - name: Unknown is another status than False
-    source: domain.md
+  - name: Unknown differs from False
     input:
       promoteIf:
         condition: h
@@ -32,7 +30,7 @@ cases:
           status: v1.3
     expect:
       status: Unmet
-  - name: true on one side of an or passes over the error of the other
+  - name: true on one side of an or ignores an error on the other
     source: CEL
     input:
       expression: conditions.nope.status == 'x' || true
@@ -40,7 +38,6 @@ cases:
     expect:
       status: Met
   - name: metadata of another type is an error
-    source: domain.md, an error is unmet
     input:
       expression: freight.metadata.risk < 3
       conditions: {}

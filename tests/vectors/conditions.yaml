@@ -16,8 +16,7 @@ cases:
         conditions: { health: { status: degraded } },
       }
     expect: { status: Unmet }
-  - name: a condition that nobody has reported is unmet, not an error
-    source: domain.md, conditions
+  - name: an unreported condition is unmet, not an error
     input: { promoteIf: { condition: health, equals: ok }, conditions: {} }
     expect: { status: Unmet }
   - name: expression over a condition
@@ -29,7 +28,6 @@ cases:
       }
     expect: { status: Met }
   - name: expression over freight metadata
-    source: domain.md, expressions
     input:
       {
         expression: 'freight.metadata.risk < 3',
@@ -37,11 +35,11 @@ cases:
         freight: { metadata: { risk: 2 } },
       }
     expect: { status: Met }
-  - name: an expression that cannot be evaluated is unmet and says so
+  - name: an expression that cannot be evaluated is unmet with an error
     source: kardinal-promoter, CEL gates fail closed
     input: { expression: 'conditions.nope.status == "ok"', conditions: {} }
     expect: { status: Unmet, error: true }
-  - name: an expression that is not a boolean is unmet and says so
+  - name: a non-boolean expression is unmet with an error
     source: Kargo, evaluator
     input: { expression: '"yes"', conditions: {} }
     expect: { status: Unmet, error: true }

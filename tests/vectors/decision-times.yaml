@@ -1,7 +1,6 @@
 suite: decision
 cases:
   - name: soak ends after the window
-    source: domain.md, Decision
     input:
       now: 2026-01-12T16:00:00Z
       pipeline:
@@ -45,7 +44,6 @@ cases:
       nextChangeAt: 2026-01-12T17:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: soak ends as the window ends
-    source: domain.md, Decision
     input:
       now: 2026-01-12T16:00:00Z
       pipeline:
@@ -89,7 +87,6 @@ cases:
       nextChangeAt: 2026-01-12T17:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: soak, wait and window
-    source: domain.md, Decision
     input:
       now: 2026-01-12T16:00:00Z
       pipeline:
@@ -135,7 +132,6 @@ cases:
       nextChangeAt: 2026-01-12T16:45:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: a wait after a majority has soaked
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:30:00Z
       pipeline:
@@ -196,7 +192,6 @@ cases:
       nextChangeAt: 2026-01-12T11:30:00Z
       eligibleAt: 2026-01-12T11:45:00Z
   - name: cleared after it was verified
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:12:00Z
       pipeline:
@@ -234,7 +229,6 @@ cases:
       nextChangeAt: 2026-01-12T10:15:00Z
       eligibleAt: 2026-01-12T10:15:00Z
   - name: an approval expires before the soak ends
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -280,7 +274,6 @@ cases:
       nextChangeAt: 2026-01-12T10:30:00Z
       eligibleAt: null
   - name: an approval expires as the soak ends
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -326,7 +319,6 @@ cases:
       nextChangeAt: 2026-01-12T11:00:00Z
       eligibleAt: null
   - name: an approval outlives the soak
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -372,7 +364,6 @@ cases:
       nextChangeAt: 2026-01-12T11:00:00Z
       eligibleAt: 2026-01-12T11:00:00Z
   - name: two of three, the first to expire changes nothing
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -420,8 +411,7 @@ cases:
       requirements:
         release: Met
       nextChangeAt: 2026-01-12T20:00:00Z
-  - name: an override of upstream passes nothing
-    source: domain.md, Override
+  - name: an override of upstream has no effect
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -458,8 +448,7 @@ cases:
       verdict: Blocked
       requirements:
         upstream: Unmet
-  - name: an override of the soak passes nothing
-    source: domain.md, Override
+  - name: an override of the soak has no effect
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -506,8 +495,7 @@ cases:
         soak: Waiting
       nextChangeAt: 2026-01-12T11:00:00Z
       eligibleAt: 2026-01-12T11:00:00Z
-  - name: an override of a rejection passes nothing
-    source: domain.md, Override
+  - name: an override of a rejection has no effect
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -551,7 +539,6 @@ cases:
       requirements:
         rejected: Unmet
   - name: an override ends before the soak
-    source: domain.md, Override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -600,7 +587,6 @@ cases:
       nextChangeAt: 2026-01-12T21:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: an override ends as the soak does
-    source: domain.md, Override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -648,8 +634,7 @@ cases:
         office: Overridden
       nextChangeAt: 2026-01-12T21:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
-  - name: an override lasts until the other opens
-    source: domain.md, Override
+  - name: an override lasts until the other gate opens
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -699,7 +684,6 @@ cases:
       nextChangeAt: 2026-01-12T20:45:00Z
       eligibleAt: 2026-01-12T20:45:00Z
   - name: an override of a freeze
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -740,7 +724,6 @@ cases:
         freeze/christmas: Overridden
       nextChangeAt: 2026-01-12T11:00:00Z
   - name: an override that outlives the freeze
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -781,7 +764,6 @@ cases:
         freeze/christmas: Overridden
       nextChangeAt: 2026-01-12T12:00:00Z
   - name: an override ends within the wait
-    source: domain.md, Decision
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -828,7 +810,6 @@ cases:
       nextChangeAt: 2026-01-12T20:05:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: a changed gate is not overridden
-    source: domain.md, Decision
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -878,7 +859,6 @@ cases:
       nextChangeAt: 2026-01-13T09:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: a condition holds after the window opens
-    source: domain.md, Gates
     input:
       now: 2026-01-12T08:57:00Z
       pipeline:
@@ -934,8 +914,7 @@ cases:
         office: Waiting
       nextChangeAt: 2026-01-12T09:00:00Z
       eligibleAt: 2026-01-12T09:05:00Z
-  - name: a condition holds as the window shuts
-    source: domain.md, Gates
+  - name: a condition holds as the window closes
     input:
       now: 2026-01-12T16:55:00Z
       pipeline:
@@ -992,7 +971,6 @@ cases:
       nextChangeAt: 2026-01-12T17:00:00Z
       eligibleAt: 2026-01-13T09:00:00Z
   - name: soak, window, condition for, approval
-    source: domain.md, Gates
     input:
       now: 2026-01-12T08:00:00Z
       pipeline:
@@ -1064,7 +1042,6 @@ cases:
       nextChangeAt: 2026-01-12T08:30:00Z
       eligibleAt: 2026-01-12T09:15:00Z
   - name: the approval ends before the condition has held
-    source: domain.md, Gates
     input:
       now: 2026-01-12T08:00:00Z
       pipeline:
@@ -1127,8 +1104,7 @@ cases:
         office: Waiting
       nextChangeAt: 2026-01-12T09:00:00Z
       eligibleAt: null
-  - name: people may approve while a condition is not met
-    source: domain.md, Gates
+  - name: users may approve while a condition is not met
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -1179,8 +1155,7 @@ cases:
         release: Waiting
       nextChangeAt: null
       eligibleAt: null
-  - name: a check comes before locks
-    source: domain.md, Decision
+  - name: a check is evaluated before locks
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -1219,8 +1194,7 @@ cases:
       requirements:
         cab: Waiting
         db: NotEvaluated
-  - name: a lock is taken, in a row
-    source: domain.md, Decision
+  - name: a lock is taken, in sequence
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -1258,8 +1232,7 @@ cases:
         db: Waiting
       nextChangeAt: null
       eligibleAt: null
-  - name: an expression that is false blocks, the window still has its time
-    source: domain.md, Decision
+  - name: a false expression blocks, and the window still reports its time
     input:
       now: 2026-01-12T08:00:00Z
       pipeline:
@@ -1302,8 +1275,7 @@ cases:
         office: Waiting
       nextChangeAt: 2026-01-12T09:00:00Z
       eligibleAt: null
-  - name: a variable that is not there
-    source: domain.md, Decision
+  - name: an undefined variable
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -1337,8 +1309,7 @@ cases:
         rule: Unmet
       nextChangeAt: null
       eligibleAt: null
-  - name: windows that never meet
-    source: domain.md, Decision
+  - name: windows that never overlap
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -1384,7 +1355,6 @@ cases:
       nextChangeAt: 2026-01-12T17:00:00Z
       eligibleAt: null
   - name: leap Mondays
-    source: domain.md, Decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:

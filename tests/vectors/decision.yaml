@@ -1,7 +1,6 @@
 suite: decision
 cases:
   - name: all met
-    source: domain.md, decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -42,8 +41,7 @@ cases:
         requirements: { upstream: Met, office: Met },
         nextChangeAt: 2026-01-12T17:00:00Z,
       }
-  - name: a window that is shut waits and says until when, and people may approve meanwhile
-    source: domain.md, gates
+  - name: a closed window waits and reports until when, and users may approve meanwhile
     input:
       now: 2026-01-12T08:00:00Z
       pipeline:
@@ -86,8 +84,7 @@ cases:
         nextChangeAt: 2026-01-12T09:00:00Z,
         eligibleAt: null,
       }
-  - name: not verified upstream is blocked, the gates are not asked
-    source: domain.md, decision
+  - name: freight that is not verified upstream is blocked without evaluating gates
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -116,7 +113,6 @@ cases:
         eligibleAt: null,
       }
   - name: an override passes a gate, not the upstream
-    source: domain.md, override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -167,7 +163,6 @@ cases:
         nextChangeAt: 2026-01-12T21:00:00Z,
       }
   - name: a sign-off of a gate does not skip the soak
-    source: domain.md, availability
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -211,7 +206,6 @@ cases:
         eligibleAt: 2026-01-12T11:00:00Z,
       }
   - name: a soak, then a wait that counts from its end
-    source: domain.md, gates
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -248,8 +242,7 @@ cases:
         nextChangeAt: 2026-01-12T11:00:00Z,
         eligibleAt: 2026-01-12T11:15:00Z,
       }
-  - name: a wait counts from when enough had verified it
-    source: domain.md, gates
+  - name: a wait counts from when enough upstreams had verified the freight
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -290,8 +283,7 @@ cases:
         nextChangeAt: 2026-01-12T10:30:00Z,
         eligibleAt: 2026-01-12T10:30:00Z,
       }
-  - name: a wait has not begun while nobody has verified it
-    source: domain.md, gates
+  - name: a wait does not start before the freight is verified
     input:
       pipeline:
         {
@@ -307,7 +299,6 @@ cases:
         eligibleAt: null,
       }
   - name: a wait of cleared freight counts from the clearing
-    source: domain.md, gates
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -325,7 +316,6 @@ cases:
         eligibleAt: 2026-01-12T10:30:00Z,
       }
   - name: an approval that expires is the next change
-    source: domain.md, decision
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -352,8 +342,7 @@ cases:
         nextChangeAt: 2026-01-12T11:00:00Z,
         eligibleAt: null,
       }
-  - name: several approval gates each want their own people
-    source: domain.md, gates
+  - name: each approval gate needs its own approvers
     input:
       pipeline:
         stages:
@@ -382,7 +371,7 @@ cases:
         nextChangeAt: null,
         eligibleAt: null,
       }
-  - name: the actor who asks does not approve for themselves
+  - name: the requester cannot approve their own request
     source: GitHub, prevent self-review
     input:
       pipeline:
@@ -391,7 +380,7 @@ cases:
       actor: user:default/ada
       approvals: [{ gate: release, by: 'user:default/ada' }]
     expect: { verdict: Waiting, requirements: { release: Waiting } }
-  - name: what the actor approved counts for somebody else
+  - name: the actor's approval counts for another requester
     source: GitHub, prevent self-review
     input:
       pipeline:
@@ -412,8 +401,7 @@ cases:
           { gate: release, by: 'user:default/dan', decision: reject },
         ]
     expect: { verdict: Blocked, requirements: { release: Unmet } }
-  - name: approvals of other freight and of other stages say nothing
-    source: domain.md, gates
+  - name: approvals for other freight or stages are ignored
     input:
       pipeline:
         { stages: [{ name: prod, gates: [{ name: release, approval: {} }] }] }
@@ -425,7 +413,7 @@ cases:
           { gate: release, by: 'user:default/bob', stage: staging },
         ]
     expect: { verdict: Waiting, requirements: { release: Waiting } }
-  - name: a condition that has not held for long enough, of stages as a map
+  - name: a condition that has not held for long enough, in map notation
     source: GitOps Promoter, commit status timer
     input:
       now: 2026-01-12T10:00:00Z
@@ -467,8 +455,7 @@ cases:
         nextChangeAt: 2026-01-12T10:20:00Z,
         eligibleAt: 2026-01-12T10:20:00Z,
       }
-  - name: a condition that expires, as a list
-    source: domain.md, conditions
+  - name: a condition that expires, in list notation
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -505,7 +492,6 @@ cases:
         nextChangeAt: 2026-01-12T10:05:00Z,
       }
   - name: a condition that has expired is unknown
-    source: domain.md, conditions
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -543,8 +529,7 @@ cases:
         verdict: Blocked,
         requirements: { known: Unmet, healthy: NotEvaluated },
       }
-  - name: a condition that holds no more when the wait is over
-    source: domain.md, decision
+  - name: a condition that expires before the wait ends
     input:
       now: 2026-01-12T10:00:00Z
       pipeline:
@@ -578,7 +563,7 @@ cases:
         nextChangeAt: 2026-01-12T10:30:00Z,
         eligibleAt: null,
       }
-  - name: a lock that somebody else holds
+  - name: a lock that another promotion holds
     source: Azure DevOps, exclusive lock
     input:
       pipeline: { stages: [{ name: prod, gates: [{ lock: shared-database }] }] }
@@ -591,7 +576,7 @@ cases:
         nextChangeAt: null,
         eligibleAt: null,
       }
-  - name: a lock that nobody holds, another one is held
+  - name: a free lock while another lock is held
     source: Azure DevOps, exclusive lock
     input:
       pipeline:
@@ -603,7 +588,6 @@ cases:
       locks: [{ lock: another, since: 2026-01-10T11:00:00Z }]
     expect: { verdict: Eligible, requirements: { db: Met } }
   - name: a lock that the promotion of this freight holds itself
-    source: domain.md, gates
     input:
       pipeline:
         {
@@ -614,8 +598,7 @@ cases:
       freight: { id: aaa }
       locks: [{ lock: shared-database, stage: prod, freight: aaa }]
     expect: { verdict: Eligible, requirements: { db: Met } }
-  - name: a lock is asked for last
-    source: domain.md, gates
+  - name: a lock is evaluated last
     input:
       pipeline:
         {
@@ -636,7 +619,6 @@ cases:
     expect:
       { verdict: Waiting, requirements: { release: Waiting, db: NotEvaluated } }
   - name: an override that has expired
-    source: domain.md, override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -657,7 +639,6 @@ cases:
     expect:
       { verdict: Blocked, requirements: { 'no': Unmet }, nextChangeAt: null }
   - name: an override of a gate that has changed since
-    source: domain.md, override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -683,7 +664,6 @@ cases:
         ]
     expect: { verdict: Waiting, requirements: { release: Waiting } }
   - name: an override of an approval
-    source: domain.md, override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -714,8 +694,7 @@ cases:
         nextChangeAt: 2026-01-12T21:00:00Z,
         eligibleAt: null,
       }
-  - name: an override that is over when the window opens
-    source: domain.md, override
+  - name: an override that expires before the window opens
     input:
       now: 2026-01-12T08:00:00Z
       pipeline:
@@ -751,8 +730,7 @@ cases:
         requirements: { office: Overridden },
         nextChangeAt: 2026-01-12T09:00:00Z,
       }
-  - name: an override does not pass what blocks beside it
-    source: domain.md, override
+  - name: an override does not affect other blocking gates
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -787,7 +765,6 @@ cases:
         nextChangeAt: 2026-01-12T21:00:00Z,
       }
   - name: an override for other freight
-    source: domain.md, override
     input:
       now: 2026-01-12T20:00:00Z
       pipeline:
@@ -808,8 +785,7 @@ cases:
           },
         ]
     expect: { verdict: Blocked, requirements: { 'no': Unmet } }
-  - name: no override passes a rejection
-    source: domain.md, override
+  - name: a rejection cannot be overridden
     input:
       now: 2026-01-12T20:00:00Z
       pipeline: { stages: [{ name: prod }] }
@@ -830,7 +806,6 @@ cases:
         requirements: { rejected: Unmet, upstream: NotEvaluated },
       }
   - name: two windows that have to be open together
-    source: domain.md, decision
     input:
       now: 2026-01-10T12:00:00Z
       pipeline:
@@ -864,7 +839,6 @@ cases:
         eligibleAt: 2026-01-12T14:00:00Z,
       }
   - name: two windows that are never open together
-    source: domain.md, decision
     input:
       now: 2026-01-10T12:00:00Z
       pipeline:
@@ -892,8 +866,7 @@ cases:
       stage: prod
     expect:
       { verdict: Waiting, nextChangeAt: 2026-01-12T09:00:00Z, eligibleAt: null }
-  - name: a dependency that nothing in the catalog has
-    source: domain.md, gates
+  - name: a dependency that is not in the catalog
     input:
       pipeline:
         {
@@ -913,7 +886,7 @@ cases:
         }
       stage: prod
     expect: { verdict: Eligible, requirements: { needs: Met } }
-  - name: a check that nobody has answered
+  - name: a check without a result
     source: Argo Rollouts, web analysis
     input:
       pipeline:

@@ -1,8 +1,7 @@
 suite: deployments
-# every stage is promoted to automatically; freight left out of a stage requests from the stage before, the first directly
+# Every stage has automatic promotion. A stage without `freight` requests from the previous stage, or directly if it is first.
 cases:
-  - name: older of another target counts
-    source: domain.md
+  - name: an older event of another target counts
     input:
       pipeline:
         stages:
@@ -38,8 +37,7 @@ cases:
       promotes:
         - stage: prod
           freight: f1
-  - name: older than what a target of that name in another stage said counts
-    source: domain.md
+  - name: an older event counts if the newer one is from a same-named target in another stage
     input:
       pipeline:
         stages:
@@ -80,7 +78,6 @@ cases:
         - stage: qa
           freight: f2
   - name: an older failure after a success does not undo it
-    source: domain.md
     input:
       pipeline:
         stages:
@@ -123,7 +120,6 @@ cases:
         - stage: prod
           freight: f1
   - name: a success older than a failure by one millisecond
-    source: domain.md
     input:
       pipeline:
         stages:
@@ -155,8 +151,7 @@ cases:
     expect:
       status: 202
       promotes: []
-  - name: what was refused is not the newest of its target
-    source: domain.md
+  - name: a rejected event does not count as its target's newest
     input:
       pipeline:
         stages:
@@ -190,7 +185,6 @@ cases:
         - stage: prod
           freight: f1
   - name: an event of exactly five minutes ago
-    source: domain.md
     input:
       pipeline:
         stages:
@@ -219,7 +213,6 @@ cases:
         - stage: prod
           freight: f1
   - name: an event more than five minutes ahead
-    source: domain.md
     input:
       pipeline:
         stages:
@@ -245,8 +238,7 @@ cases:
     expect:
       status: 401
       promotes: []
-  - name: a revision of blanks is none
-    source: domain.md
+  - name: a blank revision counts as missing
     input:
       pipeline:
         stages:
@@ -267,8 +259,7 @@ cases:
           revision: 1.0.1
     expect:
       status: 422
-  - name: of two freights of one version the one that the stage runs is meant
-    source: domain.md
+  - name: of two freights with one version, the stage's current one matches
     input:
       pipeline:
         stages:
@@ -296,8 +287,7 @@ cases:
       promotes:
         - stage: prod
           freight: f1
-  - name: drift is over once the target reports what it should run
-    source: domain.md
+  - name: drift ends once the target reports the expected revision
     input:
       pipeline:
         stages:
@@ -333,8 +323,7 @@ cases:
     expect:
       status: 202
       drift: null
-  - name: freight that ran there before, and newer is current, is drift
-    source: domain.md
+  - name: a report of previous freight is drift when newer freight is current
     input:
       pipeline:
         stages:
@@ -369,8 +358,7 @@ cases:
       status: 202
       promotes: []
       drift: qa
-  - name: a tag with its digest names freight that is known by the tag
-    source: domain.md
+  - name: a tag with a digest matches freight by its tag
     input:
       pipeline:
         stages:

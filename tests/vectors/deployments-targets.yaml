@@ -1,8 +1,7 @@
 suite: deployments
-# every stage is promoted to automatically; freight left out of a stage requests from the stage before, the first directly
+# Every stage has automatic promotion. A stage without `freight` requests from the previous stage, or directly if it is first.
 cases:
-  - name: with a number of required targets, that many are enough
-    source: domain.md, deployments
+  - name: requiredTargets as a number needs that many targets
     input:
       pipeline:
         {
@@ -22,8 +21,7 @@ cases:
         [{ id: e1, stage: qa, target: c, revision: 1.0.1, phase: Succeeded }]
       event: { id: e2, stage: qa, target: a, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
-  - name: the same target twice is one of two
-    source: domain.md, deployments
+  - name: two events of one target count as one target
     input:
       pipeline:
         {
@@ -44,7 +42,6 @@ cases:
       event: { id: e2, stage: qa, target: c, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [] }
   - name: a target that has failed since does not count
-    source: domain.md, deployments
     input:
       pipeline:
         {
@@ -65,8 +62,7 @@ cases:
         - { id: e2, stage: qa, target: a, revision: 1.0.1, phase: Failed }
       event: { id: e3, stage: qa, target: b, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [] }
-  - name: a target that reports other freight does not speak for this one
-    source: domain.md, deployments
+  - name: a target that reports other freight does not count
     input:
       pipeline:
         {
@@ -87,8 +83,7 @@ cases:
         - { id: e2, stage: qa, target: a, revision: 1.0.1, phase: Succeeded }
       event: { id: e3, stage: qa, target: b, revision: 1.0.2, phase: Succeeded }
     expect: { status: 202, promotes: [] }
-  - name: that a deployment was started promotes nothing
-    source: domain.md, deployments
+  - name: a Started event promotes nothing
     input:
       pipeline:
         {
@@ -103,8 +98,7 @@ cases:
       event:
         { id: e1, stage: dev, target: dev, revision: 1.0.1, phase: Started }
     expect: { status: 202, promotes: [] }
-  - name: a success that comes late, after a later failure, changes nothing
-    source: domain.md, an event older than the newest one of its target changes nothing
+  - name: a late success after a newer failure changes nothing
     input:
       pipeline:
         {
@@ -137,7 +131,7 @@ cases:
           phase: Succeeded,
         }
     expect: { status: 202, promotes: [] }
-  - name: of two at one instant the one that ends the deployment counts, whichever comes first
+  - name: of two simultaneous events the terminal one wins, in either order
     source: docs/contributing/decisions/0004
     input:
       pipeline:
@@ -171,8 +165,7 @@ cases:
           phase: Succeeded,
         }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
-  - name: an id that was accepted does nothing again, whatever it says now
-    source: domain.md, deployments
+  - name: a duplicate of an accepted ID is ignored, whatever its content
     input:
       pipeline:
         {
@@ -189,8 +182,7 @@ cases:
       event:
         { id: e1, stage: dev, target: dev, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [] }
-  - name: an id that was refused may come again
-    source: domain.md, deployments
+  - name: a rejected ID may be sent again
     input:
       pipeline:
         {
@@ -216,7 +208,6 @@ cases:
         { id: e1, stage: dev, target: dev, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
   - name: freight that is known but was not promoted to the stage is drift
-    source: domain.md, deployments
     input:
       pipeline:
         {
@@ -254,7 +245,7 @@ cases:
           phase: Succeeded,
         }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
-  - name: a revision that nobody knows becomes freight also when its deployment failed, and goes nowhere
+  - name: an unknown revision becomes freight even if its deployment failed, and is not promoted
     source: docs/contributing/decisions/0004
     input:
       pipeline:
@@ -267,8 +258,7 @@ cases:
         }
       event: { id: e1, stage: dev, target: dev, revision: 2.0.0, phase: Failed }
     expect: { status: 202, promotes: [], creates: 2.0.0 }
-  - name: a revision that nobody knows makes no freight of an origin that finds its own
-    source: domain.md, where the origin allows it
+  - name: an unknown revision creates no freight for an origin with subscriptions
     input:
       pipeline:
         {
@@ -298,20 +288,17 @@ cases:
         { id: e1, stage: dev, target: dev, revision: 2.0.0, phase: Succeeded }
     expect: { status: 202, promotes: [], creates: null, drift: dev }
   - name: an event without a target
-    source: domain.md, deployments
     input:
       pipeline: { stages: [{ name: dev, targets: [{ name: dev }] }] }
       event: { id: e1, stage: dev, revision: 1.0.1, phase: Succeeded }
     expect: { status: 400 }
-  - name: a phase that there is not
-    source: domain.md, deployments
+  - name: an unknown phase
     input:
       pipeline: { stages: [{ name: dev, targets: [{ name: dev }] }] }
       event:
         { id: e1, stage: dev, target: dev, revision: 1.0.1, phase: Rolling }
     expect: { status: 400 }
   - name: an event of six minutes ago
-    source: domain.md, at further than five minutes from now
     input:
       now: '2026-01-10T12:06:01Z'
       pipeline:
@@ -334,7 +321,7 @@ cases:
           phase: Succeeded,
         }
     expect: { status: 401, promotes: [] }
-  - name: a stage that takes freight of two origins is through with one of them by itself
+  - name: a stage with two origins completes each of them independently
     source: docs/contributing/decisions/0004
     input:
       pipeline:

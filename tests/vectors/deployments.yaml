@@ -1,5 +1,5 @@
 suite: deployments
-# every stage is promoted to automatically; freight left out of a stage requests from the stage before, the first directly
+# Every stage has automatic promotion. A stage without `freight` requests from the previous stage, or directly if it is first.
 cases:
   - name: a deployment to dev promotes to qa
     source: Weave pipeline controller
@@ -78,8 +78,7 @@ cases:
       event:
         { id: e2, stage: qa, target: qa, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [{ stage: prod, freight: f1 }] }
-  - name: the same event again does nothing
-    source: domain.md, deployments
+  - name: a duplicate event does nothing
     input:
       pipeline:
         {
@@ -113,8 +112,8 @@ cases:
       event:
         { id: e1, stage: prod, target: prod, revision: 1.0.1, phase: Succeeded }
     expect: { status: 202, promotes: [] }
-  - name: a revision that nobody knows, in the first stage, becomes freight and goes on
-    source: Weave pipeline controller; domain.md, deployments
+  - name: an unknown revision in the first stage becomes freight and is promoted
+    source: Weave pipeline controller
     input:
       pipeline:
         {
@@ -127,8 +126,7 @@ cases:
       event:
         { id: e1, stage: dev, target: dev, revision: 2.0.0, phase: Succeeded }
     expect: { status: 202, creates: 2.0.0 }
-  - name: a revision that nobody knows, in a later stage, is drift
-    source: domain.md, deployments
+  - name: an unknown revision in a later stage is drift
     input:
       pipeline:
         {
@@ -190,7 +188,6 @@ cases:
         }
     expect: { status: 422, promotes: [] }
   - name: a failed deployment promotes nothing
-    source: domain.md, deployments
     input:
       pipeline:
         {

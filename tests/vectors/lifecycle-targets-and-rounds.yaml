@@ -1,7 +1,6 @@
 suite: lifecycle
 cases:
-  - name: 'any: one failed of two, the other may still come'
-    source: domain.md
+  - name: 'any: one of two failed, and the other may still succeed'
     input:
       stage:
         name: prod
@@ -25,7 +24,6 @@ cases:
         verification: Pending
       tasks: {}
   - name: 'any: both failed'
-    source: domain.md
     input:
       stage:
         name: prod
@@ -51,7 +49,6 @@ cases:
         deploy: Failed
         verification: Deprecated
   - name: 'all: one failed of two cannot be met now'
-    source: domain.md
     input:
       stage:
         name: prod
@@ -73,8 +70,7 @@ cases:
       overall: Failed
       states:
         deploy: Failed
-  - name: 'all: one lost before the second came'
-    source: domain.md
+  - name: 'all: one failed before the second succeeded'
     input:
       stage:
         name: prod
@@ -101,8 +97,7 @@ cases:
       states:
         deploy: Failed
       tasks: {}
-  - name: 'all: one lost and found again'
-    source: domain.md
+  - name: 'all: one failed and recovered'
     input:
       stage:
         name: prod
@@ -133,8 +128,7 @@ cases:
       tasks:
         smoke: Pending
         load: Pending
-  - name: 'two of three: two failed, and one of them comes back'
-    source: domain.md
+  - name: 'two of three: two failed, and one of them recovers'
     input:
       stage:
         name: prod
@@ -163,8 +157,7 @@ cases:
       overall: Progressing
       states:
         deploy: Succeeded
-  - name: a failed deployment that is begun again
-    source: domain.md
+  - name: a failed deployment that restarts
     input:
       stage:
         name: prod
@@ -187,8 +180,7 @@ cases:
       states:
         deploy: Progressing
         verification: Pending
-  - name: the timeout counts from the begin of the phase, not from entry
-    source: domain.md
+  - name: the timeout counts from the start of the phase, not from entry
     input:
       stage:
         name: prod
@@ -209,8 +201,7 @@ cases:
     expect:
       overall: Progressing
       wakeAt: 2026-01-10T12:50:00Z
-  - name: a timeout is made shorter and is over at this instant
-    source: domain.md
+  - name: a shortened timeout expires immediately
     input:
       stage:
         name: prod
@@ -240,8 +231,7 @@ cases:
       overall: Failed
       states:
         verification: Failed
-  - name: a timeout taken away
-    source: domain.md
+  - name: a removed timeout
     input:
       stage:
         name: prod
@@ -270,8 +260,7 @@ cases:
     expect:
       overall: Progressing
       wakeAt: null
-  - name: verification run again after all was through makes the promotion tasks anew
-    source: domain.md
+  - name: rerunning verification after completion recreates the promotion tasks
     input:
       stage:
         name: prod
@@ -315,7 +304,6 @@ cases:
         notify: Pending
       verified: true
   - name: promotion tasks cannot follow a second verification that failed
-    source: domain.md
     input:
       stage:
         name: prod
@@ -353,8 +341,7 @@ cases:
     expect:
       refused: true
       overall: Failed
-  - name: a superseded run is not run again
-    source: domain.md
+  - name: a superseded run cannot be rerun
     input:
       stage:
         name: prod
@@ -374,8 +361,7 @@ cases:
     expect:
       refused: true
       overall: Superseded
-  - name: the same freight once more goes on with its run
-    source: domain.md
+  - name: the same freight again continues its run
     input:
       stage:
         name: prod
@@ -398,7 +384,6 @@ cases:
       overall: Progressing
       verified: false
   - name: superseded in the promotion tasks stays verified
-    source: domain.md
     input:
       stage:
         name: prod
@@ -437,7 +422,6 @@ cases:
         tag: Deprecated
         notify: Deprecated
   - name: newer freight after a failed deployment
-    source: domain.md
     input:
       stage:
         name: prod
@@ -459,8 +443,7 @@ cases:
       states:
         deploy: Failed
         verification: Deprecated
-  - name: unknown beside a warning is unknown
-    source: domain.md
+  - name: Unknown takes precedence over Warning
     input:
       stage:
         name: prod

@@ -49,7 +49,7 @@ cases:
         overall: Failed,
         states: { verification: Deprecated, promotionTasks: Deprecated },
       }
-  - name: a promotion task that does not block leaves a warning, the run succeeds
+  - name: a non-blocking promotion task leaves a warning, and the run succeeds
     source: Keptn, non-blocking
     input:
       {
@@ -73,8 +73,7 @@ cases:
           },
       }
     expect: { overall: Progressing }
-  - name: a stage with nothing to wait for is through at once
-    source: domain.md, promotion
+  - name: a stage with nothing to wait for completes immediately
     input: { phases: { deploy: [], verification: [], promotionTasks: [] } }
     expect:
       {
@@ -86,7 +85,7 @@ cases:
             promotionTasks: Succeeded,
           },
       }
-  - name: progress in one phase, nothing known of the next
+  - name: one phase is progressing, and the next has no state
     source: Keptn
     input:
       {
@@ -131,7 +130,6 @@ cases:
         states: { verification: Failed, promotionTasks: Deprecated },
       }
   - name: warnings in two phases, the run succeeds
-    source: domain.md
     input:
       {
         phases:
@@ -147,7 +145,6 @@ cases:
         states: { verification: Warning, promotionTasks: Warning },
       }
   - name: the first phase that failed counts
-    source: domain.md
     input:
       {
         phases:
@@ -168,7 +165,6 @@ cases:
           },
       }
   - name: freight in a stage without tasks is verified at once
-    source: domain.md
     input:
       {
         stage: { name: prod, promotion: { steps: [{ uses: wait }] } },
@@ -187,7 +183,7 @@ cases:
         verified: true,
         wakeAt: null,
       }
-  - name: tasks of verification are made together, those of the next phase are not
+  - name: verification tasks are created together, those of the next phase are not
     source: Keptn
     input:
       {
@@ -219,7 +215,7 @@ cases:
         tasks: { smoke: Pending, load: Pending },
         verified: false,
       }
-  - name: no task begins before the deployment is through
+  - name: no task starts before the deployment completes
     source: Keptn
     input:
       {
@@ -275,8 +271,7 @@ cases:
         tasks: {},
         verified: false,
       }
-  - name: a deployment that succeeds after all is verified then
-    source: domain.md
+  - name: a deployment that recovers is then verified
     input:
       {
         stage:
@@ -302,8 +297,7 @@ cases:
           { deploy: Succeeded, verification: Pending, promotionTasks: Pending },
         tasks: { smoke: Pending, load: Pending },
       }
-  - name: what was deployed once stays so while it is verified
-    source: domain.md
+  - name: a completed deployment stays complete during verification
     input:
       {
         stage:
@@ -327,7 +321,7 @@ cases:
         overall: Progressing,
         states: { deploy: Succeeded, verification: Pending },
       }
-  - name: one of two tasks works
+  - name: one of two tasks is running
     source: Keptn
     input:
       {
@@ -352,8 +346,7 @@ cases:
         states: { verification: Progressing },
         verified: false,
       }
-  - name: freight is verified when the last task is through, whatever only warns
-    source: domain.md
+  - name: freight is verified when the last task finishes, despite warnings
     input:
       {
         stage:
@@ -379,8 +372,7 @@ cases:
         tasks: { smoke: Succeeded, load: Failed },
         verified: true,
       }
-  - name: a warning waits for what is still under way
-    source: domain.md
+  - name: a warning waits for running tasks
     input:
       {
         stage:
@@ -404,7 +396,7 @@ cases:
         states: { verification: Pending },
         verified: false,
       }
-  - name: what is under way goes on to its end when a task that blocks has failed
+  - name: running tasks continue after a blocking task has failed
     source: docs/guides/verification.md
     input:
       {
@@ -477,8 +469,7 @@ cases:
         tasks: { smoke: Failed, load: Succeeded },
         verified: false,
       }
-  - name: a verification that fails fast ends with the first failure that blocks
-    source: domain.md, deprecated tasks
+  - name: a fail-fast verification ends at the first blocking failure
     input:
       {
         stage:
@@ -547,8 +538,7 @@ cases:
         tasks: { tag: Pending, notify: Pending },
         verified: true,
       }
-  - name: promotion tasks follow a verification that only warns
-    source: domain.md
+  - name: promotion tasks follow a verification with warnings
     input:
       {
         stage:
@@ -578,7 +568,7 @@ cases:
         states: { verification: Warning, promotionTasks: Pending },
         verified: true,
       }
-  - name: a promotion task that blocks fails the run, the freight stays verified
+  - name: a blocking promotion task fails the run, and the freight stays verified
     source: Keptn, promotion phase
     input:
       {
@@ -607,7 +597,7 @@ cases:
         tasks: { tag: Failed, notify: Succeeded },
         verified: true,
       }
-  - name: a promotion task that does not block leaves a warning
+  - name: a non-blocking promotion task leaves a warning
     source: Keptn, non-blocking
     input:
       {
@@ -630,8 +620,7 @@ cases:
         states: { promotionTasks: Warning },
         verified: true,
       }
-  - name: a verification that may take twenty minutes is looked at then
-    source: domain.md
+  - name: a verification with a twenty-minute timeout schedules a wake-up for it
     input:
       {
         stage:
@@ -652,7 +641,6 @@ cases:
       }
     expect: { overall: Progressing, wakeAt: 2026-01-10T12:20:00Z }
   - name: just before the timeout nothing has failed
-    source: domain.md
     input:
       {
         stage:
@@ -673,7 +661,6 @@ cases:
       }
     expect: { overall: Progressing, states: { verification: Pending } }
   - name: a verification that takes too long fails
-    source: domain.md
     input:
       {
         stage:
@@ -705,8 +692,7 @@ cases:
         verified: false,
         wakeAt: null,
       }
-  - name: what only warns may take too long
-    source: domain.md
+  - name: a non-blocking task may time out
     input:
       {
         stage:
@@ -728,7 +714,6 @@ cases:
     expect:
       { overall: Succeeded, states: { verification: Warning }, verified: true }
   - name: newer freight supersedes the run and its tasks
-    source: domain.md
     input:
       {
         stage:
@@ -759,7 +744,6 @@ cases:
         verified: false,
       }
   - name: newer freight changes nothing about a run that has ended
-    source: domain.md
     input:
       {
         stage:
@@ -788,7 +772,6 @@ cases:
         states: { verification: Failed, promotionTasks: Deprecated },
       }
   - name: verification is run again after a failure
-    source: domain.md
     input:
       {
         stage:
@@ -825,8 +808,7 @@ cases:
         verified: false,
         refused: false,
       }
-  - name: verification that is run again may succeed
-    source: domain.md
+  - name: a rerun verification may succeed
     input:
       {
         stage:
@@ -857,8 +839,7 @@ cases:
         states: { verification: Succeeded },
         verified: true,
       }
-  - name: freight that was verified stays so, though it fails when it is run again
-    source: domain.md
+  - name: verified freight stays verified when a rerun fails
     input:
       {
         stage:
@@ -886,7 +867,6 @@ cases:
     expect:
       { overall: Failed, states: { verification: Failed }, verified: true }
   - name: promotion tasks are run again without the verification
-    source: domain.md
     input:
       {
         stage:
@@ -923,8 +903,7 @@ cases:
         tasks: { tag: Pending, notify: Pending },
         refused: false,
       }
-  - name: nothing is run again while tasks are under way
-    source: domain.md
+  - name: a rerun is rejected while tasks are running
     input:
       {
         stage:
@@ -943,8 +922,7 @@ cases:
         happens: [{ rerun: verification }],
       }
     expect: { refused: true, overall: Progressing }
-  - name: promotion tasks wait for the verification, also when they are run again
-    source: domain.md
+  - name: rerun promotion tasks also wait for the verification
     input:
       {
         stage:
@@ -973,8 +951,7 @@ cases:
           ],
       }
     expect: { refused: true, overall: Failed }
-  - name: the timeout counts anew when it is run again
-    source: domain.md
+  - name: a rerun resets the timeout
     input:
       {
         stage:
@@ -995,7 +972,6 @@ cases:
       }
     expect: { overall: Progressing, wakeAt: 2026-01-10T12:50:00Z }
   - name: an aborted verification fails the run
-    source: domain.md
     input:
       {
         stage:
@@ -1028,7 +1004,6 @@ cases:
         refused: false,
       }
   - name: aborted promotion tasks fail the run, the freight stays verified
-    source: domain.md
     input:
       {
         stage:
@@ -1050,8 +1025,7 @@ cases:
         tasks: { tag: Deprecated, notify: Deprecated },
         verified: true,
       }
-  - name: what has ended cannot be aborted
-    source: domain.md
+  - name: a finished run cannot be aborted
     input:
       {
         stage:
@@ -1075,8 +1049,7 @@ cases:
           ],
       }
     expect: { refused: true, overall: Failed }
-  - name: tasks go on as they were declared when they began
-    source: domain.md, a promotion keeps the document
+  - name: running tasks keep their original definition
     input:
       {
         stage:
@@ -1107,8 +1080,7 @@ cases:
         tasks: { smoke: Succeeded, load: Succeeded },
         verified: true,
       }
-  - name: what is run again is what the document declares then
-    source: domain.md
+  - name: a rerun uses the current document
     input:
       {
         stage:

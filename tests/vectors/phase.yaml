@@ -60,14 +60,13 @@ cases:
       expect: { phase: Progressing },
     }
   - {
-      name: a failed task that does not block is a warning,
+      name: a failed non-blocking task is a warning,
       source: Keptn,
       input: { tasks: [{ state: Failed, blocking: false }], total: 1 },
       expect: { phase: Warning },
     }
   - {
       name: a warning beside a success,
-      source: domain.md,
       input:
         {
           tasks: [{ state: Failed, blocking: false }, { state: Succeeded }],
@@ -77,7 +76,6 @@ cases:
     }
   - {
       name: a blocking failure wins over a warning,
-      source: domain.md,
       input:
         {
           tasks: [{ state: Failed, blocking: false }, { state: Failed }],
@@ -92,13 +90,13 @@ cases:
       expect: { phase: Unknown },
     }
   - {
-      name: 'tasks that should be there and are not',
+      name: 'expected tasks are missing',
       source: Keptn,
       input: { tasks: [], total: 3 },
       expect: { phase: Pending },
     }
   - {
-      name: 'one task works, the other is not made yet',
+      name: 'one task is running, the other is not created yet',
       source: Keptn,
       input: { tasks: [Progressing], total: 2 },
       expect: { phase: Progressing },
@@ -122,14 +120,12 @@ cases:
       expect: { phase: Failed },
     }
   - {
-      name: 'a warning waits for what works',
-      source: domain.md,
+      name: 'a warning waits for running tasks',
       input: { tasks: [{ state: Failed, blocking: false }, Progressing] },
       expect: { phase: Progressing },
     }
   - {
-      name: 'a warning waits for what is not made yet',
-      source: domain.md,
+      name: 'a warning waits for tasks that are not created yet',
       input: { tasks: [{ state: Failed, blocking: false }], total: 2 },
       expect: { phase: Pending },
     }
@@ -141,25 +137,23 @@ cases:
     }
   - {
       name: 'unknown wins over a warning',
-      source: domain.md,
       input: { tasks: [Warning, Unknown] },
       expect: { phase: Unknown },
     }
   - {
-      name: 'a deprecated task that does not block fails the phase',
+      name: 'a deprecated non-blocking task fails the phase',
       source: Keptn,
       input: { tasks: [{ state: Deprecated, blocking: false }, Succeeded] },
       expect: { phase: Failed },
     }
   - {
-      name: 'success that does not block',
+      name: 'a non-blocking success',
       source: Keptn,
       input: { tasks: [{ state: Succeeded, blocking: false }] },
       expect: { phase: Succeeded },
     }
   - {
-      name: 'how many there should be is not said',
-      source: domain.md,
+      name: 'no total is given',
       input: { tasks: [Succeeded, Succeeded] },
       expect: { phase: Succeeded },
     }

@@ -1,7 +1,7 @@
 suite: steps
-# does: see steps.yaml; `task:<name>` stands for the steps of a bundle; tell: what it is given is its output
+# does: see steps.yaml; `task:<name>` expands to a bundle's steps; `tell` outputs its configuration
 cases:
-  - name: a bundle stands for its steps, whose ids begin with the one that uses it
+  - name: a bundle expands to its steps, with IDs prefixed by the step that uses it
     source: Kargo, promotion task references are inflated
     input:
       steps:
@@ -14,7 +14,7 @@ cases:
         steps: [Succeeded, Succeeded, Succeeded],
         ran: [first, x/a, x/step-2],
       }
-  - name: parameters are filled in with what is known where the bundle is used, and keep their types
+  - name: parameters are evaluated where the bundle is used, and keep their types
     source: Kargo, task variables
     input:
       steps:
@@ -42,7 +42,7 @@ cases:
       outputs:
         a: { n: 2 }
         x/a: { n: 30, list: [true, null], more: none }
-  - name: within a bundle an id means the step of the bundle, else the one outside
+  - name: within a bundle, an ID resolves to the bundle's step before an outer one
     source: Kargo, task outputs are scoped to the task
     input:
       steps:
@@ -65,7 +65,7 @@ cases:
         c: { from: outside }
         x/a: { from: inside }
         x/b: { a: inside, c: outside }
-  - name: the outputs of a bundle are seen outside below its id
+  - name: a bundle's outputs are visible outside under its ID
     source: Kargo, task outputs
     input:
       steps:
@@ -75,8 +75,7 @@ cases:
         inner: { steps: [{ id: a, does: tell, with: { n: 7 } }] }
         outer: { steps: [{ id: deep, does: 'task:inner' }] }
     expect: { outputs: { x/deep/a: { n: 7 }, y: { n: 7 } } }
-  - name: the condition of a bundle that is not met skips all of its steps
-    source: domain.md, step engine
+  - name: a false condition on a bundle skips all of its steps
     input:
       steps:
         - { id: x, does: 'task:b', if: 'false' }
@@ -89,7 +88,6 @@ cases:
           }
     expect: { phase: Succeeded, steps: [Skipped, Skipped, Succeeded], ran: [y] }
   - name: a bundle that runs after a failure runs all of its steps
-    source: domain.md, step engine
     input:
       steps:
         - { id: a, does: fail }
@@ -101,7 +99,7 @@ cases:
         steps: [Failed, Succeeded, Succeeded],
         ran: [a, x/b, x/step-2],
       }
-  - name: a bundle that may be passed over skips its own steps after a failure, and the promotion succeeds
+  - name: a bundle with continueOnError skips its remaining steps after a failure, and the promotion succeeds
     source: Kargo, continueOnError of a task reference
     input:
       steps:
@@ -112,13 +110,11 @@ cases:
     expect:
       { phase: Succeeded, steps: [Errored, Skipped, Succeeded], ran: [x/a, y] }
   - name: a condition of a bundle that cannot be evaluated is an error
-    source: domain.md, step engine
     input:
       steps: [{ id: x, does: 'task:b', if: 'nonsense(' }]
       bundles: { b: { steps: [{ does: succeed }, { does: succeed }] } }
     expect: { phase: Errored, steps: [Errored, Skipped], ran: [] }
-  - name: a parameter that cannot be worked out is an error of the step that names it
-    source: domain.md, step engine
+  - name: a parameter that cannot be evaluated is an error of the step that uses it
     input:
       steps: [{ id: x, does: 'task:b', with: { p: '${{ outputs.none }}' } }]
       bundles:
@@ -129,7 +125,6 @@ cases:
             - { id: b, does: tell, with: { p: '${{ parameters.p }}' } }
     expect: { phase: Errored, steps: [Succeeded, Errored], ran: [x/a] }
   - name: the steps are run once for each target, in the order of the document
-    source: domain.md, step engine, once per target
     input:
       targets: [eu, us]
       steps:
@@ -144,7 +139,6 @@ cases:
         a@us: { to: us }
         b@us: { from: us }
   - name: a failing target skips the later ones
-    source: domain.md, step engine, once per target
     input:
       targets: [eu, us]
       steps:
@@ -153,8 +147,7 @@ cases:
       bundles: { b: { steps: [{ id: a, does: succeed }] } }
     expect:
       { phase: Failed, steps: [Failed, Skipped, Skipped, Skipped], ran: [a@eu] }
-  - name: a condition knows nothing of the steps of other targets
-    source: domain.md, step engine, once per target
+  - name: a condition ignores the steps of other targets
     input:
       targets: [eu, us]
       steps:
@@ -165,7 +158,7 @@ cases:
           }
         - { id: a, does: succeed }
     expect: { phase: Errored, steps: [Skipped, Succeeded, Errored, Skipped] }
-  - name: a bundle that was begun goes on where it was
+  - name: a started bundle resumes where it stopped
     source: Kargo, local orchestrator
     input:
       steps: [{ id: x, does: 'task:b', if: '!failure()' }]

@@ -1,8 +1,7 @@
 suite: steps
-# does: see steps.yaml; of a list, one after another at each attempt
+# does: see steps.yaml; a list gives the behavior per attempt
 cases:
   - name: errored then failed is errored
-    source: domain.md
     input:
       steps:
         - id: a
@@ -18,8 +17,7 @@ cases:
       ran:
         - a
         - b
-  - name: failed with error passed over is failed
-    source: domain.md
+  - name: a failure after an ignored error is failed
     input:
       steps:
         - id: a
@@ -32,7 +30,7 @@ cases:
       steps:
         - Errored
         - Failed
-  - name: what may be passed over is no failure to failure() and success()
+  - name: a continueOnError failure does not affect failure() and success()
     source: Kargo
     input:
       steps:
@@ -54,8 +52,7 @@ cases:
       ran:
         - a
         - c
-  - name: status of what was passed over
-    source: domain.md
+  - name: status of a step with an ignored failure
     input:
       steps:
         - id: a
@@ -69,8 +66,7 @@ cases:
       steps:
         - Errored
         - Succeeded
-  - name: the status of a later step cannot be asked
-    source: domain.md bad one is errored
+  - name: the status of a later step is not available
     input:
       steps:
         - id: a
@@ -84,8 +80,7 @@ cases:
         - Errored
         - Skipped
       ran: []
-  - name: a condition that is true runs after a failure; only without one it is skipped
-    source: domain.md, only empty skips
+  - name: a step with a true condition runs after a failure, and one without is skipped
     input:
       steps:
         - id: a
@@ -101,8 +96,7 @@ cases:
       ran:
         - a
         - b
-  - name: what was skipped for a failure does not end the failure
-    source: domain.md
+  - name: a skipped step does not clear the failure
     input:
       steps:
         - id: a
@@ -124,8 +118,7 @@ cases:
       ran:
         - a
         - c
-  - name: a condition that is wrong may be passed over
-    source: domain.md
+  - name: continueOnError covers an invalid condition
     input:
       steps:
         - id: a
@@ -141,8 +134,7 @@ cases:
         - Succeeded
       ran:
         - b
-  - name: a kind that nobody provides is not missed where it is skipped
-    source: domain.md, if before the first start
+  - name: an unknown kind is no error in a skipped step
     input:
       steps:
         - id: a
@@ -157,8 +149,7 @@ cases:
         - Succeeded
       ran:
         - b
-  - name: an error of the cleanup that may be passed over leaves the first failure
-    source: domain.md
+  - name: an ignored cleanup error keeps the first failure
     input:
       steps:
         - id: a
@@ -173,7 +164,6 @@ cases:
         - Failed
         - Errored
   - name: a step that runs for just less than its timeout
-    source: domain.md
     input:
       now: 2026-01-10T12:00:00Z
       steps:
@@ -208,8 +198,7 @@ cases:
       phase: Errored
       steps:
         - Errored
-  - name: the condition of a step that has started is not asked again
-    source: domain.md, evaluated once before the first start
+  - name: the condition of a started step is not evaluated again
     input:
       steps:
         - id: a
@@ -230,8 +219,7 @@ cases:
         - Succeeded
       ran:
         - b
-  - name: an answer between two errors begins the count anew
-    source: domain.md, consecutive
+  - name: a result between two errors resets the count
     input:
       steps:
         - id: a
@@ -246,8 +234,7 @@ cases:
       phase: Succeeded
       attempts:
         a: 4
-  - name: errors in a row reach the threshold, those before an answer do not count
-    source: domain.md, consecutive
+  - name: only consecutive errors count towards the threshold
     input:
       steps:
         - id: a
@@ -263,8 +250,7 @@ cases:
       phase: Errored
       attempts:
         a: 4
-  - name: failures count whether returned or thrown, and the last says how it ends
-    source: domain.md, for any reason
+  - name: returned and thrown failures both count, and the last determines the phase
     input:
       steps:
         - id: a
@@ -280,8 +266,7 @@ cases:
         - Errored
       attempts:
         a: 2
-  - name: thrown first and returned then is failed
-    source: domain.md, for any reason
+  - name: a thrown and then a returned failure is failed
     input:
       steps:
         - id: a
@@ -297,8 +282,7 @@ cases:
         - Failed
       attempts:
         a: 2
-  - name: a terminal error ends a step that is being tried again
-    source: domain.md
+  - name: a terminal error ends a step that is being retried
     input:
       steps:
         - id: a
@@ -313,7 +297,6 @@ cases:
       attempts:
         a: 2
   - name: succeeds at the last permitted attempt
-    source: domain.md
     input:
       steps:
         - id: a
@@ -327,8 +310,7 @@ cases:
       phase: Succeeded
       attempts:
         a: 3
-  - name: an error after the timeout is not tried again, however many are allowed
-    source: domain.md
+  - name: an error after the timeout is not retried, regardless of the threshold
     input:
       now: 2026-01-10T12:00:00Z
       steps:
@@ -347,7 +329,6 @@ cases:
       steps:
         - Errored
   - name: maps whose braces end like an expression
-    source: domain.md
     input:
       steps:
         - id: a
@@ -365,7 +346,6 @@ cases:
             a:
               b: 1
   - name: an expression that yields an expression is not evaluated again
-    source: domain.md
     input:
       steps:
         - id: a
@@ -384,8 +364,7 @@ cases:
         b:
           m: ${{ 1 + 1 }}
           t: x ${{ 1 + 1 }}
-  - name: within a bundle that may be passed over its failure counts, after it not
-    source: domain.md
+  - name: a continueOnError bundle's failure counts inside it but not after it
     input:
       steps:
         - id: x
@@ -412,8 +391,7 @@ cases:
         - Succeeded
         - Skipped
         - Succeeded
-  - name: nested continueOnError of the inner
-    source: domain.md
+  - name: continueOnError on an inner nested bundle
     input:
       steps:
         - id: x
@@ -441,7 +419,7 @@ cases:
         - Skipped
         - Succeeded
         - Succeeded
-  - name: a bundle with a condition looks at what fails in it only, also in a later target
+  - name: a conditional bundle considers only its own failures, also in a later target
     source: docs
     input:
       targets:

@@ -47,7 +47,7 @@ cases:
           [{ id: a, does: fail }, { id: b, does: succeed, if: 'always()' }],
       }
     expect: { phase: Failed, steps: [Failed, Succeeded], ran: [a, b] }
-  - name: a failure that may be passed over does not fail the promotion
+  - name: a continueOnError failure does not fail the promotion
     source: Kargo, continueOnError
     input:
       {
@@ -63,7 +63,6 @@ cases:
     input: { steps: [{ id: a, does: terminal, retry: { errorThreshold: 3 } }] }
     expect: { phase: Errored, steps: [Errored], attempts: { a: 1 } }
   - name: below the error threshold the promotion stays running
-    source: domain.md, step engine
     input:
       {
         steps: [{ id: a, does: error, retry: { errorThreshold: 3 } }],

@@ -32,7 +32,7 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: 2026-01-13T09:00:00Z }
-  - name: deny beats allow
+  - name: deny takes precedence over allow
     source: GitOps Promoter, scheduled gates
     input:
       {
@@ -69,8 +69,7 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: 2026-01-16T16:00:00Z }
-  - name: a start in the gap of the clock moves forward to its end
-    source: domain, gates
+  - name: a start in a daylight saving gap moves to the end of the gap
     input:
       {
         now: 2026-03-29T00:59:59Z,
@@ -85,8 +84,7 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: 2026-03-29T01:00:00Z }
-  - name: and its duration counts from there
-    source: domain, gates
+  - name: the duration of a start in a gap counts from the end of the gap
     input:
       {
         now: 2026-03-29T01:00:00Z,
@@ -101,8 +99,7 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: 2026-03-29T02:00:00Z }
-  - name: an hour that comes twice fires the first time
-    source: domain, gates
+  - name: a repeated hour fires the first time
     input:
       {
         now: 2026-10-25T00:30:00Z,
@@ -117,8 +114,7 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: 2026-10-25T00:45:00Z }
-  - name: and not the second time
-    source: domain, gates
+  - name: a repeated hour does not fire the second time
     input:
       {
         now: 2026-10-25T01:30:00Z,
@@ -133,8 +129,7 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: 2026-10-26T01:30:00Z }
-  - name: duration is elapsed time, over a clock that is put forward
-    source: domain, gates
+  - name: duration is elapsed time across a daylight saving change
     input:
       {
         now: 2026-03-28T23:00:00Z,
@@ -150,7 +145,6 @@ cases:
       }
     expect: { open: true, nextChangeAt: 2026-03-29T07:00:00Z }
   - name: office hours follow the clock of the zone, in summer
-    source: domain, gates
     input:
       {
         now: 2026-07-01T06:59:59Z,
@@ -166,7 +160,6 @@ cases:
       }
     expect: { open: false, nextChangeAt: 2026-07-01T07:00:00Z }
   - name: a day of 25 hours is not covered by 24
-    source: domain, gates
     input:
       {
         now: 2026-10-24T12:00:00Z,
@@ -197,7 +190,7 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: 2026-10-03T15:30:00Z }
-  - name: a day that Samoa left out fires when it ends
+  - name: a start on the day that Samoa skipped fires when that day ends
     source: IANA time zone database
     input:
       {
@@ -213,8 +206,7 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: 2011-12-30T10:00:00Z }
-  - name: windows that touch are one
-    source: domain, gates
+  - name: adjacent windows merge
     input:
       {
         now: 2026-01-12T10:00:00Z,
@@ -230,24 +222,21 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: 2026-01-12T17:00:00Z }
-  - name: each hour for an hour never shuts
-    source: domain, gates
+  - name: an hourly window of one hour never closes
     input:
       {
         now: 2026-01-12T10:20:00Z,
         windows: [{ kind: allow, schedule: '0 * * * *', duration: 1h }],
       }
     expect: { open: true, nextChangeAt: null }
-  - name: a duration of days reaches over the end of the month
-    source: domain, gates
+  - name: a duration in days crosses the end of the month
     input:
       {
         now: 2026-02-01T12:00:00Z,
         windows: [{ kind: deny, schedule: '0 18 30 * *', duration: 5d }],
       }
     expect: { open: false, nextChangeAt: 2026-02-04T18:00:00Z }
-  - name: a start while the window is open makes it longer
-    source: domain, gates
+  - name: a start while the window is open extends it
     input:
       {
         now: 2026-01-12T09:00:00Z,
@@ -255,7 +244,6 @@ cases:
       }
     expect: { open: true, nextChangeAt: 2026-01-12T11:30:00Z }
   - name: one of several allow windows is enough
-    source: domain, gates
     input:
       {
         now: 2026-01-17T10:00:00Z,
@@ -267,7 +255,6 @@ cases:
       }
     expect: { open: true, nextChangeAt: 2026-01-17T12:00:00Z }
   - name: the beginning of an absolute window is inside
-    source: domain, gates
     input:
       {
         now: 2026-01-12T00:00:00Z,
@@ -282,7 +269,6 @@ cases:
       }
     expect: { open: false, nextChangeAt: 2026-01-13T00:00:00Z }
   - name: the end of an absolute window is outside, and nothing follows
-    source: domain, gates
     input:
       {
         now: 2026-01-13T00:00:00Z,
@@ -296,23 +282,21 @@ cases:
           ],
       }
     expect: { open: true, nextChangeAt: null }
-  - name: a deny window without an end stays
-    source: domain, gates
+  - name: a deny window without an end never opens
     input:
       {
         now: 2026-01-13T00:00:00Z,
         windows: [{ kind: deny, from: 2026-01-12T00:00:00Z }],
       }
     expect: { open: false, nextChangeAt: null }
-  - name: an allow window without a beginning has been open since ever
-    source: domain, gates
+  - name: an allow window without a start has always been open
     input:
       {
         now: 1999-01-01T00:00:00Z,
         windows: [{ kind: allow, to: 2026-01-12T00:00:00Z }],
       }
     expect: { open: true, nextChangeAt: 2026-01-12T00:00:00Z }
-  - name: a day that no year has never comes
+  - name: an impossible date never matches
     source: crontab(5)
     input:
       {
@@ -336,8 +320,7 @@ cases:
         windows: [{ kind: allow, schedule: '0 0 15 * FRI', duration: 1d }],
       }
     expect: { open: false, nextChangeAt: 2026-01-15T00:00:00Z }
-  - name: a deny window that lies over every allow window never lets in
-    source: domain, gates
+  - name: a deny window that covers every allow window never opens
     input:
       {
         now: 2026-01-12T12:00:00Z,
@@ -348,8 +331,7 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: null }
-  - name: it does not change where one deny window relieves the other
-    source: domain, gates
+  - name: nothing changes where one deny window follows another
     input:
       {
         now: 2026-01-12T10:00:00Z,
@@ -361,7 +343,6 @@ cases:
       }
     expect: { open: false, nextChangeAt: 2026-01-12T19:00:00Z }
   - name: windows of several zones
-    source: domain, gates
     input:
       {
         now: 2026-01-12T17:00:00Z,
@@ -383,11 +364,10 @@ cases:
       }
     expect: { open: false, nextChangeAt: 2026-01-13T14:00:00Z }
   - name: without any window it is open
-    source: domain, gates
     input: { now: 2026-01-12T17:00:00Z, windows: [] }
     expect: { open: true, nextChangeAt: null }
-  - name: deny windows that relieve each other every minute never let it open
-    source: a window is the union of its starts; what touches is one
+  - name: deny windows that alternate every minute never open
+    source: a window is the union of its occurrences
     input:
       {
         now: 2026-01-12T09:00:00Z,
@@ -408,8 +388,8 @@ cases:
           ],
       }
     expect: { open: false, nextChangeAt: null }
-  - name: deny windows that relieve each other every minute open when one of them pauses for a month
-    source: a window is the union of its starts; what touches is one
+  - name: deny windows that alternate every minute open when one pauses for a month
+    source: a window is the union of its occurrences
     input:
       {
         now: 2026-01-12T09:00:00Z,
