@@ -1,11 +1,11 @@
-# Build scripts of dependencies do not run; `dependenciesMeta` in package.json names the exceptions.
+# Dependency build scripts are disabled; `dependenciesMeta` in package.json lists the exceptions.
 enableScripts: false
 
 enableTelemetry: false
 
 nodeLinker: node-modules
 
-# What Backstage's own packages ask of each other cannot be met in all points.
+# The peer dependencies of Backstage's own packages cannot all be satisfied.
 logFilters:
   - code: YN0002
     level: discard

@@ -1,4 +1,4 @@
-# The configuration of the demo, of development and of the end-to-end tests.
+# Configuration for the demo, local development and the end-to-end tests.
 # Paths are relative to packages/backend, where the backend runs.
 app:
   title: Promotions for Backstage
@@ -9,7 +9,7 @@ app:
     - page:catalog:
         config:
           path: /
-    # Cards of an overview come in the order in which they are named.
+    # Overview cards appear in the order in which they are listed.
     - entity-card:promotions/overview
 
 organization:
@@ -21,14 +21,14 @@ backend:
     host: ${PROMOTIONS_HOST:-127.0.0.1}
     port: ${PROMOTIONS_PORT:-7007}
   server:
-    # Longer than anybody keeps a connection that is not used.
+    # Longer than any client's idle timeout, to avoid racing with reused connections.
     keepAliveTimeout: { seconds: 65 }
   csp:
     # The demo is served without TLS.
     upgrade-insecure-requests: false
   logger:
     overrides:
-      # A line for every request would drown all others.
+      # Request logs would drown out all other messages.
       - matchers: { type: incomingRequest }
         level: warn
   database:

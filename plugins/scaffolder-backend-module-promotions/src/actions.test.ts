@@ -21,7 +21,10 @@ import { pipelineDocument } from './pipeline/document';
 
 /** Reads the README's template, which must work unchanged. */
 async function documentedTemplate(): Promise<Entity> {
-  const page = await readFile(resolve(__dirname, '../README.md'), 'utf8');
+  const page = await readFile(
+    resolve(__dirname, '../../../docs/integrations/scaffolder.md'),
+    'utf8',
+  );
   const [, block] = /```yaml\n(apiVersion: scaffolder[^]*?)```/.exec(page)!;
   return parse(block);
 }

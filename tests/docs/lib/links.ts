@@ -4,12 +4,16 @@ import { Page, ROOT } from './pages';
 
 const LINK = /!?\[(?:[^\]\\]|\\.)*\]\(([^)\s]+)\)/g;
 
-/** Returns the broken links and images of a page. External URLs are not checked. */
-export function brokenLinks({ name, text }: Page): string[] {
+/** Returns the targets of a page's links and images, except external URLs. */
+export function linksOf({ text }: Page): string[] {
   const prose = text.replace(/^( *)```[\s\S]*?^\1```/gm, '');
   return Array.from(prose.matchAll(LINK), match => match[1]).filter(
-    target => !/^https?:/.test(target) && !targetExists(name, target),
+    target => !/^https?:/.test(target),
   );
+}
+
+export function brokenLinks(page: Page): string[] {
+  return linksOf(page).filter(target => !targetExists(page.name, target));
 }
 
 function targetExists(page: string, target: string): boolean {

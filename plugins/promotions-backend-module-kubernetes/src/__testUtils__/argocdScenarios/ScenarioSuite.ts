@@ -128,7 +128,7 @@ export class ScenarioSuite {
   #startNotifications(port: number) {
     const page = join(
       __dirname,
-      '../../../../../docs/integrations/deployment-events.md',
+      '../../../../../docs/integrations/argo-cd-and-flux.md',
     );
     const configMap = readFileSync(page, 'utf8')
       .split('```')

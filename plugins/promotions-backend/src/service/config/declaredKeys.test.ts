@@ -16,7 +16,7 @@ const declared = fs.readFileSync(
 );
 const page = (name: string) =>
   fs.readFileSync(path.join(__dirname, '../../../../../docs', name), 'utf8');
-const operations = page('operations/configuration.md');
+const notificationsPage = page('integrations/notifications.md');
 
 /** Paths of all keys that `config.d.ts` declares with a value of their own. */
 function declaredKeys(): string[] {
@@ -112,7 +112,7 @@ describe('the configuration that is declared', () => {
       NOTIFICATION_KINDS,
     );
     for (const kind of NOTIFICATION_KINDS) {
-      expect(operations).toMatch(new RegExp(`^\\| \`${kind}\` `, 'm'));
+      expect(notificationsPage).toMatch(new RegExp(`^\\| \`${kind}\` `, 'm'));
     }
   });
 });

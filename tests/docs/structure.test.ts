@@ -1,0 +1,102 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { linksOf } from './lib/links';
+import { Page, readPage, readPages, ROOT } from './lib/pages';
+
+const INDEX = 'docs/README.md';
+
+/** Files that may name Markdown files outside this repository. */
+const EXEMPT = [
+  /^\.yarn\//,
+  // Recorded releases are immutable, and name the pages of their time.
+  /^tests\/released\/[^/]+\/documents\.json$/,
+];
+
+type Nav = string | Nav[] | { [title: string]: Nav };
+
+const pages = readPages().filter(({ name }) => name.startsWith('docs/'));
+const pageNames = pages.map(({ name }) => name).sort();
+
+describe('the manual', () => {
+  it('makes every page reachable from the index', () => {
+    const reached = new Set([INDEX]);
+    for (const name of reached) {
+      linkedFiles(readPage(name))
+        .filter(file => pageNames.includes(file))
+        .forEach(file => reached.add(file));
+    }
+
+    expect([...reached].sort()).toEqual(pageNames);
+  });
+
+  it('lists every page once in the navigation of mkdocs.yml', () => {
+    const { nav }: { nav: Nav } = parse(read('mkdocs.yml'));
+    const listed = navEntries(nav).map(entry => `docs/${entry}`);
+
+    expect(listed.sort()).toEqual(pageNames);
+  });
+
+  // TechDocs publishes only docs/, so name other files in code spans instead.
+  it('has no relative link that leaves docs/', () => {
+    const leaving = pages.flatMap(page =>
+      linkedFiles(page)
+        .filter(file => !file.startsWith('docs/'))
+        .map(file => `${page.name}: ${file}`),
+    );
+
+    expect(leaving).toEqual([]);
+  });
+});
+
+describe('the repository', () => {
+  it('names no Markdown file that it does not contain', () => {
+    const files = execFileSync('git', ['ls-files', '-z'], { cwd: ROOT })
+      .toString()
+      .split('\0')
+      .filter(file => file && fs.existsSync(path.join(ROOT, file)));
+    const markdown = files.filter(file => file.endsWith('.md'));
+    const exists = (name: string) =>
+      markdown.some(file => `/${file}`.endsWith(`/${name}`));
+
+    const missing = files
+      .filter(file => !EXEMPT.some(pattern => pattern.test(file)))
+      .flatMap(file =>
+        markdownNames(read(file))
+          .filter(name => !exists(name))
+          .map(name => `${file}: ${name}`),
+      );
+
+    expect([...new Set(missing)]).toEqual([]);
+  });
+});
+
+function read(file: string): string {
+  return fs.readFileSync(path.join(ROOT, file), 'utf8');
+}
+
+/** Returns the targets of a page's relative links, as paths from the root. */
+function linkedFiles(page: Page): string[] {
+  return linksOf(page)
+    .map(target => target.split('#')[0])
+    .filter(Boolean)
+    .map(file => path.posix.join(path.posix.dirname(page.name), file));
+}
+
+function navEntries(nav: Nav): string[] {
+  return typeof nav === 'string'
+    ? [nav]
+    : Object.values(nav).flatMap(navEntries);
+}
+
+/**
+ * Finds the paths of Markdown files in a text. Skips URLs, globs and string
+ * literals, which name test fixtures or files that the code opens itself.
+ */
+function markdownNames(text: string): string[] {
+  const matches = text
+    .replace(/https?:\/\/\S+/g, '')
+    .matchAll(/(?<![\w./*}'\\-])\/?(?:\.\.?\/)*(\w[\w./-]*\.md)\b/g);
+  return Array.from(matches, ([, name]) => name);
+}
