@@ -4,15 +4,15 @@ import {
 } from '@backstage/filter-predicates';
 
 /**
- * Whether something holds for an entity, as far as it is stored.
+ * Predicate over the stored fields of an entity.
  *
  * @public
  */
 export type EntityFilter = (entity: Record<string, unknown>) => boolean;
 
 /**
- * What a filter predicate of the catalog says about an entity; all entities,
- * where there is none.
+ * Converts a catalog filter predicate to a function. Without a predicate, every
+ * entity matches.
  *
  * @public
  */

@@ -1,14 +1,14 @@
 /**
- * Whether the whole text is as the pattern says: `*` stands for any
- * characters, `?` for one; everything else for itself. The time that it takes
- * is bounded by the product of both lengths, whatever the pattern.
+ * Tests whether the whole text matches a glob pattern. `*` matches any
+ * characters and `?` matches one; there are no other wildcards. Runs in
+ * O(pattern length × text length) for any pattern.
  *
  * @public
  */
 export function matchesGlob(pattern: string, text: string): boolean {
   let at = 0;
   let position = 0;
-  /** Where the last `*` stands, and how far it reaches as yet. */
+  /** Index of the last `*`, and the end of the text that it has consumed. */
   let star = -1;
   let reach = 0;
   while (position < text.length) {

@@ -17,7 +17,7 @@ import { selectsEntity, selectsStage } from './selection';
 const DEFAULT_GRACE_PERIOD_MS = 60_000;
 
 /**
- * What administrators say about one stage of one entity.
+ * The policy settings and freezes that apply to one stage of one entity.
  *
  * @public
  */
@@ -32,13 +32,14 @@ export interface StageRules {
 export type RuledStage = Pick<Stage, 'name' | 'labels' | 'environment'>;
 
 /**
- * Policies and freezes that are meant for the stage. Of the policies that say
- * something about automatic promotion the first that matches decides, so it is
- * for rollback; where none says anything it is off. Gates of all that match
- * are mandatory.
+ * Resolves the policies and freezes that apply to a stage. For automatic
+ * promotion and automatic rollback, the first matching policy that sets the
+ * option wins; both default to off. The gates of all matching policies are
+ * mandatory.
  *
- * @param options - `policies` in the order in which they are asked; `entity`
- * as far as it is stored
+ * @param options - `policies` in evaluation order; `entity` holds the stored
+ * fields of the entity
+ *
  * @public
  */
 export function rulesFor(options: {
@@ -51,7 +52,8 @@ export function rulesFor(options: {
 }
 
 /**
- * As {@link rulesFor}, for many stages of one entity, which is looked at once.
+ * Like {@link rulesFor}, but evaluates the entity filters only once for all
+ * stages of the entity.
  *
  * @public
  */
@@ -77,7 +79,7 @@ export function rulesForEntity(options: {
 }
 
 /**
- * The stages of the entity that the rule is meant for.
+ * Returns the stages of the entity that the rule applies to.
  *
  * @public
  */

@@ -6,7 +6,9 @@ import {
 import { fleetEnvironment } from '../environments/fleetEnvironment';
 import { FreezeSelection, Stage } from '../model';
 
-/** Thousands of entities are looked for among thousands of references. */
+/**
+ * Caches a set per list, because both entities and lists can number thousands.
+ */
 const sets = new WeakMap<string[], Set<string>>();
 
 function has(refs: string[], ref: string): boolean {
@@ -15,7 +17,7 @@ function has(refs: string[], ref: string): boolean {
   return set.has(ref);
 }
 
-/** Whether the entity, as it is stored, is chosen itself or by an owner. */
+/** Whether the selection includes the entity, directly or through an owner. */
 export function selectsEntity(
   selection: FreezeSelection | undefined,
   entity: Record<string, unknown>,
@@ -34,7 +36,7 @@ export function selectsEntity(
   );
 }
 
-/** Whether the stage is in one of the chosen columns of the fleet. */
+/** Whether the stage is in one of the selected fleet environments. */
 export function selectsStage(
   selection: FreezeSelection | undefined,
   stage: Pick<Stage, 'name' | 'environment'>,

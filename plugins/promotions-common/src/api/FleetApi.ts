@@ -19,23 +19,23 @@ import {
 } from './schemas/templates';
 
 /**
- * The calls of the REST API that are about many pipelines at once. They fail
- * as those of {@link PromotionsApi} do.
+ * The REST API operations that span many pipelines. They throw the same errors
+ * as {@link PromotionsApi}.
  *
  * @public
  */
 export interface FleetApi {
-  // What runs where
+  // Fleet matrix
   getMatrix(query?: MatrixQuery): Promise<MatrixPage>;
   getFleetChoices(): Promise<FleetChoices>;
-  // Where a version is, and actions in bulk
+  // Version search and bulk actions
   findVersions(query: VersionQuery): Promise<Page<VersionHit>>;
-  /** Changes nothing: rows are carried out by the calls for one pipeline. */
+  /** Read-only. Apply each row with the operation for a single pipeline. */
   planBulk(query: BulkQuery): Promise<{ items: BulkRow[] }>;
   // Delivery metrics
   getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
-  // The calendar, and what a freeze would hit
+  // Calendar and freeze preview
   getCalendar(query?: CalendarQuery): Promise<Calendar>;
   previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;
   // Pipeline templates
@@ -46,7 +46,7 @@ export interface FleetApi {
     template: string,
     rollout: TemplateRollout,
   ): Promise<TemplatePreview>;
-  /** Answers at once; `listTemplates` tells how far it is. */
+  /** Returns immediately. Use `listTemplates` to track progress. */
   setTemplateRollout(
     template: string,
     rollout: TemplateRollout,

@@ -49,9 +49,9 @@ import {
 } from './schemas';
 
 /**
- * The REST API as a caller sees it. Every call throws a `ResponseError` of
- * `@backstage/errors` when it is refused; a promotion that the decision refuses
- * throws a {@link PromotionRefusedError}.
+ * Client interface of the REST API. A failed request throws a `ResponseError`
+ * from `@backstage/errors`. A promotion that its decision does not allow throws
+ * a {@link PromotionRefusedError}.
  *
  * @public
  */
@@ -60,12 +60,14 @@ export interface PromotionsApi {
     query?: PageQuery & { entityRef?: string },
   ): Promise<Page<PipelineSummary>>;
   getPipeline(id: string): Promise<PipelineSummary>;
-  /** `at`: newest freight first, `freightCursor` of an earlier answer for older ones. */
+  /**
+   * Lists the newest freight first. Pass `freightCursor` to get older freight.
+   */
   getBoard(
     id: string,
     query?: { freightLimit?: number; freightCursor?: string },
   ): Promise<Board>;
-  /** Reads the document anew. */
+  /** Reloads the pipeline document. */
   refreshPipeline(id: string): Promise<PipelineSummary>;
   /** Lists the earlier pipelines that an unconfirmed pipeline resembles. */
   getPipelineIdentity?(id: string): Promise<PipelineIdentity>;
@@ -74,12 +76,12 @@ export interface PromotionsApi {
     id: string,
     request: ConfirmPipelineRequest,
   ): Promise<PipelineSummary>;
-  /** `search`: only what has each of these words in what people know it by. */
+  /** `search` limits the result to freight that matches all of its words. */
   listFreight(
     id: string,
     query?: PageQuery & { origin?: string; search?: string },
   ): Promise<Page<FreightWithStatus>>;
-  /** By its id or alias. */
+  /** Gets freight by id or alias. */
   getFreight?(id: string, freight: string): Promise<FreightWithStatus>;
   createFreight(id: string, request: CreateFreightRequest): Promise<Freight>;
   updateFreight(
@@ -87,17 +89,17 @@ export interface PromotionsApi {
     freight: string,
     request: UpdateFreightRequest,
   ): Promise<Freight>;
-  /** One stage and one freight, all stages of a freight, or all freight of a stage. */
+  /** Gets decisions for one stage, one freight, or one combination of both. */
   getDecisions(
     id: string,
     query: { stage?: string; freight?: string },
   ): Promise<Decisions>;
-  /** What comes to the stage with the freight, or is taken back. */
+  /** Lists the changes that promoting the freight would add or revert. */
   getChanges?(
     id: string,
     query: { stage: string; freight: string },
   ): Promise<FreightChanges>;
-  /** How the promotion would change files. */
+  /** Previews the file changes of a promotion. */
   previewPromotion?(id: string, request: PreviewRequest): Promise<Preview>;
   createPromotion(
     id: string,
@@ -110,17 +112,17 @@ export interface PromotionsApi {
   ): Promise<Page<Promotion>>;
   getPromotion(promotionId: string): Promise<PromotionDetails>;
   abortPromotion(promotionId: string): Promise<Promotion>;
-  /** What the steps of a promotion wrote; as it is written while it runs. */
+  /** Gets the step log of a promotion, including a running one. */
   getPromotionLog(promotionId: string, query?: LogQuery): Promise<LogPage>;
-  /** What followed once freight was in a stage, newest first. */
+  /** Lists stage runs, newest first. */
   listRuns(
     id: string,
     query?: PageQuery & { stage?: string; freight?: string },
   ): Promise<Page<StageRun>>;
   getRun(runId: string): Promise<StageRunDetails>;
-  /** Runs verification, or promotion tasks, again. */
+  /** Reruns the verification or the promotion tasks. */
   rerun(runId: string, request: RerunRequest): Promise<StageRun>;
-  /** Ends the tasks under way, and the run with them. */
+  /** Aborts the run and its running tasks. */
   abortRun(runId: string): Promise<StageRun>;
   getTask(taskId: string): Promise<TaskDetails>;
   getTaskLog(taskId: string, query?: LogQuery): Promise<LogPage>;
@@ -130,67 +132,69 @@ export interface PromotionsApi {
     id: string,
     request: { stage?: string; freight: string },
   ): Promise<void>;
-  /** Takes a clearing back; freight that has entered since stays there. */
+  /** Withdraws a clearing. Freight that has already entered the stage stays. */
   withdrawClearing(
     id: string,
     request: { stage: string; freight: string },
   ): Promise<void>;
   /**
-   * Approves, or rejects, what one approval gate asks about. Answers with the
-   * decision as it is then. Asking the same again changes nothing.
+   * Approves or rejects at one approval gate, and returns the updated decision.
+   * Idempotent.
    */
   approve(id: string, request: ApproveRequest): Promise<Decision>;
-  /** Takes the caller's own approval or rejection back. */
+  /** Withdraws the caller's own approval or rejection. */
   withdrawApproval(
     id: string,
     request: { stage: string; freight: string; gate: string },
   ): Promise<Decision>;
-  /** Passes over gates and freezes for one freight and one stage. */
+  /** Overrides gates and freezes for one freight in one stage. */
   overrideGates(id: string, request: OverrideRequest): Promise<Override[]>;
   revokeOverride(id: string, overrideId: string): Promise<void>;
-  /** Keeps policies from promoting an origin's freight into the stage. */
+  /** Stops automatic promotion of an origin's freight into the stage. */
   setHold(id: string, request: HoldRequest): Promise<Hold>;
   liftHold(
     id: string,
     request: { stage: string; origin: string },
   ): Promise<void>;
-  /** For outside systems. Answers with the condition as it is kept. */
+  /** Reports a condition from an external system, and returns it as stored. */
   reportCondition(
     id: string,
     stage: string,
     type: string,
     request: ReportConditionRequest,
   ): Promise<Condition>;
-  /** Changes of the status of one condition, newest first. */
+  /** Lists the status transitions of one condition, newest first. */
   listConditionTransitions(
     id: string,
     stage: string,
     type: string,
     query?: PageQuery & { target?: string },
   ): Promise<Page<ConditionTransition>>;
-  /** What the caller may approve now. */
+  /** Lists the pending approvals that the caller can give. */
   listInbox(
     query?: PageQuery & { pipeline?: string },
   ): Promise<Page<InboxItem>>;
-  /** Those of the configuration and of the database, in force or to come. */
+  /**
+   * Lists active and upcoming freezes from the configuration and the database.
+   */
   listFreezes(query?: PageQuery): Promise<Page<Freeze>>;
   createFreeze(request: FreezeRequest): Promise<Freeze>;
   updateFreeze(freezeId: string, request: FreezeRequest): Promise<Freeze>;
-  /** Ends it: what it kept out may go in again at once. */
+  /** Ends the freeze immediately. */
   deleteFreeze(freezeId: string): Promise<void>;
-  /** In the order in which they are asked; configuration first. */
+  /** Lists policies in evaluation order, configured policies first. */
   listPolicies(query?: PageQuery): Promise<Page<Policy>>;
   createPolicy(request: PolicyRequest): Promise<Policy>;
   updatePolicy(policyId: string, request: PolicyRequest): Promise<Policy>;
   deletePolicy(policyId: string): Promise<void>;
-  /** The strictest last; absent where it is not known. */
+  /** Lists environments, the strictest last. Optional for implementations. */
   listEnvironments?(query?: PageQuery): Promise<Page<Environment>>;
   createEnvironment?(request: EnvironmentRequest): Promise<Environment>;
   listTimeline(
     id: string,
     query?: PageQuery & { stage?: string; freight?: string },
   ): Promise<Page<TimelineEntry>>;
-  /** History that was moved out of the way, newest first. */
+  /** Lists archived history, newest first. */
   listArchive(
     id: string,
     query?: PageQuery & { kind?: ArchivedRecord['kind'] },

@@ -107,8 +107,8 @@ const named: Record<string, z.ZodType> = {
 const uri = (name: string) => `#/components/schemas/${name}`;
 
 /**
- * The schemas that have a name in the OpenAPI document. One that is taken or
- * answered and has none is an error when the document is made.
+ * The named schemas of the OpenAPI document. Generating the document throws if
+ * a request or response schema is missing here.
  *
  * @internal
  */
@@ -129,7 +129,9 @@ export const componentSchemas = {
   reference(schema: z.ZodType): JsonObject {
     const entry = Object.entries(named).find(([, known]) => known === schema);
     if (!entry) {
-      throw new Error('A schema of the API has no name');
+      throw new Error(
+        'An API schema is not registered as an OpenAPI component',
+      );
     }
     return { $ref: uri(entry[0]) };
   },

@@ -3,13 +3,14 @@ import { Decision } from '../model';
 import { DocumentError } from './schemas';
 
 /**
- * The freight may not enter the stage now; the decision says why.
+ * Thrown when the freight cannot enter the stage now. `decision` gives the
+ * reason.
  *
  * @public
  */
 export class PromotionRefusedError extends Error {
   override readonly name = 'PromotionRefusedError';
-  /** By which Backstage answers it over HTTP. */
+  /** HTTP status that Backstage's error handler responds with. */
   readonly statusCode = 409;
 
   constructor(message: string, readonly decision: Decision) {
@@ -18,8 +19,8 @@ export class PromotionRefusedError extends Error {
 }
 
 /**
- * What was sent is understood but wrong in some places. The places are within
- * what was sent, as in `gates[1].window.allow[0].schedule`.
+ * Thrown when a request fails validation. Error paths are relative to the
+ * request body, such as `gates[1].window.allow[0].schedule`.
  *
  * @public
  */

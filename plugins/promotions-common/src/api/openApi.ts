@@ -6,17 +6,18 @@ import { Operation } from './operations/operation';
 import { errorSchema } from './schemas/errors';
 
 const refusalMeanings: Record<number, string> = {
-  400: 'The request is not valid. The message names each wrong field.',
-  401: 'You are not signed in, or the token is not valid.',
-  403: 'You may see this, but not do it.',
-  404: 'It does not exist, or you may not see it.',
+  400: 'Invalid request. The message lists the invalid fields.',
+  401: 'Missing or invalid credentials.',
+  403: 'You can read the resource, but lack permission for this action.',
+  404: 'The resource does not exist, or you lack permission to read it.',
 };
 
 /**
- * The REST API as an OpenAPI 3.1 document, made from the schemas that requests
- * are checked with.
+ * Generates the OpenAPI 3.1 document of the REST API from the schemas that
+ * validate requests.
  *
- * @param options - `url`: where the API is served; `version`: of the API
+ * @param options - `url` is the base URL of the API; `version` is its version
+ *
  * @public
  */
 export function openApiDocument(
@@ -34,7 +35,7 @@ export function openApiDocument(
     info: {
       title: 'Promotions for Backstage',
       description:
-        'Promotes versions of a component from stage to stage, and explains why a version may or may not go further.',
+        'Promotes versions of a component from stage to stage, and explains why a version is ready or blocked.',
       version: options.version ?? '1',
       license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
     },
@@ -64,7 +65,7 @@ function operationObject(operation: Operation): JsonObject {
     parameters: [
       ...parameters('path', operation.params),
       ...parameters('query', operation.query),
-      // What carries a signature is described by the security scheme.
+      // The security scheme describes the signature headers.
       ...(operation.access === 'signature'
         ? []
         : parameters('header', operation.headers)),
@@ -73,7 +74,8 @@ function operationObject(operation: Operation): JsonObject {
   };
   const description = [
     operation.description,
-    operation.permission && `Needs \`${operation.permission.name}\`.`,
+    operation.permission &&
+      `Requires the \`${operation.permission.name}\` permission.`,
   ]
     .filter(Boolean)
     .join('\n\n');

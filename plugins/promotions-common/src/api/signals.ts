@@ -1,7 +1,7 @@
 /**
- * The channel on which pages hear that a pipeline has changed. What is said
- * there is the id of the pipeline alone: what has changed is asked of the API,
- * where permissions apply.
+ * Returns the signals channel that announces changes to a pipeline. Signals
+ * carry only the pipeline id; clients fetch the changes from the API, which
+ * enforces permissions.
  *
  * @public
  */

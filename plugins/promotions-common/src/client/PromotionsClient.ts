@@ -12,12 +12,12 @@ import { Environment, FreightWithStatus } from '../model';
 import { callOperation, PromotionsClientOptions } from './callOperation';
 
 /**
- * Everything that the client can call.
+ * All methods of the client.
  *
  * @public
  */
 export interface ClientApi extends Required<PromotionsApi> {
-  /** One freight, by id or alias, with what has happened to it. */
+  /** Gets freight and its status by id or alias. */
   getFreight(id: string, freight: string): Promise<FreightWithStatus>;
   listEnvironments(query?: PageQuery): Promise<Page<Environment>>;
   createEnvironment(request: EnvironmentRequest): Promise<Environment>;
@@ -25,11 +25,11 @@ export interface ClientApi extends Required<PromotionsApi> {
     environmentId: string,
     request: EnvironmentRequest,
   ): Promise<Environment>;
-  /** What it owned is no longer protected. */
+  /** Deletes an environment. Its resources are no longer protected. */
   deleteEnvironment(environmentId: string): Promise<void>;
 }
 
-/** Takes the parts of the path in their order, then the body or the query. */
+/** Takes the path parameters in order, then the body or the query. */
 type Method<O extends Operation> = (
   ...given: Array<
     string | OperationTypes<O>['query'] | OperationTypes<O>['body'] | undefined
@@ -41,10 +41,10 @@ type Methods = {
 };
 
 /**
- * Calls the REST API of the plugin, from a browser or from a backend.
+ * Client for the REST API, for use in a browser or a backend.
  *
- * Refusals throw a `ResponseError`; a promotion that its decision refuses
- * throws a {@link PromotionRefusedError}.
+ * A failed request throws a `ResponseError`. A promotion that its decision does
+ * not allow throws a {@link PromotionRefusedError}.
  *
  * @example
  * ```ts
@@ -81,7 +81,7 @@ export class PromotionsClient {
 }
 
 /**
- * Each call is made from the table of operations, so that none is missing.
+ * The methods are generated from the operation definitions.
  *
  * @public
  */

@@ -5,28 +5,27 @@ import { Operation } from '../api/operations/operation';
 import { refusedSchema } from '../api/schemas/errors';
 
 /**
- * What the client needs of its surroundings. `discoveryApi` and `fetchApi` of
- * the frontend fit, and so does the discovery service of a backend.
+ * Options for the client. Accepts the frontend's `discoveryApi` and `fetchApi`,
+ * or the backend's discovery service.
  *
  * @public
  */
 export interface PromotionsClientOptions {
   discoveryApi: { getBaseUrl(pluginId: string): Promise<string> };
-  /** The global `fetch` if absent. */
+  /** Defaults to the global `fetch`. */
   fetchApi?: { fetch: typeof fetch };
   /**
-   * Token to call with, or where to get one for each call. Left out in the
-   * frontend, whose `fetchApi` puts it in.
+   * Bearer token, or a function that returns one for each request. Not needed
+   * in the frontend, where `fetchApi` adds it.
    */
   token?: string | (() => Promise<string | undefined>);
 }
 
-/** A browser's `fetch` refuses to be called as a method of something else. */
+/** A browser's `fetch` throws if it is called as a method of another object. */
 const globalFetch: { fetch: typeof fetch } = {
   fetch: (...args) => fetch(...args),
 };
 
-/** What is given to one call of an operation. */
 export interface CallInput<O extends Operation> {
   params?: OperationTypes<O>['params'];
   query?: OperationTypes<O>['query'];
@@ -35,10 +34,10 @@ export interface CallInput<O extends Operation> {
 }
 
 /**
- * Calls one operation of the table over HTTP.
+ * Calls an operation over HTTP.
  *
- * @throws PromotionRefusedError for a promotion that its decision refuses
- * @throws ResponseError for any other refusal
+ * @throws PromotionRefusedError if the decision does not allow a promotion
+ * @throws ResponseError for any other error response
  */
 export async function callOperation<O extends Operation>(
   options: PromotionsClientOptions,

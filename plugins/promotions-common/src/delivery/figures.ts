@@ -5,18 +5,26 @@ const DAY = 86_400_000;
 const USUAL_DAYS = 30;
 const MOST_DAYS = 731;
 
-/** Milliseconds; `to` is not included. @public */
+/**
+ * A time range in epoch milliseconds; `to` is exclusive.
+ *
+ * @public
+ */
 export interface DeliveryRange {
   from: number;
   to: number;
 }
 
-/** What was counted of some deployments. @public */
+/**
+ * Counts and durations for a set of deployments.
+ *
+ * @public
+ */
 export interface DeliveryTally {
   deployments: number;
   rollbacks: number;
   failures: number;
-  /** Changes that went live, with a lead time or without. */
+  /** Number of changes that went live, with or without a lead time. */
   delivered: number;
   leadTimes: number[];
   restoreTimes: number[];
@@ -34,7 +42,11 @@ export function emptyTally(): DeliveryTally {
   };
 }
 
-/** Changes `sum`, which may hold a million durations. @public */
+/**
+ * Adds to `sum` in place, because it can hold a million durations.
+ *
+ * @public
+ */
 export function addTally(
   sum: DeliveryTally,
   more: DeliveryTally,
@@ -48,7 +60,11 @@ export function addTally(
   return sum;
 }
 
-/** The range that is asked for, or what is wrong with it. @public */
+/**
+ * Resolves the requested range, or returns a validation error.
+ *
+ * @public
+ */
 export function deliveryRange(
   asked: { from?: string; to?: string },
   now: Date,
@@ -58,7 +74,7 @@ export function deliveryRange(
   const from = asked.from ? Date.parse(asked.from) : to - USUAL_DAYS * DAY;
   if (from >= to) {
     return {
-      problem: `The range must begin before its end, ${toInstant(to)}.`,
+      problem: `The range must start before its end (${toInstant(to)}).`,
     };
   }
   return to - from > MOST_DAYS * DAY
@@ -66,7 +82,11 @@ export function deliveryRange(
     : { from, to };
 }
 
-/** Few enough for a chart. All are as long as the first, but the last. @public */
+/**
+ * Splits a range into periods for a chart. Only the last can be shorter.
+ *
+ * @public
+ */
 export function periodsOf({ from, to }: DeliveryRange): DeliveryRange[] {
   const days = (to - from) / DAY;
   const weeks = days <= 200 ? 1 : 4;
@@ -77,7 +97,11 @@ export function periodsOf({ from, to }: DeliveryRange): DeliveryRange[] {
   }));
 }
 
-/** The four metrics of all that was counted in a range. @public */
+/**
+ * Computes the four delivery metrics for a range.
+ *
+ * @public
+ */
 export function deliveryFigures(
   tally: DeliveryTally,
   { from, to }: DeliveryRange,

@@ -1,8 +1,8 @@
 import { isControlFlow, Pipeline, Stage } from '../model';
 
 /**
- * The stages after which nothing deploys any more: production, whatever a
- * pipeline calls it.
+ * Returns the stages with no deploying stage downstream: production, whatever
+ * the pipeline calls it.
  *
  * @public
  */

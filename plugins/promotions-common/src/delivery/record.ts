@@ -3,25 +3,36 @@ import { compareFreight, freightVersion, latestTime } from '../freight';
 import { failedPhase, hasPassed } from '../lifecycle';
 import { Freight, StageRun } from '../model';
 
-/** What is kept of a deployment, for longer than its promotion. @public */
+/**
+ * A stored deployment, which is retained longer than its promotion.
+ *
+ * @public
+ */
 export interface DeploymentRecord
   extends Omit<
     Deployment,
     'pipelineId' | 'entityRef' | 'environment' | 'archived'
   > {
   origin: string;
-  /** The newest freight of the origin that was live in the stage before. */
+  /**
+   * The newest freight from the origin that was previously live in the stage.
+   */
   reached?: string;
-  /** Nothing of its origin has been deployed to the stage since. */
+  /** Whether this is the latest deployment of its origin to the stage. */
   latest: boolean;
   /**
-   * Id of the promotion, for the further members of a set. A set counts once;
-   * these only keep track of their origins, under a `promotionId` of their own.
+   * Promotion id, for the additional members of a set. A set counts as one
+   * deployment; these records only track their origins, and have their own
+   * `promotionId`.
    */
   partOf?: string;
 }
 
-/** What a stage run says about its deployment. @public */
+/**
+ * The progress of a deployment, derived from its stage run.
+ *
+ * @public
+ */
 export interface DeploymentProgress {
   live: boolean;
   verified: boolean;
@@ -29,8 +40,8 @@ export interface DeploymentProgress {
 }
 
 /**
- * Neither a promotion task that fails nor a person who aborts the checks says
- * that something is wrong with what runs.
+ * Derives the progress of a deployment. A failed promotion task or an aborted
+ * run does not count as a deployment failure.
  *
  * @public
  */
@@ -48,7 +59,11 @@ export function progressOf(run: StageRun): DeploymentProgress {
   };
 }
 
-/** Whether anything that happens later can change it. @public */
+/**
+ * Whether later events can still change the record.
+ *
+ * @public
+ */
 export function mayStillChange(record: DeploymentRecord): boolean {
   return record.latest || isUnrestored(record);
 }
@@ -57,15 +72,22 @@ function isUnrestored({ failure, restoreTimeMs }: DeploymentRecord): boolean {
   return failure !== undefined && restoreTimeMs === undefined;
 }
 
-/** The newest of this freight is how far the stage has come. @public */
+/**
+ * Returns the candidates for the newest freight that has been live in the
+ * stage.
+ *
+ * @public
+ */
 export function liveFreight(latest: DeploymentRecord): string[] {
   return [latest.reached ?? [], latest.liveAt ? latest.freight : []].flat();
 }
 
 /**
- * The deployments of a stage once a promotion has brought freight there.
+ * Returns the records of a stage with a new deployment added.
  *
- * @param known - that freight, what the records name, and what lies between
+ * @param known - the deployed freight, the freight in the records, and all
+ * freight in between
+ *
  * @public
  */
 export function withDeployment(
@@ -119,7 +141,11 @@ export function withDeployment(
   ];
 }
 
-/** The deployments of a stage once the run of one has come so far. @public */
+/**
+ * Returns the records of a stage, updated with the progress of a run.
+ *
+ * @public
+ */
 export function withProgress(
   records: DeploymentRecord[],
   promotionId: string,
@@ -140,7 +166,11 @@ export function withProgress(
   });
 }
 
-/** One for each freight that the promotion brought. @public */
+/**
+ * Returns the records of a promotion, one per freight.
+ *
+ * @public
+ */
 export function recordsOf(
   records: DeploymentRecord[],
   promotionId: string,
@@ -160,9 +190,9 @@ function kindOf(
 }
 
 /**
- * Of what the stage has not had: a new image may come with a commit that was
- * delivered long ago. Without anything to compare with, only the newest commit
- * is surely new.
+ * Returns the time of the oldest commit that is new to the stage; a new image
+ * can come with a commit that was delivered long ago. Without a previous
+ * deployment, only the newest commit is known to be new.
  */
 function oldestCommit(freight: Freight, known: Freight[], reached?: Freight) {
   if (!reached) {
@@ -192,7 +222,7 @@ function goneLive(record: DeploymentRecord, now: string): DeploymentRecord {
   return {
     ...record,
     liveAt,
-    // A commit from the future tells of a wrong clock, not of a quick delivery.
+    // A commit time in the future indicates a wrong clock.
     leadTimeMs:
       committedAt && committedAt <= liveAt
         ? between(committedAt, liveAt)
@@ -215,7 +245,7 @@ function isNewer(a: Freight, b: Freight): boolean {
   return compareFreight(a, b) < 0;
 }
 
-/** The clocks of replicas differ a little. */
+/** Clamped to zero because of clock skew between replicas. */
 function between(from: string, to: string): number {
   return Math.max(0, Date.parse(to) - Date.parse(from));
 }

@@ -2,9 +2,9 @@ import { charge } from '../support/budget';
 import { Path } from './path';
 
 /**
- * A place in a document that may have any shape: what is not there, or not
- * what was expected, reads as absent. With it, checks that look at several
- * places go on where other parts of the document are wrong.
+ * A position in an unvalidated document. Missing values and values of the wrong
+ * type read as absent, so that cross-field checks can run even if other parts
+ * of the document are invalid.
  */
 export class Cursor {
   constructor(readonly value: unknown, readonly path: Path = []) {
@@ -16,14 +16,14 @@ export class Cursor {
     return new Cursor(value, [...this.path, key]);
   }
 
-  /** The items of a list; none if it is not one. */
+  /** Returns the list items, or none if the value is not a list. */
   items(): Cursor[] {
     return Array.isArray(this.value)
       ? this.value.map((item, index) => new Cursor(item, [...this.path, index]))
       : [];
   }
 
-  /** The values of a map; none if it is not one. */
+  /** Returns the map entries, or none if the value is not a map. */
   entries(): Array<[string, Cursor]> {
     return isMap(this.value)
       ? Object.keys(this.value).map(key => [key, this.get(key)])

@@ -2,25 +2,25 @@ import { DocumentError } from '../api';
 import { Work } from '../support/budget';
 import { formatPath, Path } from './path';
 
-/** Nobody reads more errors at once. */
+/** Maximum number of errors reported for one document. */
 export const MAX_ERRORS = 100;
 
-/** There are more errors than anybody reads; looking on would be a waste. */
+/** Thrown to stop validation once `MAX_ERRORS` is exceeded. */
 class EnoughErrors extends Error {}
 
-/** Where in a text the values of a document stand. */
+/** Maps document paths to positions in the source text. */
 export interface Positions {
   positionOf(path: Path, at: 'key' | 'value'): { line: number; column: number };
 }
 
-/** Collects what is wrong with one document, with its place. */
+/** Collects the validation errors of one document, with their positions. */
 export class Report {
   readonly errors: DocumentError[] = [];
   readonly #seen = new Set<string>();
 
   constructor(private readonly source: Positions) {}
 
-  /** Runs the checks, and ends them where more errors would help nobody. */
+  /** Runs the checks, and stops them once there are too many errors. */
   *collect<T>(checks: Work<T>): Work<T | undefined> {
     try {
       return yield* checks;
@@ -32,12 +32,12 @@ export class Report {
     }
   }
 
-  /** Whether that has been told of the place. */
+  /** Whether this error has already been reported at the path. */
   has(path: Path, message: string): boolean {
     return this.#seen.has(`${formatPath(path)}\n${message}`);
   }
 
-  /** @throws EnoughErrors, for `collect` */
+  /** @throws TooManyErrors, which `collect` catches */
   add(path: Path, message: string, at: 'key' | 'value' = 'value') {
     const text = formatPath(path);
     const key = `${text}\n${message}`;
@@ -50,7 +50,7 @@ export class Report {
         path: '',
         line: 0,
         column: 0,
-        message: `There are more than ${MAX_ERRORS} errors in the document. Fix these first.`,
+        message: `The document has more than ${MAX_ERRORS} errors. Fix these first.`,
       });
       throw new EnoughErrors();
     }

@@ -1,18 +1,22 @@
 import { asKept } from '../decision/approvers';
 import { didYouMean, shown } from './suggest';
 
-/** Who approves because they own the entity. */
+/** The approver keyword that refers to the entity's owner. */
 export const OWNER = 'owner';
 
-/** Kind, namespace and name; what a catalog allows in a name is its own rule. */
+/**
+ * Matches `kind:namespace/name` loosely, since catalogs define their own name
+ * rules.
+ */
 const REF = /^(?:([^\s:/]+):)?(?:([^\s:/]+)\/)?([^\s:/]+)$/;
 const MAX_LENGTH = 200;
 
 /**
- * Full entity ref, in lower case, of a user or a group that a gate names;
- * `owner` remains as it is.
+ * Normalizes an approver to the full, lowercase entity reference of a user or
+ * group. `owner` is returned unchanged.
  *
- * @throws Error with a sentence that says what to write
+ * @throws Error with a user-facing message if the reference is invalid
+ *
  * @public
  */
 export function normalizeApprover(text: string): string {
@@ -25,15 +29,15 @@ export function normalizeApprover(text: string): string {
     throw new Error(
       `${shown(
         text,
-      )} is not a reference to a user or a group. Write it like \`group:default/release\`, or \`owner\` for the owner of the entity.`,
+      )} is not a user or group reference. Use a reference such as \`group:default/release\`, or \`owner\` for the entity's owner.`,
     );
   }
   const full = asKept(`${namespace}/${name}`);
   if (kind === undefined) {
     throw new Error(
-      `${shown(text)} does not say whether it is a user or a group.${
+      `${shown(text)} must specify whether it is a user or a group.${
         didYouMean(text, [OWNER]) ||
-        ` Write ${shown(`group:${full}`)} or ${shown(`user:${full}`)}.`
+        ` Use ${shown(`group:${full}`)} or ${shown(`user:${full}`)}.`
       }`,
     );
   }
@@ -41,7 +45,7 @@ export function normalizeApprover(text: string): string {
     throw new Error(
       `${shown(
         text,
-      )} is neither a user nor a group, so it cannot approve anything. Write it like \`group:default/release\`, or \`owner\` for the owner of the entity.`,
+      )} is not a user or group. Use a reference such as \`group:default/release\`, or \`owner\` for the entity's owner.`,
     );
   }
   return `${asKept(kind)}:${full}`;

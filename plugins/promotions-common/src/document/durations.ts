@@ -2,8 +2,8 @@ import { parseDuration } from '../time';
 import { Cursor } from './Cursor';
 
 /**
- * Milliseconds of a duration in a document; NaN where it is none, which
- * compares with nothing.
+ * Reads a duration in milliseconds. Returns NaN if it is invalid, so that every
+ * comparison is false.
  */
 export function durationAt(
   { text, exists }: Cursor,
@@ -19,7 +19,7 @@ export function durationAt(
   }
 }
 
-/** Milliseconds of a duration in a document that has been checked. */
+/** Parses a validated duration into milliseconds. */
 export function milliseconds(
   duration: string | undefined,
   otherwise: number,

@@ -8,22 +8,21 @@ import {
 } from '../windows/clock';
 import { shown } from './suggest';
 
-/** A day, or an instant, with its offset or without. */
+/** An ISO 8601 date, or a date and time with an optional offset. */
 const ISO =
   /^\d{4}-\d{2}-\d{2}(?:T\d{2}:\d{2}(?::\d{2}(?:[.,]\d{1,9})?)?(Z|[+-]\d{2}(?::?\d{2})?)?)?$/;
 
-/** No name of a time zone is longer. */
+/** Longer than any IANA time zone name. */
 const MAX_ZONE_LENGTH = 64;
 
-/** @throws Error with a sentence, where there is no such time zone */
+/** @throws Error with a user-facing message if the time zone is unknown */
 export function checkTimeZone(name: string): void {
   if (name.length > MAX_ZONE_LENGTH) {
-    throw new Error(`There is no time zone ${shown(name)}.`);
+    throw new Error(`Unknown time zone ${shown(name)}.`);
   }
   readTimeZone(name);
 }
 
-/** Whether there is such a time zone. */
 export function isTimeZone(name: string): boolean {
   try {
     checkTimeZone(name);
@@ -33,7 +32,7 @@ export function isTimeZone(name: string): boolean {
   }
 }
 
-/** Whether the text is an instant, or a day. */
+/** Whether the text is an ISO 8601 date or timestamp. */
 export function isInstant(text: string): boolean {
   return ISO.test(text) && readIso(text).isValid;
 }
@@ -45,28 +44,31 @@ function readIso(text: string): DateTime {
   });
 }
 
-/** @throws Error with a sentence, where the text is neither instant nor day */
+/**
+ * @throws Error with a user-facing message if the text is not a date or
+ * timestamp
+ */
 export function checkInstant(text: string): void {
   if (!isInstant(text)) {
     throw new Error(
       `${shown(
         text,
-      )} is not a time in ISO 8601. Write it like \`2026-12-24T18:00:00Z\` or \`2026-12-24T18:00:00+01:00\`.`,
+      )} is not an ISO 8601 time. Use a value such as \`2026-12-24T18:00:00Z\` or \`2026-12-24T18:00:00+01:00\`.`,
     );
   }
 }
 
-/** Whether the instant is one only together with a time zone. */
+/** Whether the timestamp has no offset. */
 export function needsTimeZone(text: string): boolean {
   return ISO.exec(text)?.[1] === undefined;
 }
 
 /**
- * The instant in UTC.
+ * Converts a timestamp to UTC.
  *
- * @param zone - of instants that bring no offset
- * @throws Error with a sentence, where there is no such zone, or its clock
- * never shows that time
+ * @param zone - time zone for timestamps without an offset
+ * @throws Error with a user-facing message if the zone is unknown or skips that
+ * local time
  */
 export function instantOf(text: string, zone: string): string {
   const wall = readIso(text).toMillis();
@@ -79,9 +81,9 @@ export function instantOf(text: string, zone: string): string {
   const at = instantShowing(timeZone, wall);
   if (at + offsetAt(timeZone, at) !== wall) {
     throw new Error(
-      `The clock of ${shown(zone)} never shows ${shown(
-        text,
-      )}: it is put forward at that time. Use another time, or write the offset.`,
+      `${shown(text)} does not exist in ${shown(
+        zone,
+      )}, because the clocks go forward at that time. Use another time, or add an offset.`,
     );
   }
   return toInstant(at);

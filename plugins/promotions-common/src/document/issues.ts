@@ -4,32 +4,32 @@ import { Path } from './path';
 import { didYouMean, listed, shown } from './suggest';
 import { gluedKey } from './yaml/causes';
 
-/** One thing that a schema found wrong, as a sentence. */
+/** A schema violation with a user-facing message. */
 export interface SchemaIssue {
   path: Path;
-  /** What the place of it is. */
+  /** Whether the error points at the key or the value. */
   at: 'key' | 'value';
   message: string;
 }
 
 type Issue = z.core.$ZodIssue;
 
-/** What people call the types of the library. */
+/** User-facing names of Zod types. */
 const TYPE_NAMES: Record<string, string> = {
   string: 'text',
   number: 'a number',
   int: 'a whole number',
   boolean: '`true` or `false`',
   array: 'a list',
-  object: 'a map of keys and values',
-  record: 'a map of keys and values',
+  object: 'a map',
+  record: 'a map',
 };
 
 /**
- * Checks a value against a schema, and says what is wrong in sentences for
- * the author of a document. Messages that the schema brings win.
+ * Validates a value, and describes violations for the author of a document.
+ * Messages defined in the schema take precedence.
  *
- * @returns the issues lazily: of very many nobody wants all
+ * @returns the issues as a lazy iterable, since there can be very many
  */
 export function checkSchema<T>(
   schema: z.ZodType<T>,
@@ -47,7 +47,7 @@ export function checkSchema<T>(
     : { issues: flatten(result.error.issues, [], keysByPath, value) };
 }
 
-/** A schema that has to wait for something is left to whoever can wait. */
+/** Parses synchronously. Async schemas pass, and are validated at run time. */
 export function parseSync<T>(
   schema: z.ZodType<T>,
   value: unknown,
@@ -98,7 +98,7 @@ function* flatten(
   }
 }
 
-/** The form that was probably meant: of the right type, and least is wrong. */
+/** Picks the likely intended union branch: right type and fewest issues. */
 function bestBranch(branches: Issue[][], value: unknown): Issue[] | undefined {
   const ofRightType = branches.filter(
     issues => !issues.some(issue => isAboutType(issue, value)),
@@ -106,7 +106,7 @@ function bestBranch(branches: Issue[][], value: unknown): Issue[] | undefined {
   return ofRightType.sort((a, b) => weight(a) - weight(b))[0];
 }
 
-/** The value as a whole is not of the type; a map is not one of some texts. */
+/** Whether the whole value has the wrong type, such as a map for an enum. */
 function isAboutType(issue: Issue, value: unknown): boolean {
   return (
     issue.path.length === 0 &&
@@ -125,8 +125,8 @@ function weight(issues: Issue[]): number {
 
 function unknownKey(key: string, known: string[]): string {
   const meant = didYouMean(key, known);
-  const keys = known.length ? ` The keys here are ${listed(known)}.` : '';
-  return `There is no key ${shown(key)} here.${meant || ' Remove it.'}${keys}`;
+  const keys = known.length ? ` Valid keys: ${listed(known)}.` : '';
+  return `Unknown key ${shown(key)}.${meant || ' Remove it.'}${keys}`;
 }
 
 function knownKeys(inst: unknown): string[] {
@@ -135,7 +135,7 @@ function knownKeys(inst: unknown): string[] {
     : [];
 }
 
-/** Our words for what the library reports. */
+/** Replaces Zod's default messages. */
 function describe(issue: z.core.$ZodRawIssue): string | undefined {
   const { input } = issue;
   switch (issue.code) {
@@ -149,7 +149,7 @@ function describe(issue: z.core.$ZodRawIssue): string | undefined {
     case 'invalid_union':
       return input === undefined
         ? missing(issue.path?.at(-1))
-        : `This is ${typeName(input)}, which is not allowed here.`;
+        : `Invalid value: ${typeName(input)} is not allowed here.`;
     case 'too_small':
       return `${amount(issue.origin)} at least ${issue.minimum}.`;
     case 'too_big':
@@ -161,7 +161,7 @@ function describe(issue: z.core.$ZodRawIssue): string | undefined {
   }
 }
 
-/** `name:dev`, which is a text, where a map with a `name` has to be. */
+/** Detects a missing space, as in `name:dev`, where a map is expected. */
 function tellGluedKey(input: unknown, known: string[]): string | undefined {
   return typeof input === 'string' &&
     known.some(key => input.startsWith(`${key}:`))
@@ -177,7 +177,7 @@ function amount(origin: string): string {
     case 'string':
       return 'The number of characters must be';
     default:
-      return 'The number must be';
+      return 'The value must be';
   }
 }
 
@@ -190,15 +190,15 @@ function wrongType(
     return missing(key);
   }
   const wanted = TYPE_NAMES[expected] ?? expected;
-  const sentence = `This must be ${wanted}, but is ${typeName(input)}.`;
+  const sentence = `Expected ${wanted}, but got ${typeName(input)}.`;
   if (expected === 'string' && typeof input !== 'object') {
     return `${sentence} Put it in quotes.`;
   }
   if (expected === 'array' && input !== null) {
-    return `${sentence} Begin each item with \`- \`.`;
+    return `${sentence} Start each item with \`- \`.`;
   }
   if (input === null) {
-    return `This must be ${wanted}, but is empty. Fill it in, or remove the key.`;
+    return `Expected ${wanted}, but the value is empty. Set a value, or remove the key.`;
   }
   return sentence;
 }
@@ -210,28 +210,28 @@ function wrongValue(
 ): string {
   if (input === undefined) {
     return values.length === 1 && key !== undefined
-      ? `The key \`${String(key)}\` is missing. Add \`${String(key)}: ${
+      ? `Missing required key \`${String(key)}\`. Add \`${String(key)}: ${
           values[0]
         }\`.`
-      : `${missing(key)} It is one of ${listed(values)}.`;
+      : `${missing(key)} Valid values: ${listed(values)}.`;
   }
   const value = typeof input === 'object' ? typeName(input) : shown(`${input}`);
   if (values.length === 1) {
-    return `This must be \`${values[0]}\`, but is ${value}.`;
+    return `Expected \`${values[0]}\`, but got ${value}.`;
   }
   const meant = typeof input === 'string' ? didYouMean(input, values) : '';
-  return `This must be one of ${listed(values)}, but is ${value}.${meant}`;
+  return `Expected one of ${listed(values)}, but got ${value}.${meant}`;
 }
 
 function missing(key: PropertyKey | undefined): string {
   return key === undefined || typeof key === 'number'
-    ? 'Something is missing here. Fill it in.'
-    : `The key \`${String(key)}\` is missing. Add it.`;
+    ? 'A required value is missing.'
+    : `Missing required key \`${String(key)}\`.`;
 }
 
 function typeName(value: unknown): string {
   if (value === null || value === undefined) {
-    return 'empty';
+    return 'an empty value';
   }
   if (Array.isArray(value)) {
     return 'a list';
@@ -244,7 +244,7 @@ function typeName(value: unknown): string {
     case 'boolean':
       return `\`${value}\``;
     default:
-      return 'a map of keys and values';
+      return 'a map';
   }
 }
 
@@ -256,7 +256,7 @@ function toPath(path: readonly PropertyKey[]): Path {
   return path.map(part => (typeof part === 'number' ? part : String(part)));
 }
 
-/** The value at a path, as far as there is one. */
+/** Returns the value at a path, or undefined. */
 export function valueAt(root: unknown, path: Path): unknown {
   let value = root;
   for (const part of path) {

@@ -4,7 +4,10 @@ import { pipelineDocumentSchema } from './schema/pipeline';
 
 type JsonSchema = Record<string, unknown>;
 
-/** Maps of lists, which may stand in the place of the list: each is written once. */
+/**
+ * Deduplicates list item schemas into `$defs`, since an item can also replace
+ * its list.
+ */
 class Items {
   readonly definitions: Record<string, JsonSchema> = {};
 
@@ -23,9 +26,9 @@ class Items {
 }
 
 /**
- * The JSON Schema (draft 2020-12) of pipeline documents, for editors. It knows
- * the shape, in all the forms that are understood; what must fit together
- * across a document is checked by `parsePipelineDocument` alone.
+ * Returns the JSON Schema (draft 2020-12) of pipeline documents, for editors.
+ * It covers the structure, including shorthand forms. Only
+ * `parsePipelineDocument` checks consistency across the document.
  *
  * @public
  */
@@ -38,11 +41,13 @@ export function pipelineJsonSchema(): Record<string, unknown> {
   return {
     ...widened(schema, 'document', items),
     $defs: { ...schema.$defs, ...items.definitions },
-    title: 'Pipeline of Promotions for Backstage',
+    title: 'Promotions for Backstage pipeline',
   };
 }
 
-/** The schema with the other forms that `asMeant` understands. */
+/**
+ * Extends a schema with the alternative forms that `coerceToSchema` accepts.
+ */
 function widened(schema: JsonSchema, name: string, items: Items): JsonSchema {
   const within = (part: unknown, key = name) =>
     widened(part as JsonSchema, key, items);

@@ -18,12 +18,12 @@ import { environmentParams, freezeParams, policyParams } from './parameters';
 const tag = 'administration';
 
 const invalid =
-  'The request is not valid. The message names each wrong field, and `error.errors` its position.';
+  'Invalid request. The message lists the invalid fields, and `error.errors` gives their paths.';
 
-const taken = 'The name is already used.';
+const taken = 'The name is already in use.';
 
 const configured =
-  'It can only be changed in the configuration, or the name is already used.';
+  'It is defined in the configuration and is read-only, or the name is already in use.';
 
 /** @internal */
 export const freezePageSchema = pageOf(freezeSchema);
@@ -41,7 +41,7 @@ export const administrationOperations = {
     method: 'get',
     path: '/freezes',
     tag,
-    summary: 'List freezes, those of the configuration first',
+    summary: 'List freezes, configured freezes first',
     permission: freezeManagePermission,
     query: z.strictObject(pageFields),
     result: freezePageSchema,
@@ -52,9 +52,10 @@ export const administrationOperations = {
     method: 'post',
     path: '/freezes',
     tag,
-    summary: 'Create a freeze, which keeps freight out of all matching stages',
+    summary:
+      'Create a freeze, which blocks promotions into all matching stages',
     description:
-      '`entities` is a filter for catalog entities. `stages` are names with wildcards, and `labels` are those of the stages. All of them are optional.',
+      '`entities` filters catalog entities, `stages` matches stage names with wildcards, and `labels` matches stage labels. All three are optional.',
     permission: freezeManagePermission,
     body: freezeRequestSchema,
     result: freezeSchema,
@@ -71,7 +72,7 @@ export const administrationOperations = {
     params: freezeParams,
     body: freezeRequestSchema,
     result: freezeSchema,
-    success: { 200: 'The new state of the freeze.' },
+    success: { 200: 'The updated freeze.' },
     refusals: { 400: invalid, 409: configured },
   }),
   deleteFreeze: operation({
@@ -90,7 +91,7 @@ export const administrationOperations = {
     method: 'get',
     path: '/policies',
     tag,
-    summary: 'List policies in their order',
+    summary: 'List policies in evaluation order',
     permission: policyManagePermission,
     query: z.strictObject(pageFields),
     result: policyPageSchema,
@@ -121,7 +122,7 @@ export const administrationOperations = {
     params: policyParams,
     body: policyRequestSchema,
     result: policySchema,
-    success: { 200: 'The new state of the policy.' },
+    success: { 200: 'The updated policy.' },
     refusals: { 400: invalid, 409: configured },
   }),
   deletePolicy: operation({
@@ -132,7 +133,7 @@ export const administrationOperations = {
     summary: 'Delete a policy',
     permission: policyManagePermission,
     params: policyParams,
-    success: { 204: 'It no longer applies.' },
+    success: { 204: 'The policy was deleted.' },
     refusals: { 409: configured },
   }),
   listEnvironments: operation({
@@ -140,7 +141,7 @@ export const administrationOperations = {
     method: 'get',
     path: '/environments',
     tag,
-    summary: 'List environments, those of the configuration first',
+    summary: 'List environments, configured environments first',
     permission: environmentManagePermission,
     query: z.strictObject(pageFields),
     result: environmentPageSchema,
@@ -151,9 +152,10 @@ export const administrationOperations = {
     method: 'post',
     path: '/environments',
     tag,
-    summary: 'Create an environment, whose places only its stages can reach',
+    summary:
+      'Create an environment, whose resources only its own stages can access',
     description:
-      'A stage belongs to the environment whose places it reaches. If it reaches places of several, it belongs to the last of them. Environments of the configuration always take precedence.',
+      'A stage belongs to the environment whose resources it accesses. If it accesses resources of several environments, it belongs to the last one. Configured environments always take precedence.',
     permission: environmentManagePermission,
     body: environmentRequestSchema,
     result: environmentSchema,
@@ -167,12 +169,12 @@ export const administrationOperations = {
     tag,
     summary: 'Replace an environment',
     description:
-      'After a rename, the former name still refers to the environment, and no other environment can take it.',
+      'After a rename, the previous name still refers to the environment and cannot be reused by another one.',
     permission: environmentManagePermission,
     params: environmentParams,
     body: environmentRequestSchema,
     result: environmentSchema,
-    success: { 200: 'The new state of the environment.' },
+    success: { 200: 'The updated environment.' },
     refusals: { 400: invalid, 409: configured },
   }),
   deleteEnvironment: operation({
@@ -180,12 +182,12 @@ export const administrationOperations = {
     method: 'delete',
     path: '/environments/{environmentId}',
     tag,
-    summary: 'Delete an environment. What it owned is no longer protected',
+    summary: 'Delete an environment and stop protecting its resources',
     permission: environmentManagePermission,
     params: environmentParams,
-    success: { 204: 'It no longer exists.' },
+    success: { 204: 'The environment was deleted.' },
     refusals: {
-      409: 'It is declared in the configuration, or rules still use it. The message names them.',
+      409: 'The environment is defined in the configuration, or rules still use it. The message lists the rules.',
     },
   }),
 };

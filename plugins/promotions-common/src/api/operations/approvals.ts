@@ -28,9 +28,9 @@ export const approvalOperations = {
     method: 'get',
     path: '/inbox',
     tag,
-    summary: 'List what waits for your approval',
+    summary: 'List the requests that are waiting for your approval',
     description:
-      'Requested promotions, and freight that a policy would promote, oldest first. A page can have fewer items than `limit`, or none. There are more as long as there is a nextCursor.',
+      'Lists requested promotions and freight that a policy would promote, oldest first. A page can have fewer items than `limit`, or none. Continue until `nextCursor` is absent.',
     permission: gateApprovePermission,
     query: z.strictObject({
       pipeline: pipelineParams.shape.id.optional(),
@@ -46,16 +46,16 @@ export const approvalOperations = {
     tag,
     summary: 'Approve or reject at an approval gate or step',
     description:
-      'Only your latest decision counts, and an approval only for the current plan. An approval does not replace the requirements `upstream` and `soak`; clear the freight for that.',
+      'Only your latest decision counts, and an approval is valid only for the current plan. An approval does not satisfy the `upstream` and `soak` requirements; clear the freight to skip them.',
     permission: gateApprovePermission,
     params: pipelineParams,
     body: approveSchema,
     result: decisionSchema,
-    success: { 200: 'The new decision about the freight.' },
+    success: { 200: 'The updated decision for the freight.' },
     refusals: {
-      403: 'You do not have the permission, you are not an approver for the gate, or it is your own request.',
-      409: 'The plan has changed, the freight can never enter the stage, the step asks about another set, or the pipeline is archived.',
-      503: 'The approvers of the gate cannot be read from the catalog now. Try again later.',
+      403: 'You lack the permission, are not an approver for the gate, or made the request yourself.',
+      409: 'The plan has changed, the freight can never enter the stage, the step requests approval for a different set, or the pipeline is archived.',
+      503: "The gate's approvers could not be read from the catalog. Try again later.",
     },
   }),
   withdrawApproval: operation({
@@ -68,7 +68,7 @@ export const approvalOperations = {
     params: pipelineParams,
     query: z.strictObject({ stage: name, freight: freightRef, gate: gateId }),
     result: decisionSchema,
-    success: { 200: 'The new decision about the freight.' },
+    success: { 200: 'The updated decision for the freight.' },
   }),
   overrideGates: operation({
     id: 'overrideGates',
@@ -77,7 +77,7 @@ export const approvalOperations = {
     tag,
     summary: 'Override gates and freezes for freight, or a set, in one stage',
     description:
-      'An override needs a reason and an end. The requirements `origin`, `rejected`, `upstream` and `soak` cannot be overridden. If the gate or the plan changes, the override no longer applies.',
+      'An override requires a reason and an expiry. The `origin`, `rejected`, `upstream` and `soak` requirements cannot be overridden. If the gate or the plan changes, the override no longer applies.',
     permission: gateOverridePermission,
     params: pipelineParams,
     body: overrideRequestSchema,
@@ -95,6 +95,6 @@ export const approvalOperations = {
     summary: 'Revoke an override',
     permission: gateOverridePermission,
     params: overrideParams,
-    success: { 204: 'It no longer applies.' },
+    success: { 204: 'The override was revoked.' },
   }),
 };

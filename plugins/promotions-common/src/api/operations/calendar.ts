@@ -18,17 +18,19 @@ export const calendarOperations = {
     summary: 'Get the windows, freezes and releases of a month',
     query: z.strictObject(calendarQueryFields),
     result: calendarSchema,
-    success: { 200: 'The month.' },
+    success: { 200: 'The calendar for the month.' },
   }),
   previewFreeze: operation({
     id: 'previewFreeze',
     method: 'post',
     path: '/fleet/freeze-preview',
     tag: 'administration',
-    summary: 'Find out which stages a freeze would apply to',
+    summary: 'Preview the stages that a freeze would apply to',
     permission: freezeManagePermission,
     body: freezeScopeRequestSchema,
     result: freezePreviewSchema,
-    success: { 200: 'The stages that the caller may see. Nothing is frozen.' },
+    success: {
+      200: 'The matching stages that you can read. No freeze is created.',
+    },
   }),
 };

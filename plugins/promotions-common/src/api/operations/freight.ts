@@ -36,7 +36,7 @@ export const freightOperations = {
       search: prose(apiLimits.reference)
         .optional()
         .describe(
-          'Only freight that has each of these words, in upper or lower case, in its alias, origin, creator or labels, in the names, versions, tags, digests and image repositories of its artifacts, or in the subjects, authors and branches of its commits. Its id or a commit can also begin with the word.',
+          'Returns only freight that matches all of these words, ignoring case. Searches the alias, origin, creator and labels; artifact names, versions, tags, digests and image repositories; and commit subjects, authors and branches. A word also matches the prefix of a freight id or commit hash.',
         ),
       ...pageFields,
     }),
@@ -59,7 +59,9 @@ export const freightOperations = {
       200: 'The freight already existed.',
       201: 'The freight was created.',
     },
-    refusals: { 409: 'Other freight of the pipeline has the alias.' },
+    refusals: {
+      409: 'The alias is already used by other freight in the pipeline.',
+    },
   }),
   getFreight: operation({
     id: 'getFreight',
@@ -76,14 +78,16 @@ export const freightOperations = {
     method: 'patch',
     path: '/pipelines/{id}/freight/{freight}',
     tag,
-    summary: 'Change the alias, metadata or labels of freight',
+    summary: 'Update the alias, metadata or labels of freight',
     description: 'New metadata and labels replace all previous ones.',
     permission: freightCreatePermission,
     params: freightParams,
     body: updateFreightSchema,
     result: freightSchema,
-    success: { 200: 'The new state of the freight.' },
-    refusals: { 409: 'Other freight of the pipeline has the alias.' },
+    success: { 200: 'The updated freight.' },
+    refusals: {
+      409: 'The alias is already used by other freight in the pipeline.',
+    },
   }),
   clearFreight: operation({
     id: 'clearFreight',
@@ -128,7 +132,7 @@ export const freightOperations = {
     tag,
     summary: 'Withdraw a rejection',
     description:
-      'Give the same `stage` as in the rejection, or none if it was for the whole pipeline.',
+      'Pass the same `stage` as in the rejection. Omit it if the rejection was for the whole pipeline.',
     permission: freightRejectPermission,
     params: pipelineParams,
     query: z.strictObject({ stage: name.optional(), freight: freightRef }),

@@ -16,7 +16,7 @@ import { templateOperations } from './templates';
 export type { Operation, OperationAccess, OperationTypes } from './operation';
 
 /**
- * All calls of the REST API by their id.
+ * All REST API operations, keyed by id.
  *
  * @public
  */

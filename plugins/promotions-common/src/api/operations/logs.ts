@@ -4,7 +4,7 @@ import { operation } from './operation';
 import { promotionParams, taskParams } from './parameters';
 
 const description =
-  'Repeat the request with `cursor` until `ended` is true. With `wait`, the answer comes as soon as there is a new line or the work has ended, at the latest after that many seconds.';
+  'Repeat the request with `cursor` until `ended` is true. With `wait`, the request blocks for up to that many seconds, until there is a new line or the work has ended.';
 
 const query = z.strictObject(logQueryFields);
 

@@ -3,17 +3,17 @@ import { z } from 'zod';
 import { PipelinePermission, StagePermission } from '../../permissions';
 
 /**
- * Who may call: `credentials` a signed-in user or a service; `signature` a
- * sender that signs the body; `public` anybody, since nothing but what is
- * published anyway is told.
+ * Authentication that an operation requires: `credentials` for a signed-in user
+ * or a service, `signature` for a sender that signs the body, and `public` for
+ * operations that return only public information.
  *
  * @public
  */
 export type OperationAccess = 'credentials' | 'signature' | 'public';
 
 /**
- * One call of the REST API. The table of them is the one source of the OpenAPI
- * document, of what the router accepts and of the client.
+ * One REST API operation. The OpenAPI document, the router's request validation
+ * and the client are all derived from these definitions.
  *
  * @public
  */
@@ -24,36 +24,36 @@ export interface Operation<
   B extends z.ZodType = z.ZodType,
   R extends z.ZodType = z.ZodType,
 > {
-  /** In camel case, unique. */
+  /** Unique id in camel case. */
   id: string;
   method: 'get' | 'post' | 'put' | 'patch' | 'delete';
-  /** Below `/api/promotions`, with parameters as in `/pipelines/{id}`. */
+  /** Path relative to `/api/promotions`, such as `/pipelines/{id}`. */
   path: string;
   tag: string;
-  /** One line, without a full stop. */
+  /** One line, without a final period. */
   summary: string;
   description?: string;
   access: OperationAccess;
-  /** What it needs, beyond reading the pipeline where it is about one. */
+  /** Required permission, in addition to read access to the pipeline. */
   permission?: PipelinePermission | StagePermission | BasicPermission;
   params: P;
   query: Q;
-  /** Lower-case names. */
+  /** Header names must be lowercase. */
   headers: H;
   body?: B;
-  /** Absent where nothing is answered. */
+  /** Absent if the response has no body. */
   result?: R;
-  /** Status of each success to what it means. */
+  /** Descriptions of success responses, by status code. */
   success: Record<number, string>;
-  /** Status of each refusal of its own to what it means. */
+  /** Descriptions of operation-specific error responses, by status code. */
   refusals?: Record<number, string>;
-  /** What a 409 says beyond the error. */
+  /** Schema of the 409 response, if it extends the standard error. */
   conflict?: z.ZodType;
 }
 
 const none = z.strictObject({});
 
-/** Every request has some that are nobody's business here. */
+/** Not strict, because every request has unrelated headers. */
 const anyHeaders = z.object({});
 
 type None = typeof none;
@@ -74,14 +74,18 @@ export function operation<
   return {
     access: 'credentials',
     ...definition,
-    // What is left out has the type of nothing, and nothing is accepted there.
+    // Omitted schemas default to an empty object.
     params: definition.params ?? (none as z.ZodObject as P),
     query: definition.query ?? (none as z.ZodObject as Q),
     headers: definition.headers ?? (anyHeaders as z.ZodObject as H),
   };
 }
 
-/** What an operation takes and gives. @public */
+/**
+ * The request and response types of an operation.
+ *
+ * @public
+ */
 export type OperationTypes<O extends Operation> = {
   params: z.output<O['params']>;
   query: z.output<O['query']>;

@@ -37,11 +37,15 @@ export const conditionParams = z.strictObject({
   type: keptConditionType,
 });
 
-/** As {@link conditionParams}, of a type that somebody may report. @internal */
+/**
+ * Like {@link conditionParams}, but excludes reserved condition types.
+ *
+ * @internal
+ */
 export const reportedConditionParams = z.strictObject({
   ...conditionParams.shape,
   type: conditionType.refine(type => !REPORTED_CONDITIONS.includes(type), {
-    message: 'is reported by Promotions itself; use another type',
+    message: 'is reserved by Promotions; use another type',
   }),
 });
 

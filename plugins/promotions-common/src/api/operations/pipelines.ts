@@ -40,9 +40,9 @@ export const pipelineOperations = {
     method: 'get',
     path: '/pipelines',
     tag,
-    summary: 'List the pipelines that you may see',
+    summary: 'List the pipelines that you can read',
     description:
-      'A page can have fewer items than `limit`, or none. There are more as long as there is a nextCursor.',
+      'A page can have fewer items than `limit`, or none. Continue until `nextCursor` is absent.',
     query: z.strictObject({
       entityRef: entityRef.optional(),
       state: pipelineStateSchema.optional(),
@@ -66,7 +66,7 @@ export const pipelineOperations = {
     method: 'get',
     path: '/pipelines/{id}/board',
     tag,
-    summary: 'Get everything that the tab of an entity shows',
+    summary: 'Get the board shown on the entity tab',
     params: pipelineParams,
     query: z.strictObject({
       freightLimit: limit(apiLimits.boardFreight),
@@ -80,11 +80,11 @@ export const pipelineOperations = {
     method: 'post',
     path: '/pipelines/{id}/refresh',
     tag,
-    summary: 'Read the document of a pipeline again',
+    summary: 'Reload the document of a pipeline',
     permission: pipelineRefreshPermission,
     params: pipelineParams,
     result: pipelineSummarySchema,
-    success: { 200: 'The pipeline, with the new state of its document.' },
+    success: { 200: 'The pipeline, with the updated state of its document.' },
   }),
   getPipelineIdentity: operation({
     id: 'getPipelineIdentity',
@@ -104,12 +104,14 @@ export const pipelineOperations = {
     tag,
     summary: 'Confirm that a pipeline is new, or continues an earlier one',
     description:
-      'The permission is needed in every stage of this pipeline and of the one that it continues. You must also be allowed to lift the rejections and holds that are left behind.',
+      'You need the permission in every stage of both pipelines, and permission to lift the rejections and holds that are not carried over.',
     permission: promotionCreatePermission,
     params: pipelineParams,
     body: confirmPipelineSchema,
     result: pipelineSummarySchema,
-    success: { 200: 'The pipeline. A continued one has its earlier id.' },
+    success: {
+      200: 'The pipeline. If it continues an earlier one, it has the earlier id.',
+    },
     refusals: {
       409: 'No confirmation is needed, or the earlier pipeline is still in use.',
     },
@@ -119,9 +121,9 @@ export const pipelineOperations = {
     method: 'get',
     path: '/pipelines/{id}/decisions',
     tag,
-    summary: 'Get decisions about whether freight may enter stages',
+    summary: 'Get the decisions on whether freight can enter stages',
     description:
-      'Without `stage` or `freight`, the answer covers all stages for the freight, or all freight of the stage. No external system is called.',
+      'Omit `stage` to get all stages for the freight, or omit `freight` to get all freight for the stage. No external system is called.',
     params: pipelineParams,
     query: z
       .strictObject({
@@ -130,19 +132,20 @@ export const pipelineOperations = {
       })
       .refine(
         query => query.stage !== undefined || query.freight !== undefined,
-        { message: 'must have a stage, a freight or both' },
+        { message: 'must include a stage, a freight or both' },
       ),
     result: decisionsSchema,
-    success: { 200: 'The decisions, all for the same time.' },
+    success: { 200: 'The decisions, all evaluated at the same time.' },
   }),
   getChanges: operation({
     id: 'getChanges',
     method: 'get',
     path: '/pipelines/{id}/changes',
     tag,
-    summary: 'Get the commits between what a stage runs and other freight',
+    summary:
+      'Get the commits between the current freight of a stage and other freight',
     description:
-      'For freight that is older than that of the stage, these are the commits that are taken back. Links are only there for the hosts of configured integrations.',
+      'If the freight is older than the current freight, these are the commits that would be reverted. Links are included only for hosts with a configured integration.',
     params: pipelineParams,
     query: z.strictObject({ stage: name, freight: freightRef }),
     result: freightChangesSchema,
@@ -153,7 +156,7 @@ export const pipelineOperations = {
     method: 'get',
     path: '/pipelines/{id}/timeline',
     tag,
-    summary: 'List what has happened, newest first',
+    summary: 'List timeline entries, newest first',
     params: pipelineParams,
     query: z.strictObject({
       stage: name.optional(),

@@ -47,7 +47,7 @@ export const promotionOperations = {
     tag,
     summary: 'Promote freight into a stage',
     description:
-      'Freight that is not Eligible is refused with its decision. With `request`, a promotion that only needs approvals or time is created and waits until it can start.',
+      'If the freight is not Eligible, the request fails and returns the decision. With `request`, a promotion that only needs approvals or time is created and waits until it can start.',
     permission: promotionCreatePermission,
     params: pipelineParams,
     headers: z.object({
@@ -65,7 +65,7 @@ export const promotionOperations = {
       200: 'Nothing was created: it was a dry run, or the freight is already being promoted into the stage.',
       201: 'The promotion was created.',
     },
-    refusals: { 409: 'The freight may not enter the stage now.' },
+    refusals: { 409: 'The freight cannot enter the stage now.' },
     conflict: refusedSchema,
   }),
   previewPromotion: operation({
@@ -73,9 +73,9 @@ export const promotionOperations = {
     method: 'post',
     path: '/pipelines/{id}/preview',
     tag,
-    summary: 'Get the changes that a promotion would make to files',
+    summary: 'Preview the file changes of a promotion',
     description:
-      'Runs the steps of the stage up to the first that would change anything outside. Nothing is pushed or stored. Approvers need no permission to promote for what is in their inbox.',
+      'Runs the steps of the stage, and stops before the first one that would change an external system. Nothing is pushed or stored. Approvers can preview the items in their inbox without permission to promote.',
     permission: promotionCreatePermission,
     params: pipelineParams,
     body: previewRequestSchema,
@@ -103,7 +103,7 @@ export const promotionOperations = {
     params: promotionParams,
     result: promotionSchema,
     success: {
-      200: 'The promotion. A running one ends when its step has stopped.',
+      200: 'The promotion. A running promotion ends after its current step has stopped.',
     },
     refusals: { 409: 'The promotion has already ended.' },
   }),

@@ -52,9 +52,9 @@ export const runOperations = {
     method: 'post',
     path: '/runs/{runId}/rerun',
     tag,
-    summary: 'Run the verification or the promotion tasks again',
+    summary: 'Rerun the verification or the promotion tasks',
     description:
-      'Repeats the phase and those after it, with the tasks of the current document. Verified freight stays verified. New or edited tasks may write to the places of the environment only if the freight could be promoted now.',
+      "Repeats the phase and all later phases, with the tasks of the current document. Verified freight stays verified. New or edited tasks can write to the environment's resources only if the freight could be promoted now.",
     permission: promotionCreatePermission,
     params: runParams,
     body: rerunRequestSchema,

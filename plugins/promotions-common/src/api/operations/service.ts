@@ -18,7 +18,7 @@ export const serviceOperations = {
     tag: 'events',
     summary: 'Report a deployment',
     description:
-      '`X-Promotions-Sender` names the sender, and `X-Signature: sha256=<hex>` (or sha384, sha512) is the HMAC of the exact body with a secret of the sender. `at` must be at most five minutes from now, unless configured otherwise; sign old events again. An event with a known `id` is accepted and ignored. Depending on their configuration, senders use a token (`Authorization: Bearer`) or the formats of Flux or Argo CD instead.',
+      "`X-Promotions-Sender` identifies the sender. `X-Signature: sha256=<hex>` (or sha384, sha512) is the HMAC of the raw body, keyed with one of the sender's secrets. By default, `at` must be within five minutes of the current time; re-sign older events. An event with a duplicate `id` is accepted and ignored. A sender can instead be configured to use a token (`Authorization: Bearer`), or the Flux or Argo CD format.",
     access: 'signature',
     headers: z.object({
       'x-promotions-sender': z.string(),
@@ -28,14 +28,14 @@ export const serviceOperations = {
     result: eventAnswerSchema,
     success: { 202: 'Accepted and stored, even if it changes nothing.' },
     refusals: {
-      401: 'The signature is missing or wrong, or `at` is too far from now.',
-      403: 'The sender may not report for this pipeline.',
+      401: 'The signature is missing or invalid, or `at` is too far from the current time.',
+      403: 'The sender is not allowed to report for this pipeline.',
       404: 'The pipeline does not exist.',
       413: 'The body is too large.',
       415: 'The body is compressed.',
-      422: 'Valid but impossible: no revision, or an unknown stage or target.',
-      429: 'Too many events. `Retry-After` says how many seconds to wait.',
-      503: 'The event cannot be stored now. `Retry-After` says how many seconds to wait.',
+      422: 'The event has no revision, or refers to an unknown stage or target.',
+      429: 'Too many events. Retry after the number of seconds in `Retry-After`.',
+      503: 'The event could not be stored. Retry after the number of seconds in `Retry-After`.',
     },
   }),
   getOpenApi: operation({
@@ -62,11 +62,11 @@ export const serviceOperations = {
     method: 'get',
     path: '/health',
     tag: 'service',
-    summary: 'Get the state of the engine',
-    description: 'Contains only numbers, so that monitoring needs no token.',
+    summary: 'Get the health of the engine',
+    description: 'Contains only numbers, so monitoring does not need a token.',
     access: 'public',
     result: engineHealthSchema,
-    success: { 200: 'How much work waits, and for how long.' },
+    success: { 200: 'The size and age of the backlog.' },
     refusals: { 503: 'The engine is `down`.' },
   }),
 };

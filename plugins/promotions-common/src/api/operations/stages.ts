@@ -35,8 +35,8 @@ export const stageOperations = {
     path: '/pipelines/{id}/stages/{stage}/holds/{origin}',
     tag,
     summary:
-      'Set a hold, which stops policies from promoting freight of an origin into the stage',
-    description: 'People can still promote.',
+      "Set a hold, which stops automatic promotion of an origin's freight into the stage",
+    description: 'Manual promotions are still allowed.',
     permission: holdManagePermission,
     params: holdParams,
     body: setHoldSchema,
@@ -68,7 +68,7 @@ export const stageOperations = {
     result: conditionSchema,
     success: { 200: 'The stored condition.' },
     refusals: {
-      409: 'The stage has reached the limit of conditions, or the pipeline is archived.',
+      409: 'The stage has the maximum number of conditions, or the pipeline is archived.',
     },
   }),
   listConditionTransitions: operation({
@@ -76,10 +76,10 @@ export const stageOperations = {
     method: 'get',
     path: '/pipelines/{id}/stages/{stage}/conditions/{type}/transitions',
     tag,
-    summary: 'List the changes of a condition, newest first',
+    summary: 'List the transitions of a condition, newest first',
     params: conditionParams,
     query: z.strictObject({ target: name.optional(), ...pageFields }),
     result: conditionTransitionPageSchema,
-    success: { 200: 'A page of changes.' },
+    success: { 200: 'A page of transitions.' },
   }),
 };

@@ -7,21 +7,21 @@ import { Fields, flag, Schema } from '../../model/fields';
 import { jsonOf, labels } from './metadata';
 import { apiLimits, entityRef, line, name, prose, why } from './text';
 
-/** What the engine reads further than its size. */
+/** Only the size is limited here; the engine validates the content. */
 const scopeInput = {
   entities: jsonOf<JsonValue>({
     bytes: apiLimits.predicateBytes,
     depth: apiLimits.metadataDepth,
   })
     .optional()
-    .describe('Filter predicate of the catalog; all entities if absent.'),
+    .describe('Catalog filter predicate. Defaults to all entities.'),
   stages: z
     .array(line(apiLimits.name))
     .min(1)
     .max(apiLimits.scope)
     .optional()
     .describe(
-      'Names of stages, in which `*` and `?` are wildcards; all if absent.',
+      'Stage names, with `*` and `?` as wildcards. Defaults to all stages.',
     ),
   labels: labels
     .optional()
@@ -32,7 +32,7 @@ const scopeInput = {
     .max(apiLimits.scope)
     .optional()
     .describe(
-      'Environments that the stage may belong to; any or none if absent.',
+      'The stage must belong to one of these environments. By default, the environment is ignored.',
     ),
 };
 
@@ -43,10 +43,14 @@ export const policyRequestFields = {
   ...scopeInput,
   autoPromotion: flag
     .optional()
-    .describe('Left out: it says nothing about automatic promotion.'),
+    .describe(
+      'Optional. If omitted, the policy does not affect automatic promotion.',
+    ),
   autoRollback: flag
     .optional()
-    .describe('Left out: it says nothing about automatic rollback.'),
+    .describe(
+      'Optional. If omitted, the policy does not affect automatic rollback.',
+    ),
   rollbackGracePeriod: z
     .union([z.string().max(50), z.number()])
     .optional()
@@ -70,11 +74,15 @@ export const policyRequestFields = {
     .max(apiLimits.position)
     .optional()
     .describe(
-      'Order among the policies of the database; lower first. Default: 0.',
+      'Order among the policies in the database, lowest first. Defaults to 0.',
     ),
 };
 
-/** What an administrator says about a policy. @public */
+/**
+ * Request to create or replace a policy.
+ *
+ * @public
+ */
 export type PolicyRequest = Fields<typeof policyRequestFields>;
 
 /** @public */
@@ -90,27 +98,31 @@ export const timeWindowInputSchema = z.union([
     duration: z.string().describe('Duration, such as `8h`.'),
     timeZone: z
       .string()
-      .describe('Time zone, by its IANA name. Default: UTC.')
+      .describe('IANA time zone name. Defaults to UTC.')
       .optional(),
   }),
   z.strictObject({
     from: z
       .string()
-      .describe('Start. Without it, the window has always been open.')
+      .describe('Start time. If omitted, the window has always been open.')
       .optional(),
     to: z
       .string()
-      .describe('End. Without it, the window never closes.')
+      .describe('End time. If omitted, the window never closes.')
       .optional(),
   }),
 ]);
 
-/** A span of time as in a `window` gate of a document. @public */
+/**
+ * A time window, in the format of a `window` gate.
+ *
+ * @public
+ */
 export type TimeWindowInput = z.infer<typeof timeWindowInputSchema>;
 
 /**
- * The shape of a window, for the description of the API. What is wrong with one
- * is said by the engine, by the rules of `window` gates.
+ * Used only for the OpenAPI document. The engine validates windows with the
+ * rules of `window` gates.
  */
 const { $schema, ...windowShape } = z.toJSONSchema(timeWindowInputSchema);
 
@@ -123,20 +135,24 @@ const fullRef = entityRef.transform((ref, context) => {
   try {
     return stringifyEntityRef(parseEntityRef(ref));
   } catch {
-    context.addIssue('must be an entity reference, as in group:default/web');
+    context.addIssue('must be an entity reference, such as group:default/web');
     return z.NEVER;
   }
 });
 
-/** An empty list could mean all or none, so it is refused. */
+/** Rejects an empty list, which could mean either all or none. */
 const chosen = (value: z.ZodType<string, string>, most: number) =>
   z
     .array(value)
-    .min(1, 'must not be empty. Leave it out instead')
+    .min(1, 'must not be empty. Omit it instead')
     .max(most, `must have at most ${most} entries. Create several freezes`)
     .optional();
 
-/** Gives entity references in full and in lower case. @public */
+/**
+ * Normalizes entity references to their full, lowercase form.
+ *
+ * @public
+ */
 export const freezeSelectionInputSchema: Schema<FreezeSelection> =
   z.strictObject({
     entityRefs: chosen(fullRef, apiLimits.freezeEntities),
@@ -150,11 +166,15 @@ export const freezeScopeRequestFields = {
   selection: freezeSelectionInputSchema
     .optional()
     .describe(
-      'Only the `entityRefs` and what the `owners` own, and only in the `environments`. Here, a stage without an environment counts under its own name.',
+      'Limits the freeze to the `entityRefs` and the entities of the `owners`, in the `environments`. A stage without an environment is matched by its own name.',
     ),
 };
 
-/** What a freeze is to apply to. @public */
+/**
+ * The entities and stages that a freeze applies to.
+ *
+ * @public
+ */
 export type FreezeScopeRequest = Fields<typeof freezeScopeRequestFields>;
 
 /** @internal */
@@ -169,14 +189,18 @@ export const freezeRequestFields = {
   windows: z.array(anyWindow).min(1).max(apiLimits.windows),
 };
 
-/** What an administrator says about a freeze. @public */
+/**
+ * Request to create or replace a freeze.
+ *
+ * @public
+ */
 export type FreezeRequest = Fields<typeof freezeRequestFields>;
 
 /** @public */
 export const freezeRequestSchema: Schema<FreezeRequest> =
   z.strictObject(freezeRequestFields);
 
-/** What the engine reads further than its size. */
+/** Only the size is limited here; the engine validates the content. */
 const places = jsonOf<Partial<OwnedPlaces>>({
   bytes: apiLimits.predicateBytes,
   depth: apiLimits.metadataDepth,
@@ -187,19 +211,19 @@ export const environmentRequestFields = {
   name,
   title: line(apiLimits.name).optional(),
   description: prose(apiLimits.reason).optional(),
-  color: line(7).optional().describe('As in `#c62828`.'),
+  color: line(7).optional().describe('Hex color, such as `#c62828`.'),
   entityRef: entityRef
     .optional()
-    .describe('Entity of the catalog that stands for it.'),
+    .describe('Catalog entity that represents the environment.'),
   owners: z
     .array(entityRef)
     .max(apiLimits.scope)
     .optional()
-    .describe('Groups and users who release there.'),
+    .describe('Groups and users who release to the environment.'),
   owns: places
     .optional()
     .describe(
-      'What only its stages reach: `repositories`, `hosts`, `clusters`, `secrets`, `topics`, `targets` and `senders`, as in the configuration.',
+      'Resources that only its stages can access: `repositories`, `hosts`, `clusters`, `secrets`, `topics`, `targets` and `senders`, as in the configuration.',
     ),
   position: z
     .number()
@@ -208,11 +232,15 @@ export const environmentRequestFields = {
     .max(apiLimits.position)
     .optional()
     .describe(
-      'Order among the environments of the database; the strictest last. Those of the configuration are always stricter. Default: 0.',
+      'Order among the environments in the database, the strictest last. Configured environments are always stricter. Defaults to 0.',
     ),
 };
 
-/** What an administrator says about an environment. @public */
+/**
+ * Request to create or replace an environment.
+ *
+ * @public
+ */
 export type EnvironmentRequest = Fields<typeof environmentRequestFields>;
 
 /** @public */

@@ -32,15 +32,21 @@ export const stagePermissionsFields = {
   abort: flag,
   clear: flag,
   hold: flag,
-  reject: flag.describe('Reject freight here, and withdraw that.'),
-  approve: flag.describe(
-    'Approve what gates ask approval for, as far as the gates let them.',
+  reject: flag.describe(
+    'Reject freight in the stage, and withdraw rejections.',
   ),
-  override: flag.describe('Break glass.'),
+  approve: flag.describe(
+    'Approve at approval gates, subject to their list of approvers.',
+  ),
+  override: flag.describe('Override gates and freezes.'),
   reportCondition: flag,
 };
 
-/** What the caller may do in a stage. @public */
+/**
+ * The caller's permissions in a stage.
+ *
+ * @public
+ */
 export type StagePermissions = Fields<typeof stagePermissionsFields>;
 
 /** @public */
@@ -65,11 +71,15 @@ export const autoPromotionViewFields = {
     .describe('Freight that would be, or is about to be, promoted.'),
   reason: candidateReasonSchema
     .optional()
-    .describe('Where nothing is promoted.'),
+    .describe('Why no freight is being promoted.'),
   message: text,
 };
 
-/** Why a stage promotes on its own, or does not. @public */
+/**
+ * Status of automatic promotion in a stage.
+ *
+ * @public
+ */
 export type AutoPromotionView = Fields<typeof autoPromotionViewFields>;
 
 /** @public */
@@ -79,16 +89,20 @@ export const autoRollbackViewFields = {
   gracePeriod: z
     .number()
     .optional()
-    .describe('Milliseconds that a failure must last.'),
+    .describe('How long a failure must last, in milliseconds.'),
   message: text,
 };
 
-/** Whether a stage goes back on its own when it loses its health. @public */
+/**
+ * Status of automatic rollback in a stage.
+ *
+ * @public
+ */
 export type AutoRollbackView = Fields<typeof autoRollbackViewFields>;
 
 /** @public */
 export const boardGateFields = {
-  id: text.describe('Id of its requirement in decisions.'),
+  id: text.describe("Id of the gate's requirement in decisions."),
   gate: gateSchema,
   policy: text
     .optional()
@@ -96,7 +110,7 @@ export const boardGateFields = {
 };
 
 /**
- * A gate as a page shows it.
+ * A gate of a stage on the board.
  *
  * @public
  */
@@ -117,13 +131,21 @@ export const stageEnvironmentFields = {
   title: text.optional(),
   color: text.optional(),
   entityRef: text.optional(),
-  owners: z.array(text).describe('Groups and users who release there.'),
+  owners: z
+    .array(text)
+    .describe('Groups and users who release to the environment.'),
   reason: text
     .optional()
-    .describe('A sentence: what makes the stage belong to it.'),
+    .describe(
+      'A sentence that explains why the stage belongs to the environment.',
+    ),
 };
 
-/** The environment of a stage, as a page shows it. @public */
+/**
+ * The environment of a stage on the board.
+ *
+ * @public
+ */
 export type StageEnvironment = Fields<typeof stageEnvironmentFields>;
 
 const stageEnvironment: Schema<StageEnvironment> = z.object(
@@ -137,60 +159,62 @@ export const boardStageFields = {
   labels: texts,
   environment: stageEnvironment
     .optional()
-    .describe('The environment whose rules it is under.'),
+    .describe('The environment whose rules apply to the stage.'),
   controlFlow: flag,
   requests: z.array(freightRequestSchema),
-  upstreams: z
-    .array(text)
-    .describe('Names of all stages that it takes freight from.'),
+  upstreams: z.array(text).describe('Names of all upstream stages.'),
   targets: z.array(
     z.object({ ...targetFields, state: targetStateSchema.optional() }),
   ),
   requiredTargets: z.number(),
   gates: z
     .array(boardGate)
-    .describe('Those of the document, and those that policies add.'),
+    .describe('Gates from the document and from policies.'),
   freezes: z
     .array(freezeSchema)
-    .describe('Freezes that are meant for the stage, open now or later.'),
+    .describe('Active and upcoming freezes that apply to the stage.'),
   current: z.array(currentFreightSchema),
   run: stageRunSchema.optional().describe("The stage's newest run."),
   tasks: z
     .array(stageTaskSchema)
-    .describe("Tasks of that run's present round."),
+    .describe('Tasks of the current round of that run.'),
   conditions: z.array(conditionSchema),
   healthy: z
     .array(text)
     .optional()
-    .describe('Types of the conditions that its health consists of.'),
-  promotion: promotionSchema.optional().describe('The one that runs.'),
-  queue: z.array(promotionSchema).describe('Pending ones, next first.'),
-  lastPromotion: promotionSchema.optional().describe('The newest that ended.'),
+    .describe('Condition types that determine the health of the stage.'),
+  promotion: promotionSchema.optional().describe('The running promotion.'),
+  queue: z
+    .array(promotionSchema)
+    .describe('Pending promotions, in queue order.'),
+  lastPromotion: promotionSchema
+    .optional()
+    .describe('The most recent finished promotion.'),
   asks: z
     .array(decisionSchema)
     .optional()
     .describe(
-      'Approvals that running steps ask for, each as a decision with one requirement.',
+      'Approvals requested by running steps, each as a decision with one requirement.',
     ),
   autoPromotion,
   autoRollback,
   holds: z.array(holdSchema),
-  overrides: z.array(overrideSchema).describe('Overrides that count now.'),
+  overrides: z.array(overrideSchema).describe('Active overrides.'),
   suggestion: decisionSchema
     .optional()
     .describe(
-      'The decision for the freight that the button offers: the newest eligible one that is newer than what is current; where none is eligible the newest that can be requested, or else the newest that is newer, whose decision then says why not; where nothing is newer what is current. One of `failures` only where nothing else is newer. Absent when the pipeline has no freight of a requested origin.',
+      'Decision for the freight that the promote button suggests. Among freight newer than the current one, this is the newest eligible freight, otherwise the newest that can be requested, otherwise the newest. Freight in `failures` is suggested only if there is no other newer freight. If nothing is newer, this is the current freight. Absent if the pipeline has no freight from a requested origin.',
     ),
   rollback: decisionSchema
     .optional()
     .describe(
-      'The decision for the freight to go back to: what was verified there last before what is current, and has not failed or been rejected there since. Absent where there is none.',
+      'Decision for the rollback target: the last freight verified in the stage before the current one that has not failed or been rejected there since. Absent if there is none.',
     ),
   failures: z
     .array(stageFailureSchema)
     .optional()
     .describe(
-      'Freight whose latest attempt in the stage failed, newest first. Absent where there is none.',
+      'Freight whose latest attempt in the stage failed, newest first. Absent if there is none.',
     ),
   permissions: stagePermissions,
 };
@@ -206,12 +230,12 @@ export const originNoteFields = {
   origin: text,
   message: text.describe('Full sentences.'),
   failed: flag.describe(
-    'It could not look; else nothing counts of what is there.',
+    'True if discovery failed; false if it found nothing that matches.',
   ),
 };
 
 /**
- * Why an origin finds no freight.
+ * Explains why an origin discovers no freight.
  *
  * @public
  */
@@ -222,13 +246,13 @@ const originNote: Schema<OriginNote> = z.object(originNoteFields);
 /** @public */
 export const boardFields = {
   pipeline: pipelineSummarySchema,
-  at: timestamp.describe('The instant that all decisions were taken for.'),
+  at: timestamp.describe('The time at which all decisions were evaluated.'),
   origins: z.array(text),
   originNotes: z
     .array(originNote)
     .optional()
     .describe(
-      'Of origins that look for freight themselves; absent when all find some.',
+      'Notes on origins that discover no freight. Absent if there are none.',
     ),
   stages: z.array(boardStageSchema),
   freight: z.array(freightWithStatusSchema).describe('Newest first.'),
@@ -236,11 +260,9 @@ export const boardFields = {
     .array(freightWithStatusSchema)
     .optional()
     .describe(
-      'Freight that is not among `freight` but that a stage names: what it runs, what is promoted to it, what its targets report, what it may take next.',
+      'Freight that is not in `freight` but that a stage refers to: current, being promoted, reported by a target, or suggested next.',
     ),
-  freightTotal: z
-    .number()
-    .describe('How many freight the pipeline has in all.'),
+  freightTotal: z.number().describe('Total number of freight in the pipeline.'),
   nextFreightCursor: text.optional(),
   permissions: z.object({
     createFreight: flag,
@@ -250,7 +272,7 @@ export const boardFields = {
 };
 
 /**
- * Everything that the entity tab shows, in one call.
+ * All the data shown on the entity tab.
  *
  * @public
  */

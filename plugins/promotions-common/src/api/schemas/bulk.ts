@@ -7,7 +7,7 @@ import { pipelineNameSchema } from './pipeline';
 import { id, line, name } from './text';
 
 const search = line(1000).describe(
-  'A version, commit, image, digest or change request, or its address.',
+  'A version, commit, image, digest or change request, or its URL.',
 );
 
 /** @public */
@@ -23,12 +23,18 @@ export const versionPlaceFields = {
   state: z
     .enum(['runs', 'arrives', 'reported', 'waits', 'ran'])
     .describe(
-      '`arrives`: its promotion runs. `reported`: the last report of a target names it, though it is not current. `waits`: its promotion is pending, or a gate is asked about it.',
+      '`arrives`: its promotion is running. `reported`: a target last reported it, although it is not current. `waits`: its promotion is pending, or it is waiting at a gate.',
     ),
-  since: timestamp.optional().describe('Of `ran`: when it left.'),
+  since: timestamp
+    .optional()
+    .describe('For `ran`, the time it left the stage.'),
 };
 
-/** Where freight is, was, or is about to be. @public */
+/**
+ * A stage that freight is in, was in, or is about to enter.
+ *
+ * @public
+ */
 export type VersionPlace = Fields<typeof versionPlaceFields>;
 
 const named = { id: text, version: text };
@@ -40,18 +46,26 @@ export const versionHitFields = {
     .array(
       z.object({
         ...named,
-        artifacts: z.array(artifactSchema).describe('Those that were found.'),
+        artifacts: z
+          .array(artifactSchema)
+          .describe('The artifacts that match the search.'),
         places: z.array(z.object(versionPlaceFields)),
         rejections: z.array(z.object(rejectionFields)),
       }),
     )
     .describe(
-      'Newest first: the newest ten, and all that has a place other than `ran`.',
+      'Newest first. Includes the ten newest matches, and all matches with a state other than `ran`.',
     ),
-  total: z.number().describe('How much freight of the pipeline was found.'),
+  total: z
+    .number()
+    .describe('Total number of matching freight in the pipeline.'),
 };
 
-/** What a search has found in one pipeline. @public */
+/**
+ * Version search results for one pipeline.
+ *
+ * @public
+ */
 export type VersionHit = Fields<typeof versionHitFields>;
 
 /** @public */
@@ -60,15 +74,15 @@ export const versionHitSchema: Schema<VersionHit> = z.object(versionHitFields);
 /** @public */
 export const bulkQueryFields = {
   action: z.enum(['promote', 'approve', 'reject', 'rollBack']),
-  pipeline: anyOf(id)
-    .unwrap()
-    .describe('Up to 100 ids, with commas between them.'),
+  pipeline: anyOf(id).unwrap().describe('Up to 100 comma-separated ids.'),
   environment: name
     .optional()
-    .describe('Only its stages. Required without `search`.'),
+    .describe(
+      'Limits the plan to the stages of this environment. Required without `search`.',
+    ),
   search: search
     .optional()
-    .describe('For `reject` and `rollBack`: what is to be taken out.'),
+    .describe('For `reject` and `rollBack`, the version to remove.'),
 };
 
 /** @public */
@@ -77,22 +91,27 @@ export type BulkQuery = Fields<typeof bulkQueryFields>;
 /** @public */
 export const bulkRowFields = {
   pipeline: pipelineNameSchema,
-  stage: text.optional().describe('The whole pipeline if absent.'),
+  stage: text
+    .optional()
+    .describe('Absent if the row applies to the whole pipeline.'),
   offer: z
     .enum(['go', 'request', 'refused', 'nothing'])
     .describe(
       '`go`: it can be done now. `request`: the promotion can be requested, and waits. `nothing`: there is nothing to do.',
     ),
-  message: text.optional().describe('Why, for a person.'),
+  message: text.optional().describe('Human-readable reason.'),
   freight: z
     .object(named)
     .optional()
-    .describe('What to promote, approve or reject, or to go back to.'),
+    .describe('The freight to promote, approve, reject or roll back to.'),
   replaces: z
     .object(named)
     .optional()
-    .describe('What the stage runs of the same origin.'),
-  seen: z.array(text).optional().describe('Ids of all that the stage runs.'),
+    .describe("The stage's current freight from the same origin."),
+  seen: z
+    .array(text)
+    .optional()
+    .describe('Ids of all current freight in the stage.'),
   gates: z
     .array(text)
     .optional()
@@ -101,12 +120,16 @@ export const bulkRowFields = {
     .array(text)
     .optional()
     .describe(
-      'Where a step asks: ids of the other members that it asks about.',
+      'For an approval step, the ids of the other members that the approval covers.',
     ),
   decision: decisionSchema.optional(),
 };
 
-/** What an action would do in one stage. @public */
+/**
+ * The planned effect of a bulk action on one stage.
+ *
+ * @public
+ */
 export type BulkRow = Fields<typeof bulkRowFields>;
 
 /** @public */

@@ -17,10 +17,15 @@ export const ruleReachFields = {
         stages: z.array(text),
       }),
     )
-    .describe('The first of the pipelines, by name.'),
+    .describe('The first pipelines, sorted by name.'),
 };
 
-/** What a freeze or window applies to, as far as the caller sees it. @public */
+/**
+ * The pipelines and stages that a freeze or window applies to, limited to those
+ * that the caller can read.
+ *
+ * @public
+ */
 export type RuleReach = Fields<typeof ruleReachFields>;
 
 const reach: Schema<RuleReach> = z.object(ruleReachFields);
@@ -30,10 +35,14 @@ export const freezePreviewFields = {
   ...ruleReachFields,
   missed: z
     .array(text)
-    .describe('Selected entities of which no stage would be frozen.'),
+    .describe('Selected entities in which no stage would be frozen.'),
 };
 
-/** What a freeze would apply to now. @public */
+/**
+ * The pipelines and stages that a freeze would currently apply to.
+ *
+ * @public
+ */
 export type FreezePreview = Fields<typeof freezePreviewFields>;
 
 /** @internal */
@@ -47,35 +56,48 @@ export const calendarQueryFields = {
     .string()
     .regex(/^2\d{3}-(0[1-9]|1[0-2])$/, 'must be a month such as 2026-12')
     .optional()
-    .describe('Such as `2026-12`. Default: the present one.'),
+    .describe('Month, such as `2026-12`. Defaults to the current month.'),
   timeZone: line(apiLimits.name)
     .optional()
-    .describe('In which days begin and end, by its IANA name. Default: UTC.'),
+    .describe(
+      'IANA time zone that determines day boundaries. Defaults to UTC.',
+    ),
 };
 
-/** One month of a part of the fleet. @public */
+/**
+ * Selects a month and a subset of the fleet.
+ *
+ * @public
+ */
 export type CalendarQuery = Fields<typeof calendarQueryFields>;
 
-const span = { from: timestamp, to: timestamp.describe('Not included.') };
+const span = {
+  from: timestamp,
+  to: timestamp.describe('End time, exclusive.'),
+};
 
 /** @public */
 export const calendarRuleFields = {
   kind: z
     .enum(['freeze', 'open', 'closed'])
     .describe(
-      'What holds during the spans. A window gate is `open` if it has `allow`, and `closed` if it has only `deny`.',
+      'The state during the spans. A window gate is `open` if it has `allow`, and `closed` if it has only `deny`.',
     ),
-  name: text.describe('Of equal gates, that of the first.'),
+  name: text.describe('For identical gates, the name of the first.'),
   reason: text.optional(),
   endedAt: timestamp
     .optional()
-    .describe('When somebody ended or replaced the freeze.'),
-  policies: z.array(text).describe('Those that make the gate mandatory.'),
-  timeZones: z.array(text).describe('Those of its schedules.'),
-  spans: z.array(z.object(span)).describe('Within the month, ascending.'),
+    .describe('When the freeze was ended or replaced.'),
+  policies: z.array(text).describe('Policies that make the gate mandatory.'),
+  timeZones: z.array(text).describe('Time zones of its schedules.'),
+  spans: z
+    .array(z.object(span))
+    .describe('Time spans within the month, in ascending order.'),
   cutAt: timestamp
     .optional()
-    .describe('It changes too often: spans from then on are left out.'),
+    .describe(
+      'Set if there are too many spans. Spans from this time on are omitted.',
+    ),
   reach,
 };
 
@@ -94,7 +116,11 @@ export const plannedReleaseFields = {
   at: timestamp,
 };
 
-/** A requested promotion that waits for nothing but a known time. @public */
+/**
+ * A requested promotion that is only waiting for a known time.
+ *
+ * @public
+ */
 export type PlannedRelease = Fields<typeof plannedReleaseFields>;
 
 const planned: Schema<PlannedRelease> = z.object(plannedReleaseFields);
@@ -103,10 +129,12 @@ const planned: Schema<PlannedRelease> = z.object(plannedReleaseFields);
 export const calendarDayFields = {
   date: text,
   ...span,
-  deployments: z.number().describe('Rollbacks included.'),
-  failures: z.number().describe('How many of the deployments failed.'),
+  deployments: z
+    .number()
+    .describe('Number of deployments, including rollbacks.'),
+  failures: z.number().describe('Number of failed deployments.'),
   planned: z.number(),
-  plannedItems: z.array(planned).describe('The earliest 100.'),
+  plannedItems: z.array(planned).describe('The first 100 planned releases.'),
 };
 
 /** The releases of one day. @public */
@@ -120,8 +148,10 @@ export const calendarFields = {
   days: z.array(day),
   rules: z
     .array(rule)
-    .describe('Freezes first, then the windows of the most stages; up to 200.'),
-  moreRules: z.number().describe('How many are left out.'),
+    .describe(
+      'Up to 200 rules: freezes first, then the windows that apply to the most stages.',
+    ),
+  moreRules: z.number().describe('Number of omitted rules.'),
 };
 
 /** Windows, freezes and releases of one month. @public */

@@ -18,14 +18,18 @@ export const changedCommitFields = {
   commit: text.describe('Full hash of the commit.'),
   subject: text,
   author: text,
-  at: timestamp.describe('When it was committed.'),
+  at: timestamp.describe('Commit time.'),
   url: text.optional(),
   changeRequest: changeRequest
     .optional()
-    .describe('The pull or merge request that it came with.'),
+    .describe('The pull or merge request that introduced the commit.'),
 };
 
-/** A commit that comes to a stage, or is taken back. @public */
+/**
+ * A commit that a promotion adds to a stage or reverts.
+ *
+ * @public
+ */
 export type ChangedCommit = Fields<typeof changedCommitFields>;
 
 const changedCommit: Schema<ChangedCommit> = z.object(changedCommitFields);
@@ -33,28 +37,34 @@ const changedCommit: Schema<ChangedCommit> = z.object(changedCommitFields);
 /** @public */
 export const artifactChangesFields = {
   artifact: text.describe('Key within the freight.'),
-  repository: text.describe('Name of the artifact if it has no repository.'),
+  repository: text.describe(
+    "The artifact's repository, or its name if it has none.",
+  ),
   url: text.optional(),
   from: text
     .optional()
     .describe(
-      'Version in the stage, of a commit its full hash. Absent if it has none.',
+      'Version in the stage (the full hash for a commit). Absent if there is none.',
     ),
-  to: text.describe('Version in the freight, of a commit its full hash.'),
+  to: text.describe('Version in the freight (the full hash for a commit).'),
   compareUrl: text.optional(),
   direction: z
     .enum(['forward', 'back', 'diverged', 'unknown'])
     .describe(
-      '`back`: `commits` are taken back. `diverged`: some are also taken back, as `message` says.',
+      '`back`: the `commits` are reverted. `diverged`: some commits are added and others reverted; see `message`.',
     ),
   commits: z.array(changedCommit).describe('Newest first, at most 250.'),
-  more: z.number().describe('Commits that were left out.'),
+  more: z.number().describe('Number of omitted commits.'),
   message: text
     .optional()
-    .describe('A sentence: why the commits are not known, or not all.'),
+    .describe('Explains why the commit list is missing or incomplete.'),
 };
 
-/** What changes of one artifact. @public */
+/**
+ * The changes to one artifact.
+ *
+ * @public
+ */
 export type ArtifactChanges = Fields<typeof artifactChangesFields>;
 
 const artifactChanges: Schema<ArtifactChanges> = z.object(
@@ -65,18 +75,22 @@ const artifactChanges: Schema<ArtifactChanges> = z.object(
 export const freightChangesFields = {
   from: text
     .optional()
-    .describe('Id of the freight of the same origin in the stage.'),
+    .describe("Id of the stage's current freight from the same origin."),
   to: text.describe('Id of the freight.'),
   repositories: z.array(artifactChanges).describe('One for each artifact.'),
   unfinished: z
     .literal(true)
     .optional()
     .describe(
-      'A repository is still being read, which may take minutes the first time. Ask again to get its commits.',
+      'Set while a repository is still being fetched, which can take minutes the first time. Repeat the request to get its commits.',
     ),
 };
 
-/** What changes in a stage with freight. @public */
+/**
+ * The changes that freight would bring to a stage.
+ *
+ * @public
+ */
 export type FreightChanges = Fields<typeof freightChangesFields>;
 
 /** @public */
@@ -101,11 +115,15 @@ export const previewRequestSchema: Schema<PreviewRequest> =
 export const fileDiffFields = {
   repository: text,
   path: text,
-  diff: text.describe('In the unified format of git.'),
-  truncated: z.boolean().optional().describe('The diff is longer.'),
+  diff: text.describe('Unified diff, as produced by Git.'),
+  truncated: z.boolean().optional().describe('Whether the diff was truncated.'),
 };
 
-/** How a promotion changes a file. @public */
+/**
+ * The changes that a promotion makes to one file.
+ *
+ * @public
+ */
 export type FileDiff = Fields<typeof fileDiffFields>;
 
 const fileDiff: Schema<FileDiff> = z.object(fileDiffFields);
@@ -118,7 +136,7 @@ export const previewFields = {
     .describe('Id of the first step that cannot run in a preview.'),
   message: text
     .optional()
-    .describe('A sentence: why files are missing, if some are.'),
+    .describe('Explains why files are missing, if any are.'),
 };
 
 /** The files that a promotion would change. @public */

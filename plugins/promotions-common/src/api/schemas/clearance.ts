@@ -24,11 +24,9 @@ export const approveFields = {
   stage: name,
   freight: freightRef,
   with: companions.describe(
-    'For a step, which asks once about a whole set: refuse it unless these are the other members. At a gate it has no effect.',
+    'For an approval step, which covers a whole set: the expected other members. The request fails if they differ. Ignored for gates.',
   ),
-  gate: gateId.describe(
-    'Id of the requirement: the gate that is decided about.',
-  ),
+  gate: gateId.describe('Requirement id of the gate.'),
   decision: z.enum(['approve', 'reject']),
   comment: prose(apiLimits.reason).optional(),
   plan: reviewedPlan,
@@ -46,16 +44,16 @@ export const overrideRequestFields = {
   stage: name,
   freight: freightRef,
   with: companions.describe(
-    'The other members of its set, for which the same is overridden.',
+    'The other members of the set, which get the same overrides.',
   ),
   gates: z
     .array(gateId)
     .min(1)
     .max(apiLimits.gates)
-    .describe('Ids of requirements: gates and freezes.'),
+    .describe('Requirement ids of the gates and freezes.'),
   reason: why,
   expiresAt: instant.describe(
-    'At most as far ahead as the configuration allows.',
+    'Expiry time, within the configured maximum duration.',
   ),
   plan: reviewedPlan,
 };
@@ -78,26 +76,30 @@ export const inboxItemFields = {
   freight: freightSchema,
   replaces: freightSchema
     .optional()
-    .describe('What the stage runs of the same origin.'),
+    .describe("The stage's current freight from the same origin."),
   with: z
     .array(
       z.object({ freight: freightSchema, replaces: freightSchema.optional() }),
     )
     .optional()
     .describe(
-      'The other members of its set, which ship with it, and what each replaces.',
+      'The other members of the set, and the freight that each replaces.',
     ),
   promotion: promotionSchema
     .optional()
-    .describe('The pending promotion; absent where a policy would promote.'),
+    .describe(
+      'The pending promotion. Absent if a policy would create the promotion.',
+    ),
   gates: z
     .array(text)
-    .describe('Ids of the requirements that the caller may decide about now.'),
+    .describe(
+      'Ids of the requirements that the caller can approve or reject now.',
+    ),
   decision: decisionSchema,
 };
 
 /**
- * Something that waits for approval, as one who may approve it sees it.
+ * A pending approval in an approver's inbox.
  *
  * @public
  */

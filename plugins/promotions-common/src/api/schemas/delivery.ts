@@ -11,34 +11,49 @@ export const deploymentFields = {
   entityRef: text,
   stage: text,
   environment: text,
-  final: flag.describe('Its pipeline ended in the stage at that time.'),
+  final: flag.describe(
+    'Whether the stage was a final stage of its pipeline at the time.',
+  ),
   freight: text,
   version: text,
-  at: timestamp.describe('When the steps of its promotion had succeeded.'),
+  at: timestamp.describe('When the steps of the promotion succeeded.'),
   kind: z
     .enum(['change', 'repeat', 'rollback'])
     .describe(
-      '`rollback`: older than what it replaced. `repeat`: it, or newer freight, was live in the stage before.',
+      '`rollback`: the freight is older than the freight it replaced. `repeat`: the same or newer freight was live in the stage before.',
     ),
   liveAt: timestamp
     .optional()
-    .describe('When enough targets ran it and were healthy.'),
+    .describe(
+      'When the required targets were running the freight and healthy.',
+    ),
   committedAt: timestamp
     .optional()
-    .describe('The oldest known commit that it brought to the stage.'),
-  leadTimeMs: z.number().optional().describe('From `committedAt` to `liveAt`.'),
+    .describe(
+      'Time of the oldest known commit that the deployment added to the stage.',
+    ),
+  leadTimeMs: z
+    .number()
+    .optional()
+    .describe('Time from `committedAt` to `liveAt`.'),
   failure: z
     .enum(['deployment', 'verification', 'rolledBack'])
     .optional()
-    .describe('What went wrong first.'),
+    .describe('The first failure.'),
   restoreTimeMs: z
     .number()
     .optional()
-    .describe('From `at` until the stage passed its verification again.'),
-  archived: flag.describe('Its promotion is no longer at `/promotions/{id}`.'),
+    .describe('Time from `at` until the stage passed verification again.'),
+  archived: flag.describe(
+    'Whether the promotion was archived and is no longer available at `/promotions/{id}`.',
+  ),
 };
 
-/** Freight that a promotion brought into a stage. @public */
+/**
+ * A deployment of freight to a stage by a promotion.
+ *
+ * @public
+ */
 export type Deployment = Fields<typeof deploymentFields>;
 
 /** @public */
@@ -51,16 +66,22 @@ export const deliveryFilterFields = {
   final: z
     .stringbool()
     .optional()
-    .describe('`true`: only the stages in which their pipelines end.'),
-  from: instant.optional().describe('Default: 30 days before `to`.'),
+    .describe('If `true`, includes only the final stages of each pipeline.'),
+  from: instant
+    .optional()
+    .describe('Start time. Defaults to 30 days before `to`.'),
   to: instant
     .optional()
     .describe(
-      'Not included; at most 731 days after `from`. Default: the end of today in UTC.',
+      'End time, exclusive; at most 731 days after `from`. Defaults to the end of the current UTC day.',
     ),
 };
 
-/** A part of the fleet in a range of time. @public */
+/**
+ * Selects a subset of the fleet and a time range.
+ *
+ * @public
+ */
 export type DeliveryFilter = Fields<typeof deliveryFilterFields>;
 
 /** @public */
@@ -69,16 +90,18 @@ export const deploymentQueryFields = {
   failed: z
     .stringbool()
     .optional()
-    .describe('Only those that did, or did not.'),
+    .describe('`true` returns only failed deployments; `false` excludes them.'),
   rollbacks: z
     .stringbool()
     .optional()
-    .describe('`true`: only rollbacks; `false`: none, as in the metrics.'),
+    .describe(
+      '`true` returns only rollbacks; `false` excludes them, as the metrics do.',
+    ),
   sort: z
     .enum(['newest', 'oldest', 'leadTime', 'restoreTime'])
     .optional()
     .describe(
-      'Default: `newest`. By a duration: the slowest first, those without one last.',
+      'Defaults to `newest`. Durations sort longest first, and deployments without one last.',
     ),
   ...pageFields,
 };
@@ -92,7 +115,7 @@ export const deliveryQueryFields = {
   groupBy: z
     .enum(['environment', 'owner', 'system'])
     .optional()
-    .describe('Default: `environment`.'),
+    .describe('Defaults to `environment`.'),
 };
 
 /** @public */
@@ -107,18 +130,30 @@ const durations = z.object({
 
 /** @public */
 export const deliveryFiguresFields = {
-  deployments: z.number().describe('Without rollbacks, as all that follows.'),
-  deploymentsPerDay: z.number().describe('Of the days that have begun.'),
+  deployments: z
+    .number()
+    .describe(
+      'Number of deployments. This and the other metrics exclude rollbacks.',
+    ),
+  deploymentsPerDay: z
+    .number()
+    .describe('Average per day, ignoring future days.'),
   leadTime: durations.describe(
-    '`unknown`: changes that went live without the time of a new commit.',
+    '`unknown` counts changes that went live without a known commit time.',
   ),
   failures: z.number(),
   failureRate: z.number().optional().describe('From 0 to 1.'),
-  restoreTime: durations.describe('`unknown`: not restored yet.'),
+  restoreTime: durations.describe(
+    '`unknown` counts failures that are not restored yet.',
+  ),
   rollbacks: z.number(),
 };
 
-/** The four delivery metrics of some deployments. @public */
+/**
+ * The four delivery metrics for a set of deployments.
+ *
+ * @public
+ */
 export type DeliveryFigures = Fields<typeof deliveryFiguresFields>;
 
 /** @public */
@@ -131,12 +166,12 @@ export const deliveryMetricsFields = {
       z.object({ from: timestamp, to: timestamp, ...deliveryFiguresFields }),
     )
     .describe(
-      'Days in a range of up to 45 days, weeks up to 200 days, else four weeks.',
+      'Periods are one day for a range of up to 45 days, one week for up to 200 days, and otherwise four weeks.',
     ),
   groups: z
     .array(z.object({ key: text.optional(), ...deliveryFiguresFields }))
     .describe(
-      'Most deployments first. Without `key`: what has no owner or system.',
+      'Sorted by number of deployments, descending. The group without `key` has no owner or system.',
     ),
 };
 

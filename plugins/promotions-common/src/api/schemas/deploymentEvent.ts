@@ -5,18 +5,18 @@ import { apiLimits, entityRef, id, instant, line, link, prose } from './text';
 
 /** @public */
 export const deploymentEventFields = {
-  id: line(255).describe('Unique per sender; the same id again does nothing.'),
-  at: instant.describe('When it happened.'),
+  id: line(255).describe(
+    'Unique per sender. An event with a duplicate id is ignored.',
+  ),
+  at: instant.describe('Time of the event.'),
   entityRef: entityRef
     .optional()
     .describe(
-      'Entity of the pipeline; one of this and `pipeline` is required.',
+      'Entity that the pipeline belongs to. Either this or `pipeline` is required.',
     ),
   pipeline: id
     .optional()
-    .describe(
-      'Id of the pipeline, or its name where `entityRef` is given too.',
-    ),
+    .describe('Id of the pipeline, or its name if `entityRef` is also set.'),
   stage: line(apiLimits.reference),
   target: line(apiLimits.reference),
   revision: line(255),
@@ -33,7 +33,7 @@ export const deploymentEventFields = {
 export type DeploymentEvent = Fields<typeof deploymentEventFields>;
 
 /**
- * A deployment event as it came in: what is missing is told, not assumed.
+ * A deployment event as received, which may lack a revision.
  *
  * @public
  */
@@ -42,8 +42,8 @@ export type IncomingDeployment = Omit<DeploymentEvent, 'revision'> & {
 };
 
 /**
- * A missing or empty revision, and names that no stage or target can have, are
- * understood; the engine answers that they are impossible.
+ * Accepts a missing or empty revision and invalid stage or target names, so
+ * that the engine can reject them with status 422.
  *
  * @public
  */
@@ -54,7 +54,7 @@ export const deploymentEventSchema: Schema<IncomingDeployment> = z
   })
   .refine(
     event => event.entityRef !== undefined || event.pipeline !== undefined,
-    { message: 'must have an entityRef, a pipeline or both' },
+    { message: 'must include an entityRef, a pipeline or both' },
   );
 
 /** @public */

@@ -7,10 +7,19 @@ const errorFields = {
   response: z.object({ statusCode: z.number() }),
 };
 
-/** Backstage's error shape. @public */
+/**
+ * Backstage's standard error response.
+ *
+ * @public
+ */
 export const errorSchema = z.object(errorFields);
 
-/** Backstage's error shape with the decision that refused. @public */
+/**
+ * Backstage's standard error response, plus the decision that blocked the
+ * promotion.
+ *
+ * @public
+ */
 export const refusedSchema = z.object({
   ...errorFields,
   decision: decisionSchema,

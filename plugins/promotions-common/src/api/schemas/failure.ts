@@ -11,7 +11,11 @@ export const failureKindSchema = z.enum([
   'rollback',
 ]);
 
-/** What of a release has failed. @public */
+/**
+ * The part of a release that failed.
+ *
+ * @public
+ */
 export type FailureKind = z.infer<typeof failureKindSchema>;
 
 /** @public */
@@ -21,10 +25,10 @@ export const stageFailureFields = {
   promotionId: text.optional(),
   runId: text.optional(),
   what: failureKindSchema.describe(
-    '`promotion` and `deployment`: it failed to arrive. `tasks`: a blocking promotion task failed. `health`: it was rolled back because it became unhealthy. `rollback`: it was rolled back on request.',
+    '`promotion` and `deployment`: the freight failed to deploy. `tasks`: a blocking promotion task failed. `health`: it was rolled back because it became unhealthy. `rollback`: it was rolled back on request.',
   ),
-  message: text.describe('Why, in sentences.'),
-  url: text.optional().describe('Where to read more.'),
+  message: text.describe('Human-readable cause.'),
+  url: text.optional().describe('Link to details.'),
 };
 
 /**

@@ -2,14 +2,18 @@ import { z } from 'zod';
 import { Fields } from '../../model/fields';
 import { apiLimits, entityRef, line, name } from './text';
 
-/** Values in a query, with commas between them; any may match. @internal */
+/**
+ * A comma-separated query parameter that matches any of its values.
+ *
+ * @internal
+ */
 export const anyOf = <T>(value: z.ZodType<T, string>) =>
   z
     .string()
     .transform(text => text.split(','))
     .pipe(z.array(value).max(apiLimits.scope))
     .optional()
-    .describe('One value, or several with commas between them.');
+    .describe('One or more comma-separated values.');
 
 /** @public */
 export const fleetFilterFields = {
@@ -23,8 +27,14 @@ export const fleetFilterFields = {
   mine: z
     .stringbool()
     .optional()
-    .describe('`true`: only what the caller or one of their groups owns.'),
+    .describe(
+      "If `true`, includes only entities owned by the caller or the caller's groups.",
+    ),
 };
 
-/** A part of the fleet: what meets all fields that are given. @public */
+/**
+ * Selects the pipelines that match all given fields.
+ *
+ * @public
+ */
 export type FleetFilter = Fields<typeof fleetFilterFields>;

@@ -49,7 +49,7 @@ const commitInput = z.strictObject({
   kind: z.literal('commit'),
   repository: line(512),
   commit: z.string().regex(/^([0-9a-f]{40}|[0-9a-f]{64})$/, {
-    message: 'must be the full hash of a commit, in lower case',
+    message: 'must be a full, lowercase commit hash',
   }),
   branch: line(255).optional(),
   tag: line(255).optional(),
@@ -77,8 +77,8 @@ export const artifactInputSchema = z.discriminatedUnion('kind', [
 ]);
 
 /**
- * An artifact as a caller names it. Without a `name` it gets one from its
- * repository, or from the pipeline.
+ * An artifact in a request. `name` defaults to one derived from the repository
+ * or the pipeline.
  *
  * @public
  */
@@ -122,7 +122,7 @@ export type UpdateFreightRequest = Fields<typeof updateFreightFields>;
 export const updateFreightSchema: Schema<UpdateFreightRequest> = z
   .strictObject(updateFreightFields)
   .refine(value => Object.values(value).some(field => field !== undefined), {
-    message: 'must have an alias, metadata or labels',
+    message: 'must include an alias, metadata or labels',
   });
 
 /** @public */
@@ -141,7 +141,7 @@ export const clearFreightSchema: Schema<ClearFreightRequest> =
 
 /** @public */
 export const rejectFreightFields = {
-  stage: name.optional().describe('The whole pipeline if absent.'),
+  stage: name.optional().describe('Defaults to the whole pipeline.'),
   freight: freightRef,
   reason: why,
 };

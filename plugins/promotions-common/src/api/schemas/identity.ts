@@ -10,7 +10,7 @@ export const pipelineIdentityFields = {
       z.object({
         pipeline: pipelineNameSchema
           .optional()
-          .describe('Absent if you may not see it.'),
+          .describe('Absent if you lack permission to read it.'),
         shared: z
           .array(text)
           .describe(
@@ -25,7 +25,11 @@ export const pipelineIdentityFields = {
     .describe('Why you cannot confirm the pipeline as new.'),
 };
 
-/** The earlier pipelines that a pipeline may continue. @public */
+/**
+ * The earlier pipelines that a pipeline can continue.
+ *
+ * @public
+ */
 export type PipelineIdentity = Fields<typeof pipelineIdentityFields>;
 
 /** @internal */

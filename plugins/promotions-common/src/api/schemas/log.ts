@@ -6,7 +6,7 @@ import { apiLimits } from './text';
 /** @public */
 export const logLineFields = {
   id: text,
-  step: z.number().describe('Place of the step in its promotion or task.'),
+  step: z.number().describe('Index of the step in its promotion or task.'),
   attempt: z.number(),
   at: timestamp,
   level: z.enum(['debug', 'info', 'warn', 'error']),
@@ -14,7 +14,7 @@ export const logLineFields = {
 };
 
 /**
- * One line that a step wrote.
+ * One log line of a step.
  *
  * @public
  */
@@ -30,7 +30,7 @@ export const logQueryFields = {
     .min(0)
     .max(apiLimits.steps)
     .optional()
-    .describe('Place of the step, from 0; all if left out.'),
+    .describe('Zero-based step index. Defaults to all steps.'),
   limit: limit(apiLimits.logLines),
   cursor: pageFields.cursor,
   wait: z.coerce
@@ -39,12 +39,12 @@ export const logQueryFields = {
     .max(apiLimits.logWait)
     .optional()
     .describe(
-      'Seconds for which the answer is held back until there is a line or the work has ended.',
+      'Maximum number of seconds to wait for a new line or for the work to end.',
     ),
 };
 
 /**
- * Which lines of a log.
+ * Selects lines of a log.
  *
  * @public
  */
@@ -54,12 +54,14 @@ export type LogQuery = Fields<typeof logQueryFields>;
 export const logPageFields = {
   items: z.array(logLine),
   cursor: text.optional(),
-  ended: flag.describe('The work has ended and nothing follows.'),
+  ended: flag.describe(
+    'Whether the work has ended and there are no more lines.',
+  ),
 };
 
 /**
- * Lines in the order in which they were written. As long as the work goes on,
- * more may follow: ask again with the cursor.
+ * Log lines, oldest first. Until `ended` is true, repeat the request with
+ * `cursor` to get more.
  *
  * @public
  */

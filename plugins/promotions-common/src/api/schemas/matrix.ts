@@ -13,10 +13,10 @@ export const matrixQueryFields = {
   state: anyOf(
     z.enum(
       [...STAGE_STATUSES, 'waiting', 'behind'],
-      'must be a state, such as unhealthy, verified or waiting. openapi.json lists all',
+      'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    'States with commas between them. A stage in one of the chosen environments has to be in one. `waiting`: for a person. `behind`: the first stage.',
+    'Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. `waiting`: waiting for approval. `behind`: behind the first stage.',
   ),
   name: line(apiLimits.reference)
     .optional()
@@ -24,21 +24,29 @@ export const matrixQueryFields = {
   order: z
     .enum(['name', 'owner', 'system'])
     .optional()
-    .describe('Default: `name`. Rows without an owner or system come last.'),
+    .describe('Defaults to `name`. Rows without an owner or system come last.'),
   limit: limit(apiLimits.matrixRows),
   cursor: pageFields.cursor,
 };
 
-/** Which rows of the matrix, in which order. @public */
+/**
+ * Filters, sorts and pages the rows of the matrix.
+ *
+ * @public
+ */
 export type MatrixQuery = Fields<typeof matrixQueryFields>;
 
 /** @public */
 export const matrixFreightFields = {
-  freight: text.describe('Its id.'),
+  freight: text.describe('Id of the freight.'),
   version: text,
 };
 
-/** Freight as the matrix names it. @public */
+/**
+ * A freight reference in the matrix.
+ *
+ * @public
+ */
 export type MatrixFreight = Fields<typeof matrixFreightFields>;
 
 const freight: Schema<MatrixFreight> = z.object(matrixFreightFields);
@@ -50,10 +58,16 @@ export const matrixCurrentFields = {
   since: timestamp,
   behind: z
     .number()
-    .describe('By how many versions of the origin the first stage is ahead.'),
+    .describe(
+      'Number of versions of the origin that the stage is behind the first stage.',
+    ),
 };
 
-/** What a stage runs of one origin. @public */
+/**
+ * The current freight of a stage from one origin.
+ *
+ * @public
+ */
 export type MatrixCurrent = Fields<typeof matrixCurrentFields>;
 
 const current: Schema<MatrixCurrent> = z.object(matrixCurrentFields);
@@ -62,9 +76,11 @@ const current: Schema<MatrixCurrent> = z.object(matrixCurrentFields);
 export const matrixStageFields = {
   name: text,
   state: status,
-  current: z.array(current).describe('One for each origin that it runs.'),
-  incoming: z.array(freight).describe('What is being promoted to it.'),
-  waiting: z.array(freight).describe('What waits for approval by a person.'),
+  current: z.array(current).describe('Current freight, one per origin.'),
+  incoming: z
+    .array(freight)
+    .describe('Freight that is being promoted to the stage.'),
+  waiting: z.array(freight).describe('Freight that is waiting for approval.'),
 };
 
 /** @public */
@@ -75,7 +91,7 @@ const stage: Schema<MatrixStage> = z.object(matrixStageFields);
 /** @public */
 export const matrixCellFields = {
   environment: text,
-  state: status.describe('The worst of its stages.'),
+  state: status.describe('The worst state of its stages.'),
   stages: z.array(stage).describe('At least one.'),
 };
 
@@ -87,15 +103,23 @@ const cell: Schema<MatrixCell> = z.object(matrixCellFields);
 /** @public */
 export const matrixRowFields = {
   pipelineId: text,
-  name: text.describe('Of the pipeline.'),
-  title: text.optional().describe('Of the pipeline.'),
+  name: text.describe('Name of the pipeline.'),
+  title: text.optional().describe('Title of the pipeline.'),
   entityRef: text,
   entityTitle: text.optional(),
-  owner: text.optional().describe('An entity reference; the first of several.'),
-  system: text.optional().describe('An entity reference.'),
+  owner: text
+    .optional()
+    .describe(
+      'Entity reference of the owner, or of the first owner if there are several.',
+    ),
+  system: text.optional().describe('Entity reference of the system.'),
   type: text.optional(),
-  broken: flag.describe('Its document has errors.'),
-  cells: z.array(cell).describe('Only where it has stages, upstream first.'),
+  broken: flag.describe('Whether the pipeline document has errors.'),
+  cells: z
+    .array(cell)
+    .describe(
+      'One cell per environment in which the pipeline has stages, upstream first.',
+    ),
 };
 
 /** One pipeline in the matrix. @public */
@@ -110,7 +134,11 @@ export const matrixColumnFields = {
   color: text.optional(),
 };
 
-/** An environment, or the name of stages that belong to none. @public */
+/**
+ * An environment, or a stage name for stages without an environment.
+ *
+ * @public
+ */
 export type MatrixColumn = Fields<typeof matrixColumnFields>;
 
 const column: Schema<MatrixColumn> = z.object(matrixColumnFields);
@@ -118,14 +146,18 @@ const column: Schema<MatrixColumn> = z.object(matrixColumnFields);
 /** @public */
 export const matrixPageFields = {
   items: z.array(row),
-  columns: z.array(column).describe('Those of these rows, upstream first.'),
+  columns: z
+    .array(column)
+    .describe('Columns of the returned rows, upstream first.'),
   nextCursor: text
     .optional()
-    .describe('Pass as `cursor` for the next page; absent on the last one.'),
+    .describe(
+      'Pass as `cursor` to get the next page. Absent on the last page.',
+    ),
   catchingUp: flag
     .optional()
     .describe(
-      'Many pipelines have just changed. Rows may be missing or out of date: ask again.',
+      'Set while many changed pipelines are being indexed. Rows may be missing or stale; repeat the request later.',
     ),
 };
 
@@ -145,7 +177,12 @@ export const fleetChoicesFields = {
   tags: z.array(text),
 };
 
-/** What the fleet can be filtered by, as far as the caller sees it. @public */
+/**
+ * The available fleet filter values, from the pipelines that the caller can
+ * read.
+ *
+ * @public
+ */
 export type FleetChoices = Fields<typeof fleetChoicesFields>;
 
 /** @internal */

@@ -9,37 +9,40 @@ const labelKey = z
       'must consist of letters, digits and . _ / -, and start and end with a letter or digit',
   });
 
-/** Labels as a caller may send them. @internal */
+/** @internal */
 export const labels = z
   .record(labelKey, line(apiLimits.labelValue).or(z.literal('')))
   .refine(value => Object.keys(value).length <= apiLimits.labels, {
     message: `must have at most ${apiLimits.labels} entries`,
   });
 
-/** Limits the size of JSON that is not read further here. */
+/** Limits the depth and size of arbitrary JSON. */
 function bounded<S extends z.ZodType>(
   schema: S,
   limits: { bytes: number; depth: number },
 ): S {
   return schema
     .refine(value => !isDeeperThan(limits.depth, value), {
-      message: `must be nested at most ${limits.depth} deep`,
+      message: `must be nested at most ${limits.depth} levels deep`,
       abort: true,
     })
     .refine(value => sizeOf(value) <= limits.bytes, {
-      message: `must have at most ${limits.bytes / 1024} KiB`,
+      message: `must be at most ${limits.bytes / 1024} KiB`,
     });
 }
 
-/** Metadata as a caller may send it: any JSON object of moderate size. @internal */
+/**
+ * Any JSON object within the metadata limits.
+ *
+ * @internal
+ */
 export const metadata = bounded(z.record(z.string(), z.unknown()), {
   bytes: apiLimits.metadataBytes,
   depth: apiLimits.metadataDepth,
 });
 
 /**
- * JSON that is not looked into: what a caller sends has limits, since somebody
- * else reads it further.
+ * Opaque JSON. Pass `limits` for request input, which is parsed later.
  *
  * @internal
  */
@@ -48,7 +51,7 @@ export function jsonOf<T>(limits?: { bytes: number; depth: number }) {
   return limits ? bounded(schema, limits) : schema;
 }
 
-/** Level by level, so that hostile nesting costs no stack. */
+/** Iterative, so that deep nesting cannot overflow the stack. */
 function isDeeperThan(max: number, value: unknown): boolean {
   let level = [value].filter(isContainer);
   for (let depth = 1; depth <= max && level.length > 0; depth++) {

@@ -3,7 +3,7 @@ import { TimelineEntry } from '../../model';
 import { Fields, Schema, text } from '../../model/fields';
 import { apiLimits } from './text';
 
-/** How many at the most. @internal */
+/** @internal */
 export const limit = (max: number) =>
   z.coerce.number().int().min(1).max(max).optional();
 
@@ -13,18 +13,22 @@ export const pageFields = {
   cursor: text
     .max(apiLimits.cursor)
     .regex(/^[A-Za-z0-9_=.:~-]+$/, {
-      message: 'must be the nextCursor of a previous answer',
+      message: 'must be the nextCursor of a previous response',
     })
     .optional(),
 };
 
-/** Which page of a listing. @public */
+/**
+ * Pagination parameters.
+ *
+ * @public
+ */
 export type PageQuery = Fields<typeof pageFields>;
 
 /** @public */
 export interface Page<T> {
   items: T[];
-  /** Pass as `cursor` for the next page; absent on the last one. */
+  /** Pass as `cursor` to get the next page. Absent on the last page. */
   nextCursor?: string;
 }
 
@@ -37,5 +41,7 @@ export const pageOf = <T>(item: Schema<T>): Schema<Page<T>> =>
     items: z.array(item),
     nextCursor: text
       .optional()
-      .describe('Pass as `cursor` for the next page; absent on the last one.'),
+      .describe(
+        'Pass as `cursor` to get the next page. Absent on the last page.',
+      ),
   });

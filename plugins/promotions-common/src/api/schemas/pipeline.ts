@@ -4,15 +4,19 @@ import { Fields, Schema, text, timestamp } from '../../model/fields';
 /** @public */
 export const documentErrorFields = {
   path: text.describe(
-    'Where in the document, as in `spec.stages[1].freight[0].origin`.',
+    'Path in the document, such as `spec.stages[1].freight[0].origin`.',
   ),
-  line: z.number().describe('1-based; 0 where the whole document is meant.'),
+  line: z
+    .number()
+    .describe(
+      'One-based line number, or 0 if the error applies to the whole document.',
+    ),
   column: z.number(),
-  message: text.describe('A sentence that says what is wrong and what to do.'),
+  message: text.describe('Describes the problem and how to fix it.'),
 };
 
 /**
- * One thing that is wrong with a pipeline document.
+ * A validation error in a pipeline document.
  *
  * @public
  */
@@ -23,19 +27,19 @@ const documentError: Schema<DocumentError> = z.object(documentErrorFields);
 /** @public */
 export const documentStatusFields = {
   ref: text.describe(
-    'The reference as resolved, such as `url:https://…/promotions.yaml`.',
+    'The resolved reference, such as `url:https://…/promotions.yaml`.',
   ),
-  url: text.optional().describe('Where a person can look at it.'),
+  url: text.optional().describe('Link for viewing the document.'),
   state: z.enum(['Good', 'Broken']),
   errors: z.array(documentError),
-  readAt: timestamp.optional().describe('The last attempt to read it.'),
+  readAt: timestamp.optional().describe('Time of the last read attempt.'),
   inForceSince: timestamp
     .optional()
-    .describe('When the document in force was read first.'),
+    .describe('When the active version of the document was first read.'),
 };
 
 /**
- * How the document of a pipeline fared when it was last read.
+ * The result of the last read of a pipeline document.
  *
  * @public
  */
@@ -48,12 +52,16 @@ export const pipelineNameFields = {
   id: text,
   entityRef: text,
   name: text.describe(
-    'From the document; from the reference until one was good.',
+    'Name from the document, or from its reference until a valid document has been read.',
   ),
   title: text.optional(),
 };
 
-/** What names a pipeline. @public */
+/**
+ * The fields that identify a pipeline.
+ *
+ * @public
+ */
 export type PipelineName = Fields<typeof pipelineNameFields>;
 
 /** @public */
@@ -74,7 +82,7 @@ export const pipelineSummaryFields = {
     .boolean()
     .optional()
     .describe(
-      'It resembles an earlier pipeline. Automatic promotion and rollback wait for a confirmation.',
+      'Whether the pipeline resembles an earlier one. Automatic promotion and rollback are paused until it is confirmed.',
     ),
   createdAt: timestamp,
   updatedAt: timestamp,

@@ -30,24 +30,26 @@ export const createPromotionFields = {
     .nullable()
     .optional()
     .describe(
-      'Refuse it unless this is what the stage runs of the same origin; null: unless it runs nothing. Also refuse it while other freight of the origin, or of one in `with`, is being promoted there.',
+      'The expected current freight from the same origin, or null for none. The request fails if it differs, or while other freight from this origin or an origin in `with` is being promoted to the stage.',
     ),
   seen: z
     .array(freightRef)
     .optional()
     .describe(
-      'All that the stage ran, or that was on its way there, when you looked. Refuse to replace, or to queue behind, other freight of the same origin; where the freight has arrived since, answer `existing`.',
+      'The current and incoming freight of the stage, as you last saw it. The request fails if it would replace, or queue behind, other freight from the same origin. If the requested freight has arrived since, the outcome is `existing`.',
     ),
   rollback: flag
     .optional()
     .describe(
-      'True: the promotion is a rollback from whatever the stage has or is receiving. False: refuse it if the stage has a newer version. By default, promoting an older version is a rollback.',
+      "If true, the promotion is a rollback from the stage's current or incoming freight. If false, the request fails if the stage has a newer version. By default, promoting an older version is a rollback.",
     ),
-  dryRun: flag.optional().describe('Decide and answer, but create nothing.'),
+  dryRun: flag
+    .optional()
+    .describe('Returns the decision without creating a promotion.'),
   request: flag
     .optional()
     .describe(
-      'Where it has to wait and nothing is Unmet, keep it Pending until it may start, instead of refusing it.',
+      'If the freight has to wait and no requirement is Unmet, creates a Pending promotion instead of failing.',
     ),
   override: z
     .array(gateId)
@@ -55,7 +57,7 @@ export const createPromotionFields = {
     .max(apiLimits.gates)
     .optional()
     .describe(
-      'Ids of gates and freezes to override for it, for the same reason, which is then required. Needs `promotions.gate.override` too. Where it is refused all the same, nothing is overridden.',
+      'Ids of gates and freezes to override for this promotion. Requires `reason` and the `promotions.gate.override` permission. If the request still fails, nothing is overridden.',
     ),
   plan: reviewedPlan,
 };
@@ -72,7 +74,7 @@ export const createPromotionResponseFields = {
   outcome: z
     .enum(['created', 'existing', 'dryRun'])
     .describe(
-      '`existing`: the freight is pending or running in the stage already, or has arrived there since `seen`.',
+      '`existing`: a promotion of the freight is already pending or running in the stage, or the freight has arrived since `seen`.',
     ),
   promotion: promotionSchema.optional(),
   decision: decisionSchema,
@@ -104,25 +106,29 @@ export const promotionDetailsFields = {
   passedOver: z
     .array(text)
     .optional()
-    .describe('Ids of failed steps despite which the promotion went on.'),
+    .describe('Ids of failed steps that did not stop the promotion.'),
   pipeline: pipelineNameSchema,
   run: stageRunSchema
     .optional()
-    .describe('What followed once its steps had succeeded.'),
-  tasks: z.array(stageTaskSchema).describe('Of the present round of the run.'),
+    .describe('The stage run that followed the steps.'),
+  tasks: z
+    .array(stageTaskSchema)
+    .describe('Tasks of the current round of the run.'),
   freightDetails: z.array(freightSchema),
   replaces: z
     .array(freightSchema)
-    .describe('What the stage ran of the same origins when it was created.'),
+    .describe(
+      "The stage's freight from the same origins when the promotion was created.",
+    ),
   asks: z
     .array(decisionSchema)
     .optional()
     .describe(
-      'What its steps ask people now, each as a decision of one requirement.',
+      'Approvals that its steps are requesting, each as a decision with one requirement.',
     ),
   permissions: z.object({
     abort: flag,
-    approve: flag.optional().describe('Left out where nothing is asked.'),
+    approve: flag.optional().describe('Absent if no approval is requested.'),
   }),
 };
 

@@ -15,13 +15,17 @@ export const stageRunDetailsFields = {
   pipeline: pipelineNameSchema,
   tasks: z
     .array(stageTaskSchema)
-    .describe('Of all rounds, newest round first, then by phase and place.'),
+    .describe(
+      'Tasks of all rounds, newest round first, then by phase and position.',
+    ),
   permissions: z.object({
     rerun: z
       .array(taskPhaseSchema)
-      .describe('What the caller may run again now; empty while it cannot be.'),
+      .describe(
+        'Phases that the caller can rerun now. Empty if there are none.',
+      ),
     abort: flag.describe(
-      'Whether the caller may end it, and there is something to end.',
+      'Whether the run can be aborted and the caller has permission to do so.',
     ),
   }),
 };
@@ -58,12 +62,12 @@ export const taskDetailsSchema: Schema<TaskDetails> =
 
 /** @public */
 export const rerunRequestFields = {
-  phase: taskPhaseSchema.optional().describe('Default: `verification`.'),
+  phase: taskPhaseSchema.optional().describe('Defaults to `verification`.'),
 };
 
 /**
- * What is to be run again: the verification, and the promotion tasks after it,
- * or the promotion tasks alone.
+ * Selects what to rerun: the verification followed by the promotion tasks, or
+ * only the promotion tasks.
  *
  * @public
  */

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
 /**
- * The schema itself where it describes exactly the type: each may stand for
- * the other and both have the same keys, optional ones included. Otherwise
- * `never`, so that the compiler refuses the schema.
+ * Resolves to `S` if its output and `T` are mutually assignable and have the
+ * same keys, including optional ones. Otherwise `never`, which causes a compile
+ * error.
  */
 type Describing<T, S extends z.ZodType> = [T, z.output<S>] extends [
   z.output<S>,
@@ -15,8 +15,7 @@ type Describing<T, S extends z.ZodType> = [T, z.output<S>] extends [
   : never;
 
 /**
- * Ties a schema to the type that it must describe: the two cannot drift apart
- * without the compiler saying so.
+ * Checks at compile time that a schema matches a type exactly.
  *
  * @example
  * ```ts

@@ -20,18 +20,18 @@ export const engineHealthFields = {
       }),
     )
     .describe(
-      'What waits to be looked at, and how long the oldest has waited.',
+      'The length of each queue, and how long its oldest item has waited.',
     ),
   asked: z
     .object({ senders: z.number(), failing: z.number() })
     .optional()
     .describe(
-      'Senders whose controllers are asked what runs; absent where there are none.',
+      'Senders whose controllers are polled for deployments. Absent if there are none.',
     ),
 };
 
 /**
- * How far the engine is behind.
+ * The health and backlog of the engine.
  *
  * @public
  */
@@ -60,7 +60,7 @@ export const archivedRecordFields = {
 };
 
 /**
- * Something of the history that was moved into the archive, as it was.
+ * An archived history record, with its original content.
  *
  * @public
  */

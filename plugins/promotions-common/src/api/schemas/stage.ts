@@ -35,8 +35,12 @@ export const reportConditionFields = {
   url: link.optional(),
   target: name
     .optional()
-    .describe('The one target that it is about; the whole stage if absent.'),
-  freight: freightRef.optional().describe('The freight that it is about.'),
+    .describe(
+      'The target that the condition applies to. Defaults to the whole stage.',
+    ),
+  freight: freightRef
+    .optional()
+    .describe('The freight that the condition applies to.'),
   ttl: duration
     .optional()
     .describe('Duration, such as `10m`, after which the condition expires.'),
@@ -51,7 +55,7 @@ export const reportConditionSchema: Schema<ReportConditionRequest> =
 
 /** @public */
 export const decisionsFields = {
-  at: timestamp.describe('The instant that all were taken for.'),
+  at: timestamp.describe('The time at which all decisions were evaluated.'),
   items: z.array(decisionSchema),
 };
 

@@ -1,5 +1,5 @@
-/** Fits into a request, also as a text of JSON. */
+/** Fits in a request body, even when escaped as a JSON string. */
 export const MAX_TEMPLATE_BYTES = 128 * 1024;
 
-/** Fits into an integer of the database. */
+/** Fits in a database integer column. */
 export const MAX_TEMPLATE_VERSION = 999_999_999;

@@ -23,28 +23,34 @@ const predicate = jsonOf<JsonValue>({
 
 /** @public */
 export const templateRolloutFields = {
-  version: version.describe('For all components that `next` does not select.'),
+  version: version.describe(
+    'Version for all components that `next` does not select.',
+  ),
   next: z
     .strictObject({
       version,
       entities: predicate.describe(
-        'Filter predicate of the catalog; all entities if absent.',
+        'Catalog filter predicate. Defaults to all entities.',
       ),
       share: z
         .number()
         .min(0)
         .max(100)
         .optional()
-        .describe('Percent of those entities. Default: 100.'),
+        .describe('Percentage of those entities. Defaults to 100.'),
     })
     .optional()
-    .describe('Another version for some components.'),
+    .describe('A different version for a subset of the components.'),
   assign: predicate.describe(
-    'Filter predicate of the components that get the template without an annotation; none if absent.',
+    'Filter predicate that selects components to get the template without an annotation. Defaults to none.',
   ),
 };
 
-/** Who gets which version of a template. @public */
+/**
+ * Defines which components get which version of a template.
+ *
+ * @public
+ */
 export type TemplateRollout = Fields<typeof templateRolloutFields>;
 
 /** @public */
@@ -82,26 +88,36 @@ export const templateVersionSchema: Schema<TemplateVersion> = z.object(
 /** @public */
 export const templateDifferenceFields = {
   path: text,
-  before: text.optional().describe('Absent if it is added.'),
-  after: text.optional().describe('Absent if it is removed.'),
+  before: text.optional().describe('Absent if the value is added.'),
+  after: text.optional().describe('Absent if the value is removed.'),
 };
 
-/** One place at which a pipeline would change. @public */
+/**
+ * One change to a pipeline document.
+ *
+ * @public
+ */
 export type TemplateDifference = Fields<typeof templateDifferenceFields>;
 
 /** @public */
 export const templateEffectFields = {
   entityRef: text,
   outcome: z.enum(['broken', 'removed', 'added', 'changed']),
-  from: text.optional().describe('The template in use, as in `service@1`.'),
+  from: text.optional().describe('The template in use, such as `service@1`.'),
   to: text.optional(),
   differences: z
     .array(z.object(templateDifferenceFields))
-    .describe('Empty, like `errors`, unless the caller may see all stages.'),
+    .describe(
+      'This and `errors` are empty unless the caller can read all stages.',
+    ),
   errors: z.array(z.object(documentErrorFields)),
 };
 
-/** What a roll-out does to one component. @public */
+/**
+ * The effect of a rollout on one component.
+ *
+ * @public
+ */
 export type TemplateEffect = Fields<typeof templateEffectFields>;
 
 const effect: Schema<TemplateEffect> = z.object(templateEffectFields);
@@ -118,7 +134,11 @@ export const templatePreviewFields = {
   effects: z.array(effect).describe('The first 50 of each outcome.'),
 };
 
-/** What a roll-out would do. @public */
+/**
+ * The effects that a rollout would have.
+ *
+ * @public
+ */
 export type TemplatePreview = Fields<typeof templatePreviewFields>;
 
 /** @public */
@@ -131,22 +151,28 @@ export const templateSummaryFields = {
   name: text,
   versions: z
     .array(z.object({ ...templateVersionFields, components: count }))
-    .describe('The oldest first, each with how many components run on it.'),
+    .describe('Oldest first, each with the number of components that use it.'),
   rollout: templateRolloutSchema,
   rolloutSource: source,
   previous: templateRolloutSchema
     .optional()
-    .describe('Set this again to take the last roll-out back.'),
+    .describe('The previous rollout. Set it again to revert the last one.'),
   changedBy: text.optional(),
   changedAt: timestamp.optional(),
   rollingOut: flag,
   components: count,
-  pending: count.describe('Components that the roll-out has not reached yet.'),
+  pending: count.describe(
+    'Number of components that the rollout has not reached yet.',
+  ),
   broken: count,
-  failures: z.array(effect).describe('The first 50 of the broken ones.'),
+  failures: z.array(effect).describe('The first 50 broken components.'),
 };
 
-/** A template, and how far its roll-out is. @public */
+/**
+ * A template and the progress of its rollout.
+ *
+ * @public
+ */
 export type TemplateSummary = Fields<typeof templateSummaryFields>;
 
 /** @public */
@@ -156,7 +182,11 @@ export const templateListSchema: Schema<{ items: TemplateSummary[] }> =
 /** @public */
 export const templateAssignmentFields = { template: text, entities: json };
 
-/** Which components get a template without an annotation. @public */
+/**
+ * Selects the components that get a template without an annotation.
+ *
+ * @public
+ */
 export type TemplateAssignment = Fields<typeof templateAssignmentFields>;
 
 /** @public */

@@ -9,8 +9,8 @@ import {
 import { parseDuration } from '../../time';
 
 /**
- * Nothing that a database, a log or a screen trips over: no control characters
- * and no halves of a surrogate pair. Line breaks and tabs only where `lines`.
+ * Rejects control characters and lone surrogates, which break databases, logs
+ * and terminals. Optionally allows line breaks and tabs.
  */
 function isPlain(value: string, lines: boolean): boolean {
   return !(lines ? /(?![\n\r\t])[\p{Cc}\p{Cs}]/u : /[\p{Cc}\p{Cs}]/u).test(
@@ -19,7 +19,7 @@ function isPlain(value: string, lines: boolean): boolean {
 }
 
 /**
- * Text that a caller may send: one line, not empty.
+ * A non-empty, single-line string.
  *
  * @internal
  */
@@ -29,11 +29,11 @@ export const line = (max: number) =>
     .min(1)
     .max(max)
     .refine(value => isPlain(value, false), {
-      message: 'must not have control characters',
+      message: 'must not contain control characters',
     });
 
 /**
- * Text that a caller may send, with line breaks.
+ * A string that may contain line breaks.
  *
  * @internal
  */
@@ -42,10 +42,14 @@ export const prose = (max: number) =>
     .string()
     .max(max)
     .refine(value => isPlain(value, true), {
-      message: 'must not have control characters',
+      message: 'must not contain control characters',
     });
 
-/** Limits of requests, in characters unless told otherwise. @public */
+/**
+ * Request limits, in characters unless stated otherwise.
+ *
+ * @public
+ */
 export const apiLimits = {
   name: 63,
   reference: 253,
@@ -57,11 +61,11 @@ export const apiLimits = {
   metadataDepth: 16,
   cursor: 1024,
   pageSize: 100,
-  /** Rows of the matrix in one answer. */
+  /** Matrix rows per response. */
   matrixRows: 1000,
-  /** Lines of a log in one answer. */
+  /** Log lines per response. */
   logLines: 1000,
-  /** Seconds for which a log may be waited for. */
+  /** Longest wait for new log lines, in seconds. */
   logWait: 20,
   /** Steps of one promotion or task. */
   steps: 1000,
@@ -69,11 +73,11 @@ export const apiLimits = {
   idempotencyKey: 255,
   eventBytes: 64 * 1024,
   predicateBytes: 8 * 1024,
-  /** Gates of one policy, or overridden together. */
+  /** Gates per policy or override request. */
   gates: 50,
-  /** Names of stages in the scope of a policy or a freeze. */
+  /** Stage names in the scope of a policy or freeze. */
   scope: 100,
-  /** Entities that one freeze names. */
+  /** Entity references per freeze. */
   freezeEntities: 2000,
   windows: 50,
   windowBytes: 1024,
@@ -94,7 +98,7 @@ export const freightRef = z
   .regex(/^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/, {
     message: 'must be the id or alias of freight',
   })
-  .describe('Id, or alias.');
+  .describe('Freight id or alias.');
 
 /** Id of a pipeline, promotion, run or task. @internal */
 export const id = z
@@ -105,7 +109,11 @@ export const id = z
 /** `kind:namespace/name`. @internal */
 export const entityRef = line(apiLimits.reference);
 
-/** An instant, as in `2026-09-01T12:00:00Z`. @internal */
+/**
+ * An ISO 8601 timestamp, such as `2026-09-01T12:00:00Z`.
+ *
+ * @internal
+ */
 export const instant = z.iso
   .datetime({
     offset: true,
@@ -113,7 +121,11 @@ export const instant = z.iso
   })
   .max(40);
 
-/** A duration, as in `1h30m`. @internal */
+/**
+ * A duration, such as `1h30m`.
+ *
+ * @internal
+ */
 export const duration = z
   .string()
   .max(64)
@@ -129,7 +141,7 @@ function isDuration(value: string): boolean {
   }
 }
 
-/** A reason that has to be given. @internal */
+/** @internal */
 export const why = prose(apiLimits.reason).refine(text => text.trim() !== '', {
   message: 'must not be blank',
 });
@@ -141,15 +153,17 @@ export const why = prose(apiLimits.reason).refine(text => text.trim() !== '', {
  */
 export const gateId = line(apiLimits.reference);
 
-/** Type of a condition. @internal */
+/** @internal */
 export const conditionType = z
   .string()
   .regex(CONDITION_TYPE_PATTERN, { message: CONDITION_TYPE_HELP })
-  .refine(value => !isInherited(value), { message: 'must be another type' });
+  .refine(value => !isInherited(value), {
+    message: 'is reserved; use another type',
+  });
 
 /**
- * Type of a condition that is kept, which may be one of an origin, such as
- * `RolledBack:app`. Only promotions themselves report those.
+ * Type of a stored condition. Includes per-origin types such as
+ * `RolledBack:app`, which only promotions report.
  *
  * @internal
  */
@@ -161,32 +175,38 @@ export const keptConditionType = z
     ),
     { message: CONDITION_TYPE_HELP },
   )
-  .refine(value => !isInherited(value), { message: 'must be another type' });
+  .refine(value => !isInherited(value), {
+    message: 'is reserved; use another type',
+  });
 
-/** A pattern of whole texts, to be part of another. */
+/** Strips the anchors, so that the pattern can be embedded in another. */
 function inner({ source }: RegExp): string {
   return source.replace(/^\^|\$$/g, '');
 }
 
 /**
- * Id of a policy or a freeze: one of the configuration has its name in it.
+ * Id of a policy or freeze. Ids of configured ones contain their name.
  *
  * @internal
  */
 export const administrationId = line(apiLimits.reference);
 
-/** A link that a page may show: never a script. @internal */
+/**
+ * Only HTTP(S) URLs, so that a rendered link cannot run a script.
+ *
+ * @internal
+ */
 export const link = z
   .url({
     protocol: /^https?$/,
-    message: 'must be an http or https address',
+    message: 'must be an http or https URL',
   })
   .max(2048)
   .refine(value => isPlain(value, false), {
-    message: 'must not have control characters',
+    message: 'must not contain control characters',
   });
 
-/** So that the ids of a set fit into one entry of an index. */
+/** Limited so that the ids of a set fit in one database index entry. */
 export const MAX_TOGETHER = 20;
 
 export const companions = z
@@ -194,7 +214,7 @@ export const companions = z
   .max(MAX_TOGETHER - 1)
   .optional()
   .describe(
-    'Freight of other origins, at most one of each, that goes with it: all in one promotion, or none.',
+    'Freight from other origins, at most one per origin, to promote atomically with it.',
   );
 
 export const reviewedPlan = z
@@ -202,5 +222,5 @@ export const reviewedPlan = z
   .max(apiLimits.reference)
   .optional()
   .describe(
-    'The `plan` of the decision about `freight` that you reviewed. The request is refused if the plan has changed since.',
+    'The `plan` of the decision that you reviewed for `freight`. The request fails if the plan has changed since.',
   );

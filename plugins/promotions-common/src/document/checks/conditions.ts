@@ -63,7 +63,7 @@ function scopeOf(watch: Cursor, reach?: DocumentReach): ExpressionScope {
   };
 }
 
-/** The variables that the document alone determines. */
+/** Returns the variables whose values are known from the document alone. */
 function staticVariables(
   stage: Cursor,
   watch: Cursor,

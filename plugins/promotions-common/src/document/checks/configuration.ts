@@ -16,9 +16,9 @@ import { Path } from '../path';
 import { DocumentNeeds, DocumentReach, StepProblem } from '../registry';
 import { Report } from '../Report';
 
-/** A configuration that belongs to a step or a source. */
+/** Options for validating the configuration of a step or source. */
 export interface ConfigurationCheck {
-  /** Where it stands, which may be nowhere: then it is an empty map. */
+  /** The configuration. If it is absent, it is treated as an empty map. */
   config: Cursor;
   schema: z.ZodType;
   /** The keys that accept secrets. Defaults to all. */
@@ -26,16 +26,19 @@ export interface ConfigurationCheck {
   /** The bundle whose parameters the configuration can use. */
   bundle?: StepBundle;
   needs?: (config: unknown) => DocumentNeeds;
-  /** What of a good configuration is wrong where it stands. */
+  /**
+   * Reports context-dependent problems in a configuration that passed the
+   * schema.
+   */
   problems?: (config: unknown) => StepProblem[];
   reach?: DocumentReach;
   report: Pick<Report, 'add'>;
 }
 
 /**
- * Checks a configuration that is taken as it is written.
+ * Validates a configuration that does not support expressions.
  *
- * @returns what the schema makes of it, if it is good
+ * @returns the parsed configuration, if it is valid
  */
 export function checkLiteralConfiguration(
   check: ConfigurationCheck,
@@ -47,7 +50,7 @@ export function checkLiteralConfiguration(
   for (const path of templatedPaths(config.value)) {
     report.add(
       [...config.path, ...path],
-      'Subscriptions do not support `${{ }}`. Write the value itself, but never a secret: credentials belong in a grant.',
+      'Subscriptions do not support `${{ }}`. Use a literal value, and put credentials in a grant.',
     );
   }
   const checked = checkSchema(schema, config.value ?? {});
@@ -62,9 +65,9 @@ export function checkLiteralConfiguration(
 }
 
 /**
- * Checks a configuration whose expressions are filled in later: their syntax,
- * and the rest of the configuration as far as it is known. What depends on
- * `vars` alone is known.
+ * Validates a configuration whose expressions are evaluated later: their
+ * syntax, and all values that are already known. Expressions that only use
+ * `vars` count as known.
  */
 export function checkTemplatedConfiguration(
   check: ConfigurationCheck & { scope: ExpressionScope; vars: unknown },
@@ -78,10 +81,10 @@ export function checkTemplatedConfiguration(
 }
 
 /**
- * Checks a configuration as far as it is known already.
+ * Validates the parts of a configuration whose values are already known.
  *
- * @param check - `known` are the variables whose values are known; `place`
- * tells where what is at a path of the configuration can be mended
+ * @param check - `known` holds the known variables; `place` maps a
+ * configuration path to the document path to report errors at
  */
 export function checkFilledIn(
   check: ConfigurationCheck & {
@@ -127,14 +130,14 @@ function checkSecretFields(
       }
     }
   } catch (error) {
-    // The check of the expressions reports these.
+    // `checkExpressions` reports these errors.
     if (!(error instanceof ExpressionError)) {
       throw error;
     }
   }
 }
 
-/** All expressions in a value can be read, and name only what is in scope. */
+/** Checks that all expressions in a value parse and use only names in scope. */
 export function checkExpressions(
   value: Cursor,
   scope: ExpressionScope,
@@ -146,7 +149,7 @@ export function checkExpressions(
   }
 }
 
-/** What will be reached is granted; only what is known can be asked about. */
+/** Checks that the grants allow every resource that is known statically. */
 function checkNeeds(
   check: ConfigurationCheck & { place?(path: Path): Path },
   data: unknown,
@@ -196,14 +199,14 @@ function ask(
   return hasTemplate(url) ? undefined : answer(url);
 }
 
-/** The value with every text filled in that names nothing but what is known. */
+/** Renders every string that uses only known variables, and keeps the rest. */
 export function fillIn(
   value: unknown,
   known: Record<string, unknown>,
 ): unknown {
   chargeNode(value);
   if (typeof value === 'string') {
-    // Most text has no expression, and need not be read for that.
+    // Fast path: most strings have no expression.
     if (!value.includes('${{')) {
       return value;
     }
@@ -227,7 +230,7 @@ export function fillIn(
   return value;
 }
 
-/** Whether something of a value is not known yet. */
+/** Whether a value contains an expression. */
 export function hasTemplate(value: unknown): boolean {
   return templatedPaths(value).length > 0;
 }
@@ -243,7 +246,7 @@ function templatedPaths(value: unknown): Path[] {
   }
 }
 
-/** Where a text stands in a value. */
+/** Returns the path of a string within a value. */
 export function findText(value: unknown, text: string): Path | undefined {
   chargeNode(value);
   if (value === text) {

@@ -2,14 +2,14 @@ import { Cursor } from '../Cursor';
 import { Path } from '../path';
 import { Report } from '../Report';
 
-/** One place where something says that it needs another. */
+/** A dependency, and the path that declares it. */
 export interface Edge {
   from: string;
   to: string;
   path: Path;
 }
 
-/** No stage gets its freight, by whatever way, from itself. */
+/** Checks that the stage graph has no cycles. */
 export function checkCycles(spec: Cursor, report: Report) {
   const order = spec
     .get('stages')
@@ -18,17 +18,14 @@ export function checkCycles(spec: Cursor, report: Report) {
   for (const cycle of findCycles(order, readEdges(spec))) {
     report.add(
       cycle[0].path,
-      `The stages take freight from each other in a cycle: ${wayAlong(
+      `The stages form a cycle: ${wayAlong(
         cycle,
       )}. Remove one of these requests.`,
     );
   }
 }
 
-/**
- * The circles in which edges lead back to where they come from, each from what
- * comes first in the order.
- */
+/** Finds cycles, each starting at the node that comes first in `order`. */
 export function findCycles(
   order: string[],
   edges: ReadonlyMap<string, Edge[]>,
@@ -40,20 +37,20 @@ export function findCycles(
   });
 }
 
-/** `a → b → a` */
+/** Formats a cycle as `a → b → a`. */
 export function wayAlong(cycle: Edge[]): string {
   const names = cycle.map(edge => edge.from);
   return [...names, names[0]].join(' → ');
 }
 
-/** The circle as it is read from what comes first in the document. */
+/** Rotates a cycle to start at the node that comes first in `order`. */
 function fromFirst(cycle: Edge[], order: string[]): Edge[] {
   const places = cycle.map(edge => order.indexOf(edge.from));
   const first = places.indexOf(Math.min(...places));
   return [...cycle.slice(first), ...cycle.slice(0, first)];
 }
 
-/** Freight flows from the upstream to the stage that names it. */
+/** Edges point from an upstream stage to its downstream stages. */
 function readEdges(spec: Cursor): Map<string, Edge[]> {
   const edges = new Map<string, Edge[]>();
   for (const stage of spec.get('stages').items()) {
@@ -72,10 +69,7 @@ function readEdges(spec: Cursor): Map<string, Edge[]> {
   return edges;
 }
 
-/**
- * Walks depth first with a stack of its own; the first edge that leads back
- * onto the way is the last one of a circle.
- */
+/** Iterative depth-first search. The first back edge closes the cycle. */
 function findCycle(
   start: string,
   edges: ReadonlyMap<string, Edge[]>,

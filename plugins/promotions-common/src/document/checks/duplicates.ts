@@ -4,20 +4,20 @@ import { Report } from '../Report';
 import { shown } from '../suggest';
 import { unique, uniqueTexts } from './unique';
 
-/** Nothing that has a name is there twice; gates are looked at with `checkGates`. */
+/** Checks that names are unique. `checkGates` covers gate names. */
 export function checkDuplicates(spec: Cursor, report: Report) {
   unique(spec.get('origins').items(), report, {
-    what: 'an origin',
+    what: 'origin',
     key: 'name',
   });
-  unique(spec.get('stages').items(), report, { what: 'a stage', key: 'name' });
+  unique(spec.get('stages').items(), report, { what: 'stage', key: 'name' });
   for (const stage of spec.get('stages').items()) {
     unique(stage.get('targets').items(), report, {
-      what: 'a target',
+      what: 'target',
       key: 'name',
     });
     unique(stage.get('promotion').get('steps').items(), report, {
-      what: 'a step',
+      what: 'step',
       key: 'id',
       otherwise: (_, index) => defaultStepId(index),
     });
@@ -34,9 +34,9 @@ function checkRequests(stage: Cursor, report: Report) {
     if (origin.text !== undefined && seen.has(origin.text)) {
       report.add(
         origin.path,
-        `The stage already requests the origin ${shown(
+        `The stage already requests origin ${shown(
           origin.text,
-        )}. Put all of its sources into one request.`,
+        )}. Combine its sources into one request.`,
       );
     }
     seen.add(origin.text ?? '');
@@ -51,12 +51,10 @@ function checkWatches(stage: Cursor, report: Report) {
     const target = watch.get('target').text;
     const key = `${type.text}\n${target ?? ''}`;
     if (type.text !== undefined && seen.has(key)) {
-      const whose = target ? ` of the target ${shown(target)}` : '';
+      const whose = target ? ` for target ${shown(target)}` : '';
       report.add(
         type.path,
-        `The condition ${shown(
-          type.text,
-        )}${whose} is already watched. Give this one another type.`,
+        `Duplicate condition ${shown(type.text)}${whose}. Use another type.`,
       );
     }
     seen.add(key);

@@ -9,13 +9,13 @@ import { checkLiteralConfiguration } from './configuration';
 import { unknownKind } from './lookUp';
 import { checkAllSteps } from './steps/all';
 
-/** Configurations as their schemas filled them in, by where they stand. */
+/** Parsed configurations with defaults applied, keyed by path. */
 export type CheckedConfigurations = Map<string, Record<string, unknown>>;
 
 /**
- * Every kind of step and source exists and accepts its configuration.
+ * Checks that every step and source kind exists and accepts its configuration.
  *
- * @returns the configurations of conditions and subscriptions with defaults
+ * @returns the configurations of conditions and subscriptions, with defaults
  */
 export function* checkKinds(
   spec: Cursor,
@@ -66,9 +66,9 @@ function checkSubscription(
     report.add(
       subscription.path,
       entries.length === 0
-        ? `The subscription is empty. Name one of ${listed(
+        ? `The subscription is empty. Configure one of ${listed(
             registry.freightSources.keys(),
-          )}, with its configuration.`
+          )}.`
         : 'A subscription can have only one source. Split it into several subscriptions.',
     );
   }

@@ -2,7 +2,9 @@ import { Cursor } from '../Cursor';
 import { Report } from '../Report';
 import { noSuch } from '../suggest';
 
-/** The kind that `uses` names; one that is not there is told. */
+/**
+ * Looks up the kind that `uses` names, and reports an error if it is unknown.
+ */
 export function lookUp<T>(
   uses: Cursor,
   kinds: ReadonlyMap<string, T>,
@@ -19,7 +21,7 @@ export function lookUp<T>(
   return kind;
 }
 
-/** A sentence about a kind that nobody provides. */
+/** Formats the error message for an unregistered kind. */
 export function unknownKind(
   what: string,
   name: string,
@@ -29,6 +31,6 @@ export function unknownKind(
     what,
     name,
     [...kinds.keys()].sort(),
-    'Use another one, or ask for the module that provides it.',
+    'Use another one, or ask an administrator to install the module that provides it.',
   );
 }

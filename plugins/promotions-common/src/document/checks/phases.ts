@@ -16,20 +16,20 @@ export function phasesOf(
 }
 
 /**
- * Tasks are called differently, and belong to a stage that freight is deployed
- * to: one that it only passes through has nothing that they could look at.
+ * Checks that task ids are unique and that the stage deploys something. Tasks
+ * never run in a control flow stage.
  */
 export function checkPhases(stage: Cursor, report: Report) {
   for (const { key, tasks } of phasesOf(stage)) {
     unique(tasks, report, {
-      what: 'a task',
+      what: 'task',
       key: 'id',
       otherwise: (_, index) => defaultTaskId(index),
     });
     if (key.exists && isPassedThrough(stage)) {
       report.add(
         key.path,
-        `The stage has neither steps nor targets, so freight only passes through it and no task ever runs. Add steps or targets, or remove \`${key.path.at(
+        `The stage has no steps or targets, so its tasks would never run. Add steps or targets, or remove \`${key.path.at(
           -1,
         )}\`.`,
         'key',

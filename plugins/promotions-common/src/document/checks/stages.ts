@@ -13,7 +13,9 @@ import { didYouMean, shown } from '../suggest';
 import { checkPhases } from './phases';
 import { checkTarget, targetNames } from './targets';
 
-/** What a stage says about its targets, conditions and gates fits together. */
+/**
+ * Checks that the targets, conditions and gates of each stage are consistent.
+ */
 export function* checkStages(
   spec: Cursor,
   options: {
@@ -47,7 +49,7 @@ export function* checkStages(
   }
 }
 
-/** Nothing that the stage asks for comes from another one. */
+/** Whether the stage takes no freight from another stage. */
 function isWithoutUpstream(stage: Cursor, index: number): boolean {
   const requests = stage.get('freight');
   return requests.exists
@@ -70,10 +72,10 @@ function checkEnvironment(
   if (text !== undefined && known && !known.has(text)) {
     report.add(
       path,
-      `There is no environment ${shown(text)}.${didYouMean(text, known)} ${
+      `Unknown environment ${shown(text)}.${didYouMean(text, known)} ${
         known.size > 0
-          ? `The environments are ${listed([...known].map(shown))}.`
-          : 'Administrators have not declared any.'
+          ? `Available environments: ${listed([...known].map(shown))}.`
+          : 'No environments are defined.'
       }`,
     );
   }
@@ -85,9 +87,9 @@ function checkRequiredTargets(stage: Cursor, report: Report) {
   if (Number.isInteger(required.number) && Number(required.number) > count) {
     report.add(
       required.path,
-      `The stage has ${count} ${count === 1 ? 'target' : 'targets'}, so ${
-        required.number
-      } can never report success. ${
+      `The stage requires ${required.number} targets but has only ${count} ${
+        count === 1 ? 'target' : 'targets'
+      }. ${
         count > 0 ? `Use at most ${count}, or add targets` : 'Add targets'
       }.`,
     );
@@ -101,7 +103,7 @@ function checkTogether(spec: Cursor, stage: Cursor, report: Report) {
   if (together.value === true && length > MAX_TOGETHER) {
     report.add(
       together.path,
-      `The stage takes ${length} origins, and at most ${MAX_TOGETHER} can go together. Name fewer in its \`freight\`.`,
+      `The stage takes ${length} origins, but at most ${MAX_TOGETHER} can be promoted together. List fewer in its \`freight\`.`,
     );
   }
 }
@@ -113,9 +115,9 @@ function checkConditions(stage: Cursor, report: Report) {
     if (type.text !== undefined && REPORTED_CONDITIONS.includes(type.text)) {
       report.add(
         type.path,
-        `The condition ${shown(
+        `The condition type ${shown(
           type.text,
-        )} is reported by Promotions itself. Choose another type.`,
+        )} is reserved by Promotions. Use another type.`,
       );
     }
     checkTarget(watch.get('target'), targets, report);
@@ -123,23 +125,23 @@ function checkConditions(stage: Cursor, report: Report) {
   }
 }
 
-/** What is seen counts at least until it is looked at again. */
+/** Checks that a condition does not expire before its next poll. */
 function checkLifetime(watch: Cursor, report: Report) {
   const ttl = watch.get('ttl');
   const every = watch.get('every');
   if (ttl.exists && durationAt(ttl, 0) < durationAt(every, DEFAULT_EVERY)) {
     report.add(
       ttl.path,
-      `The condition would expire before it is checked again. Make \`ttl\` at least as long as \`every\`, which is ${shown(
+      `The condition would expire before it is checked again. Set \`ttl\` to at least the value of \`every\` (${shown(
         every.text ?? formatDuration(DEFAULT_EVERY),
-      )}.`,
+      )}).`,
     );
   }
 }
 
 /**
- * Conditions may come from elsewhere than the document, so that an unknown
- * one is wrong only where it is a slip of one that is known.
+ * Conditions can also be reported externally, so an unknown type is an error
+ * only if it looks like a typo of a known one.
  */
 function checkHealthy(stage: Cursor, report: Report) {
   const watched = stage
@@ -153,10 +155,7 @@ function checkHealthy(stage: Cursor, report: Report) {
     }
     const meant = didYouMean(type.text, known);
     if (meant) {
-      report.add(
-        type.path,
-        `The stage watches no condition ${shown(type.text)}.${meant}`,
-      );
+      report.add(type.path, `Unknown condition ${shown(type.text)}.${meant}`);
     }
   }
 }

@@ -2,7 +2,6 @@ import { Cursor } from '../Cursor';
 import { Report } from '../Report';
 import { noSuch } from '../suggest';
 
-/** The names of the targets of a stage. */
 export function targetNames(stage: Cursor): string[] {
   return stage
     .get('targets')
@@ -10,7 +9,7 @@ export function targetNames(stage: Cursor): string[] {
     .flatMap(target => target.get('name').text ?? []);
 }
 
-/** A target that something is about exists. */
+/** Checks that a referenced target exists. */
 export function checkTarget(target: Cursor, targets: string[], report: Report) {
   if (target.text !== undefined && !targets.includes(target.text)) {
     report.add(

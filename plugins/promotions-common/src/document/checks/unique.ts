@@ -2,15 +2,15 @@ import { Cursor } from '../Cursor';
 import { Report } from '../Report';
 import { shown } from '../suggest';
 
-/** No two items are called the same. */
+/** Checks that the names of the items are unique. */
 export function unique(
   items: Cursor[],
   report: Report,
   options: {
-    /** Of what sort they are, with the article. */
+    /** Noun for the items in error messages. */
     what: string;
     key: string;
-    /** What an item is called that does not say so. */
+    /** Returns the default name of an item. */
     otherwise?: (item: Cursor, index: number) => string | undefined;
   },
 ) {
@@ -24,24 +24,21 @@ export function unique(
     if (seen.has(value)) {
       report.add(
         name.exists ? name.path : item.path,
-        `There is already ${options.what} called ${shown(
-          value,
-        )}. Give this one another ${options.key}.`,
+        `Duplicate ${options.what} ${shown(value)}. Use another ${
+          options.key
+        }.`,
       );
     }
     seen.add(value);
   });
 }
 
-/** No text is in the list twice. */
+/** Checks that a list has no duplicate strings. */
 export function uniqueTexts(items: Cursor[], report: Report) {
   const seen = new Set<string>();
   for (const item of items) {
     if (item.text !== undefined && seen.has(item.text)) {
-      report.add(
-        item.path,
-        `${shown(item.text)} is already in the list. Remove it.`,
-      );
+      report.add(item.path, `Duplicate entry ${shown(item.text)}. Remove it.`);
     }
     seen.add(item.text ?? '');
   }

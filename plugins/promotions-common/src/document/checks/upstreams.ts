@@ -3,15 +3,15 @@ import { DEFAULT_ORIGIN } from '../../freight';
 import { Report } from '../Report';
 import { noSuch, shown } from '../suggest';
 
-/** Names that the document defines, and what each stage asks for. */
+/** The names that the document defines, and the origins that stages request. */
 interface Names {
   origins: Set<string>;
   stages: Set<string>;
-  /** Origins that a stage asks for; absent for stages that leave it out. */
+  /** Requested origins by stage. Stages without `freight` have no entry. */
   requested: Map<string, Set<string>>;
 }
 
-/** What stages ask for exists, and can come to them. */
+/** Checks that the freight requests of all stages can be satisfied. */
 export function checkRequests(spec: Cursor, report: Report) {
   const names = readNames(spec);
   for (const stage of spec.get('stages').items()) {
@@ -23,7 +23,6 @@ export function checkRequests(spec: Cursor, report: Report) {
   }
 }
 
-/** All origins of a document. */
 export function originNames(spec: Cursor): string[] {
   const origins = texts(
     spec
@@ -34,7 +33,9 @@ export function originNames(spec: Cursor): string[] {
   return origins.length ? origins : [DEFAULT_ORIGIN];
 }
 
-/** The origins that a stage asks for; undefined where it leaves that out. */
+/**
+ * Returns the origins that a stage requests, or undefined without `freight`.
+ */
 export function requestedOrigins(stage: Cursor): string[] | undefined {
   const requests = stage.get('freight');
   return requests.isList
@@ -83,9 +84,7 @@ function checkUpstreams(
     if (name === stage) {
       report.add(
         upstream.path,
-        `The stage ${shown(
-          name,
-        )} takes freight from itself. Name another stage.`,
+        `Stage ${shown(name)} takes freight from itself. Use another stage.`,
       );
     } else if (!names.stages.has(name)) {
       const others = [...names.stages].filter(other => other !== stage);
@@ -100,15 +99,15 @@ function checkUpstreams(
     ) {
       report.add(
         upstream.path,
-        `The stage ${shown(name)} does not request the origin ${shown(
+        `Stage ${shown(name)} does not request origin ${shown(
           origin,
-        )}, so no freight of it ever comes from there. Request it there, or remove the stage here.`,
+        )}, so it never has that freight. Request the origin there, or remove the stage from this list.`,
       );
     }
   }
 }
 
-/** The sources can be met, and say nothing that would have no effect. */
+/** Checks that the sources can be satisfied and have no ineffective options. */
 function checkSources(sources: Cursor, report: Report) {
   if (!sources.isMap) {
     return;
@@ -126,7 +125,7 @@ function checkSources(sources: Cursor, report: Report) {
       strategy.exists ? strategy.path : sources.path,
       `${shown(
         asked,
-      )} of no stages can never be met. Name the stages that the freight comes from in \`stages\`, or write \`direct: true\`.`,
+      )} can never be met without upstream stages. List them in \`stages\`, or set \`direct: true\`.`,
       strategy.exists ? 'value' : 'key',
     );
   }
@@ -134,7 +133,7 @@ function checkSources(sources: Cursor, report: Report) {
   if (count === 0 && sources.get('requiredSoakTime').exists && direct) {
     report.add(
       sources.get('requiredSoakTime').path,
-      'Freight that comes directly from its origin has no soak time. Remove the soak time, or name the stages in `stages`.',
+      'Freight that comes directly from its origin has no soak time. Remove the soak time, or list upstream stages in `stages`.',
       'key',
     );
   }
@@ -142,9 +141,9 @@ function checkSources(sources: Cursor, report: Report) {
   if (selection.text === 'MatchUpstream' && count !== 1) {
     report.add(
       selection.path,
-      `\`MatchUpstream\` takes what the one upstream stage runs, but there ${
+      `\`MatchUpstream\` requires exactly one upstream stage, but there ${
         count === 0 ? 'is none' : `are ${count}`
-      }. Name exactly one stage in \`stages\`, or use \`NewestFreight\`.`,
+      }. List one stage in \`stages\`, or use \`NewestFreight\`.`,
     );
   }
 }
@@ -155,7 +154,7 @@ function checkStrategy(strategy: Cursor, count: number, report: Report) {
     if (quorum.number < 1) {
       report.add(
         quorum.path,
-        `A quorum of ${quorum.number} requires nothing. Use at least 1.`,
+        `A quorum of ${quorum.number} has no effect. Use at least 1.`,
       );
     } else if (quorum.number > count) {
       report.add(
@@ -163,7 +162,9 @@ function checkStrategy(strategy: Cursor, count: number, report: Report) {
         `A quorum of ${quorum.number} of ${count} ${
           count === 1 ? 'stage' : 'stages'
         } can never be met. ${
-          count > 0 ? `Use at most ${count}` : 'Name the stages in `stages`'
+          count > 0
+            ? `Use at most ${count}`
+            : 'List upstream stages in `stages`'
         }.`,
       );
     }
@@ -176,7 +177,7 @@ function checkStrategy(strategy: Cursor, count: number, report: Report) {
     report.add(
       percentage.path,
       `${percentage.number} percent ${
-        percentage.number > 100 ? 'can never be met' : 'requires nothing'
+        percentage.number > 100 ? 'can never be met' : 'has no effect'
       }. Use more than 0 and at most 100.`,
     );
   }

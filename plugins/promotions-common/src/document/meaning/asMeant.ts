@@ -7,7 +7,7 @@ import { trimmed } from '../yaml/characters';
 
 type Issue = z.core.$ZodIssue;
 
-/** What is written for the number, `true` or `false` at a path. */
+/** Returns the source text of the number or boolean at a path. */
 export type TextAt = (
   path: Path,
   value: number | boolean,
@@ -18,24 +18,31 @@ interface Change {
   value: unknown;
 }
 
-/** What is mended shows what is within it; nothing is nested more deeply. */
+/**
+ * Each round can expose errors one level deeper; no schema is deeper than this.
+ */
 const MAX_ROUNDS = 12;
 
-/** Text that is meant as `true` or `false`. */
+/** Strings that are coerced to booleans. */
 export const YES_OR_NO =
   /^\s*(?:([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON)|[Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF)\s*$/;
-/** Text that is meant as a number. */
+/** Strings that are coerced to numbers. */
 export const NUMBER = /^\s*-?\d+(?:\.\d+)?\s*$/;
 
 class Mender {
   constructor(
     private readonly root: unknown,
-    /** Paths of items that were made lists; what is no item stays as it was. */
+    /**
+     * Paths of values that were wrapped in a list, so that this can be undone.
+     */
     private readonly lists: Set<string>,
     private readonly textAt: TextAt,
   ) {}
 
-  /** What makes it right; undefined where nothing surely does. */
+  /**
+   * Returns the changes that fix an issue, or undefined if there is no safe
+   * fix.
+   */
   changesFor(issue: Issue, prefix: Path): Change[] | undefined {
     const path: Path = [...prefix, ...(issue.path as Path)];
     const value = valueAt(this.root, path);
@@ -58,7 +65,7 @@ class Mender {
       : undefined;
   }
 
-  /** The first form that can be reached. */
+  /** Uses the first union branch that the value can be coerced to. */
   #oneOf(branches: Issue[][], path: Path): Change[] | undefined {
     for (const issues of branches) {
       const changes = issues.map(issue => this.changesFor(issue, path));
@@ -99,7 +106,7 @@ class Mender {
     return [value];
   }
 
-  /** What turned out not to be an item is what it was before. */
+  /** Unwraps a value that turned out not to be a valid list item. */
   #unlisted(path: Path): Change[] | undefined {
     const list = path.slice(0, -1);
     return path.at(-1) === 0 && this.lists.has(formatPath(list))
@@ -109,21 +116,19 @@ class Mender {
 }
 
 /**
- * Reads a value as a person means it who does not think of types: where the
- * schema wants another form, and the value can only mean one thing in it, it
- * is put into that form.
+ * Coerces a value to the types that the schema expects, where that is
+ * unambiguous:
  *
- * - text, where a number, `true` or `false` is written: as it is written
- * - a list of one, where its item stands alone
- * - `true` and `false`, where `yes` and `no`, or `on` and `off`, are written
- * - numbers that are written in quotes
- * - names without the blanks around them
+ * - numbers and booleans become strings, exactly as written
+ * - a single item becomes a list of one
+ * - `yes`, `no`, `on` and `off` become booleans
+ * - quoted numbers become numbers
+ * - whitespace around names is trimmed
  *
- * What is still wrong afterwards is left to whoever checks the value.
+ * Remaining errors are left to validation.
  *
- * @param value - is changed in place
- * @returns the value, or what it is replaced with as a whole, and whether
- * anything was changed
+ * @param value - modified in place
+ * @returns the coerced value, and whether anything changed
  */
 export function* asMeant(
   schema: z.ZodType,
@@ -150,7 +155,7 @@ export function* asMeant(
   return { value: root.value, isChanged };
 }
 
-/** Replaces the value at a path, where there is a place for it. */
+/** Sets the value at a path, if its parent exists. */
 export function setAt(root: unknown, path: Path, value: unknown): void {
   const holder = valueAt(root, path.slice(0, -1));
   const last = path.at(-1);

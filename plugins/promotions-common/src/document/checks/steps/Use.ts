@@ -4,23 +4,23 @@ import { Path } from '../../path';
 import { fillIn, hasTemplate } from '../configuration';
 import { StepCursor, usedBundle } from './surroundings';
 
-/** A text that is one parameter and nothing else. */
+/** Matches a string that consists of a single parameter reference. */
 const PARAMETER_ALONE = /^\$\{\{\s*parameters\.(\w+)\s*\}\}$/;
 
-/** A bundle as it is used in one place. */
+/** One use of a step bundle, with its parameter values. */
 export class Use {
   readonly name: string;
-  /** How deep it is within other bundles, from 1. */
+  /** Nesting depth, starting at 1. */
   readonly depth: number;
-  /** Each with its value as it is written, or its default. */
+  /** The value of each parameter as written, or its default. */
   readonly #parameters: ReadonlyMap<string, Cursor>;
-  /** What uses it, in the list that the walk began with. */
+  /** The top-level step that this use is nested in. */
   readonly outermost: StepCursor;
 
   /**
-   * @param step - what uses it
-   * @param bundle - what is used
-   * @param around - the use in whose bundle it is used
+   * @param step - the step that uses the bundle
+   * @param bundle - the bundle definition
+   * @param around - the enclosing use, if this one is nested
    */
   constructor(
     private readonly step: StepCursor,
@@ -42,12 +42,12 @@ export class Use {
     );
   }
 
-  /** Whether this use, or one around it, is of the named bundle. */
+  /** Whether this use or an enclosing one is of the named bundle. */
   isWithin(name: string): boolean {
     return this.name === name || (this.around?.isWithin(name) ?? false);
   }
 
-  /** As its steps will have it. */
+  /** Returns the bundle as its steps see it at run time. */
   asBundle(): StepBundle {
     return {
       id: this.name,
@@ -60,7 +60,7 @@ export class Use {
     };
   }
 
-  /** The parameters whose values are known, with what is known around it. */
+  /** Returns the parameters whose values follow from the known variables. */
   known(around: Record<string, unknown>): Record<string, unknown> {
     return Object.fromEntries(
       [...this.#parameters]
@@ -70,10 +70,10 @@ export class Use {
   }
 
   /**
-   * Where something within a step of the bundle can be mended: what is nothing
-   * but a parameter, where that is given.
+   * Returns the document path at which to report an error in a step of the
+   * bundle. A value that is just a parameter is reported where it is passed.
    *
-   * @param path - from the step
+   * @param path - relative to the step
    */
   placeOf(step: Cursor, path: Path): { path: Path; given: boolean } {
     let { value } = step;

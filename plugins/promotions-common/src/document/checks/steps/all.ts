@@ -7,12 +7,12 @@ import { checkStageSteps } from './promotion';
 import { Checks } from './surroundings';
 
 /**
- * The most steps that a pipeline may have, with bundles written out: what is
- * looked at, kept and read again with every pass.
+ * Maximum number of steps in a pipeline after expanding bundles. Every pass
+ * loads and evaluates all of them.
  */
 const MAX_STEPS = 10_000;
 
-/** All steps of a document: of its bundles, and of its stages. */
+/** Checks the steps of all bundles and stages. */
 export function* checkAllSteps(
   spec: Cursor,
   checks: Omit<Checks, 'bundles' | 'origins' | 'stages'>,
@@ -41,7 +41,7 @@ export function* checkAllSteps(
     if (steps > MAX_STEPS) {
       checks.report.add(
         stage.path,
-        `With this stage, the pipeline has more than ${MAX_STEPS} steps, with bundles written out. Use fewer, or split the pipeline.`,
+        `With this stage, the pipeline has more than ${MAX_STEPS} steps after expanding bundles. Remove steps, or split the pipeline.`,
       );
       return;
     }

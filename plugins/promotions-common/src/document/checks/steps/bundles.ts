@@ -9,7 +9,7 @@ import { unique } from '../unique';
 import { checkSteps } from './steps';
 import { asWritten, Checks, usedBundle } from './surroundings';
 
-/** Each bundle makes sense, whoever uses it. */
+/** Checks each bundle independently of its uses. */
 export function* checkBundles(checks: Checks): Work {
   const { bundles, report } = checks;
   for (const bundle of bundles.values()) {
@@ -17,7 +17,7 @@ export function* checkBundles(checks: Checks): Work {
     const steps = bundle.get('steps').items();
     const parameters = bundle.get('parameters').entries();
     unique(steps, report, {
-      what: 'a step',
+      what: 'step',
       key: 'id',
       otherwise: (_, index) => defaultStepId(index),
     });
@@ -25,7 +25,7 @@ export function* checkBundles(checks: Checks): Work {
     yield* checkSteps(asWritten(steps), {
       ...checks,
       known: {},
-      // Whether there is one is known only where the bundle is used.
+      // Whether a target exists is only known where the bundle is used.
       target: true,
       parameters: parameters.map(([name]) => name),
     });
@@ -47,12 +47,12 @@ function checkParameter(parameter: Cursor, { report, reach, origins }: Checks) {
     origins,
     secret: reach?.secret,
   });
-  // What a step has put out depends on where the bundle is used.
+  // The available outputs depend on where the bundle is used.
   const known = variables?.filter(name => name !== 'outputs');
   checkExpressions(given, { ...scope, variables: known }, report);
 }
 
-/** No bundle uses itself, by whatever way, and none goes too deep. */
+/** Checks that bundles have no cycles and are not nested too deeply. */
 function checkNesting({ bundles, report }: Checks) {
   const edges = new Map(
     [...bundles].map(([name, bundle]) => [name, usesOf(name, bundle)]),
@@ -63,8 +63,8 @@ function checkNesting({ bundles, report }: Checks) {
     report.add(
       cycle[0].path,
       cycle.length === 1
-        ? `The bundle ${shown(cycle[0].from)} uses itself. Use another one.`
-        : `The bundles use each other in a cycle: ${wayAlong(
+        ? `Bundle ${shown(cycle[0].from)} uses itself. Use another bundle.`
+        : `The bundles form a cycle: ${wayAlong(
             cycle,
           )}. Remove one of these steps.`,
     );
@@ -77,14 +77,14 @@ function checkNesting({ bundles, report }: Checks) {
     if (depthOf(name, edges, depths) === MAX_NESTING + 1) {
       report.add(
         bundles.get(name)?.path ?? [],
-        `With this bundle, bundles are nested more than ${MAX_NESTING} deep. Write some of their steps out.`,
+        `This bundle nests bundles more than ${MAX_NESTING} levels deep. Inline some of their steps.`,
         'key',
       );
     }
   }
 }
 
-/** Where a bundle uses others. */
+/** Returns an edge for each nested bundle. */
 function usesOf(from: string, bundle: Cursor): Edge[] {
   return bundle
     .get('steps')
@@ -95,7 +95,10 @@ function usesOf(from: string, bundle: Cursor): Edge[] {
     });
 }
 
-/** How many bundles there are within each other; there are at most 100. */
+/**
+ * Returns the nesting depth. Recursion is bounded: there are at most 100
+ * bundles.
+ */
 function depthOf(
   name: string,
   edges: ReadonlyMap<string, Edge[]>,

@@ -19,13 +19,15 @@ import { checkSteps } from './steps';
 import { asWritten, Checks, StepCursor, Surroundings } from './surroundings';
 import { checkWrittenOut } from './writtenOut';
 
-/** The most steps that one promotion may have, with bundles and targets. */
+/**
+ * Maximum number of steps per promotion after expanding bundles and targets.
+ */
 export const MAX_PROMOTION_STEPS = 1_000;
 
 /**
- * The steps of a stage, and of its tasks.
+ * Checks the steps and tasks of a stage.
  *
- * @returns how many they are, with bundles written out
+ * @returns the number of steps after expanding bundles
  */
 export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
   yield { path: stage.path };
@@ -42,7 +44,7 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
     target,
     known: { vars: vars.isMap ? vars.value : {} },
     vars: vars.entries().map(([name]) => name),
-    order: 'inTurn',
+    order: 'sequential',
     stands: {
       stage: stage.get('name').text ?? '',
       stages: checks.stages,
@@ -69,14 +71,14 @@ function* checkTasks(stage: Cursor, surroundings: Surroundings): Work<number> {
   const around = {
     ...surroundings,
     target: false,
-    order: 'sideBySide' as const,
+    order: 'parallel' as const,
     stands: stands && { ...stands, task: true },
   };
   yield* checkSteps(tasks, around);
   return yield* checkWrittenOut(tasks, around, MAX_PROMOTION_STEPS);
 }
 
-/** Those that are declared, or those that the strategy stands for. */
+/** Returns the declared steps, or those that the strategy expands to. */
 function stepsOf(promotion: Cursor): StepCursor[] {
   const strategy = strategyOf(promotion);
   if (promotion.get('steps').exists || strategy === undefined) {
@@ -99,7 +101,7 @@ function strategyOf(promotion: Cursor): Strategy | undefined {
   return STRATEGIES.find(strategy => strategy === text);
 }
 
-/** What is said belongs to the strategy, and is enough for it. */
+/** Checks that the strategy has its required fields and no unrelated ones. */
 function checkStrategy(promotion: Cursor, report: Report) {
   const strategy = strategyOf(promotion);
   if (promotion.get('strategy').exists && promotion.get('steps').exists) {
@@ -120,9 +122,7 @@ function checkStrategy(promotion: Cursor, report: Report) {
     if (!exists && needs.includes(field)) {
       report.add(
         path,
-        `The strategy ${shown(strategy ?? '')} needs the key ${shown(
-          field,
-        )}. Add it.`,
+        `Strategy ${shown(strategy ?? '')} requires the key ${shown(field)}.`,
       );
     } else if (exists && ![...needs, ...takes].includes(field)) {
       report.add(path, misplaced(field, strategy), 'key');
@@ -134,11 +134,13 @@ function misplaced(field: StrategyField, strategy?: Strategy): string {
   const others = STRATEGIES.filter(other =>
     [...FIELDS_OF[other].needs, ...FIELDS_OF[other].takes].includes(field),
   );
-  const whose = `${shown(field)} belongs to the ${
+  const whose = `${shown(field)} applies only to ${
     others.length > 1 ? 'strategies' : 'strategy'
   } ${listed(others)}`;
   return strategy
-    ? `${whose}, not to ${shown(strategy)}. Remove it, or choose another one.`
+    ? `${whose}, not to ${shown(
+        strategy,
+      )}. Remove it, or choose another strategy.`
     : `${whose}. Add \`strategy\`, or remove it.`;
 }
 
@@ -165,9 +167,9 @@ function checkCount(stage: Cursor, steps: number, report: Report) {
   const list = promotion.get('steps');
   report.add(
     list.exists ? list.path : promotion.get('strategy').path,
-    `A promotion would have more than ${MAX_PROMOTION_STEPS} steps, with bundles written out${
-      targets > 1 ? ` and all of them once for each of ${targets} targets` : ''
-    }. Use fewer.`,
+    `A promotion would have more than ${MAX_PROMOTION_STEPS} steps after expanding bundles${
+      targets > 1 ? ` and repeating them for ${targets} targets` : ''
+    }. Use fewer steps.`,
     'key',
   );
 }

@@ -3,13 +3,12 @@ import { charge, Work } from '../../../support/budget';
 import { Report } from '../../Report';
 
 /**
- * Characters that the steps of one promotion may have as JSON, with bundles
- * and targets written out, and also those of the whole pipeline: a promotion
- * keeps all of its steps.
+ * Maximum JSON length of the expanded steps, both per promotion and per
+ * pipeline. A promotion stores all of its steps.
  */
 const MAX_SIZE = 4 * 1024 * 1024;
 
-/** What is shared is measured once, and counts wherever it is. */
+/** Measures shared objects once, but counts them at every occurrence. */
 class Sizes {
   readonly #known = new WeakMap<object, number>();
 
@@ -38,7 +37,7 @@ class Sizes {
   }
 }
 
-/** What is short in the document is not too long once it is written out. */
+/** Checks the size of the steps after expanding bundles and targets. */
 export function* checkSizes(pipeline: Pipeline, report: Report): Work {
   const sizes = new Sizes();
   let total = 0;
@@ -49,7 +48,7 @@ export function* checkSizes(pipeline: Pipeline, report: Report): Work {
     if (size * times > MAX_SIZE) {
       report.add(
         ['spec', 'stages', index, 'promotion'],
-        `The steps of a promotion would be longer than ${MAX_SIZE} characters, with bundles and targets written out. Make their configuration and parameters shorter.`,
+        `The steps of a promotion would exceed ${MAX_SIZE} characters after expanding bundles and targets. Shorten their configuration and parameters.`,
         'key',
       );
     }
@@ -58,7 +57,7 @@ export function* checkSizes(pipeline: Pipeline, report: Report): Work {
   if (total > MAX_SIZE) {
     report.add(
       ['spec', 'tasks'],
-      `The steps of the pipeline are longer than ${MAX_SIZE} characters, with bundles written out. Make their configuration and parameters shorter.`,
+      `The steps of the pipeline exceed ${MAX_SIZE} characters after expanding bundles. Shorten their configuration and parameters.`,
       'key',
     );
   }

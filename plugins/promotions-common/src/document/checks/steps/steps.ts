@@ -20,9 +20,9 @@ import {
 import { checkUse } from './uses';
 
 /**
- * Each step of a list as it stands there: of a kind or a bundle that exists,
- * with expressions that name what is there, and a configuration that is
- * accepted as far as it is known.
+ * Checks that each step uses an existing kind or bundle, that its expressions
+ * use only names in scope, and that the known parts of its configuration are
+ * valid.
  */
 export function* checkSteps(
   steps: readonly StepCursor[],
@@ -88,10 +88,10 @@ function checkStep(
     report.add(
       place(['uses']),
       strategy === undefined
-        ? unknownKind('step kind', uses, registry.steps)
-        : `The strategy ${shown(strategy)} needs the step kind ${shown(
+        ? unknownKind('step', uses, registry.steps)
+        : `Strategy ${shown(strategy)} requires the step ${shown(
             uses,
-          )}, which nobody provides. Ask for the module that provides it, or write \`steps\` instead.`,
+          )}, which is not installed. Ask an administrator to install its module, or use \`steps\` instead.`,
     );
   }
 }

@@ -7,43 +7,43 @@ import { Path } from '../../path';
 import { DocumentReach, DocumentRegistry, StepPlace } from '../../registry';
 import { Report } from '../../Report';
 
-/** What all checks of steps share. */
+/** State shared by all step checks. */
 export interface Checks {
   registry: DocumentRegistry;
-  /** Absent: what the steps will reach is not checked. */
+  /** If absent, access to external resources is not checked. */
   reach?: DocumentReach;
   report: Report;
   /** `spec.tasks`, by name. */
   bundles: ReadonlyMap<string, Cursor>;
-  /** Those of the pipeline, or those whose freight the stage takes. */
+  /** The origins of the pipeline, or those that the stage requests. */
   origins: readonly string[];
-  /** Names of all stages, with those of their targets. */
+  /** Target names, by stage name. */
   stages: ReadonlyMap<string, readonly string[]>;
 }
 
-/** What is around a list of steps. */
+/** The context in which a list of steps is checked. */
 export interface Surroundings
   extends Omit<StepSurroundings, 'origins'>,
     Checks {
-  /** The variables whose values are known already. */
+  /** Variables whose values are already known. */
   known: Record<string, unknown>;
-  /** Where they stand; of a bundle that is known only where it is used. */
+  /** Where the steps run. For a bundle, only known where it is used. */
   stands?: StepPlace;
   /**
-   * Whether steps of the list see those before them, or are tasks of their
-   * own; of a bundle that is known only where it is used.
+   * Whether steps see earlier steps or run as independent tasks. For a bundle,
+   * only known where it is used.
    */
-  order?: 'inTurn' | 'sideBySide';
+  order?: 'sequential' | 'parallel';
 }
 
-/** A step that is looked at, and where in the document it can be mended. */
+/** A step under validation, and where to report its errors. */
 export interface StepCursor {
   step: Cursor;
-  /** The place of what is at a path within the step. */
+  /** Maps a path within the step to a document path. */
   place(path: Path): Path;
-  /** It is a task of a phase, whose `retry` is another one. */
+  /** Whether it is a task of a phase, where `retry` has another meaning. */
   task?: boolean;
-  /** What the timeout of its phase leaves it, milliseconds. */
+  /** The timeout of its phase, in milliseconds. */
   patience?: number;
   /** The strategy that it belongs to. */
   strategy?: string;
@@ -58,7 +58,7 @@ export function* beginStep(
   charge(10 + (vars.length + parameters.length) / 10);
 }
 
-/** Steps as they stand in the document. */
+/** Wraps steps that appear literally in the document. */
 export function asWritten(steps: Cursor[]): StepCursor[] {
   return steps.map(step => ({
     step,
@@ -66,29 +66,30 @@ export function asWritten(steps: Cursor[]): StepCursor[] {
   }));
 }
 
-/** The ids by which a list of steps is known to each other. */
+/** Returns the explicit or default id of each step. */
 export function idsOf(steps: readonly StepCursor[]): string[] {
   return steps.map(({ step }, index) =>
     step.get('id').exists ? step.get('id').text ?? '' : defaultStepId(index),
   );
 }
 
-/** Of the steps of a list, those that one of them sees. */
+/** Returns the ids of the steps that are visible to the step at `index`. */
 export function earlierIds(
   ids: readonly string[],
   index: number,
   { order, earlier = [] }: Pick<Surroundings, 'order' | 'earlier'>,
 ): string[] {
   charge(((earlier.length + 1) * ids.length) / 200);
-  return order === 'sideBySide'
+  return order === 'parallel'
     ? []
     : [...earlier.filter(id => !ids.includes(id)), ...ids.slice(0, index)];
 }
 
 /**
- * Where a step stands, with the time that it is given there.
+ * Returns where a step runs, with its effective timeout.
  *
- * @param whole - what it is a part of where it stands in a bundle, else itself
+ * @param whole - the top-level step if `step` is in a bundle, otherwise the
+ * step itself
  */
 export function placeFor(
   step: Cursor,
@@ -104,7 +105,7 @@ function timeoutOf(step: Cursor, otherwise: number): number {
   return durationAt(step.get('retry').get('timeout'), otherwise);
 }
 
-/** The bundle that a step uses, if it does not do something itself. */
+/** Returns the name of the bundle that a step uses, if any. */
 export function usedBundle(step: Cursor): string | undefined {
   const { text } = step.get('uses');
   return text === undefined ? undefined : bundleNameOf(text);

@@ -2,7 +2,7 @@ import { Cursor } from '../../Cursor';
 import { noSuch, shown } from '../../suggest';
 import { StepCursor, Surroundings, usedBundle } from './surroundings';
 
-/** What a step that uses a bundle says fits that bundle. */
+/** Checks a step that uses a bundle against the bundle's definition. */
 export function checkUse(
   { step, place, task }: StepCursor,
   { bundles, report }: Surroundings,
@@ -12,19 +12,14 @@ export function checkUse(
   if (!bundle) {
     report.add(
       place(['uses']),
-      noSuch(
-        'bundle of steps',
-        name,
-        bundles.keys(),
-        'Add it to `spec.tasks`.',
-      ),
+      noSuch('step bundle', name, bundles.keys(), 'Add it to `spec.tasks`.'),
     );
     return;
   }
   if (step.get('retry').exists && !task) {
     report.add(
       place(['retry']),
-      `\`retry\` applies only to single steps. Add it to the steps of the bundle ${shown(
+      `\`retry\` applies only to single steps. Add it to the steps of bundle ${shown(
         name,
       )}.`,
       'key',
@@ -40,7 +35,7 @@ export function checkUse(
           'parameter',
           key,
           declared.keys(),
-          `Remove it, or add it to the \`parameters\` of the bundle ${shown(
+          `Remove it, or add it to the \`parameters\` of bundle ${shown(
             name,
           )}.`,
         ),
@@ -52,7 +47,7 @@ export function checkUse(
     if (isRequired(parameter) && !given.get(key).exists) {
       report.add(
         place(['with', key]),
-        `The bundle ${shown(name)} needs the parameter ${shown(
+        `Bundle ${shown(name)} requires the parameter ${shown(
           key,
         )}. Add it to \`with\`.`,
       );
@@ -60,7 +55,9 @@ export function checkUse(
   }
 }
 
-/** Unless it says otherwise, what has no default. */
+/**
+ * A parameter without a default is required unless it sets `required: false`.
+ */
 function isRequired(parameter: Cursor): boolean {
   return (
     !parameter.get('default').exists &&

@@ -27,10 +27,10 @@ import {
 import { Use } from './Use';
 
 /**
- * Checks the steps of bundles with what each use of them gives, and counts the
- * steps that there are with bundles written out.
+ * Checks the steps of bundles with the parameters of each use, and counts the
+ * steps after expanding bundles.
  *
- * @param limit - where there are more steps it looks no further
+ * @param limit - stops once the count exceeds this
  */
 export function* checkWrittenOut(
   steps: readonly StepCursor[],
@@ -66,7 +66,7 @@ export function* checkWrittenOut(
           {
             ...around,
             earlier,
-            order: 'inTurn',
+            order: 'sequential',
             known: { ...around.known, [PARAMETERS]: inner.known(around.known) },
           },
           inner,
@@ -78,7 +78,7 @@ export function* checkWrittenOut(
   return count;
 }
 
-/** A step of a bundle, with what is given to the bundle. */
+/** Checks one step of a bundle with the parameters of a use. */
 function checkWithin(
   { step }: StepCursor,
   surroundings: Surroundings,
@@ -86,12 +86,12 @@ function checkWithin(
 ) {
   const { registry, reach, report, known, target, stands } = surroundings;
   const stood = stands && placeFor(step, use.outermost, stands);
-  const whose = ` That is so where ${shown(
+  const whose = ` This occurs where ${shown(
     formatPath(use.outermost.place([])),
   )} uses the bundle.`;
   const tell = (path: Path, message: string, at: 'key' | 'value' = 'value') => {
     const { path: place, given } = use.placeOf(step, path);
-    // What is wrong whoever uses the bundle has been told of the bundle.
+    // Errors that do not depend on the use are already reported on the bundle.
     if (!report.has(place, message)) {
       report.add(place, given ? message : `${message}${whose}`, at);
     }
@@ -122,26 +122,28 @@ function checkWithin(
     report.add(
       use.outermost.place(['uses']),
       use.outermost.task
-        ? `The bundle ${shown(
+        ? `Bundle ${shown(
             use.name,
-          )} names \`target\`, which tasks do not have. Use another one.`
-        : `The bundle ${shown(
+          )} uses \`target\`, which is not available in tasks. Use another bundle.`
+        : `Bundle ${shown(
             use.name,
-          )} names \`target\`, but the steps are not run for each target. Add \`forEachTarget: true\`, or use another bundle.`,
+          )} uses \`target\`, but the steps do not run per target. Add \`forEachTarget: true\`, or use another bundle.`,
     );
   }
   checkNames(expressions, surroundings, tell);
   checkSecrets(expressions, use, tell);
 }
 
-/** What is around the bundle has the steps, variables and origins that it names. */
+/**
+ * Checks that the steps, variables and origins that a bundle uses exist here.
+ */
 function checkNames(
   expressions: FoundExpression[],
   { vars, earlier, origins }: Surroundings,
   tell: (path: Path, message: string) => void,
 ) {
   for (const { path, expression } of expressions) {
-    // Most expressions name none, and need not be read for that.
+    // Fast path: most expressions use none of these.
     if (!/\b(?:vars|outputs|status|origins)\b/.test(expression)) {
       continue;
     }
@@ -158,7 +160,7 @@ function checkNames(
   }
 }
 
-/** Secrets that are given as parameters are only handed on. */
+/** Checks that secrets passed as parameters are only forwarded. */
 function checkSecrets(
   expressions: FoundExpression[],
   use: Use,
@@ -174,7 +176,7 @@ function checkSecrets(
         if (holding.has(name)) {
           tell(
             path,
-            `The parameter '${name}' holds a secret, which a condition cannot see.`,
+            `Parameter \`${name}\` contains a secret and cannot be used in a condition.`,
           );
         }
       }
@@ -196,7 +198,7 @@ function holdingSecrets(use: Use): ReadonlyMap<string, unknown> {
     return secretParameters(use.asBundle());
   } catch (error) {
     if (error instanceof ExpressionError) {
-      // That is told where they are given.
+      // Reported where the parameters are passed.
       return new Map();
     }
     throw error;
@@ -204,7 +206,7 @@ function holdingSecrets(use: Use): ReadonlyMap<string, unknown> {
 }
 
 interface FoundExpression {
-  /** From the step. */
+  /** Relative to the step. */
   path: Path;
   expression: string;
 }
