@@ -19,7 +19,7 @@ export function* checkGates(
 ): Work {
   const { report } = surroundings;
   unique(gates, report, {
-    what: 'a gate',
+    what: 'gate',
     key: 'name',
     otherwise: (gate, index) =>
       gate.isMap
