@@ -9,10 +9,13 @@ import {
   Stage,
 } from '../model';
 
-/** The instant that tests decide for. */
+/** The current time in tests. */
 export const NOW = new Date('2026-01-10T12:00:00.000Z');
 
-/** ISO 8601: so many minutes before (or, negative, after) {@link NOW}. */
+/**
+ * ISO 8601 time that many minutes before {@link NOW}. Negative values are in
+ * the future.
+ */
 export function minutesAgo(minutes: number): string {
   return new Date(NOW.getTime() - minutes * 60_000).toISOString();
 }
@@ -20,7 +23,7 @@ export function minutesAgo(minutes: number): string {
 export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
 
-/** A request for freight of `app`, directly unless stages are given. */
+/** A request for freight of `app`. It is direct unless stages are given. */
 export function aRequest(
   sources: Partial<FreightRequest['sources']> = {},
   origin = 'app',
@@ -90,7 +93,7 @@ export function someFreight(
   };
 }
 
-/** Verified an hour ago in each of the stages, with that longest earlier stay. */
+/** Verified an hour ago in each stage, with the given longest soak. */
 export function verifiedIn(
   stages: Record<string, number>,
 ): FreightStatus['verifiedIn'] {
@@ -102,7 +105,7 @@ export function verifiedIn(
   );
 }
 
-/** In the stages since so many minutes. */
+/** Current in each stage for the given number of minutes. */
 export function currentlyIn(
   stages: Record<string, number>,
 ): FreightStatus['currentlyIn'] {

@@ -45,8 +45,8 @@ const evaluate = (
 const since = (...args: Parameters<typeof evaluate>) =>
   evaluate(...args).availableSince;
 
-describe('freight has been available since', () => {
-  it('its creation, where the stage takes it directly', () => {
+describe('availableSince', () => {
+  it('is the creation time for a direct request', () => {
     expect(since({ direct: true }, {})).toBe(minutesAgo(200));
   });
 
@@ -55,7 +55,7 @@ describe('freight has been available since', () => {
     [{ quorum: 2 }, 40],
     ['All', 10],
   ])(
-    'enough upstreams had verified it: %j',
+    'is when enough upstreams verified it: %j',
     (availabilityStrategy, minutes) => {
       expect(
         since(
@@ -66,10 +66,10 @@ describe('freight has been available since', () => {
     },
   );
 
-  describe('it was soaked', () => {
+  describe('with a soak time', () => {
     const sources: Sources = { stages: ['a', 'b'], requiredSoakTime: HOUR };
 
-    it('in the stage that it is in', () => {
+    it('is the end of the soak in the current stage', () => {
       expect(
         since(sources, {
           verifiedIn: verified({ a: [95] }),
@@ -78,7 +78,7 @@ describe('freight has been available since', () => {
       ).toBe(minutesAgo(40));
     });
 
-    it('and verified, where that came later', () => {
+    it('is the verification time if that is later', () => {
       expect(
         since(sources, {
           verifiedIn: verified({ a: [5] }),
@@ -87,7 +87,7 @@ describe('freight has been available since', () => {
       ).toBe(minutesAgo(5));
     });
 
-    it('in as many stages as are asked for', () => {
+    it('waits for the required number of stages', () => {
       expect(
         since(
           { ...sources, availabilityStrategy: 'All' },
@@ -99,8 +99,8 @@ describe('freight has been available since', () => {
       ).toBe(minutesAgo(25));
     });
 
-    it('at the latest, by a stay that is over', () => {
-      // It was there for 70 minutes, and verified 100 minutes ago.
+    it('assumes the latest possible end for an earlier stay', () => {
+      // It stayed for 70 minutes and was verified 100 minutes ago.
       const status = { verifiedIn: verified({ a: [100, 70] }) };
       expect(since(sources, status)).toBe(minutesAgo(40));
       expect(
@@ -108,7 +108,7 @@ describe('freight has been available since', () => {
       ).toBe(minutesAgo(40));
     });
 
-    it('never later than now, where an earlier stay was long enough', () => {
+    it('is never later than now', () => {
       const status = { verifiedIn: verified({ a: [10, 70] }) };
       expect(evaluate(sources, status)).toMatchObject({
         available: true,
@@ -117,24 +117,23 @@ describe('freight has been available since', () => {
     });
   });
 
-  describe('it was cleared', () => {
+  describe('with a clearing', () => {
     const sources: Sources = { stages: ['a'] };
 
     it.each<[string, Partial<FreightStatus>, number]>([
-      ['it is not available otherwise', {}, 30],
-      ['it was verified later', { verifiedIn: verified({ a: [10] }) }, 30],
-      [
-        'it had been verified before',
-        { verifiedIn: verified({ a: [50] }) },
-        50,
-      ],
-    ])('the earlier of both: %s', (_, status, minutes) => {
-      expect(since(sources, { ...status, clearedFor: clearedAt(30) })).toBe(
-        minutesAgo(minutes),
-      );
-    });
+      ['not otherwise available', {}, 30],
+      ['verified later', { verifiedIn: verified({ a: [10] }) }, 30],
+      ['verified earlier', { verifiedIn: verified({ a: [50] }) }, 50],
+    ])(
+      'is the earlier of clearing and verification: %s',
+      (_, status, minutes) => {
+        expect(since(sources, { ...status, clearedFor: clearedAt(30) })).toBe(
+          minutesAgo(minutes),
+        );
+      },
+    );
 
-    it('while it still soaks', () => {
+    it('is the clearing time during a soak', () => {
       const answer = evaluate(
         { ...sources, requiredSoakTime: HOUR },
         {
@@ -153,24 +152,28 @@ describe('freight has been available since', () => {
     });
   });
 
-  describe('a rejection was taken back', () => {
+  describe('with a withdrawn rejection', () => {
     const sources: Sources = { stages: ['a'] };
     const status = { verifiedIn: verified({ a: [50] }) };
 
     it.each<[string, FreightStatus['liftedRejections'], number]>([
-      ['of the pipeline', [lifted(20)], 20],
-      ['of the stage', [lifted(20, 'prod')], 20],
-      ['of another stage, which is none', [lifted(20, 'qa')], 50],
-      ['before it was verified', [lifted(70)], 50],
-      ['the last of several', [lifted(9, 'prod'), lifted(20), lifted(30)], 9],
-      ['the last of several, in any order', [lifted(30), lifted(9)], 9],
+      ['counts one for the pipeline', [lifted(20)], 20],
+      ['counts one for the stage', [lifted(20, 'prod')], 20],
+      ['ignores one for another stage', [lifted(20, 'qa')], 50],
+      ['ignores one withdrawn before verification', [lifted(70)], 50],
+      [
+        'uses the last of several',
+        [lifted(9, 'prod'), lifted(20), lifted(30)],
+        9,
+      ],
+      ['uses the last of several in any order', [lifted(30), lifted(9)], 9],
     ])('%s', (_, liftedRejections, minutes) => {
       expect(since(sources, { ...status, liftedRejections })).toBe(
         minutesAgo(minutes),
       );
     });
 
-    it('and says who took it back, and when', () => {
+    it('reports who withdrew it and when', () => {
       expect(
         evaluate(sources, { ...status, liftedRejections: [lifted(20)] })
           .requirements[1],
@@ -183,7 +186,7 @@ describe('freight has been available since', () => {
       });
     });
 
-    it('heeding it for cleared freight, too', () => {
+    it('also applies to cleared freight', () => {
       expect(
         since(sources, {
           clearedFor: clearedAt(80),
@@ -196,7 +199,7 @@ describe('freight has been available since', () => {
   it.each<[string, Sources, Partial<FreightStatus>]>([
     ['it is not verified', { stages: ['a'] }, {}],
     [
-      'it still soaks',
+      'it is soaking',
       { stages: ['a'], requiredSoakTime: HOUR },
       {
         verifiedIn: verified({ a: [5] }),
@@ -213,7 +216,7 @@ describe('freight has been available since', () => {
         liftedRejections: [lifted(20)],
       },
     ],
-  ])('never, while %s', (_, sources, status) => {
+  ])('is null while %s', (_, sources, status) => {
     expect(since(sources, status)).toBeNull();
   });
 });

@@ -37,8 +37,8 @@ function evaluate(
   return { ...availability, statuses, message, details };
 }
 
-describe('the origin', () => {
-  it('has to be requested, whatever else has happened to the freight', () => {
+describe('origin', () => {
+  it('must be requested, even for cleared freight', () => {
     const { available, requirements } = evaluateAvailability({
       stage: aStage('prod', { freight: [aRequest({}, 'other')] }),
       freight: someFreight('f1', {
@@ -53,28 +53,28 @@ describe('the origin', () => {
         kind: 'origin',
         status: 'Unmet',
         message:
-          'prod does not take versions of app. It takes versions of other.',
+          'prod does not accept versions of app. It accepts versions of other.',
         details: { origin: 'app', requested: ['other'] },
       },
     ]);
   });
 
-  it('is none where a stage requests nothing', () => {
+  it('is unmet if the stage requests nothing', () => {
     const { requirements } = evaluateAvailability({
       stage: aStage('prod', { freight: [] }),
       freight: someFreight('f1'),
       now: NOW,
     });
     expect(requirements[0].message).toBe(
-      'prod does not take versions of app. It takes no versions.',
+      'prod does not accept versions of app. It accepts no versions.',
     );
   });
 });
 
-describe('a rejection', () => {
+describe('rejection', () => {
   const rejection = { reason: 'CVE-1', by: ada, at: minutesAgo(1) };
 
-  it('for the whole pipeline keeps freight out, cleared and verified or not', () => {
+  it('for the pipeline blocks even cleared and verified freight', () => {
     const { available, statuses, message } = evaluate(
       { stages: ['dev'], requiredSoakTime: HOUR },
       {
@@ -91,25 +91,25 @@ describe('a rejection', () => {
       soak: 'NotEvaluated',
     });
     expect(message('rejected')).toBe(
-      'ada rejected it for the whole pipeline: CVE-1. It cannot enter until the rejection is withdrawn.',
+      'ada rejected it for the whole pipeline: CVE-1. Blocked until the rejection is withdrawn.',
     );
   });
 
-  it('for the stage keeps freight out of it', () => {
+  it('for the stage blocks the freight', () => {
     expect(
       evaluate({}, { rejections: [{ ...rejection, stage: 'prod' }] }).available,
     ).toBe(false);
   });
 
-  it('for another stage does not count', () => {
+  it('for another stage is ignored', () => {
     expect(
       evaluate({}, { rejections: [{ ...rejection, stage: 'qa' }] }).available,
     ).toBe(true);
   });
 });
 
-describe('a clearing', () => {
-  it('passes upstream and soak, and says who did it', () => {
+describe('clearing', () => {
+  it('overrides upstream and soak, and names the user', () => {
     const { available, statuses, message } = evaluate(
       { stages: ['dev'], requiredSoakTime: HOUR },
       { clearedFor: { prod: { by: ada, at: minutesAgo(1), reason: 'fix' } } },
@@ -124,7 +124,7 @@ describe('a clearing', () => {
     expect(message('soak')).toBe('ada cleared it for prod: fix.');
   });
 
-  it('for another stage passes nothing', () => {
+  it('for another stage is ignored', () => {
     expect(
       evaluate(
         { stages: ['dev'] },
@@ -135,11 +135,11 @@ describe('a clearing', () => {
 });
 
 describe('upstream', () => {
-  it('is met without history where a stage takes freight directly', () => {
+  it('is met for a direct request', () => {
     expect(evaluate({ direct: true }).statuses.upstream).toBe('Met');
   });
 
-  it('is met directly also where stages are listed, and no soak is asked', () => {
+  it('is met without a soak for a direct request that also lists stages', () => {
     const { available, statuses } = evaluate({
       direct: true,
       stages: ['dev'],
@@ -158,7 +158,7 @@ describe('upstream', () => {
       { stages: ['dev'] },
       [],
       false,
-      'dev has not verified it.',
+      'Not yet verified in dev.',
     ],
     [
       'any of two',
@@ -172,14 +172,14 @@ describe('upstream', () => {
       { stages: ['a', 'b'] },
       [],
       false,
-      'Verified in 0 of 2 upstream stages, 1 needed; a and b have not verified it.',
+      'Verified in 0 of 2 upstream stages, 1 required; not yet verified in a and b.',
     ],
     [
       'all of two',
       { stages: ['staging-a', 'staging-b'], availabilityStrategy: 'All' },
       ['staging-a'],
       false,
-      'Verified in 1 of 2 upstream stages; staging-b has not verified it.',
+      'Verified in 1 of 2 upstream stages; not yet verified in staging-b.',
     ],
     [
       'all of two',
@@ -193,14 +193,14 @@ describe('upstream', () => {
       { stages: ['a', 'b', 'c'], availabilityStrategy: { quorum: 2 } },
       ['b'],
       false,
-      'Verified in 1 of 3 upstream stages, 2 needed; a and c have not verified it.',
+      'Verified in 1 of 3 upstream stages, 2 required; not yet verified in a and c.',
     ],
     [
-      'stages that are not listed',
+      'unlisted stages',
       { stages: ['a'] },
       ['b', 'c'],
       false,
-      'a has not verified it.',
+      'Not yet verified in a.',
     ],
     [
       'all, with one listed twice',
@@ -214,17 +214,20 @@ describe('upstream', () => {
       { stages: [], availabilityStrategy: 'All' },
       ['a'],
       false,
-      'There is no upstream stage that could verify it.',
+      'No upstream stage can verify it.',
     ],
-  ])('of %s %j, verified in %j', (_, sources, verified, met, message) => {
-    const history = Object.fromEntries(verified.map(stage => [stage, 0]));
-    const answer = evaluate(sources, { verifiedIn: verifiedIn(history) });
-    expect(answer.available).toBe(met);
-    expect(answer.statuses.upstream).toBe(met ? 'Met' : 'Unmet');
-    expect(answer.message('upstream')).toBe(message);
-  });
+  ])(
+    'evaluates %s %j, verified in %j',
+    (_, sources, verified, met, message) => {
+      const history = Object.fromEntries(verified.map(stage => [stage, 0]));
+      const answer = evaluate(sources, { verifiedIn: verifiedIn(history) });
+      expect(answer.available).toBe(met);
+      expect(answer.statuses.upstream).toBe(met ? 'Met' : 'Unmet');
+      expect(answer.message('upstream')).toBe(message);
+    },
+  );
 
-  it('tells which stages have verified it and which have not', () => {
+  it('lists the verified and missing stages', () => {
     const { requirements } = evaluate(
       { stages: ['a', 'b'], availabilityStrategy: 'All' },
       { verifiedIn: verifiedIn({ a: 0 }) },
@@ -240,11 +243,11 @@ describe('upstream', () => {
     });
   });
 
-  it('is not met by what every object inherits', () => {
+  it('ignores inherited object properties', () => {
     expect(evaluate({ stages: ['constructor'] }).available).toBe(false);
   });
 
-  it('is not mixed up with being there', () => {
+  it('is not met by unverified current freight', () => {
     expect(
       evaluate({ stages: ['dev'] }, { currentlyIn: currentlyIn({ dev: 90 }) })
         .statuses.upstream,
@@ -252,8 +255,8 @@ describe('upstream', () => {
   });
 });
 
-describe('the instant since which a requirement is met', () => {
-  it('is when the last of enough upstreams verified the freight', () => {
+describe('since', () => {
+  it('is when the last required upstream verified the freight', () => {
     const { requirements } = evaluate(
       { stages: ['a', 'b', 'c'], availabilityStrategy: { quorum: 2 } },
       {
@@ -282,7 +285,7 @@ describe('the instant since which a requirement is met', () => {
     );
   });
 
-  it('is when freight was made, where a stage takes it directly', () => {
+  it('is the creation time for a direct request', () => {
     expect(
       evaluate({ direct: true }).requirements.find(
         ({ id }) => id === 'upstream',
@@ -294,14 +297,14 @@ describe('the instant since which a requirement is met', () => {
 describe('soak', () => {
   const oneHour = { stages: ['dev'], requiredSoakTime: HOUR };
 
-  it('is not mentioned where none is asked for', () => {
+  it('is omitted if no soak time is required', () => {
     expect(
       evaluate({ stages: ['dev'] }, { verifiedIn: verifiedIn({ dev: 0 }) })
         .statuses,
     ).not.toHaveProperty('soak');
   });
 
-  it('is asked only once enough upstreams have verified the freight', () => {
+  it('is not evaluated until enough upstreams have verified the freight', () => {
     expect(
       evaluate(oneHour, { currentlyIn: currentlyIn({ dev: 90 }) }).statuses,
     ).toMatchObject({ upstream: 'Unmet', soak: 'NotEvaluated' });
@@ -315,14 +318,14 @@ describe('soak', () => {
     expect(available).toBe(true);
   });
 
-  it('waits while the freight is there, and tells until when', () => {
+  it('waits while the freight is in the stage, and reports until when', () => {
     const answer = evaluate(oneHour, {
       currentlyIn: currentlyIn({ dev: 20 }),
       verifiedIn: verifiedIn({ dev: 0 }),
     });
     expect(answer.statuses.soak).toBe('Waiting');
     expect(answer.availableAt).toBe(minutesAgo(-40));
-    expect(answer.message('soak')).toBe('dev has not had it for 1h yet.');
+    expect(answer.message('soak')).toBe('Soaking for 1h in dev.');
     expect(answer.details('soak')).toEqual({
       required: HOUR,
       requiredStages: 1,
@@ -330,27 +333,27 @@ describe('soak', () => {
     });
   });
 
-  it('is unmet where the freight has left too early', () => {
+  it('is unmet if the freight left too early', () => {
     const answer = evaluate(oneHour, {
       verifiedIn: verifiedIn({ dev: 59 * MINUTE }),
     });
     expect(answer.statuses.soak).toBe('Unmet');
     expect(answer.availableAt).toBeNull();
     expect(answer.message('soak')).toBe(
-      'dev had it for 59m of 1h, and it is no longer current there.',
+      'Replaced in dev after 59m of the 1h soak time.',
     );
   });
 
-  it('is met by a longer earlier stay while the present one is short', () => {
+  it('is met by a long enough earlier stay', () => {
     const answer = evaluate(oneHour, {
       currentlyIn: currentlyIn({ dev: 1 }),
       verifiedIn: verifiedIn({ dev: HOUR }),
     });
     expect(answer.statuses.soak).toBe('Met');
-    expect(answer.message('soak')).toBe('dev has had it for 1h, as required.');
+    expect(answer.message('soak')).toBe('Soaked for 1h in dev.');
   });
 
-  it('does not add up an earlier stay and the present one', () => {
+  it('does not add up separate stays', () => {
     const answer = evaluate(oneHour, {
       currentlyIn: currentlyIn({ dev: 40 }),
       verifiedIn: verifiedIn({ dev: 40 * MINUTE }),
@@ -361,7 +364,7 @@ describe('soak', () => {
     });
   });
 
-  it('does not count in a stage that has not verified the freight', () => {
+  it('ignores stages that have not verified the freight', () => {
     const answer = evaluate(
       { stages: ['a', 'b'], requiredSoakTime: HOUR },
       {
@@ -373,7 +376,7 @@ describe('soak', () => {
     expect(answer.availableAt).toBe(minutesAgo(-50));
   });
 
-  it('is over at the instant when as many stages as the strategy asks are soaked', () => {
+  it('ends when the required number of stages finish soaking', () => {
     const answer = evaluate(
       {
         stages: ['a', 'b', 'c', 'd'],
@@ -385,15 +388,14 @@ describe('soak', () => {
         verifiedIn: verifiedIn({ a: 0, b: 0, c: 0, d: 5 * MINUTE }),
       },
     );
-    // b is soaked in 30 minutes, c as the second one in 40.
+    // b finishes in 30 minutes, and c, the second, in 40.
     expect(answer.availableAt).toBe(minutesAgo(-40));
     expect(answer.message('soak')).toBe(
-      'The soak time is over in 0 of 2 stages; a, b and c have not had it for 1h yet ' +
-        'and d had it for 5m of 1h, and it is no longer current there.',
+      'Soaked in 0 of 2 stages. Soaking for 1h in a, b and c. Replaced in d after 5m of the 1h soak time.',
     );
   });
 
-  it('is unmet when too few of the stages still hold the freight', () => {
+  it('is unmet if the freight is still in too few stages', () => {
     const answer = evaluate(
       {
         stages: ['a', 'b'],
@@ -409,7 +411,7 @@ describe('soak', () => {
     expect(answer.availableAt).toBeNull();
   });
 
-  it('waits where one stage is soaked for good and the other still soaks', () => {
+  it('waits if one stage has finished and the other is soaking', () => {
     const answer = evaluate(
       {
         stages: ['a', 'b'],
@@ -423,7 +425,7 @@ describe('soak', () => {
     );
     expect(answer.statuses.soak).toBe('Waiting');
     expect(answer.message('soak')).toBe(
-      'The soak time is over in 1 of 2 stages; a has not had it for 1h yet.',
+      'Soaked in 1 of 2 stages. Soaking for 1h in a.',
     );
     expect(answer.availableAt).toBe(minutesAgo(-50));
   });

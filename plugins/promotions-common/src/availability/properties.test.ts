@@ -71,7 +71,7 @@ const evaluate = (
 const toTime = (instant: string | null) =>
   instant === null ? Infinity : Date.parse(instant);
 
-/** Milliseconds since 1970 from which on it is available; Infinity: never. */
+/** When it is available in epoch milliseconds, or Infinity. */
 const availableFrom = (stage: Stage, freight: FreightWithStatus): number => {
   const { available, availableAt } = evaluate(stage, freight);
   if (available) {
@@ -81,7 +81,7 @@ const availableFrom = (stage: Stage, freight: FreightWithStatus): number => {
 };
 
 describe('availability', () => {
-  it('is never lessened by more history', () => {
+  it('never decreases with more history', () => {
     fc.assert(
       fc.property(
         requests,
@@ -103,7 +103,7 @@ describe('availability', () => {
           }
           const after = someFreight('f1', {
             status: {
-              // What is there stays there: leaving may well end a soak.
+              // Keep existing stays, because leaving can end a soak.
               currentlyIn: { ...more.currentlyIn, ...history.currentlyIn },
               verifiedIn: verifiedMore,
             },
@@ -115,7 +115,7 @@ describe('availability', () => {
           const since = (freight: FreightWithStatus) =>
             evaluate(stage, freight, NOW.getTime() + 1000 * MINUTE)
               .availableSince;
-          // What has been available for longer waits no longer behind it.
+          // More history must not delay `availableSince` either.
           expect(toTime(since(after))).toBeLessThanOrEqual(
             toTime(since(before)),
           );
@@ -124,7 +124,7 @@ describe('availability', () => {
     );
   });
 
-  it('comes at the very instant that was told, and stays', () => {
+  it('starts exactly at availableAt and persists', () => {
     fc.assert(
       fc.property(requests, histories(LISTED), (request, history) => {
         const stage = prod(request);
@@ -172,7 +172,7 @@ describe('availability', () => {
     );
   });
 
-  it('is not met by stages that are not listed', () => {
+  it('is not met by unlisted stages', () => {
     fc.assert(
       fc.property(requests, histories(UNLISTED), (request, history) => {
         const answer = evaluate(
@@ -185,7 +185,7 @@ describe('availability', () => {
     );
   });
 
-  it('says of every requirement why, in a sentence', () => {
+  it('has a full sentence for every requirement', () => {
     fc.assert(
       fc.property(requests, histories(LISTED), (request, history) => {
         const { requirements, available } = evaluate(

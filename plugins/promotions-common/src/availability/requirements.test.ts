@@ -26,32 +26,32 @@ function requirements(
 
 const soaking = { stages: ['a', 'b'], requiredSoakTime: HOUR };
 
-describe('the requirements of availability', () => {
-  it('of freight that is taken directly', () => {
+describe('availability requirements', () => {
+  it('are met for a direct request', () => {
     expect(requirements({}, {})).toEqual([
       {
         id: 'origin',
         kind: 'origin',
         status: 'Met',
-        message: 'prod takes versions of app.',
+        message: 'prod accepts versions of app.',
       },
       {
         id: 'rejected',
         kind: 'rejected',
         status: 'Met',
-        message: 'Nobody has rejected it.',
+        message: 'Not rejected.',
       },
       {
         id: 'upstream',
         kind: 'upstream',
         status: 'Met',
-        message: 'prod takes versions of app directly.',
+        message: 'prod accepts versions of app directly.',
         since: minutesAgo(60),
       },
     ]);
   });
 
-  it('of freight that was rejected say by whom and why, and mention a soak only where one is asked', () => {
+  it('report who rejected the freight and why, and omit an unused soak', () => {
     const rejection = { by: RITA, reason: 'It leaks.', at: minutesAgo(5) };
     const status = { rejections: [rejection] };
     const [, rejected, ...rest] = requirements(soaking, status);
@@ -60,7 +60,7 @@ describe('the requirements of availability', () => {
       kind: 'rejected',
       status: 'Unmet',
       message:
-        'rita rejected it for the whole pipeline: It leaks. It cannot enter until the rejection is withdrawn.',
+        'rita rejected it for the whole pipeline: It leaks. Blocked until the rejection is withdrawn.',
       since: minutesAgo(5),
       details: rejection,
     });
@@ -77,14 +77,14 @@ describe('the requirements of availability', () => {
     );
   });
 
-  it('of freight that its upstreams have not verified name them, and what is asked after that', () => {
+  it('name the missing upstreams and skip the soak', () => {
     expect(requirements(soaking, {}).slice(2)).toEqual([
       {
         id: 'upstream',
         kind: 'upstream',
         status: 'Unmet',
         message:
-          'Verified in 0 of 2 upstream stages, 1 needed; a and b have not verified it.',
+          'Verified in 0 of 2 upstream stages, 1 required; not yet verified in a and b.',
         who: ['a', 'b'],
         details: {
           strategy: 'Any',
@@ -102,7 +102,7 @@ describe('the requirements of availability', () => {
     ]);
   });
 
-  it('of freight that was cleared count from the clearing, or from before it', () => {
+  it('count cleared freight from the clearing or earlier', () => {
     const clearing = { by: RITA, at: minutesAgo(20) };
     const cleared = (status: Partial<FreightStatus>) =>
       requirements(
@@ -124,7 +124,7 @@ describe('the requirements of availability', () => {
     ]);
   });
 
-  it('of a soak name who has not held it long enough, and for how long each has', () => {
+  it('name the soaking stages and their elapsed times', () => {
     const [, , , soak] = requirements(soaking, {
       verifiedIn: verifiedIn({ a: 0, b: 0 }),
       currentlyIn: currentlyIn({ a: 40, b: 10 }),
@@ -133,7 +133,7 @@ describe('the requirements of availability', () => {
       id: 'soak',
       kind: 'soak',
       status: 'Waiting',
-      message: 'a and b have not had it for 1h yet.',
+      message: 'Soaking for 1h in a and b.',
       until: minutesAgo(-20),
       who: ['a', 'b'],
       details: {
@@ -147,7 +147,7 @@ describe('the requirements of availability', () => {
     });
   });
 
-  it('of a soak are met at the very instant at which it is over, and say who was needed', () => {
+  it('are met exactly when the soak ends', () => {
     const [, , , soak] = requirements(
       { ...soaking, availabilityStrategy: 'All' },
       {
@@ -157,14 +157,14 @@ describe('the requirements of availability', () => {
     );
     expect(soak).toMatchObject({
       status: 'Met',
-      message: 'a and b have had it for 1h, as required.',
+      message: 'Soaked for 1h in a and b.',
       since: NOW.toISOString(),
       details: { perStage: { a: { heldMs: 2 * HOUR }, b: { heldMs: HOUR } } },
     });
     expect(soak.until).toBeUndefined();
   });
 
-  it('of a soak name only those that are still missing', () => {
+  it('name only the stages that are still soaking', () => {
     const [, , , soak] = requirements(
       { ...soaking, availabilityStrategy: 'All' },
       {
@@ -175,7 +175,7 @@ describe('the requirements of availability', () => {
     expect(soak).toMatchObject({ status: 'Waiting', who: ['b'] });
   });
 
-  it('of a soak do not name who has soaked it at this very instant', () => {
+  it('omit a stage that finishes soaking right now', () => {
     const [, , , soak] = requirements(
       { ...soaking, availabilityStrategy: 'All' },
       {
@@ -185,8 +185,7 @@ describe('the requirements of availability', () => {
     );
     expect(soak).toMatchObject({
       status: 'Waiting',
-      message:
-        'The soak time is over in 1 of 2 stages; b has not had it for 1h yet.',
+      message: 'Soaked in 1 of 2 stages. Soaking for 1h in b.',
       who: ['b'],
       until: minutesAgo(-30),
     });
@@ -196,9 +195,9 @@ describe('the requirements of availability', () => {
     });
   });
 
-  it('cannot be counted by a strategy that there is not', () => {
+  it('throw for an unknown strategy', () => {
     expect(() => requiredUpstreams('Most' as never, 2)).toThrow(
-      "There is no availability strategy called 'Most'.",
+      "Unknown availability strategy 'Most'.",
     );
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { AvailabilityStrategy } from '../model';
 import { requiredUpstreams } from './strategy';
 
-describe('how many upstreams are enough', () => {
+describe('requiredUpstreams', () => {
   it.each<[AvailabilityStrategy, number, number]>([
     ['Any', 1, 1],
     ['Any', 4, 1],
@@ -25,7 +25,7 @@ describe('how many upstreams are enough', () => {
     expect(requiredUpstreams(strategy, count)).toBe(required);
   });
 
-  it('is never none, so that nothing is enough of no upstreams', () => {
+  it('is at least one, even without upstreams', () => {
     const strategies: AvailabilityStrategy[] = [
       'Any',
       'All',
@@ -38,7 +38,7 @@ describe('how many upstreams are enough', () => {
     }
   });
 
-  it('is at least the percentage, and no more than that takes', () => {
+  it('is the smallest count that reaches the percentage', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100 }),

@@ -50,8 +50,8 @@ const failures = (more: Partial<PipelineSnapshot>) =>
 const suggested = (more: Partial<PipelineSnapshot>) =>
   suggestFreight({ snapshot: world(more), stage: prod, now: NOW })?.freight.id;
 
-describe('what failed last in a stage', () => {
-  it('is told with what failed, when and why', () => {
+describe('stageFailures', () => {
+  it('reports what failed, when and why', () => {
     expect(
       failures({
         promotions: [
@@ -82,7 +82,7 @@ describe('what failed last in a stage', () => {
     ]);
   });
 
-  it('links a failed deployment to where it was reported', () => {
+  it('links a failed deployment to its report', () => {
     const url = 'https://argocd.example.com/app';
     expect(
       failures({
@@ -106,7 +106,7 @@ describe('what failed last in a stage', () => {
 
   it.each<[string, Partial<PipelineSnapshot>, string[]]>([
     [
-      'runs again',
+      'is being promoted again',
       {
         promotions: [
           went('f3', 'Failed'),
@@ -119,7 +119,7 @@ describe('what failed last in a stage', () => {
       [],
     ],
     [
-      'is only asked for again',
+      'has only a pending retry',
       {
         promotions: [
           went('f3', 'Failed'),
@@ -133,7 +133,7 @@ describe('what failed last in a stage', () => {
     ],
     ['failed elsewhere', { runs: [aRun({ stage: 'staging' })] }, []],
     [
-      'is verified again',
+      'is being verified again',
       {
         runs: [
           aRun({ state: 'Progressing', verification: 'Pending', round: 2 }),
@@ -142,12 +142,12 @@ describe('what failed last in a stage', () => {
       [],
     ],
     [
-      'failed at its last tasks',
+      'failed its promotion tasks',
       { runs: [aRun({ verification: 'Succeeded', promotionTasks: 'Failed' })] },
       ['tasks'],
     ],
     [
-      'came without a promotion after one had failed',
+      'was deployed without a promotion after one failed',
       {
         promotions: [went('f3', 'Failed')],
         runs: [
@@ -160,12 +160,12 @@ describe('what failed last in a stage', () => {
       },
       [],
     ],
-  ])('counts rightly for freight that %s', (_which, more, expected) => {
+  ])('handles freight that %s', (_which, more, expected) => {
     expect(failures(more).map(({ what }) => what)).toEqual(expected);
   });
 });
 
-describe('what a stage went back from', () => {
+describe('rolled-back freight', () => {
   const healthy = aRun({
     state: 'Succeeded',
     verification: 'Succeeded',
@@ -194,7 +194,7 @@ describe('what a stage went back from', () => {
     ],
   });
 
-  it('has failed there, until it is promoted again', () => {
+  it('counts as failed until it is promoted again', () => {
     expect(failures(rolledBack())).toMatchObject([
       { freight: 'f3', at: mark.at, what: 'health', message: mark.reason },
     ]);
@@ -205,14 +205,14 @@ describe('what a stage went back from', () => {
   });
 });
 
-describe('the next version that is offered', () => {
-  it('is never what failed there last, while another is newer than the current one', () => {
+describe('the suggested version', () => {
+  it('skips failed freight if another version is newer than the current one', () => {
     expect(suggested({})).toBe('f3');
     expect(suggested({ promotions: [went('f3', 'Failed')] })).toBe('f2');
     expect(suggested({ runs: [aRun()] })).toBe('f2');
   });
 
-  it('is what failed where nothing else is newer', () => {
+  it('is the failed freight if nothing else is newer', () => {
     const both = [went('f2', 'Failed'), went('f3', 'Failed')];
     expect(suggested({ promotions: both })).toBe('f3');
   });

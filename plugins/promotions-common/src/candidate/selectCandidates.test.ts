@@ -39,7 +39,7 @@ const old = someFreight('f1', { createdAt: minutesAgo(30) });
 const mid = someFreight('f2', { createdAt: minutesAgo(20) });
 const fresh = someFreight('f3', { createdAt: minutesAgo(10) });
 
-/** Verified where prod takes freight from. */
+/** Verified in prod's upstream. */
 const ready = (freight: FreightWithStatus): FreightWithStatus => ({
   ...freight,
   status: { ...freight.status, verifiedIn: verifiedIn({ staging: 0 }) },
@@ -68,23 +68,23 @@ function select(
   return candidate;
 }
 
-describe('the candidate of a policy', () => {
-  it('is the newest eligible freight, and the policy is named', () => {
+describe('the policy candidate', () => {
+  it('is the newest eligible freight, and names the policy', () => {
     expect(select([ready(old), ready(mid), fresh])).toEqual({
       origin: 'app',
       policy: 'fast-lane',
       promote: 'f2',
       candidate: 'f2',
-      message: 'alias-f2 is the newest version of app that may enter prod.',
+      message: 'alias-f2 is the newest version of app that is ready for prod.',
     });
   });
 
-  it('is the greater id of two that were made at once', () => {
+  it('breaks ties by the greater ID', () => {
     const twin = someFreight('f9', { createdAt: mid.createdAt });
     expect(select([ready(twin), ready(mid)]).promote).toBe('f9');
   });
 
-  it('is never older than what is current, which may be rejected since', () => {
+  it('is never older than the current freight, even if that is rejected', () => {
     const rejected = ready(
       someFreight('f2', {
         createdAt: mid.createdAt,
@@ -98,18 +98,18 @@ describe('the candidate of a policy', () => {
     ).toMatchObject({
       promote: null,
       reason: 'none',
-      message: 'alias-f3 may not enter prod now. staging has not verified it.',
+      message: 'alias-f3 is not ready for prod. Not yet verified in staging.',
     });
   });
 
-  it('has to pass the gates too', () => {
+  it('must also pass the gates', () => {
     const gates: Gate[] = [
       { kind: 'expression', name: 'old', expression: "freight.id == 'f1'" },
     ];
     expect(select([ready(old), ready(mid)], { gates }).promote).toBe('f1');
   });
 
-  it('is none where nothing is eligible', () => {
+  it('is null if nothing is eligible', () => {
     expect(select([fresh])).toMatchObject({
       promote: null,
       candidate: null,
@@ -117,34 +117,34 @@ describe('the candidate of a policy', () => {
     });
     expect(select([])).toMatchObject({
       reason: 'none',
-      message: 'There is no version of app yet.',
+      message: 'No versions of app yet.',
     });
   });
 
-  it('is what the stage runs where nothing is newer, eligible or not', () => {
+  it('is the current freight if nothing is newer', () => {
     expect(select([old], { current: [runs('prod', 'f1')] })).toMatchObject({
       promote: null,
       candidate: 'f1',
       reason: 'current',
-      message: 'alias-f1 is current in prod, and there is no newer version.',
+      message: 'alias-f1 is current in prod. There is no newer version.',
     });
   });
 
   it.each<[string, Gate[], string]>([
     [
-      'the gate that waits',
+      'the waiting gate',
       [{ kind: 'lock', name: 'database', lock: 'db' }],
-      'alias-f2 may not enter prod now. database: Waits for the lock db.',
+      'alias-f2 is not ready for prod. database: Waiting for lock db.',
     ],
     [
-      'what has to change first, before what waits',
+      'an unmet gate before a waiting one',
       [
         { kind: 'wait', name: 'rest', duration: 7 * 24 * HOUR },
         { kind: 'expression', name: 'risk', expression: 'false' },
       ],
-      'alias-f2 may not enter prod now. risk: false is false.',
+      'alias-f2 is not ready for prod. risk: false is false.',
     ],
-  ])('names, where none may enter, %s', (_, gates, message) => {
+  ])('names %s if nothing is eligible', (_, gates, message) => {
     expect(
       select([ready(old), ready(mid)], {
         gates,
@@ -162,7 +162,7 @@ describe('the candidate of a policy', () => {
     ).toMatchObject({ promote: null, reason: 'none', message });
   });
 
-  it('asks for the approval of others, since no person asks for it', () => {
+  it("counts any user's approval, because no user is the requester", () => {
     const gates: Gate[] = [
       {
         kind: 'approval',
@@ -185,7 +185,7 @@ describe('the candidate of a policy', () => {
     ).toBe('f1');
   });
 
-  it('is chosen for each origin on its own', () => {
+  it('is chosen per origin', () => {
     const prod = aStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'config')],
     });
@@ -206,13 +206,13 @@ describe('the candidate of a policy', () => {
     ]);
   });
 
-  describe('that matches the upstream', () => {
+  describe('with MatchUpstream', () => {
     const sources = {
       stages: ['staging'],
       selection: 'MatchUpstream' as const,
     };
 
-    it('is what the upstream runs, newer freight or not', () => {
+    it("is the upstream's current freight, even if newer freight exists", () => {
       expect(
         select([ready(old), ready(mid), ready(fresh)], {
           sources,
@@ -221,7 +221,7 @@ describe('the candidate of a policy', () => {
       ).toBe('f2');
     });
 
-    it('may be older than what is current', () => {
+    it('can be older than the current freight', () => {
       expect(
         select([ready(old), ready(mid)], {
           sources,
@@ -233,7 +233,7 @@ describe('the candidate of a policy', () => {
       });
     });
 
-    it('has to be eligible', () => {
+    it('must be eligible', () => {
       expect(
         select([ready(old), mid], {
           sources,
@@ -243,14 +243,14 @@ describe('the candidate of a policy', () => {
         promote: null,
         reason: 'none',
         message:
-          'alias-f2 is current in staging, but may not enter prod now. staging has not verified it.',
+          'alias-f2 is current in staging, but is not ready for prod. Not yet verified in staging.',
       });
     });
 
     it.each<[string, FreightWithStatus]>([
       ['eligible', ready(old)],
-      ['not eligible any more', old],
-    ])('is there already, %s', (_, freight) => {
+      ['no longer eligible', old],
+    ])('is reported as current if %s', (_, freight) => {
       expect(
         select([freight], {
           sources,
@@ -258,20 +258,20 @@ describe('the candidate of a policy', () => {
         }),
       ).toMatchObject({
         reason: 'current',
-        message: 'alias-f1 is current in prod, as in staging.',
+        message: 'alias-f1 is current in both prod and staging.',
       });
     });
 
-    it('is none while the upstream runs nothing', () => {
+    it('is null while the upstream is empty', () => {
       expect(select([ready(old)], { sources })).toMatchObject({
         promote: null,
         reason: 'none',
-        message: 'There is no version of app in staging.',
+        message: 'No version of app in staging.',
       });
     });
 
     it.each([[[]], [['staging', 'qa']]])(
-      'is none where the upstreams are %j',
+      'is null if the upstreams are %j',
       stages => {
         expect(
           select([ready(old)], {
@@ -281,16 +281,15 @@ describe('the candidate of a policy', () => {
         ).toMatchObject({
           promote: null,
           reason: 'none',
-          message:
-            'prod follows its upstream stage, but does not have exactly one.',
+          message: 'prod needs exactly one upstream stage to follow.',
         });
       },
     );
   });
 });
 
-describe('a candidate is passed over', () => {
-  it('where no policy promotes to the stage', () => {
+describe('a candidate is skipped', () => {
+  it('if no policy enables automatic promotion', () => {
     expect(select([ready(old)], { autoPromotion: {} })).toEqual({
       origin: 'app',
       promote: null,
@@ -305,33 +304,33 @@ describe('a candidate is passed over', () => {
     ).toMatchObject({
       reason: 'policy',
       policy: 'careful',
-      message: 'The policy careful disables automatic promotion to prod.',
+      message: 'Policy careful disables automatic promotion to prod.',
     });
   });
 
-  it('where the pipeline asks for a person, whatever the policy', () => {
+  it('if the stage is manual, regardless of policy', () => {
     expect(select([ready(old)], { manual: true })).toMatchObject({
       promote: null,
       reason: 'policy',
-      message: 'The pipeline document allows only people to promote to prod.',
+      message: 'The pipeline document allows only manual promotion to prod.',
     });
   });
 
-  it('while a person holds the stage, and remains the candidate', () => {
+  it('while the stage is on hold, but remains the candidate', () => {
     expect(
       select([ready(old)], { holds: [{ ...hold, reason: 'Broken' }] }),
     ).toMatchObject({
       promote: null,
       candidate: 'f1',
       reason: 'hold',
-      message: 'ada has set a hold on prod: Broken.',
+      message: 'ada put prod on hold: Broken.',
     });
     expect(select([ready(old)], { holds: [hold] }).message).toBe(
-      'ada has set a hold on prod.',
+      'ada put prod on hold.',
     );
   });
 
-  it('never because of a hold of another stage or origin', () => {
+  it('not for a hold on another stage or origin', () => {
     expect(
       select([ready(old)], {
         holds: [
@@ -345,7 +344,7 @@ describe('a candidate is passed over', () => {
   it.each<['Pending' | 'Running', string]>([
     ['Pending', 'A promotion of alias-f1 to prod is pending.'],
     ['Running', 'alias-f1 is being promoted to prod.'],
-  ])('while a promotion is %s, of whatever freight', (phase, message) => {
+  ])('while any promotion of the origin is %s', (phase, message) => {
     expect(
       select([ready(old), ready(mid)], {
         promotions: [aPromotion('prod', 'f1', phase)],
@@ -353,7 +352,7 @@ describe('a candidate is passed over', () => {
     ).toMatchObject({ promote: null, reason: 'inFlight', message });
   });
 
-  it('while a promotion runs of freight of which some is of that origin', () => {
+  it('while a set that includes the origin is being promoted', () => {
     const both = { freight: ['c1', 'f1'] };
     expect(
       select([ready(old), someFreight('c1', { origin: 'config' })], {
@@ -365,7 +364,7 @@ describe('a candidate is passed over', () => {
     });
   });
 
-  it('while a promotion runs of freight that nobody knows any more', () => {
+  it('while unknown freight is being promoted', () => {
     expect(
       select([ready(old)], {
         promotions: [aPromotion('prod', '0123456789abcdef', 'Running')],
@@ -376,7 +375,7 @@ describe('a candidate is passed over', () => {
     });
   });
 
-  it('never because of a promotion to another stage', () => {
+  it('not for a promotion to another stage', () => {
     expect(
       select([ready(old)], {
         promotions: [aPromotion('staging', 'f1', 'Running')],
@@ -384,7 +383,7 @@ describe('a candidate is passed over', () => {
     ).toBe('f1');
   });
 
-  it('when the stage runs it already', () => {
+  it('if it is already current', () => {
     expect(
       select([ready(old), fresh], { current: [runs('prod', 'f1')] }),
     ).toMatchObject({
@@ -392,7 +391,7 @@ describe('a candidate is passed over', () => {
       candidate: 'f1',
       reason: 'current',
       message:
-        'alias-f1 is current in prod already. alias-f3 may not enter prod now. staging has not verified it.',
+        'alias-f1 is already current in prod. alias-f3 is not ready for prod. Not yet verified in staging.',
     });
   });
 
@@ -400,20 +399,23 @@ describe('a candidate is passed over', () => {
     ['Failed'],
     ['Errored'],
     ['Aborted'],
-  ])('after it ended as %s, and no older one is tried instead', phase => {
-    expect(
-      select([ready(old), ready(mid)], {
-        promotions: [aPromotion('prod', 'f2', phase)],
-      }),
-    ).toMatchObject({
-      promote: null,
-      candidate: 'f2',
-      reason: 'failed',
-      message: `The last promotion of alias-f2 to prod ended as ${phase}, so it is not repeated automatically.`,
-    });
-  });
+  ])(
+    'after its promotion ended as %s, without falling back to older freight',
+    phase => {
+      expect(
+        select([ready(old), ready(mid)], {
+          promotions: [aPromotion('prod', 'f2', phase)],
+        }),
+      ).toMatchObject({
+        promote: null,
+        candidate: 'f2',
+        reason: 'failed',
+        message: `The last promotion of alias-f2 to prod ended as ${phase} and is not retried automatically.`,
+      });
+    },
+  );
 
-  it('after it failed in the stage, though its promotion succeeded', () => {
+  it('after it failed in the stage, even if its promotion succeeded', () => {
     const run: StageRun = {
       id: 'r1',
       stage: 'prod',
@@ -436,8 +438,7 @@ describe('a candidate is passed over', () => {
       promote: null,
       candidate: 'f2',
       reason: 'failed',
-      message:
-        'alias-f2 failed in prod, so it is not promoted there again automatically.',
+      message: 'alias-f2 failed in prod and is not retried automatically.',
     });
     const healed: StageRun = {
       ...run,
@@ -448,7 +449,7 @@ describe('a candidate is passed over', () => {
     expect(tried([healed]).promote).toBe('f2');
   });
 
-  it('never because of an attempt before one that succeeded', () => {
+  it('not for a failure before a successful attempt', () => {
     const first = aPromotion('prod', 'f1', 'Failed', {
       id: 'p1',
       createdAt: minutesAgo(9),
@@ -470,7 +471,7 @@ describe('a candidate is passed over', () => {
     ).toBe('failed');
   });
 
-  it('for the first reason of several', () => {
+  it('for the first of several reasons', () => {
     const all = {
       holds: [hold],
       promotions: [
@@ -496,7 +497,7 @@ describe('a candidate is passed over', () => {
 });
 
 describe('selecting', () => {
-  it('does not depend on the order in which anything is listed', () => {
+  it('does not depend on input order', () => {
     const freight = fc.uniqueArray(
       fc.record({
         id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'),

@@ -40,26 +40,26 @@ const suggest = (
     now: NOW,
   });
 
-describe('the freight that the button offers', () => {
-  it('is the newest that may enter the stage', () => {
+describe('suggestFreight', () => {
+  it('suggests the newest eligible freight', () => {
     expect(suggest([ready(old), ready(mid), fresh])).toMatchObject({
       freight: { id: 'f2' },
       decision: { freight: 'f2', verdict: 'Eligible' },
       current: false,
-      message: 'alias-f2 may enter prod.',
+      message: 'alias-f2 is ready for prod.',
     });
   });
 
-  it('is the newest of all where none may, and says why not', () => {
+  it('suggests the newest freight with a reason if none is eligible', () => {
     expect(suggest([old, mid])).toMatchObject({
       freight: { id: 'f2' },
       decision: { freight: 'f2', verdict: 'Blocked' },
       current: false,
-      message: 'alias-f2 may not enter prod now. staging has not verified it.',
+      message: 'alias-f2 is not ready for prod. Not yet verified in staging.',
     });
   });
 
-  it('is one that people can let in, where newer freight cannot even be requested', () => {
+  it('prefers freight that waits for approval to newer blocked freight', () => {
     const gated = aStage('prod', {
       freight: [aRequest({ stages: ['staging'] })],
       gates: [
@@ -91,7 +91,7 @@ describe('the freight that the button offers', () => {
     expect(suggested([ready(old), mid, fresh])?.freight).toBe('f3');
   });
 
-  it('is newer than what the stage runs, even where only older freight may enter', () => {
+  it('suggests newer freight even if only older freight is eligible', () => {
     expect(
       suggest([ready(old), ready(mid), fresh], [runs('f2')]),
     ).toMatchObject({
@@ -100,20 +100,20 @@ describe('the freight that the button offers', () => {
     });
   });
 
-  it('is what the stage runs where nothing is newer', () => {
+  it('suggests the current freight if nothing is newer', () => {
     expect(suggest([ready(old), ready(mid)], [runs('f2')])).toMatchObject({
       decision: { freight: 'f2', verdict: 'Eligible' },
       current: true,
-      message: 'alias-f2 is current in prod, and there is no newer version.',
+      message: 'alias-f2 is current in prod. There is no newer version.',
     });
   });
 
-  it('is none where there is no freight that the stage requests', () => {
+  it('returns undefined without freight of a requested origin', () => {
     expect(suggest([])).toBeUndefined();
     expect(suggest([someFreight('c1', { origin: 'config' })])).toBeUndefined();
   });
 
-  it('is judged as a promotion that the actor asks for', () => {
+  it('evaluates the promotion as requested by the actor', () => {
     const gated = aStage('prod', {
       gates: [
         {
@@ -149,9 +149,9 @@ describe('the freight that the button offers', () => {
     };
     expect(suggested('user:default/ada')).toEqual([
       'Waiting',
-      expect.stringMatching(/^alias-f1 may not enter prod now\. release: /),
+      expect.stringMatching(/^alias-f1 is not ready for prod\. release: /),
     ]);
-    const enters = ['Eligible', 'alias-f1 may enter prod.'];
+    const enters = ['Eligible', 'alias-f1 is ready for prod.'];
     expect(suggested('user:default/bob')).toEqual(enters);
     expect(suggested(undefined)).toEqual(enters);
   });
@@ -164,17 +164,17 @@ describe('the freight that the button offers', () => {
           { reason: 'CVE-1', by: 'user:default/ada', at: minutesAgo(1) },
         ],
       },
-      'ada rejected it for the whole pipeline: CVE-1. It cannot enter until the rejection is withdrawn.',
+      'ada rejected it for the whole pipeline: CVE-1. Blocked until the rejection is withdrawn.',
     ],
     [
-      'still soaks',
+      'is soaking',
       {
         verifiedIn: verifiedIn({ staging: 0 }),
         currentlyIn: currentlyIn({ staging: 20 }),
       },
-      'staging has not had it for 1h yet.',
+      'Soaking for 1h in staging.',
     ],
-  ])('that %s says so without a name before it', (_, status, why) => {
+  ])('adds no requirement name for freight that %s', (_, status, why) => {
     const stage = aStage('prod', {
       freight: [
         aRequest({ stages: ['staging'], requiredSoakTime: 60 * MINUTE }),
@@ -185,11 +185,11 @@ describe('the freight that the button offers', () => {
       freight: [freight],
     });
     expect(suggestFreight({ snapshot, stage, now: NOW })?.message).toBe(
-      `alias-f1 may not enter prod now. ${why}`,
+      `alias-f1 is not ready for prod. ${why}`,
     );
   });
 
-  it('is the newest of all origins that the stage requests', () => {
+  it('suggests the newest freight across origins', () => {
     const both = aStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'config')],
     });
@@ -213,7 +213,7 @@ describe('the freight that the button offers', () => {
     });
   });
 
-  it('is of any origin that the stage requests', () => {
+  it('suggests freight of any requested origin', () => {
     const both = aStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'config')],
     });

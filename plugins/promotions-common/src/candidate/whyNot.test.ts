@@ -1,7 +1,7 @@
 import { Requirement } from '../model';
 import { toldByName } from './whyNot';
 
-describe('what a requirement says', () => {
+describe('toldByName', () => {
   it.each<[Requirement['kind'], string]>([
     ['origin', 'Not now.'],
     ['rejected', 'Not now.'],
@@ -9,7 +9,7 @@ describe('what a requirement says', () => {
     ['soak', 'Not now.'],
     ['window', 'office: Not now.'],
     ['freeze', 'office: Not now.'],
-  ])('about %s is: %s', (kind, told) => {
+  ])('formats a %s requirement as %s', (kind, told) => {
     expect(
       toldByName({ id: 'office', kind, status: 'Unmet', message: 'Not now.' }),
     ).toBe(told);

@@ -8,8 +8,8 @@ const healthy = aCondition('staging', 'Healthy', 'True', {
   expiresAt: minutesAgo(-5),
 });
 
-describe('a condition', () => {
-  it('is what was reported, until it expires', () => {
+describe('conditionAt', () => {
+  it('returns the reported condition until it expires', () => {
     const expiry = expiryOf(healthy);
     expect(conditionAt(healthy, now)).toBe(healthy);
     expect(conditionAt(healthy, expiry - 1)).toBe(healthy);
@@ -17,12 +17,12 @@ describe('a condition', () => {
       ...healthy,
       status: 'Unknown',
       reason: 'Expired',
-      message: `The last report has expired: it was True at ${healthy.observedAt}.`,
+      message: `Report expired. The last status was True at ${healthy.observedAt}.`,
       lastTransitionAt: minutesAgo(-5),
     });
   });
 
-  it('has been unknown for longer where it was so before', () => {
+  it('keeps the transition time if it was already Unknown', () => {
     const unknown = { ...healthy, status: 'Unknown' };
     expect(conditionAt(unknown, expiryOf(unknown))).toMatchObject({
       reason: 'Expired',
@@ -30,7 +30,7 @@ describe('a condition', () => {
     });
   });
 
-  it('that says nothing of it never expires', () => {
+  it('never expires without expiresAt', () => {
     const forever = aCondition('staging', 'Healthy', 'True');
     expect(expiryOf(forever)).toBe(Infinity);
     expect(conditionAt(forever, now * 2)).toBe(forever);

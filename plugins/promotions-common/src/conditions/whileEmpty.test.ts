@@ -9,13 +9,13 @@ const dev: CurrentFreight = {
   since: '2026-01-10T11:00:00.000Z',
 };
 
-describe('a stage that runs nothing', () => {
+describe('an empty stage', () => {
   it.each([
     ['is not unhealthy', 'False', [], 'Unknown'],
-    ['is not, whatever other stages run', 'False', [dev], 'Unknown'],
-    ['may be healthy', 'True', [], 'True'],
+    ['is not unhealthy, regardless of other stages', 'False', [dev], 'Unknown'],
+    ['can be healthy', 'True', [], 'True'],
     [
-      'no longer counts as such once it runs something',
+      'can be unhealthy once it has freight',
       'False',
       [{ ...dev, stage: 'prod' }],
       'False',
@@ -27,7 +27,7 @@ describe('a stage that runs nothing', () => {
       conditionWhileEmpty(snapshot, aCondition('prod', 'Healthy', status))
         .status,
     ).toBe(expected);
-    // It is a fact by itself.
+    // Conditions other than health are unaffected.
     const other = aCondition('prod', 'Lifecycle', status);
     expect(conditionWhileEmpty(snapshot, other)).toBe(other);
   });

@@ -5,18 +5,21 @@ import { hasApprovalExpired, isSelfApproval, requesterOf } from './approvals';
 const at = '2026-01-10T12:00:00.000Z';
 const later = (ms: number) => new Date(Date.parse(at) + ms);
 
-describe('an approval', () => {
+describe('approvals', () => {
   it.each([
     [999, false],
     [1000, true],
-  ])('that counts for a second has expired after %s ms: %s', (ms, expired) => {
-    const gate = { expiresAfter: 1000 };
-    expect(
-      hasApprovalExpired(gate, { decision: 'approve', at }, later(ms)),
-    ).toBe(expired);
-  });
+  ])(
+    'with a 1 s expiry, checked after %s ms, are expired: %s',
+    (ms, expired) => {
+      const gate = { expiresAfter: 1000 };
+      expect(
+        hasApprovalExpired(gate, { decision: 'approve', at }, later(ms)),
+      ).toBe(expired);
+    },
+  );
 
-  it('never expires where the gate does not say when, and a rejection never does', () => {
+  it('never expire without expiresAfter, and rejections never expire', () => {
     const now = later(Number.MAX_SAFE_INTEGER / 1e4);
     expect(hasApprovalExpired({}, { decision: 'approve', at }, now)).toBe(
       false,
@@ -40,7 +43,7 @@ describe('an approval', () => {
       ['user:default/ada', 'user:default/ada', true, 'reject', false],
     ],
   )(
-    'of %s for what %s asks for is their own (prevented: %s, they %s): %s',
+    'by %s, requested by %s (prevented: %s, decision: %s) are self-approvals: %s',
     (by, requestedBy, preventSelfApproval, decision, own) => {
       expect(
         isSelfApproval({ preventSelfApproval }, { by, decision }, requestedBy),
@@ -49,7 +52,7 @@ describe('an approval', () => {
   );
 });
 
-describe('who asks for a promotion', () => {
+describe('requesterOf', () => {
   const promotion = (phase: Promotion['phase'], requestedBy: string) =>
     ({ stage: 'prod', freight: ['f1'], phase, requestedBy } as Promotion);
 
@@ -58,7 +61,7 @@ describe('who asks for a promotion', () => {
     ['Running', 'user:default/ada'],
     ['Succeeded', undefined],
     ['Aborted', undefined],
-  ])('that is %s is %s', (phase, requester) => {
+  ])('for a %s promotion returns %s', (phase, requester) => {
     const snapshot = aSnapshot([], {
       promotions: [promotion(phase, 'user:default/ada')],
     });

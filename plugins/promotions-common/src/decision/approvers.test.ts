@@ -10,8 +10,8 @@ const people = {
   unknownUsers: ['user:default/ghost'],
 };
 
-describe('the people whom a gate asks', () => {
-  it('are all members of nested groups, whatever circle they are in', () => {
+describe('resolveApprovers', () => {
+  it('expands nested groups, including cycles', () => {
     const { users, named, owners, unknown } = resolveApprovers(
       ['group:default/team', 'group:default/team'],
       people,
@@ -22,7 +22,7 @@ describe('the people whom a gate asks', () => {
     expect(unknown).toEqual([]);
   });
 
-  it('are the owners, where it asks for them', () => {
+  it("resolves owner to the entity's owners", () => {
     const approvers = resolveApprovers(['owner', 'user:default/dan'], people);
     expect([...approvers.users].sort()).toEqual([
       'user:default/bea',
@@ -38,7 +38,7 @@ describe('the people whom a gate asks', () => {
     });
   });
 
-  it('tell of whom the catalog does not know', () => {
+  it('reports refs that are not in the catalog', () => {
     expect(
       resolveApprovers(
         ['user:default/ghost', 'group:default/gone', 'group:default/empty'],
@@ -53,13 +53,13 @@ describe('the people whom a gate asks', () => {
     );
   });
 
-  it('are anyone, where it names nobody', () => {
+  it('allows anyone if the list is empty', () => {
     const anyone = resolveApprovers([], people);
     expect(anyone.anyone).toBe(true);
     expect(isApprover(anyone, 'user:default/whoever')).toBe(true);
   });
 
-  it('are known however their reference is written', () => {
+  it('matches refs case-insensitively', () => {
     const team = resolveApprovers(['group:default/team'], people);
     expect(isApprover(team, 'user:default/TOM')).toBe(true);
     expect(isApprover(team, 'user:default/bea')).toBe(true);

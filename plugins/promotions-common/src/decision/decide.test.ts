@@ -84,7 +84,7 @@ const healthySince = (minutes: number) => [
 ];
 
 describe('a decision', () => {
-  it('is Eligible when all is met, and says for what it was taken', () => {
+  it('is Eligible if all requirements are met, and names its subject', () => {
     expect(decision({ gates: [risk] })).toMatchObject({
       stage: 'prod',
       freight: 'f1',
@@ -95,7 +95,7 @@ describe('a decision', () => {
     });
   });
 
-  it('is Eligible for freight that was cleared', () => {
+  it('is Eligible for cleared freight', () => {
     expect(
       decision({
         status: {
@@ -106,7 +106,7 @@ describe('a decision', () => {
     ).toBe('Eligible');
   });
 
-  it('is Waiting while time will do, and says when', () => {
+  it('is Waiting if time alone meets it, and reports when', () => {
     expect(decision({ soak: HOUR })).toMatchObject({
       verdict: 'Waiting',
       nextChangeAt: minutesAgo(-30),
@@ -114,7 +114,7 @@ describe('a decision', () => {
     });
   });
 
-  it('is Blocked when something has to change first', () => {
+  it('is Blocked if a requirement is unmet', () => {
     expect(decision({ gates: [risk], risk: 5 })).toMatchObject({
       verdict: 'Blocked',
       nextChangeAt: null,
@@ -122,7 +122,7 @@ describe('a decision', () => {
     });
   });
 
-  it('is Blocked when one thing waits and another has to change', () => {
+  it('is Blocked if one requirement is waiting and another is unmet', () => {
     expect(decision({ soak: HOUR, gates: [risk], risk: 5 })).toMatchObject({
       verdict: 'Blocked',
       nextChangeAt: minutesAgo(-30),
@@ -130,7 +130,7 @@ describe('a decision', () => {
     });
   });
 
-  it('asks requirements in the order of their classes, not of the document', () => {
+  it('orders requirements by class, not by document order', () => {
     expect(
       decision({
         gates: [health, risk],
@@ -139,7 +139,7 @@ describe('a decision', () => {
     ).toEqual(['origin', 'rejected', 'upstream', 'risk', 'health']);
   });
 
-  it('asks expressions together with availability', () => {
+  it('evaluates expressions together with availability', () => {
     expect(
       statuses(decision({ gates: [risk], status: { verifiedIn: {} } })),
     ).toEqual({
@@ -152,9 +152,9 @@ describe('a decision', () => {
 
   it.each<[string, Parameters<typeof decision>[0]]>([
     ['availability is not met', { status: { verifiedIn: {} } }],
-    ['the soak is not over', { soak: HOUR }],
+    ['the soak has not ended', { soak: HOUR }],
     ['an expression is not met', { risk: 5 }],
-  ])('does not ask for conditions while %s', (_, options) => {
+  ])('skips conditions while %s', (_, options) => {
     expect(
       statuses(
         decision({
@@ -166,7 +166,7 @@ describe('a decision', () => {
     ).toBe('NotEvaluated');
   });
 
-  it('asks all gates of a class, met or not', () => {
+  it('evaluates all gates of a class', () => {
     const ready: Gate = { ...health, name: 'ready', type: 'Ready' };
     expect(
       statuses(
@@ -175,7 +175,7 @@ describe('a decision', () => {
     ).toMatchObject({ ready: 'Unmet', health: 'Met' });
   });
 
-  it('finds the instant at which one wait after the other is over', () => {
+  it('computes eligibleAt across consecutive waits', () => {
     // Soaked in 30 minutes; healthy for an hour in 50.
     const taken = decision({
       soak: HOUR,
@@ -186,7 +186,7 @@ describe('a decision', () => {
     expect(taken.eligibleAt).toBe(minutesAgo(-50));
   });
 
-  it('is not Eligible by time alone when what comes after the wait is unmet', () => {
+  it('has no eligibleAt if a later requirement is unmet', () => {
     const taken = decision({
       soak: HOUR,
       gates: [health],
@@ -196,7 +196,7 @@ describe('a decision', () => {
     expect(taken.eligibleAt).toBeNull();
   });
 
-  it('names the earliest of several changes', () => {
+  it('reports the earliest of several changes', () => {
     const ready: Gate = { ...health, name: 'ready', type: 'Ready' };
     const conditions = [
       ...healthySince(10),
@@ -210,7 +210,7 @@ describe('a decision', () => {
   });
 });
 
-describe('the instant at which it is Eligible', () => {
+describe('eligibleAt', () => {
   const windows = (...allowed: string[][]): Gate[] =>
     allowed.map((schedules, n) => ({
       kind: 'window',
@@ -224,19 +224,27 @@ describe('the instant at which it is Eligible', () => {
     }));
 
   it.each<[string, Gate[], string | null]>([
-    // It is Saturday, the 10th of January 2026, at noon.
-    ['the first of both windows', windows(['0 9 * * 1']), '2026-01-12T09:00'],
+    // Now is noon on Saturday, 10 January 2026.
     [
-      'the first that they share',
+      'the next opening of a window',
+      windows(['0 9 * * 1']),
+      '2026-01-12T09:00',
+    ],
+    [
+      'the first overlap of two windows',
       windows(['0 9 * * 1'], ['30 9 * * *']),
       '2026-01-12T09:30',
     ],
     [
-      'far behind hundreds of days on which they do not meet',
+      'an overlap years ahead',
       windows(['0 9 * * *'], ['0 11 * * *', '0 9 29 2 *']),
       '2028-02-29T09:00',
     ],
-    ['none where they never meet', windows(['0 9 * * 1'], ['0 9 * * 2']), null],
+    [
+      'null if the windows never overlap',
+      windows(['0 9 * * 1'], ['0 9 * * 2']),
+      null,
+    ],
   ])('is %s', (_, gates, expected) => {
     expect(decision({ gates })).toMatchObject({
       verdict: 'Waiting',
@@ -244,7 +252,7 @@ describe('the instant at which it is Eligible', () => {
     });
   });
 
-  it('waits for what is asked of it once the window opens', () => {
+  it('accounts for gates that are evaluated after the window opens', () => {
     const open = windows(['0 13 * * *']);
     expect(
       decision({ gates: [...open, health], conditions: healthySince(0) }),
@@ -266,7 +274,7 @@ describe('the instant at which it is Eligible', () => {
     expect(decision({ gates: [...open, release] }).eligibleAt).toBeNull();
   });
 
-  it('is found once for all freight, where windows never meet', () => {
+  it('is searched once for all freight if windows never overlap', () => {
     const lookedAt = (count: number) => {
       let reads = 0;
       const gates = windows(['0 9 * * 1'], ['0 9 * * 2']).map(gate =>
@@ -291,13 +299,13 @@ describe('the instant at which it is Eligible', () => {
   });
 });
 
-describe('the instants of a decision', () => {
+describe('nextChangeAt and eligibleAt', () => {
   const toTime = (instant: string | null) =>
     instant === null ? Infinity : Date.parse(instant);
   const sameStatuses = (a: Decision, b: Decision) =>
     JSON.stringify(statuses(a)) === JSON.stringify(statuses(b));
 
-  it('are those at which it changes, and becomes Eligible', () => {
+  it('are exactly when the decision changes and becomes Eligible', () => {
     const minutes = fc.integer({ min: 0, max: 180 });
     fc.assert(
       fc.property(
@@ -340,7 +348,7 @@ describe('the instants of a decision', () => {
           const taken = at(now);
 
           const change = toTime(taken.nextChangeAt);
-          // What comes after the first change may well change again.
+          // Later times may change again.
           const around = [now, later, change - 1, change].filter(
             t => t <= change && t !== Infinity,
           );
@@ -394,7 +402,7 @@ describe('many decisions', () => {
     }
   };
 
-  it('search the conditions and the freight of a snapshot once', () => {
+  it("read a snapshot's conditions and freight only once", () => {
     const reads = { freight: 0, conditions: 0 };
     const snapshot = aSnapshot(stages);
     Object.defineProperties(snapshot, {
@@ -415,14 +423,14 @@ describe('many decisions', () => {
     expect(reads).toEqual({ freight: 1, conditions: 1 });
   });
 
-  it('of 20 stages and 500 freight take a few microseconds each', () => {
+  it('take microseconds each for 20 stages and 500 freight', () => {
     const snapshot = aSnapshot(stages, { freight, conditions });
     const milliseconds = [1, 2, 3, 4, 5].map(() => {
       const start = cpuTime();
       decideAll(snapshot);
       return cpuTime() - start;
     });
-    // About 25 ms where it was measured; the margin is for slower machines.
+    // Typically about 25 ms. The margin is for slower machines.
     expect(Math.min(...milliseconds)).toBeLessThan(1_500);
   });
 });

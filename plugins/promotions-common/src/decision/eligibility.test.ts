@@ -35,8 +35,8 @@ const approval = {
   at: minutesAgo(5),
 };
 
-describe('what may enter a stage', () => {
-  it('is told in words, though it was only found out before', () => {
+describe('createEligibility', () => {
+  it('does not leave a message-less result in the cache', () => {
     const closed: Gate = {
       kind: 'window',
       name: 'hours',
@@ -58,20 +58,20 @@ describe('what may enter a stage', () => {
     gate: gate.name,
     fingerprint: gateFingerprint(gate),
     by: 'user:default/ada',
-    reason: 'It burns',
+    reason: 'Outage',
     at: minutesAgo(5),
     expiresAt: minutesAgo(-30),
   });
 
   it.each<[string, Gate[], Override[], string | undefined, boolean, boolean]>([
-    ['that asks nothing', [], [], undefined, true, true],
-    ['that it is not available to', [], [], undefined, false, false],
+    ['with no gates', [], [], undefined, true, true],
+    ['where the freight is unavailable', [], [], undefined, false, false],
     ['whose gates are met', [always, always], [], undefined, true, true],
-    ['one of whose gates is not', [always, never], [], undefined, true, false],
-    ['whose first gate is not', [never, always], [], undefined, true, false],
-    ['whose gate waits', [wait], [], undefined, true, false],
+    ['with an unmet last gate', [always, never], [], undefined, true, false],
+    ['with an unmet first gate', [never, always], [], undefined, true, false],
+    ['with a waiting gate', [wait], [], undefined, true, false],
     [
-      'whose gate is overridden',
+      'with an overridden gate',
       [never],
       [override(never)],
       undefined,
@@ -79,16 +79,16 @@ describe('what may enter a stage', () => {
       true,
     ],
     [
-      'another of whose gates is overridden',
+      'with only one of two gates overridden',
       [never, wait],
       [override(never)],
       undefined,
       true,
       false,
     ],
-    ['that somebody has approved', [release], [], undefined, true, true],
+    ['with an approval', [release], [], undefined, true, true],
     [
-      'for somebody else than who has approved',
+      'with an approval by another user',
       [always, release],
       [],
       'user:default/eve',
@@ -96,7 +96,7 @@ describe('what may enter a stage', () => {
       true,
     ],
     [
-      'for who has approved it',
+      'with a self-approval',
       [always, release],
       [],
       'user:default/ada',
@@ -104,7 +104,7 @@ describe('what may enter a stage', () => {
       false,
     ],
   ])(
-    'is told apart for one %s',
+    'agrees with the decision for a stage %s',
     (_which, gates, overrides, actor, available, eligible) => {
       const prod = aStage('prod', {
         gates,
@@ -128,21 +128,21 @@ describe('what may enter a stage', () => {
     },
   );
 
-  it('lacks approvals: then no other gate is asked', () => {
+  it('skips expensive gates if approvals are missing', () => {
     const prod = aStage('prod', { gates: [always, wait, release] });
     const freight = ['f2', 'f3', 'f4'].map(id => someFreight(id));
     const snapshot = aSnapshot([prod], { freight });
     const asked = jest.spyOn(GateAsker.prototype, 'isPassed');
     const mayEnter = createEligibility(snapshot, NOW);
     expect(freight.some(one => mayEnter(prod, one))).toBe(false);
-    // `always` is the same for all, and asked before it.
+    // `always` is shared by all freight, so it runs first.
     expect(asked).toHaveBeenCalledTimes(2 * freight.length);
     asked.mockRestore();
   });
 });
 
-describe('what is looked up in a snapshot', () => {
-  it('is its freight by origin, the newest first', () => {
+describe('SnapshotIndex', () => {
+  it('lists freight by origin, newest first', () => {
     const freight = [
       someFreight('old', { createdAt: minutesAgo(9) }),
       someFreight('db', { origin: 'db' }),
@@ -157,7 +157,7 @@ describe('what is looked up in a snapshot', () => {
     expect(index.newestFirst('app')).toBe(index.newestFirst('app'));
   });
 
-  it('is what a stage runs, its promotions, and nothing of what it has not', () => {
+  it('returns the current freight, and empty results for unknown keys', () => {
     const index = new SnapshotIndex(
       aSnapshot([aStage('dev')], {
         current: [
@@ -176,7 +176,7 @@ describe('what is looked up in a snapshot', () => {
     expect(index.dependencies('dependsOn', 'dev')).toEqual([]);
   });
 
-  it('is which conditions expire, and when, the first to do so first', () => {
+  it('lists expiring conditions, earliest first', () => {
     const ready = (target: string, minutes?: number) =>
       aCondition('dev', 'Ready', 'True', {
         target,

@@ -13,8 +13,8 @@ const gate: Gate = {
   giveUpAfter: 3,
 };
 
-describe('the fingerprint of a gate', () => {
-  it('is the same for what means the same, in whatever order it is written', () => {
+describe('gateFingerprint', () => {
+  it('ignores key order and undefined values', () => {
     expect(
       gateFingerprint({
         giveUpAfter: 3,
@@ -35,11 +35,11 @@ describe('the fingerprint of a gate', () => {
     ['durations', { ...gate, ttl: 2 }],
     ['configuration', { ...gate, config: { url: 'https://b.example.com' } }],
     ['expression', { ...gate, expect: 'true' }],
-  ])('is another one with another %s', (_, changed) => {
+  ])('changes with the %s', (_, changed) => {
     expect(gateFingerprint(changed)).not.toBe(gateFingerprint(gate));
   });
 
-  it('is of its JSON with sorted keys, null included', () => {
+  it('hashes the JSON with sorted keys, including nulls', () => {
     const written =
       '{"config":{"body":null,"url":"https://a.example.com"},"giveUpAfter":3,"kind":"check","name":"calendar","timeout":2,"ttl":1,"uses":"http"}';
     expect(
@@ -50,7 +50,7 @@ describe('the fingerprint of a gate', () => {
     ).toBe(bytesToHex(sha256(new TextEncoder().encode(written))));
   });
 
-  it('heeds the order of lists', () => {
+  it('depends on the order of lists', () => {
     const list = (values: string[]): Gate => ({
       kind: 'condition',
       name: 'c',
@@ -66,7 +66,7 @@ describe('the fingerprint of a gate', () => {
   });
 });
 
-describe('the fingerprint of a freeze', () => {
+describe('freezeFingerprint', () => {
   const freeze: Freeze = {
     id: 'z1',
     name: 'holidays',
@@ -77,7 +77,7 @@ describe('the fingerprint of a freeze', () => {
     source: 'database',
   };
 
-  it('is of its windows and its scope, not of its words', () => {
+  it('covers the windows and scope, but not the text', () => {
     const of = (changed: Partial<Freeze>) =>
       freezeFingerprint({ ...freeze, ...changed });
     expect(of({ id: 'z2', name: 'a', reason: 'b', updatedAt: 'c' })).toBe(

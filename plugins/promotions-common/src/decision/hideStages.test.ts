@@ -44,7 +44,7 @@ describe('a requirement that names a hidden stage', () => {
       { dependencies: [{ pipelineId: 'p2', stage: 'vault' }] },
       ['component:default/shop'],
     ],
-  ])('is told without it: %s %j', (kind, details, who) => {
+  ])('is redacted: %s %j', (kind, details, who) => {
     const { requirements } = hideStages(
       decisionOf({ kind, details, who }),
       isHidden,
@@ -54,12 +54,12 @@ describe('a requirement that names a hidden stage', () => {
         id: 'it',
         kind,
         status: 'Unmet',
-        message: 'It is not met, because of a stage that you may not see.',
+        message: 'Blocked by a stage that you cannot view.',
       },
     ]);
   });
 
-  it('still has the stages that are seen', () => {
+  it('keeps the visible stages', () => {
     const { requirements } = hideStages(
       decisionOf({
         details: { missing: ['qa', 'vault'] },
@@ -71,7 +71,7 @@ describe('a requirement that names a hidden stage', () => {
   });
 });
 
-it('is the same decision where nothing is hidden, whatever its words are', () => {
+it('returns the same decision if no stage is hidden', () => {
   const decision = decisionOf({
     details: { verified: [], missing: ['qa'] },
     who: ['qa'],
@@ -91,12 +91,12 @@ it.each<[Partial<Gate>, string[]]>([
     ['vault', 'qa'],
   ],
   [{ kind: 'wait', duration: 1 }, []],
-])('a gate asks about stages: %j', (gate, stages) => {
+])('finds the stages that a gate refers to: %j', (gate, stages) => {
   expect(stagesOfGate(gate as Gate).map(({ stage }) => stage)).toEqual(stages);
 });
 
 describe('the decision for a set', () => {
-  it('names hidden stages for none of its members', () => {
+  it('is redacted for all members', () => {
     const { decision: own } = aPromotion('prod', 'f1', 'Pending');
     const told = hideStages(
       {

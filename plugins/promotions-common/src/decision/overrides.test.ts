@@ -86,14 +86,14 @@ const asked = (
 const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
 describe('an override', () => {
-  it('says nothing of a gate that is not asked before the freight is there', () => {
+  it('does not apply to a gate that is not evaluated', () => {
     const requirement = asked([wait], [override(wait, 30)], {
       status: { verifiedIn: {} },
     });
     expect(requirement.status).toBe('NotEvaluated');
   });
 
-  it('counts on where a gate changes and is still not met', () => {
+  it('continues if the gate changes but is still not met', () => {
     const calendar: Gate = {
       kind: 'check',
       name: 'calendar',
@@ -119,7 +119,7 @@ describe('an override', () => {
     ).toMatchObject({ status: 'Overridden', until: minutesAgo(-90) });
   });
 
-  it('passes over a gate that is not met, and says who, why and until when', () => {
+  it('overrides an unmet gate, and reports who, why and until when', () => {
     const taken = decision([never], [override(never, 30)]);
     expect(taken).toMatchObject({
       verdict: 'Eligible',
@@ -130,14 +130,14 @@ describe('an override', () => {
       id: 'no',
       status: 'Overridden',
       message:
-        'ada overrode it until 2026-01-10 12:30 UTC: Customers cannot log in. Without the override: false is false.',
+        'Overridden by ada until 2026-01-10 12:30 UTC: Customers cannot log in. Without the override: false is false.',
       since: minutesAgo(5),
       until: minutesAgo(-30),
       override: override(never, 30),
     });
   });
 
-  it('is over at the very instant at which it expires', () => {
+  it('ends exactly at its expiry', () => {
     const overrides = [override(never, 30)];
     expect(asked([never], overrides, { now: after(30) - 1 }).status).toBe(
       'Overridden',
@@ -148,15 +148,15 @@ describe('an override', () => {
     });
   });
 
-  it('is of no matter to a gate that is met', () => {
+  it('is ignored if the gate is met', () => {
     const shown = asked([always], [override(always, 30)]);
     expect(shown.status).toBe('Met');
     expect(shown).not.toHaveProperty('override');
     expect(shown).not.toHaveProperty('until');
   });
 
-  it('ends when the gate is met by itself', () => {
-    // Verified an hour ago: the wait is over in an hour.
+  it('ends when the gate is met without it', () => {
+    // Verified an hour ago, so the wait ends in an hour.
     expect(asked([wait], [override(wait, 90)])).toMatchObject({
       status: 'Overridden',
       until: minutesAgo(-60),
@@ -171,16 +171,16 @@ describe('an override', () => {
   });
 
   it.each<[string, Partial<Override>]>([
-    ['of another gate', { gate: 'yes' }],
-    ['of the gate as it was', { fingerprint: 'as it was' }],
+    ['for another gate', { gate: 'yes' }],
+    ['for an earlier version of the gate', { fingerprint: 'outdated' }],
     ['for other freight', { freight: 'f2' }],
     ['for another stage', { stage: 'staging' }],
     ['that has expired', { expiresAt: minutesAgo(0) }],
-  ])('%s is of no matter', (_, other) => {
+  ])('%s is ignored', (_, other) => {
     expect(asked([never], [override(never, 30, other)]).status).toBe('Unmet');
   });
 
-  it('that counts longest counts, of several', () => {
+  it('with the latest expiry wins', () => {
     const short = override(never, 10);
     const long = override(never, 30, { id: 'o2', by: 'user:default/bob' });
     for (const overrides of [
@@ -194,7 +194,7 @@ describe('an override', () => {
     }
   });
 
-  it('lets later classes be asked', () => {
+  it('lets later classes be evaluated', () => {
     expect(
       decision([never, release], [override(never, 30)]).requirements.map(
         ({ id, status }) => [id, status],
@@ -208,14 +208,14 @@ describe('an override', () => {
     ]);
   });
 
-  it('is not shown of a gate that is not reached', () => {
+  it('is not shown on a skipped gate', () => {
     const db: Gate = { kind: 'lock', name: 'db', lock: 'db' };
     const shown = asked([never, db], [override(db, 30)]);
     expect(shown).toMatchObject({ id: 'db', status: 'NotEvaluated' });
     expect(shown).not.toHaveProperty('override');
   });
 
-  it('passes over an approval that is missing, and a rejection', () => {
+  it('overrides a missing approval and a rejection', () => {
     const said = {
       stage: 'prod',
       freight: 'f1',
@@ -235,7 +235,7 @@ describe('an override', () => {
     ).toBe('Overridden');
   });
 
-  it('passes over a lock that another promotion holds', () => {
+  it('overrides a lock that another promotion holds', () => {
     const locks = [
       {
         lock: 'database',
@@ -252,7 +252,7 @@ describe('an override', () => {
     expect(asked([lock], [override(lock, 30)]).status).toBe('Met');
   });
 
-  it('passes over a gate that a policy adds, by its own id', () => {
+  it("overrides a policy's gate only by its full ID", () => {
     const snapshot = {
       mandatoryGates: { prod: [{ policy: 'careful', gate: never }] },
     };
@@ -266,36 +266,39 @@ describe('an override', () => {
     expect(asked([], [override(never, 30)], { snapshot }).status).toBe('Unmet');
   });
 
-  it.each(['origin', 'rejected', 'upstream', 'soak'])('never passes %s', id => {
-    const gates = [never];
-    const overrides = [
-      override(never, 30),
-      override(never, 30, { id: 'o2', gate: id }),
-    ];
-    const statuses: Array<Partial<FreightStatus>> = [
-      { verifiedIn: {} },
-      {
-        rejections: [
-          { reason: 'CVE', by: 'user:default/ada', at: minutesAgo(1) },
-        ],
-      },
-    ];
-    for (const status of statuses) {
-      const taken = decision(gates, overrides, { status });
-      expect(taken.verdict).toBe('Blocked');
-      expect(
-        taken.requirements.filter(({ status: s }) => s === 'Unmet'),
-      ).toHaveLength(1);
-    }
-  });
+  it.each(['origin', 'rejected', 'upstream', 'soak'])(
+    'never overrides %s',
+    id => {
+      const gates = [never];
+      const overrides = [
+        override(never, 30),
+        override(never, 30, { id: 'o2', gate: id }),
+      ];
+      const statuses: Array<Partial<FreightStatus>> = [
+        { verifiedIn: {} },
+        {
+          rejections: [
+            { reason: 'CVE', by: 'user:default/ada', at: minutesAgo(1) },
+          ],
+        },
+      ];
+      for (const status of statuses) {
+        const taken = decision(gates, overrides, { status });
+        expect(taken.verdict).toBe('Blocked');
+        expect(
+          taken.requirements.filter(({ status: s }) => s === 'Unmet'),
+        ).toHaveLength(1);
+      }
+    },
+  );
 });
 
-describe('overrides in force', () => {
+describe('overridesInForce', () => {
   const prod = aStage('prod', { gates: [never, lock] });
   const inForce = (...overrides: Override[]) =>
     overridesInForce({ mandatoryGates: {}, freezes: {}, overrides }, prod, NOW);
 
-  it('are those of gates that the stage has, as they are now', () => {
+  it("returns unexpired overrides that match the stage's current gates", () => {
     const mine = override(never, 5);
     const other = override(lock, 5, { id: 'o2' });
     expect(inForce(mine, other)).toEqual([mine, other]);
@@ -305,7 +308,7 @@ describe('overrides in force', () => {
     expect(inForce(override(never, 5, { fingerprint: 'old' }))).toEqual([]);
   });
 
-  it('are, of several for one gate, that which counts longest, and of those one', () => {
+  it('prefers the latest expiry, then the greatest ID', () => {
     const gate = { id: 'no', fingerprint: gateFingerprint(never) };
     const [short, long] = [
       override(never, 5),

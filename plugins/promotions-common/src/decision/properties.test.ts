@@ -9,7 +9,7 @@ import { verdictOf } from './instants';
 import { snapshotIndex } from './SnapshotIndex';
 
 const now = NOW.getTime();
-/** Minutes that are looked at one by one. */
+/** Number of minutes to check one by one. */
 const HORIZON = 300;
 
 const decideAt = ({ snapshot, stage, freight }: World, at: number) =>
@@ -29,10 +29,9 @@ const shown = ({ requirements }: Pick<Decision, 'requirements'>) =>
 const toTime = (instant: string | null) =>
   instant === null ? Infinity : Date.parse(instant);
 
-/** The instant, where it comes at all. */
 const finite = (instant: number) => (instant === Infinity ? [] : [instant]);
 
-/** Every minute after now, up to the instant or as far as we look. */
+/** Every minute after now, up to the given time or the horizon. */
 function minutesUntil(instant: number): number[] {
   const end = Math.min(instant, now + HORIZON * MINUTE + 1);
   const minutes: number[] = [];
@@ -43,7 +42,7 @@ function minutesUntil(instant: number): number[] {
 }
 
 describe('any decision', () => {
-  it('names the instant at which it changes next, and not a later one', () => {
+  it('reports exactly when it next changes', () => {
     fc.assert(
       fc.property(worlds, world => {
         const taken = decideAt(world, now);
@@ -63,7 +62,7 @@ describe('any decision', () => {
     );
   });
 
-  it('names the instant at which it is Eligible, and not a later one', () => {
+  it('reports exactly when it becomes Eligible', () => {
     fc.assert(
       fc.property(worlds, world => {
         const taken = decideAt(world, now);
@@ -84,7 +83,7 @@ describe('any decision', () => {
     );
   });
 
-  it('names no such instant where it is Eligible already', () => {
+  it('has no eligibleAt if it is already Eligible', () => {
     fc.assert(
       fc.property(worlds, world => {
         // Few worlds are eligible, and a full decision for the others is slow.
@@ -99,7 +98,7 @@ describe('any decision', () => {
     );
   });
 
-  it('tells of every requirement when it changes, and why it is as it is', () => {
+  it('has a message and an accurate `until` for every requirement', () => {
     fc.assert(
       fc.property(worlds, world => {
         for (const requirement of decideAt(world, now).requirements) {
@@ -113,7 +112,7 @@ describe('any decision', () => {
           const statusOf = (all: typeof then) =>
             all.find(r => r.id === id)?.status;
           expect(statusOf(then)).not.toBe(status);
-          // It may not be reached any more by then.
+          // It may be skipped by then.
           expect([status, 'NotEvaluated']).toContain(statusOf(before));
         }
       }),
@@ -121,7 +120,7 @@ describe('any decision', () => {
     );
   });
 
-  it('is the same, alone or among others, at first or again', () => {
+  it('is unaffected by caching', () => {
     fc.assert(
       fc.property(
         worlds,
@@ -147,7 +146,7 @@ describe('any decision', () => {
     );
   });
 
-  it('is Eligible where it is found to be so in the quick way', () => {
+  it('agrees with the fast eligibility check', () => {
     fc.assert(
       fc.property(worlds, world => {
         const { snapshot, stage, freight } = world;
@@ -159,7 +158,7 @@ describe('any decision', () => {
     );
   });
 
-  it('does not depend on the order in which anything is listed', () => {
+  it('does not depend on input order', () => {
     fc.assert(
       fc.property(worlds, fc.infiniteStream(fc.nat()), (world, numbers) => {
         const shuffle = <T>(items: T[]): T[] =>
@@ -200,7 +199,7 @@ describe('any decision', () => {
     );
   });
 
-  it('is never Eligible by overrides where the freight is not available', () => {
+  it('is never made Eligible by overrides if the freight is unavailable', () => {
     fc.assert(
       fc.property(worlds, world => {
         const { requirements, verdict } = decideAt(world, now);

@@ -34,7 +34,7 @@ const approvalOf = (by: string): Approval => ({
   at: minutesAgo(5),
 });
 
-/** Whether ada, who has approved, may approve for whoever is found to ask. */
+/** Whether ada's approval counts for the resolved requester. */
 const counts = (options: {
   promotions?: Promotion[];
   actor?: string;
@@ -49,12 +49,12 @@ const counts = (options: {
   return decider(prod, freight, options.requestedBy).verdict === 'Eligible';
 };
 
-describe('who asks for a promotion', () => {
-  it('is nobody, where nobody is named', () => {
+describe('the requester', () => {
+  it('is unset by default', () => {
     expect(counts({})).toBe(true);
   });
 
-  it('is the actor, also where it is decided once', () => {
+  it('is the actor in decide', () => {
     const snapshot = aSnapshot([prod], {
       freight: [freight],
       approvals: [approvalOf(ada)],
@@ -65,13 +65,13 @@ describe('who asks for a promotion', () => {
     expect(verdictFor(bob)).toBe('Eligible');
   });
 
-  it('is the actor', () => {
+  it('is the actor in createDecider', () => {
     expect(counts({ actor: ada })).toBe(false);
     expect(counts({ actor: bob })).toBe(true);
   });
 
   it.each<['Pending' | 'Running']>([['Pending'], ['Running']])(
-    'is who asked for the promotion that is %s, whoever looks at it',
+    'of a %s promotion takes precedence over the actor',
     phase => {
       const by = (requestedBy: string) => [
         aPromotion('prod', 'f1', phase, { requestedBy }),
@@ -85,18 +85,18 @@ describe('who asks for a promotion', () => {
   it.each([
     ['has ended', aPromotion('prod', 'f1', 'Failed', { requestedBy: ada })],
     [
-      'is of other freight',
+      'is for other freight',
       aPromotion('prod', 'f2', 'Pending', { requestedBy: ada }),
     ],
     [
-      'goes elsewhere',
+      'is for another stage',
       aPromotion('staging', 'f1', 'Pending', { requestedBy: ada }),
     ],
-  ])('is not who asked for a promotion that %s', (_, promotion) => {
+  ])('is not taken from a promotion that %s', (_, promotion) => {
     expect(counts({ promotions: [promotion], actor: bob })).toBe(true);
   });
 
-  it('is first of all who is named', () => {
+  it('can be set explicitly', () => {
     const promotions = [
       aPromotion('prod', 'f1', 'Pending', { requestedBy: bob }),
     ];

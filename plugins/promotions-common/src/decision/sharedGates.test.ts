@@ -10,7 +10,7 @@ import { RuledGate } from './stageGates';
 const start = NOW.getTime();
 const at = (minute: number) => start + minute * MINUTE;
 
-/** Met in the second half of each period, from the first on. */
+/** A gate that is met in the second half of each period. */
 function inTurns(
   id: string,
   period: number,
@@ -33,7 +33,7 @@ function inTurns(
     fingerprint: id,
     sameForAllFreight: true,
     evaluate: ({ now }) => {
-      asked.push('told');
+      asked.push('evaluated');
       return answer(now);
     },
     probe: ({ now }) => {
@@ -49,7 +49,7 @@ function inTurns(
 const MINUTES = [17, 3, 4, 9, 10, 0, 21, 5, 14, 2, 33, 12, 1, 19, 11, 7];
 
 describe('a gate that is the same for all freight', () => {
-  it('is what it is at each instant, in whatever order they are asked', () => {
+  it('returns the right result for times in any order', () => {
     const { asker } = inTurns('a', 10);
     for (const purpose of ['probe', 'full', 'probe'] as const) {
       for (const minute of MINUTES) {
@@ -65,7 +65,7 @@ describe('a gate that is the same for all freight', () => {
     }
   });
 
-  it('is asked once for as long as its status remains', () => {
+  it('is probed once for as long as its status holds', () => {
     const { asker, asked } = inTurns('a', 10);
     for (const minute of [7, 5, 9, 8, 5, 6]) {
       asker.byItself(aQuestion({ now: at(minute) }), 'probe');
@@ -79,11 +79,11 @@ describe('a gate that is the same for all freight', () => {
     expect(asked).toHaveLength(4);
   });
 
-  it('is told once for an instant, and keeps what it says', () => {
+  it('is fully evaluated once per instant', () => {
     const { asker, asked } = inTurns('a', 10);
     const first = asker.byItself(aQuestion({ now: at(2) }), 'full');
     expect(asker.byItself(aQuestion({ now: at(2) }), 'full')).toBe(first);
-    expect(asked).toEqual(['told']);
+    expect(asked).toEqual(['evaluated']);
     expect(first).toEqual({
       id: 'a',
       kind: 'window',
@@ -96,7 +96,7 @@ describe('a gate that is the same for all freight', () => {
     );
   });
 
-  it('stays right where hundreds of instants are asked', () => {
+  it('stays correct when the cache overflows', () => {
     const { asker } = inTurns('a', 2);
     for (let round = 0; round < 2; round++) {
       for (let minute = 450; minute >= 0; minute--) {
@@ -108,7 +108,7 @@ describe('a gate that is the same for all freight', () => {
     }
   });
 
-  it('says while it is not asked what it waits for, and which policy adds it', () => {
+  it('includes its policy in the NotEvaluated result', () => {
     const { asker } = inTurns('a', 10, { policy: 'safe' });
     expect(asker.notAsked).toEqual({
       id: 'a',
@@ -120,25 +120,25 @@ describe('a gate that is the same for all freight', () => {
   });
 });
 
-describe('a gate that is not the same for all freight', () => {
-  it('is asked about each', () => {
+describe('a gate that depends on the freight', () => {
+  it('is evaluated every time', () => {
     const { asker, asked } = inTurns('a', 10, { sameForAllFreight: false });
     for (const purpose of ['probe', 'probe', 'full', 'full'] as const) {
       asker.byItself(aQuestion({ now: at(2) }), purpose);
     }
-    expect(asked).toEqual(['probed', 'probed', 'told', 'told']);
+    expect(asked).toEqual(['probed', 'probed', 'evaluated', 'evaluated']);
   });
 
-  it('is told where its rule has no shorter way', () => {
+  it('falls back to evaluate if it has no probe', () => {
     const { asker, asked } = inTurns('a', 10, {
       sameForAllFreight: false,
       probe: undefined,
     });
     asker.byItself(aQuestion({ now: at(2) }), 'probe');
-    expect(asked).toEqual(['told']);
+    expect(asked).toEqual(['evaluated']);
   });
 
-  it('gives again what its rule gives again', () => {
+  it('reuses the requirement for a constant result', () => {
     const answer = Object.freeze<GateAnswer>({ status: 'Met', message: 'ok' });
     const { asker } = inTurns('a', 10, {
       sameForAllFreight: false,
@@ -150,7 +150,7 @@ describe('a gate that is not the same for all freight', () => {
   });
 });
 
-describe('gates that are the same for all freight', () => {
+describe('SharedGates', () => {
   const overrideOf = (gate: string): Override => ({
     id: `o-${gate}`,
     stage: 'prod',
@@ -158,17 +158,17 @@ describe('gates that are the same for all freight', () => {
     gate,
     fingerprint: gate,
     by: 'user:default/ada',
-    reason: 'It burns',
+    reason: 'Outage',
     at: minutesAgo(1),
     expiresAt: minutesAgo(-60),
   });
   const fourAndSix = () => [inTurns('four', 4).asker, inTurns('six', 6).asker];
 
-  /** The first minute from that one on in which both are met. */
+  /** The first minute from the given one in which both are met. */
   const together = (minute: number): number =>
     minute % 4 >= 2 && minute % 6 >= 3 ? minute : together(minute + 1);
 
-  it('are met together from the first instant on at which each is', () => {
+  it('finds the first time at which all gates are met', () => {
     const gates = new SharedGates(fourAndSix());
     for (let round = 0; round < 2; round++) {
       for (const minute of MINUTES) {
@@ -181,7 +181,7 @@ describe('gates that are the same for all freight', () => {
     }
   });
 
-  it('are searched once for all freight', () => {
+  it('searches once for all freight', () => {
     const { asker, asked } = inTurns('a', 10);
     const gates = new SharedGates([asker]);
     for (let n = 0; n < 3; n++) {
@@ -192,7 +192,7 @@ describe('gates that are the same for all freight', () => {
     expect(asked).toHaveLength(before);
   });
 
-  it('do not wait for those that are overridden', () => {
+  it('ignores overridden gates', () => {
     const gates = new SharedGates(fourAndSix());
     const from = (...passed: string[]) =>
       gates.metFrom(aQuestion({ now: at(0) }), passed.map(overrideOf));
@@ -205,7 +205,7 @@ describe('gates that are the same for all freight', () => {
     }
   });
 
-  it('are told apart, whatever they are called', () => {
+  it('uses unambiguous cache keys', () => {
     const gates = new SharedGates([
       inTurns('a', 4).asker,
       inTurns('all', 6).asker,
@@ -223,7 +223,7 @@ describe('gates that are the same for all freight', () => {
     }
   });
 
-  it('are never met where one never is, and at once where there are none', () => {
+  it('returns Infinity if a gate is never met, and now if there are no gates', () => {
     const never = inTurns('never', 10, {
       probe: () => ({ status: 'Unmet' }),
     }).asker;

@@ -52,15 +52,15 @@ const idsOf = (gates: Gate[], snapshot: Partial<PipelineSnapshot> = {}) =>
     prodWith(gates),
   ).map(({ id }) => id);
 
-describe('the gates of a stage', () => {
+describe('stageGates', () => {
   it.each(['origin', 'rejected', 'upstream', 'soak'])(
-    'are not called %s, which is something else',
+    'renames a gate with the reserved name %s',
     name => {
       expect(idsOf([{ ...wait, name }])).toEqual([`${name}#2`]);
     },
   );
 
-  it('come class by class, in each the own before those of policies', () => {
+  it("orders by class, with the document's gates before those of policies", () => {
     expect(
       idsOf([lock, check, release, clean, wait], {
         mandatoryGates: {
@@ -84,7 +84,7 @@ describe('the gates of a stage', () => {
     ]);
   });
 
-  it('are bound to what they are', () => {
+  it('includes the fingerprints', () => {
     const holidays = freeze('holidays');
     const [own, added, frozen] = stageGates(
       {
@@ -110,7 +110,7 @@ describe('the gates of a stage', () => {
     });
   });
 
-  it('have ids of their own, whatever they are called', () => {
+  it('makes IDs unique', () => {
     expect(
       idsOf([{ ...wait, name: 'soak' }, wait], {
         mandatoryGates: {
@@ -132,14 +132,14 @@ describe('the gates of a stage', () => {
     ]);
   });
 
-  it('may be none, also of a stage with a peculiar name', () => {
+  it('returns no gates for a stage named like an Object property', () => {
     expect(
       stageGates({ mandatoryGates: {}, freezes: {} }, aStage('constructor')),
     ).toEqual([]);
   });
 });
 
-describe('what administrators add', () => {
+describe('mandatory gates and freezes', () => {
   const decideWith = (gates: Gate[], snapshot: Partial<PipelineSnapshot>) => {
     const prod = prodWith(gates);
     const freight = someFreight('f1');
@@ -151,7 +151,7 @@ describe('what administrators add', () => {
     });
   };
 
-  it('must be met, whatever the document says, and names the policy', () => {
+  it('block regardless of the document, and name the policy', () => {
     const { verdict, requirements } = decideWith([], {
       mandatoryGates: { prod: [{ policy: 'strict', gate: never }] },
     });
@@ -166,7 +166,7 @@ describe('what administrators add', () => {
     });
   });
 
-  it('freezes the stage while a window is open, in which people may approve', () => {
+  it('still allow approvals during a freeze', () => {
     const frozen = freeze('holidays');
     const { verdict, requirements, nextChangeAt } = decideWith([release], {
       freezes: { prod: [frozen] },
@@ -182,7 +182,7 @@ describe('what administrators add', () => {
     ]);
   });
 
-  it('may be overridden for one freight', () => {
+  it('can be overridden for one freight', () => {
     const frozen = freeze('holidays');
     const override = {
       id: 'o1',
@@ -201,7 +201,7 @@ describe('what administrators add', () => {
     });
     expect(taken).toMatchObject({
       verdict: 'Eligible',
-      // The freeze is over before the override is.
+      // The freeze ends before the override.
       nextChangeAt: minutesAgo(-5),
     });
     expect(

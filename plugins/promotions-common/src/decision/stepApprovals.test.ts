@@ -76,12 +76,12 @@ const snapshotOf = (
     approvals,
   });
 
-describe('what steps ask people', () => {
-  it('is asked by the kind of step that documents name', () => {
+describe('stepApprovals', () => {
+  it('uses the documented step kind', () => {
     expect(APPROVAL_STEP).toBe('wait-for-approval');
   });
 
-  it('is known by the id of the step in its promotion', () => {
+  it('identifies a promotion step by its ID', () => {
     expect(stepApprovals(snapshotOf([asking()]))).toEqual([
       {
         work: { kind: 'promotion', id: 'promotion-prod-f1' },
@@ -96,7 +96,7 @@ describe('what steps ask people', () => {
     ]);
   });
 
-  it('is known by its task, where it is a step of one', () => {
+  it('identifies a task step by its task', () => {
     expect(stepApprovals(snapshotOf([asking({ gate }, ofTask)]))).toEqual([
       expect.objectContaining({
         work: ofTask,
@@ -112,20 +112,20 @@ describe('what steps ask people', () => {
   });
 
   it.each([
-    ['nothing asks', undefined],
-    ['its runner has not said yet whom', [{ ...asking(), output: undefined }]],
-    ['it names no gate', [asking({})]],
-    ['it names nobody', [asking({ gate: { count: 1 } })]],
+    ['no step is waiting', undefined],
+    ['the step has no output yet', [{ ...asking(), output: undefined }]],
+    ['the output has no gate', [asking({})]],
+    ['the gate has no `from`', [asking({ gate: { count: 1 } })]],
     [
-      'its promotion is over',
+      'the promotion is missing',
       [asking({ gate }, { kind: 'promotion', id: 'x' })],
     ],
-    ['its task is gone', [asking({ gate }, { kind: 'task', id: 'x' })]],
-  ])('is nothing where %s', (_why, steps) => {
+    ['the task is missing', [asking({ gate }, { kind: 'task', id: 'x' })]],
+  ])('returns nothing if %s', (_why, steps) => {
     expect(stepApprovals(snapshotOf(steps))).toEqual([]);
   });
 
-  it('is found where it is asked', () => {
+  it('finds an approval by stage, freight and ID', () => {
     const snapshot = snapshotOf([asking({ gate }, ofTask), asking()]);
     const at = { stage: 'prod', freight: 'f1', gate: 'step:ask' };
     expect(findStepApproval(snapshot, at)?.message).toBe('May it go on?');
@@ -139,13 +139,13 @@ describe('what steps ask people', () => {
   });
 });
 
-describe('an approval that a step asks for', () => {
+describe('a step approval', () => {
   const heard = (approvals: Approval[], asked?: unknown) => {
     const snapshot = snapshotOf([asking(asked)], approvals);
     return askStepApproval(snapshot, stepApprovals(snapshot)[0], NOW);
   };
 
-  it('waits for those whom it asks, and tells what it says to them', () => {
+  it("waits for the approvers and includes the step's message", () => {
     expect(heard([])).toMatchObject({
       id: 'step:ask',
       kind: 'approval',
@@ -158,25 +158,29 @@ describe('an approval that a step asks for', () => {
 
   it.each<[string, Approval, string]>([
     ['counts', said('dan', 4), 'Met'],
-    ['counts at the instant at which the step began', said('dan', 5), 'Met'],
-    ['does not count before the step began', said('dan', 6), 'Waiting'],
+    ['counts an approval given when the step started', said('dan', 5), 'Met'],
     [
-      'does not count for another gate',
+      'ignores an approval from before the step started',
+      said('dan', 6),
+      'Waiting',
+    ],
+    [
+      'ignores an approval of another gate',
       said('dan', 4, { gate: 'release' }),
       'Waiting',
     ],
-    ['does not count of others', said('zoe', 4), 'Waiting'],
+    ['ignores users who are not approvers', said('zoe', 4), 'Waiting'],
   ])('%s', (_what, approval, status) => {
     expect(heard([approval]).status).toBe(status);
   });
 
-  it('does not count of who asked for the promotion', () => {
+  it("ignores the requester's approval", () => {
     const asked = { gate, requestedBy: 'user:default/ada' };
     expect(heard([said('ada', 4)], asked).status).toBe('Waiting');
     expect(heard([said('ada', 4)], { gate }).status).toBe('Met');
   });
 
-  it('says who rejects it, and why', () => {
+  it('reports who rejected it and why', () => {
     expect(
       heard([
         said('dan', 4, { decision: 'reject', comment: 'Not today.' }),
@@ -186,10 +190,10 @@ describe('an approval that a step asks for', () => {
       status: 'Unmet',
       message: 'Rejected by dan (Not today) and eve.',
     });
-    expect(heard([said('dan', 4)]).message).toBe('dan has approved it.');
+    expect(heard([said('dan', 4)]).message).toBe('Approved by dan.');
   });
 
-  it('is told like a decision', () => {
+  it('can be wrapped in a decision', () => {
     const expiring = { gate: { ...gate, expiresAfter: 600_000 } };
     const snapshot = snapshotOf([asking(expiring)], [said('dan', 4)]);
     const [asked] = stepApprovals(snapshot);

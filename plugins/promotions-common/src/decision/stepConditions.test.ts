@@ -49,38 +49,38 @@ const eu = { ...ready, target: 'eu' };
 const us = { ...ready, target: 'us' };
 
 describe('a condition that a step waits for', () => {
-  it('is met where it compares as asked, and is told', () => {
+  it('is met if it satisfies the comparisons', () => {
     expect(ask({}, [ready])).toEqual({
       status: 'Met',
-      message: 'Ready of dev is True.',
+      message: 'Ready is True in dev.',
       condition: ready,
     });
   });
 
-  it('is waited for where it does not, or nobody has reported it', () => {
+  it('waits if it does not match or has not been reported', () => {
     const unready = { ...ready, status: 'False' };
     expect(ask({}, [unready])).toEqual({
       status: 'Waiting',
-      message: 'Ready of dev is False; it must be True.',
+      message: 'Ready is False in dev. It must be True.',
       condition: unready,
     });
     expect(ask({}, [])).toEqual({
       status: 'Waiting',
-      message: 'Nobody has reported Ready of dev.',
+      message: 'Ready has not been reported for dev.',
     });
     expect(ask({ stage: 'qa' }, [ready]).message).toBe(
-      'Nobody has reported Ready of qa.',
+      'Ready has not been reported for qa.',
     );
   });
 
-  it('has to hold for as long as is asked', () => {
+  it('must hold for the required time', () => {
     expect(ask({ for: 45 * MINUTE }, [ready])).toMatchObject({
       status: 'Waiting',
       until: minutesAgo(-15),
     });
   });
 
-  it('counts once it is observed after the step began', () => {
+  it('counts only if observed after the step started', () => {
     const at = (minutes: number) =>
       ask({}, [ready], { observedSince: minutesAgo(minutes) }).status;
     expect(at(2)).toBe('Met');
@@ -88,7 +88,7 @@ describe('a condition that a step waits for', () => {
     expect(at(0)).toBe('Waiting');
   });
 
-  it('may have to be about the freight, since that is there', () => {
+  it("with sameFreight, counts from the freight's arrival", () => {
     const about = { ...ready, freight: 'f1' };
     const mine = { sameFreight: true, for: MINUTE };
     expect(ask(mine, [ready]).status).toBe('Waiting');
@@ -98,44 +98,59 @@ describe('a condition that a step waits for', () => {
     });
   });
 
-  it('may be about freight that is too old to be known', () => {
+  it('can be about freight that is not in the snapshot', () => {
     const about = { ...ready, freight: 'old' };
     const mine = { sameFreight: true, for: 5 * MINUTE };
     expect(ask(mine, [about], { freight: 'old' }).status).toBe('Met');
   });
 });
 
-describe('a condition that ends the waiting of a step', () => {
+describe('failWhen', () => {
   const fails = { failWhen: { equals: 'False' } };
   const bad = { status: 'False', message: 'HTTP 500.' };
 
-  it('fails it at once, of the stage or of a target', () => {
+  it('fails immediately for the stage or a target', () => {
     expect(ask({}, [{ ...ready, ...bad }], fails)).toEqual({
       status: 'Failed',
-      message: 'Ready of dev is False (HTTP 500).',
+      message: 'Ready is False in dev (HTTP 500).',
       condition: { ...ready, ...bad },
     });
     expect(
       ask({}, [eu, { ...us, status: 'False', reason: 'Crashed' }], fails),
     ).toMatchObject({
       status: 'Failed',
-      message: 'Ready of us in dev is False (Crashed).',
+      message: 'Ready is False in dev/us (Crashed).',
     });
   });
 
   it.each<[string, Partial<ConditionGate>, Condition[], string]>([
-    ['while it compares otherwise', {}, [eu, us], 'Met'],
-    ['of another type', {}, [ready, { ...us, ...bad, type: 'Smoke' }], 'Met'],
-    ['of another target', { target: 'eu' }, [eu, { ...us, ...bad }], 'Met'],
-    ['of its target', { target: 'us' }, [eu, { ...us, ...bad }], 'Failed'],
+    ['ignores a status that does not match', {}, [eu, us], 'Met'],
     [
-      'about other freight',
+      'ignores another type',
+      {},
+      [ready, { ...us, ...bad, type: 'Smoke' }],
+      'Met',
+    ],
+    [
+      'ignores another target',
+      { target: 'eu' },
+      [eu, { ...us, ...bad }],
+      'Met',
+    ],
+    [
+      'fails for its target',
+      { target: 'us' },
+      [eu, { ...us, ...bad }],
+      'Failed',
+    ],
+    [
+      'ignores other freight',
       { sameFreight: true },
       [{ ...ready, ...bad, freight: 'f0' }],
       'Waiting',
     ],
     [
-      'about its freight',
+      'fails for its freight',
       { sameFreight: true },
       [{ ...ready, ...bad, freight: 'f1' }],
       'Failed',
@@ -144,7 +159,7 @@ describe('a condition that ends the waiting of a step', () => {
     expect(ask(gate, conditions, fails).status).toBe(status);
   });
 
-  it('is Unknown once it has expired', () => {
+  it('treats an expired condition as Unknown', () => {
     const expired = { ...ready, ...bad, expiresAt: minutesAgo(1) };
     expect(ask({}, [expired], fails).status).toBe('Waiting');
     expect(ask({}, [expired], { failWhen: { equals: 'Unknown' } }).status).toBe(
@@ -179,21 +194,24 @@ describe.each(['Running', 'Succeeded'] as const)(
       ['False', 4, 'Failed'],
       ['True', 6, 'Waiting'],
       ['False', 6, 'Waiting'],
-    ])('counts from its start: %s, %d minutes ago', (status, ago, answer) => {
-      const said = {
-        ...ready,
-        status,
-        freight: 'chart',
-        observedAt: minutesAgo(ago),
-      };
-      expect(
-        ask(
-          { sameFreight: true },
-          [said],
-          { failWhen: { equals: 'False' } },
-          state,
-        ).status,
-      ).toBe(answer);
-    });
+    ])(
+      'counts from the start of the promotion: %s, %d minutes ago',
+      (status, ago, answer) => {
+        const said = {
+          ...ready,
+          status,
+          freight: 'chart',
+          observedAt: minutesAgo(ago),
+        };
+        expect(
+          ask(
+            { sameFreight: true },
+            [said],
+            { failWhen: { equals: 'False' } },
+            state,
+          ).status,
+        ).toBe(answer);
+      },
+    );
   },
 );

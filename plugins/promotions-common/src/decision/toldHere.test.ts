@@ -13,14 +13,14 @@ function requirement(more: Partial<Requirement>): Requirement {
   };
 }
 
-describe('what a requirement says without its decision', () => {
+describe('toldHere', () => {
   it.each<[string, Partial<Requirement>]>([
     [
-      'Waits for the lock db.',
+      'Waiting for lock db.',
       { kind: 'lock', details: { lock: 'db', holder: elsewhere } },
     ],
     [
-      'Waits for a promotion to prod of related entities (dependsOn).',
+      'Waiting for a promotion to prod in related entities (dependsOn).',
       {
         kind: 'dependency',
         details: {
@@ -31,7 +31,7 @@ describe('what a requirement says without its decision', () => {
       },
     ],
     [
-      'Something is not ready in prod of related entities (dependsOn).',
+      'prod is not ready in related entities (dependsOn).',
       {
         kind: 'dependency',
         status: 'Unmet',
@@ -42,17 +42,17 @@ describe('what a requirement says without its decision', () => {
     expect(toldHere(requirement(more))).toBe(text);
   });
 
-  it('is what it says with it, where it is about this pipeline', () => {
+  it('keeps messages that are only about this pipeline', () => {
     expect(toldHere(requirement({ message: 'Waits 5m.' }))).toBe('Waits 5m.');
     expect(
       toldHere(
         requirement({
           kind: 'lock',
           status: 'Met',
-          message: 'No other promotion holds the lock db.',
+          message: 'Lock db is available.',
           details: { lock: 'db' },
         }),
       ),
-    ).toBe('No other promotion holds the lock db.');
+    ).toBe('Lock db is available.');
   });
 });

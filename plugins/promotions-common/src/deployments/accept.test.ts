@@ -59,7 +59,7 @@ const running = (targets: TargetState[] = []) =>
   });
 
 describe('a deployment event', () => {
-  it('names freight by its version', () => {
+  it('identifies freight by its version', () => {
     const url = 'https://ci.example/1';
     expect(
       accept(running(), {
@@ -82,7 +82,7 @@ describe('a deployment event', () => {
     });
   });
 
-  it('is understood while the promotion that deploys it still runs', () => {
+  it("is not drift while the freight's promotion is running", () => {
     const snapshot = running();
     const drift = (promotion: Promotion) =>
       accept({ ...snapshot, current: [], promotions: [promotion] }).target
@@ -93,12 +93,11 @@ describe('a deployment event', () => {
     expect(drift(aPromotion('qa', 'f1', 'Running'))).toBe(true);
   });
 
-  it('about freight that was not promoted there is drift', () => {
+  it('is drift if the freight was not promoted there', () => {
     const current = { ...running().current[0], stage: 'qa' };
     for (const promoted of [[], [current]]) {
       expect(accept({ ...running(), current: promoted })).toMatchObject({
-        message:
-          '1.0.0 was reported in dev/dev, but it was not promoted there.',
+        message: '1.0.0 was reported in dev/dev but was not promoted there.',
         target: { freight: 'f1', drift: true },
         about: { freight: 'f1', drift: true },
       });
@@ -110,7 +109,7 @@ describe('a deployment event', () => {
     ['its previous version', 'False', [known], true],
     ['another version', 'True', [{ ...known, freight: 'f0' }], true],
   ])(
-    'of a target with %s and PullRequestOpen %s',
+    'for a target with %s and PullRequestOpen %s',
     (_, status, targets, drift) => {
       const conditions = [
         aCondition('dev', 'PullRequestOpen', status, { target: 'dev' }),
@@ -121,7 +120,7 @@ describe('a deployment event', () => {
     },
   );
 
-  it('means what was promoted, where several have its version', () => {
+  it('prefers the promoted freight if several have the version', () => {
     const snapshot = running();
     snapshot.freight = ['f0', 'f1', 'f2'].map((id, n) =>
       someFreight(id, { createdAt: minutesAgo(60 - n), ...version('1.0.0') }),
@@ -129,11 +128,11 @@ describe('a deployment event', () => {
     expect(accept(snapshot).about).toEqual({ freight: 'f1', drift: false });
   });
 
-  it('changes nothing when a newer one of the target is known', () => {
+  it('is ignored if the target has a newer event', () => {
     const outcome = accept(running([{ ...known, at: minutesAgo(0) }]));
     expect(outcome).toEqual({
       status: 202,
-      message: `Nothing changed: there is a newer event for target dev, from ${minutesAgo(
+      message: `Event ignored: target dev has a newer event, from ${minutesAgo(
         0,
       )}.`,
     });
@@ -142,12 +141,12 @@ describe('a deployment event', () => {
   it.each([
     ['stage', { stage: 'qa' }],
     ['target', { target: 'eu' }],
-  ])('counts though a newer one of another %s is known', (_what, place) => {
+  ])('is accepted if only another %s has a newer event', (_what, place) => {
     const newer = { ...known, ...place, at: minutesAgo(0) };
     expect(accept(running([newer])).target).toMatchObject({ target: 'dev' });
   });
 
-  it('of the same instant ends a deployment, but does not begin it again', () => {
+  it('at the same time can finish a deployment, but not restart it', () => {
     expect(accept(running([known]), { phase: 'Started' }).target).toBe(
       undefined,
     );
@@ -156,7 +155,7 @@ describe('a deployment event', () => {
     ).toMatchObject({ phase: 'Succeeded' });
   });
 
-  it('does not take freight of an origin that the stage does not request for its own', () => {
+  it('does not match freight of an origin that the stage does not request', () => {
     const snapshot = aSnapshot(
       [dev, aStage('tools', { freight: [aRequest({}, 'tools')] })],
       {
@@ -169,19 +168,19 @@ describe('a deployment event', () => {
     });
   });
 
-  it('about an unknown revision makes no freight of an origin that finds it by itself', () => {
+  it('with an unknown revision creates no freight for an origin with subscriptions', () => {
     const snapshot = aSnapshot([dev]);
     snapshot.pipeline.origins[0].subscriptions = [{ uses: 'git', config: {} }];
     expect(accept(snapshot)).toMatchObject({
       message:
-        'Revision 1.0.0 was reported in dev/dev. It matches no version that the stage takes.',
+        'Revision 1.0.0 was reported in dev/dev. It matches no version that the stage accepts.',
       target: { drift: true },
       about: { freight: undefined, drift: true },
       creates: undefined,
     });
   });
 
-  it('about an unknown revision makes freight of the one origin that takes it', () => {
+  it('with an unknown revision creates freight for the only eligible origin', () => {
     const stage = aStage('dev', {
       targets: ['dev'],
       freight: [
@@ -198,19 +197,25 @@ describe('a deployment event', () => {
     const outcome = accept(snapshot);
     expect(outcome).toMatchObject({
       message:
-        'Revision 1.0.0 was reported in dev/dev and was added as a new version.',
+        'Revision 1.0.0 was reported in dev/dev and added as a new version.',
       about: { freight: outcome.creates?.id, drift: false },
       creates: { origin: 'app', artifacts },
     });
   });
 
   it.each([
-    [{ stage: 'qa' }, 'The pipeline has no stage qa; it has dev, prod.'],
-    [{ target: 'mars' }, 'Stage dev has no target mars; it has dev.'],
-    [{ stage: 'prod' }, 'Stage prod has no target dev; it has none.'],
+    [{ stage: 'qa' }, 'Unknown stage qa. Available stages: dev, prod.'],
+    [
+      { target: 'mars' },
+      'Unknown target mars in stage dev. Available targets: dev.',
+    ],
+    [
+      { stage: 'prod' },
+      'Unknown target dev in stage prod. Available targets: none.',
+    ],
     [{ revision: undefined }, 'The event has no revision.'],
     [{ revision: ' ' }, 'The event has no revision.'],
-  ])('that is impossible is refused and says why: %j', (event, message) => {
+  ])('is rejected with a reason: %j', (event, message) => {
     expect(accept(aSnapshot([dev, aStage('prod')]), event)).toEqual({
       status: 422,
       message,

@@ -43,8 +43,8 @@ const told = {
   message: 'It was reported.',
 };
 
-describe('what a deployment event writes', () => {
-  it('is that it was ignored, where it says nothing new', () => {
+describe('deploymentChanges', () => {
+  it('records an outdated event as ignored', () => {
     expect(changes({})).toEqual({
       ...noChanges(),
       timeline: [{ ...told, kind: 'event.ignored' }],
@@ -54,7 +54,7 @@ describe('what a deployment event writes', () => {
   it.each([
     [false, 'target.reported'],
     [true, 'target.drifted'],
-  ])('is the state of its target, which has drifted: %s', (drift, kind) => {
+  ])("stores the target's state with drift %s", (drift, kind) => {
     expect(changes({ target, about: { freight: 'f1', drift } })).toEqual({
       ...noChanges(),
       targets: [target],
@@ -75,7 +75,7 @@ describe('what a deployment event writes', () => {
     });
   });
 
-  describe('that makes freight', () => {
+  describe('for an event that creates freight', () => {
     const creates = { id: 'f1', origin: 'app', artifacts: [] };
     const created = (current: CurrentFreight[]) =>
       changes(
@@ -90,7 +90,7 @@ describe('what a deployment event writes', () => {
       ...place,
     });
 
-    it('is that freight, which is in the stage since the event was received', () => {
+    it('enters the freight at the time of receipt', () => {
       const { freightCreated, entered } = created([]);
       expect(freightCreated).toEqual([
         {
@@ -108,14 +108,14 @@ describe('what a deployment event writes', () => {
     });
 
     it.each([
-      ['is long there', [before(9)], 3],
-      ['came in the meantime', [before(9, { stage: 'qa' }), before(2)], 2],
+      ['entered long ago', [before(9)], 3],
+      ['entered in the meantime', [before(9, { stage: 'qa' }), before(2)], 2],
       [
-        'came elsewhere, or is of another origin',
+        'entered another stage or origin',
         [before(2, { stage: 'qa' }), before(1, { origin: 'db' })],
         3,
       ],
-    ])('never enters before what %s', (_what, current, minutes) => {
+    ])('handles previous freight that %s', (_what, current, minutes) => {
       expect(created(current).entered[0].since).toBe(minutesAgo(minutes));
     });
   });

@@ -95,14 +95,14 @@ describe('a commit that a promotion has pushed', () => {
     `main@sha1:${hash('c')}`,
     `refs/heads/main@sha1:${hash('c')}`,
     'cccccccc',
-  ])('means what was promoted by it: %s', revision => {
+  ])('resolves to the promoted freight: %s', revision => {
     expect(report(pushed, revision)).toMatchObject({
       freight: 'f1',
       drift: false,
     });
   });
 
-  it('means it in the stage that it was pushed for, and no other', () => {
+  it('resolves only in the stage that it was pushed for', () => {
     const elsewhere = world({
       left: [left('f2', hash('d'), { stage: 'qa' }), left('f1', hash('c'))],
       histories: { [hash('d')]: [hash('c')] },
@@ -110,7 +110,7 @@ describe('a commit that a promotion has pushed', () => {
     expect(report(elsewhere, hash('d'))).toMatchObject({ freight: 'f1' });
   });
 
-  it('means it for the target that it was pushed for', () => {
+  it('resolves only for the target that it was pushed for', () => {
     const targets = world({
       left: [
         left('f2', hash('d'), { target: 'us' }),
@@ -121,18 +121,18 @@ describe('a commit that a promotion has pushed', () => {
     expect(report(targets, hash('d')).freight).toBeUndefined();
   });
 
-  it('that is not the one promoted last is drift', () => {
+  it('is drift if it is not the current freight', () => {
     const back = world({
       left: [left('f1', hash('c')), left('f2', hash('b'))],
     });
     expect(report(back, hash('b'))).toMatchObject({
       freight: 'f2',
       drift: true,
-      message: 'v1.5.0 was reported in dev/eu, but it was not promoted there.',
+      message: 'v1.5.0 was reported in dev/eu but was not promoted there.',
     });
   });
 
-  it('holds what was pushed before it to the same branch, of every origin', () => {
+  it('includes earlier pushes of other origins to the same branch', () => {
     const stage = aStage('dev', {
       targets: ['eu'],
       freight: [aRequest({}, 'app'), aRequest({}, 'config')],
@@ -154,34 +154,34 @@ describe('a commit that a promotion has pushed', () => {
   });
 });
 
-describe('a commit that somebody else has put on top', () => {
+describe('a commit on top of a promoted one', () => {
   const pushed = (histories?: PipelineSnapshot['histories']) =>
     world({ left: [left('f1', hash('c'))], histories });
 
-  it('is looked up first', () => {
+  it('waits for a history lookup', () => {
     expect(report(pushed(), hash('e'))).toMatchObject({
       freight: undefined,
       drift: false,
       message: `Revision ${hash(
         'e',
-      )} was reported in dev/eu. Its history is being searched for a promoted commit.`,
+      )} was reported in dev/eu. Searching its history for a promoted commit.`,
     });
   });
 
-  it('means what its history holds', () => {
+  it('resolves to the promoted ancestor', () => {
     expect(
       report(pushed({ [hash('e')]: [hash('c')] }), hash('e')),
     ).toMatchObject({ freight: 'f1', drift: false });
   });
 
-  it('is unknown where it holds nothing that was promoted', () => {
+  it('is unknown if it has no promoted ancestor', () => {
     expect(report(pushed({ [hash('e')]: [] }), hash('e'))).toMatchObject({
       freight: undefined,
       drift: true,
     });
   });
 
-  it('means freight whose own repository is deployed as well', () => {
+  it('also resolves to freight that is deployed from its own repository', () => {
     const commit: Artifact = {
       kind: 'commit',
       name: 'app',
@@ -196,24 +196,24 @@ describe('a commit that somebody else has put on top', () => {
   });
 });
 
-describe('what fits two freights', () => {
+describe('a revision that matches two freight', () => {
   const same = [
     someFreight('f1', image('1.0.0')),
     someFreight('f2', image('1.0.0', `sha256:${'d'.repeat(64)}`)),
   ];
 
-  it('is said to be ambiguous', () => {
+  it('is reported as ambiguous', () => {
     expect(
       report(world({ freight: same, current: [] }), '1.0.0'),
     ).toMatchObject({
       freight: undefined,
       drift: true,
       message:
-        'Revision 1.0.0 was reported in dev/eu. It may be 1.0.0 (alias-f1) or 1.0.0 (alias-f2). Report a digest or a full commit hash instead.',
+        'Revision 1.0.0 was reported in dev/eu. It could be 1.0.0 (alias-f1) or 1.0.0 (alias-f2). Report a digest or a full commit hash instead.',
     });
   });
 
-  it('means the one that is being promoted, else the one that is there', () => {
+  it('prefers the one being promoted, then the current one', () => {
     expect(report(world({ freight: same }), '1.0.0').freight).toBe('f1');
     const promotions = [aPromotion('dev', 'f2', 'Running')];
     expect(report(world({ freight: same, promotions }), '1.0.0').freight).toBe(
@@ -221,7 +221,7 @@ describe('what fits two freights', () => {
     );
   });
 
-  it('means the one that is called so, and not one that is only alike', () => {
+  it('prefers an exact match', () => {
     const freight = [
       someFreight('f1', image('v1.0.0')),
       someFreight('f2', image('1.0.0')),
@@ -231,7 +231,7 @@ describe('what fits two freights', () => {
 });
 
 describe('an unknown revision', () => {
-  it('leaves what the target has said before in place', () => {
+  it("keeps the target's earlier reports", () => {
     const known = report(world({}), 'v1.4.2').state!;
     const { state } = report(
       world({ targets: [{ ...known, at: minutesAgo(5) }] }),
@@ -246,7 +246,7 @@ describe('an unknown revision', () => {
 
   const plain = aStage('dev', { targets: ['eu'] });
 
-  it('becomes freight where nothing else makes any', () => {
+  it('becomes freight if nothing else creates any', () => {
     expect(report(aSnapshot([plain]), '1').state?.freight).toBeDefined();
     const before = [someFreight('f0', { createdBy: 'sender:cluster' })];
     expect(
@@ -255,15 +255,15 @@ describe('an unknown revision', () => {
   });
 
   it.each([
-    ['steps write to the repository that has it', aSnapshot([dev]), 'c0ffee12'],
+    ['steps write to the repository', aSnapshot([dev]), 'c0ffee12'],
     [
-      'others make it',
+      'users create the freight',
       aSnapshot([plain], {
         freight: [someFreight('f0', { createdBy: 'user:default/ada' })],
       }),
       '1',
     ],
-  ])('becomes none where %s', (_, snapshot, revision) => {
+  ])('does not become freight if %s', (_, snapshot, revision) => {
     expect(report(snapshot, revision).state).toMatchObject({
       freight: undefined,
       drift: true,

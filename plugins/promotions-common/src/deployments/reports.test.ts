@@ -32,17 +32,17 @@ const of = (
   overrides: Partial<TargetReport> = {},
 ): OriginReport => ({ ...said(freight, overrides), origin });
 
-describe('what a target has said', () => {
+describe('target reports', () => {
   const both = target('a1', { reports: [of('app', 'a1'), of('db', 'd1')] });
 
-  it('about freight is its newest report, or that of its origin', () => {
+  it('are found by freight, across origins', () => {
     expect(reportAbout(target('a1'), 'a1')).toEqual(target('a1'));
     expect(reportAbout(both, 'd1')).toEqual(of('db', 'd1'));
     expect(reportAbout(both, 'd2')).toBeUndefined();
     expect(reportAbout(target('a1'), 'd1')).toBeUndefined();
   });
 
-  it('has drifted by what was not promoted, else by what nobody knows', () => {
+  it('show drift for unpromoted freight, or else for an unknown revision', () => {
     const bad = of('db', 'd1', { drift: true });
     expect(driftOf(both)).toBeUndefined();
     expect(driftOf({ ...both, drift: true, reports: [bad] })).toEqual(bad);
@@ -56,7 +56,7 @@ describe('what a target has said', () => {
 describe('drift', () => {
   const isPromoted = (freight: string) => freight === 'a1';
 
-  it('ends where the freight has been promoted since', () => {
+  it('ends once the freight is promoted', () => {
     expect(withoutDrift(target('a1', { drift: true }), isPromoted)).toEqual(
       target('a1'),
     );
@@ -67,18 +67,18 @@ describe('drift', () => {
     ['is unknown', target(undefined, { drift: true })],
     ['had not drifted', target('a1')],
     [
-      'has not been promoted, beside some that has',
+      "has not been promoted, while another origin's has",
       target('d1', {
         drift: true,
         reports: [of('app', 'a1'), of('db', 'd1', { drift: true })],
       }),
     ],
-  ])('stays as it is where the freight %s', (_which, state) => {
+  ])('is unchanged if the freight %s', (_which, state) => {
     expect(withoutDrift(state, () => false)).toBe(state);
     expect(withoutDrift(state, isPromoted)).toBe(state);
   });
 
-  it('ends for one origin after the other', () => {
+  it('ends per origin', () => {
     const state = target('d1', {
       drift: true,
       reports: [
@@ -99,7 +99,7 @@ describe('drift', () => {
   });
 });
 
-describe('a report to a stage of one origin', () => {
+describe('a report to a stage with one origin', () => {
   const heard = (known: TargetState | undefined, report: TargetState) =>
     withReport({
       stage: aStage('prod'),
@@ -110,17 +110,17 @@ describe('a report to a stage of one origin', () => {
     });
   const report = target('a1');
 
-  it('is what is known then', () => {
+  it('replaces the previous state', () => {
     expect(heard(undefined, report)).toEqual(report);
     expect(heard(target('a0', { at: minutesAgo(6) }), report)).toEqual(report);
     expect(heard(target('a0'), report)).toEqual(report);
   });
 
-  it('changes nothing where something newer is known', () => {
+  it('is ignored if a newer one exists', () => {
     expect(heard(target('a0', { at: minutesAgo(4) }), report)).toBeUndefined();
   });
 
-  it('of a start comes before any other of the same instant', () => {
+  it('of a start loses against a final phase at the same time', () => {
     const start = target('a1', { phase: 'Started' });
     expect(heard(report, start)).toBeUndefined();
     expect(heard(target('a1', { at: minutesAgo(6) }), start)).toEqual({
@@ -131,7 +131,7 @@ describe('a report to a stage of one origin', () => {
   });
 });
 
-describe('a report to a stage of two origins', () => {
+describe('a report to a stage with two origins', () => {
   const stage = aStage('prod', {
     freight: [aRequest({}, 'app'), aRequest({}, 'db')],
   });
@@ -151,7 +151,7 @@ describe('a report to a stage of two origins', () => {
   const db = target('d1', { at: minutesAgo(3) });
   const dbs = of('db', 'd1', { at: minutesAgo(3) });
 
-  it('is kept beside what the target has said of the other, in one order', () => {
+  it("is stored next to the other origin's, in a stable order", () => {
     expect(heard(undefined, target('a1'), 'app')).toEqual(apps);
     const reports = [of('app', 'a1'), dbs];
     expect(heard(apps, db, 'db')).toEqual({ ...db, reports });
@@ -159,7 +159,7 @@ describe('a report to a stage of two origins', () => {
     expect(heard(late, target('a1'), 'app')).toEqual({ ...late, reports });
   });
 
-  it('takes the place of what it has said of the same', () => {
+  it('replaces the report of the same origin', () => {
     const next = target('a2', { at: minutesAgo(3) });
     expect(heard(apps, next, 'app')).toEqual({
       ...next,
@@ -174,12 +174,12 @@ describe('a report to a stage of two origins', () => {
     ).toBeUndefined();
   });
 
-  it('forgets what the stage does not take any more', () => {
+  it('drops origins that the stage no longer requests', () => {
     const known = { ...apps, reports: [of('app', 'a1'), of('old', 'o1')] };
     expect(heard(known, db, 'db')?.reports).toEqual([of('app', 'a1'), dbs]);
   });
 
-  it('knows the origin of what it has said before there were two', () => {
+  it('keeps the report from when the stage had one origin', () => {
     expect(heard(target('a1'), db, 'db')?.reports).toEqual([
       of('app', 'a1'),
       dbs,
@@ -187,7 +187,7 @@ describe('a report to a stage of two origins', () => {
     expect(heard(target('x'), db, 'db')?.reports).toEqual([dbs]);
   });
 
-  it('of an unknown revision has drifted, whatever else is well', () => {
+  it('of an unknown revision marks the target as drifted', () => {
     const unknown = target(undefined, { at: minutesAgo(3), drift: true });
     expect(heard(undefined, unknown, undefined)).toEqual(unknown);
     const state = heard(apps, unknown, undefined);

@@ -11,7 +11,7 @@ const holidays = {
 const aFreeze = (options: Partial<Freeze> = {}): Freeze => ({
   id: '01J',
   name: 'holidays',
-  reason: 'Nobody is there to mend it',
+  reason: 'Nobody is on call',
   stages: ['*'],
   labels: {},
   windows: [holidays],
@@ -24,17 +24,17 @@ const ask = (now: string, options: Partial<Freeze> = {}) =>
   freezeRule.evaluate(aFreeze(options), aQuestion({ now: Date.parse(now) }));
 
 describe('a freeze', () => {
-  it('lets freight in until it begins', () => {
+  it('is met until it starts', () => {
     expect(ask('2026-12-24T17:59:59Z')).toEqual({
       status: 'Met',
-      message: 'The freeze holidays begins Thu 24 Dec 2026 18:00 UTC.',
+      message: 'Freeze holidays starts Thu 24 Dec 2026 18:00 UTC.',
       until: '2026-12-24T18:00:00.000Z',
       who: ['permission:promotions.freeze.manage'],
       details: {
         freeze: {
           id: '01J',
           name: 'holidays',
-          reason: 'Nobody is there to mend it',
+          reason: 'Nobody is on call',
           source: 'database',
           createdBy: 'user:default/ada',
         },
@@ -43,37 +43,37 @@ describe('a freeze', () => {
     });
   });
 
-  it('keeps it waiting from then on, and says who froze it, why and until when', () => {
+  it('waits while active, and reports who, why and until when', () => {
     expect(ask('2026-12-24T18:00:00Z')).toMatchObject({
       status: 'Waiting',
       message:
-        'Frozen by ada until Mon 4 Jan 2027 06:00 UTC: Nobody is there to mend it.',
+        'Frozen by ada until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
       until: '2027-01-04T06:00:00.000Z',
     });
   });
 
-  it('is over at its end', () => {
+  it('is met again at its end', () => {
     const answer = ask('2027-01-04T06:00:00Z');
     expect(answer).toMatchObject({
       status: 'Met',
-      message: 'The freeze holidays is over.',
+      message: 'Freeze holidays has ended.',
     });
     expect(answer).not.toHaveProperty('until');
   });
 
-  it('without an end has to be ended by somebody', () => {
+  it('is unmet if it has no end', () => {
     const answer = ask('2026-12-25T00:00:00Z', {
       windows: [{ from: '2026-12-24T18:00:00Z' }],
     });
     expect(answer).toMatchObject({
       status: 'Unmet',
       message:
-        'Frozen by ada until somebody ends the freeze holidays: Nobody is there to mend it.',
+        'Frozen by ada until freeze holidays is lifted: Nobody is on call.',
     });
     expect(answer).not.toHaveProperty('until');
   });
 
-  it('may come again, by the clock of a time zone', () => {
+  it('can recur in a time zone', () => {
     const windows = [
       {
         schedule: '0 16 * * FRI',
@@ -84,7 +84,7 @@ describe('a freeze', () => {
     expect(ask('2026-01-15T12:00:00Z', { windows })).toMatchObject({
       status: 'Met',
       message:
-        'The freeze holidays begins Fri 16 Jan 2026 16:00 America/New_York (21:00 UTC).',
+        'Freeze holidays starts Fri 16 Jan 2026 16:00 America/New_York (21:00 UTC).',
       until: '2026-01-16T21:00:00.000Z',
     });
     const once = { from: '2026-02-02T05:00:00Z', to: '2026-02-03T05:00:00Z' };
@@ -101,32 +101,32 @@ describe('a freeze', () => {
     });
   });
 
-  it('of the configuration was made by nobody', () => {
+  it('from the configuration has no author', () => {
     const answer = ask('2026-12-25T00:00:00Z', {
       createdBy: undefined,
       source: 'configuration',
     });
     expect(answer.message).toBe(
-      'Frozen until Mon 4 Jan 2027 06:00 UTC: Nobody is there to mend it.',
+      'Frozen until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
     );
     expect(answer).not.toHaveProperty('who');
     expect(answer.details?.freeze).not.toHaveProperty('createdBy');
   });
 
-  it('that cannot be read holds', () => {
+  it('blocks if its windows are invalid', () => {
     expect(
       ask('2026-12-25T00:00:00Z', { windows: [{ from: 'Christmas' }] }),
     ).toMatchObject({
       status: 'Unmet',
       message: expect.stringMatching(
-        /^The windows of the freeze holidays are not valid: 'Christmas' is not a time/,
+        /^Freeze holidays has invalid windows: .*Christmas/,
       ),
       details: { error: expect.any(String) },
       who: ['permission:promotions.freeze.manage'],
     });
   });
 
-  it('says the same of all freight', () => {
+  it('is the same for all freight', () => {
     expect(freezeRule.sameForAllFreight?.(aFreeze())).toBe(true);
   });
 });

@@ -4,7 +4,7 @@ import { nextStatusChange } from './nextStatusChange';
 const status = (instant: number) =>
   (instant >= 10 && instant < 20) || instant >= 30 ? 'shut' : 'open';
 
-describe('the next change of a status', () => {
+describe('nextStatusChange', () => {
   it.each<[number, number[], number | undefined]>([
     [0, [10, 20, 30], 10],
     [0, [30, 20, 10], 10],
@@ -14,13 +14,13 @@ describe('the next change of a status', () => {
     [30, [10, 20, 30], undefined],
     [0, [], undefined],
     [0, [5, Infinity, NaN, -Infinity], undefined],
-  ])('from %d on, of %j, is %s', (now, instants, expected) => {
+  ])('from %d with times %j is %s', (now, instants, expected) => {
     expect(
       nextStatusChange({ now, status: status(now) }, instants, status),
     ).toBe(expected);
   });
 
-  it('is the next instant when so many were looked at in vain', () => {
+  it('returns the next time once the limit is reached', () => {
     const looked: number[] = [];
     const at = (instant: number) => {
       looked.push(instant);

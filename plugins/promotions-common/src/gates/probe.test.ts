@@ -12,7 +12,7 @@ const between = (from: number, to: number) => ({
 
 const unreadable = { schedule: 'nonsense', duration: HOUR, timeZone: 'UTC' };
 
-describe('the status of an approval gate alone', () => {
+describe('probing an approval gate', () => {
   const unavailable = {
     owners: [],
     members: {},
@@ -31,7 +31,7 @@ describe('the status of an approval gate alone', () => {
       { status: string; until?: string },
     ]
   >([
-    ['nobody has spoken', {}, [], undefined, { status: 'Waiting' }],
+    ['there are no decisions', {}, [], undefined, { status: 'Waiting' }],
     ['one approves', {}, [anApproval('dan')], undefined, { status: 'Met' }],
     [
       'one rejects',
@@ -40,64 +40,64 @@ describe('the status of an approval gate alone', () => {
       undefined,
       { status: 'Unmet' },
     ],
-    ['nothing is asked', { count: 0 }, [], undefined, { status: 'Met' }],
+    ['the count is 0', { count: 0 }, [], undefined, { status: 'Met' }],
     [
-      'it expires',
+      'the approval expires',
       { expiresAfter: 9 * MINUTE },
       [anApproval('dan')],
       undefined,
       { status: 'Met', until: minutesAgo(-4) },
     ],
     [
-      'the first of two that are asked expires',
+      'the first of two required approvals expires',
       { expiresAfter: 9 * MINUTE, count: 2 },
       [anApproval('dan'), anApproval('bob', 3)],
       undefined,
       { status: 'Met', until: minutesAgo(-4) },
     ],
     [
-      'there is one more than is asked',
+      'there is a spare approval',
       { expiresAfter: 9 * MINUTE },
       [anApproval('dan'), anApproval('bob', 3)],
       undefined,
       { status: 'Met', until: minutesAgo(-6) },
     ],
     [
-      'nothing is asked, whatever expires',
+      'the count is 0 and approvals expire',
       { expiresAfter: 9 * MINUTE, count: 0 },
       [anApproval('dan')],
       undefined,
       { status: 'Met' },
     ],
     [
-      'it is not known who they are',
+      'the approvers cannot be resolved',
       { from: dan },
       [anApproval('dan')],
       unavailable,
       { status: 'Waiting' },
     ],
     [
-      'it is not known who they are, and nobody may be of them',
+      'the approvers cannot be resolved and a user rejects',
       { from: dan },
       [reject],
       unavailable,
       { status: 'Waiting' },
     ],
     [
-      'anybody may approve, whoever that is',
+      'the catalog is unavailable and anyone may approve',
       {},
       [anApproval('dan')],
       unavailable,
       { status: 'Met' },
     ],
     [
-      'whom it asks rejects',
+      'an approver rejects',
       { from: dan },
       [anApproval('dan', 2, { decision: 'reject' })],
       undefined,
       { status: 'Unmet' },
     ],
-  ])('is as the gate says where %s', (_when, gate, approvals, people, told) => {
+  ])('agrees with evaluate if %s', (_when, gate, approvals, people, told) => {
     const asked: ApprovalGate = {
       kind: 'approval',
       name: 'release',
@@ -114,7 +114,7 @@ describe('the status of an approval gate alone', () => {
     expect(approvalRule.probe?.(asked, question())).toMatchObject(told);
   });
 
-  it('hears a rejection of the same instant, in whatever order they are kept', () => {
+  it('prefers a rejection at the same time, in any order', () => {
     const both = [
       anApproval('dan', 5, { decision: 'reject' }),
       anApproval('dan', 5),
@@ -131,13 +131,12 @@ describe('the status of an approval gate alone', () => {
         approvalRule.evaluate(gate, aQuestion({ snapshot: { approvals } })),
       ).toMatchObject({
         status: 'Unmet',
-        message:
-          'dan rejects it. A single rejection keeps it out until it is withdrawn.',
+        message: 'Rejected by dan. Blocked until every rejection is withdrawn.',
       });
     }
   });
 
-  it('names those of one instant by their names, and what has to be approved by none', () => {
+  it('sorts simultaneous approvals by name, and describes each count', () => {
     const message = (count: number, names: string[], from: string[] = []) =>
       approvalRule.evaluate(
         {
@@ -155,19 +154,19 @@ describe('the status of an approval gate alone', () => {
       ['bob', 'dan'],
       ['dan', 'bob'],
     ]) {
-      expect(message(2, names)).toBe('bob and dan have approved it.');
+      expect(message(2, names)).toBe('Approved by bob and dan.');
       expect(message(3, names)).toBe(
-        'bob and dan have approved it. Waits for the approval of 1 more person with the permission.',
+        'Approved by bob and dan. Waiting for 1 more approval from anyone with permission.',
       );
     }
-    expect(message(1, ['dan'])).toBe('dan has approved it.');
-    expect(message(0, [])).toBe('It needs no approval.');
+    expect(message(1, ['dan'])).toBe('Approved by dan.');
+    expect(message(0, [])).toBe('No approval required.');
     const two = ['user:default/dan', 'user:default/bob'];
     expect(message(2, [], two)).toBe(
-      'Waits for the approval of 2 people from dan or bob.',
+      'Waiting for 2 approvals from dan or bob.',
     );
     expect(message(3, [], two)).toBe(
-      'Waits for the approval of 3 people from dan or bob. There are only 2 of them.',
+      'Waiting for 3 approvals from dan or bob. Too few eligible approvers (2).',
     );
     expect(message(1, [], ['owner', 'user:default/dan'])).toContain(
       ' The entity has no owner.',
@@ -176,7 +175,7 @@ describe('the status of an approval gate alone', () => {
   });
 });
 
-describe('the status of windows alone', () => {
+describe('windowStatus', () => {
   const now = NOW.getTime();
   const asked = (windows: Parameters<typeof windowStatus>[0]['allow']) =>
     windowStatus({ allow: windows, deny: [], now });
@@ -188,23 +187,23 @@ describe('the status of windows alone', () => {
       between(-5, -9),
       { status: 'Waiting', until: minutesAgo(-5) },
     ],
-    ['was open for the last time', between(9, 5), { status: 'Unmet' }],
-    ['cannot be read', unreadable, { status: 'Unmet' }],
-  ])('is told where one %s', (_when, window, status) => {
+    ['never opens again', between(9, 5), { status: 'Unmet' }],
+    ['is invalid', unreadable, { status: 'Unmet' }],
+  ])('handles a window that %s', (_when, window, status) => {
     expect(asked([window])).toEqual(status);
   });
 
-  it('is Met where nothing is asked', () => {
+  it('is Met without windows', () => {
     expect(asked([])).toEqual({ status: 'Met' });
   });
 });
 
-describe('a freeze is over', () => {
+describe('isFreezeOver', () => {
   it.each([
-    ['once its window is', between(9, 5), true],
-    ['not while it lasts', between(9, -5), false],
-    ['not before it has begun', between(-5, -9), false],
-    ['not where it cannot be read', unreadable, false],
+    ['is true after its window', between(9, 5), true],
+    ['is false during its window', between(9, -5), false],
+    ['is false before its window', between(-5, -9), false],
+    ['is false for an invalid window', unreadable, false],
   ])('%s', (_when, window, over) => {
     expect(isFreezeOver({ windows: [window] }, NOW)).toBe(over);
   });

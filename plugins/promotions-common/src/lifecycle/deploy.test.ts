@@ -38,7 +38,7 @@ function deploy(options: {
 }
 
 describe('the deploy phase', () => {
-  it('is through at once when there is nothing to wait for', () => {
+  it('succeeds immediately if no target is required', () => {
     expect(deploy({ stage: { targets: [], requiredTargets: 0 } })).toEqual({
       state: 'Succeeded',
       message: 'The stage has no targets to wait for.',
@@ -71,7 +71,7 @@ describe('the deploy phase', () => {
   it('waits until enough targets report the freight', () => {
     expect(deploy({ targets: [target('eu', 'Succeeded')] })).toEqual({
       state: 'Progressing',
-      message: 'Deployed to 1 of 3 targets; 2 must report success.',
+      message: 'Deployed to 1 of 3 targets (2 required).',
       since: ENTERED,
     });
     expect(
@@ -89,7 +89,7 @@ describe('the deploy phase', () => {
     });
   });
 
-  it('does not count what a target reports about other freight, or another stage', () => {
+  it('ignores reports for other freight or stages', () => {
     expect(
       deploy({
         targets: [
@@ -101,7 +101,7 @@ describe('the deploy phase', () => {
     ).toBe('Progressing');
   });
 
-  it('does not count what a target reported that was renamed or removed since', () => {
+  it('ignores renamed and removed targets', () => {
     const targets = [{ name: 'eu', labels: {} }];
     const declared = { targets, requiredTargets: 1 };
     expect(
@@ -112,7 +112,7 @@ describe('the deploy phase', () => {
     ).toBe('Progressing');
   });
 
-  it('fails once so many targets failed that enough cannot succeed', () => {
+  it('fails once too few targets can succeed', () => {
     const started = target('ap', 'Started');
     expect(deploy({ targets: [target('eu', 'Failed'), started] }).state).toBe(
       'Progressing',
@@ -130,18 +130,18 @@ describe('the deploy phase', () => {
       }),
     ).toEqual({
       state: 'Failed',
-      message: 'The deployment failed in eu (image not found), us.',
+      message: 'Deployment failed in eu (image not found), us.',
       since: at(30),
     });
   });
 
   const deployed = [target('eu', 'Succeeded'), target('us', 'Succeeded')];
 
-  it('then waits for the conditions that have to hold', () => {
+  it('then waits for the health conditions', () => {
     const asked = { healthy: ['Healthy'], conditions: [watchHealthy] };
     expect(deploy({ stage: asked, targets: deployed })).toMatchObject({
       state: 'Progressing',
-      message: 'Waiting for a new report of Healthy.',
+      message: 'Waiting for a new Healthy report.',
     });
     expect(
       deploy({
@@ -151,26 +151,24 @@ describe('the deploy phase', () => {
       }),
     ).toMatchObject({
       state: 'Progressing',
-      message: 'Waiting for Healthy: it is False (HTTP 503).',
+      message: 'Waiting for Healthy, currently False (HTTP 503).',
     });
     expect(
       deploy({ stage: asked, targets: deployed, conditions: [healthy()] }),
     ).toMatchObject({ state: 'Succeeded', since: at(60) });
   });
 
-  it('speaks of the targets first, and then of each condition in turn', () => {
+  it('reports the targets first, then each condition', () => {
     const asked = { healthy: ['Healthy', 'Smoke'] };
     const smoke = healthy({ type: 'Smoke', lastTransitionAt: at(70) });
     const message = (targets: TargetState[], conditions: Condition[]) =>
       deploy({ stage: asked, targets, conditions }).message;
-    expect(message([], [])).toBe(
-      'Deployed to 0 of 3 targets; 2 must report success.',
-    );
+    expect(message([], [])).toBe('Deployed to 0 of 3 targets (2 required).');
     expect(message(deployed, [smoke])).toBe(
-      'Waiting for a new report of Healthy.',
+      'Waiting for a new Healthy report.',
     );
     expect(message(deployed, [healthy()])).toBe(
-      'Waiting for a new report of Smoke.',
+      'Waiting for a new Smoke report.',
     );
     const both = { stage: asked, targets: deployed };
     expect(deploy({ ...both, conditions: [smoke, healthy()] })).toEqual({
@@ -180,7 +178,7 @@ describe('the deploy phase', () => {
     });
   });
 
-  it('does not count a condition of another stage', () => {
+  it('ignores conditions of other stages', () => {
     expect(
       deploy({
         stage: { healthy: ['Healthy'] },
@@ -190,7 +188,7 @@ describe('the deploy phase', () => {
     ).toBe('Progressing');
   });
 
-  it('asks every place that reports, where nobody watches', () => {
+  it('checks every reporting target if the type is not watched', () => {
     const reports = [healthy({ target: 'eu' }), healthy({ target: 'us' })];
     const state = (conditions: Condition[]) =>
       deploy({ stage: { healthy: ['Healthy'] }, targets: deployed, conditions })
@@ -202,13 +200,13 @@ describe('the deploy phase', () => {
   });
 
   it.each([
-    [{ status: 'False' }, 'it is False.'],
-    [{ status: 'False', reason: 'Crashed' }, 'it is False (Crashed).'],
+    [{ status: 'False' }, 'currently False.'],
+    [{ status: 'False', reason: 'Crashed' }, 'currently False (Crashed).'],
     [
       { status: 'Unknown', reason: 'Http', message: 'HTTP 5.3 is odd.' },
-      'it is Unknown (HTTP 5.3 is odd).',
+      'currently Unknown (HTTP 5.3 is odd).',
     ],
-  ])('says where health is missing, and why: %j', (report, why) => {
+  ])('reports which target is not healthy, and why: %j', (report, why) => {
     const message = (conditions: Condition[]) =>
       deploy({
         stage: {
@@ -224,14 +222,14 @@ describe('the deploy phase', () => {
       }).message;
     const eu = healthy({ target: 'eu' });
     expect(message([eu, healthy({ target: 'us', ...report })])).toBe(
-      `Waiting for Healthy in us: ${why}`,
+      `Waiting for Healthy in us, ${why}`,
     );
     expect(message([eu, healthy({ target: 'us', observedAt: at(9) })])).toBe(
-      'Waiting for a new report of Healthy in us.',
+      'Waiting for a new Healthy report in us.',
     );
   });
 
-  it('does not take the health of the version before for that of the new one', () => {
+  it('ignores health observed before the deployment', () => {
     const asked = { healthy: ['Healthy'], conditions: [watchHealthy] };
     expect(
       deploy({
@@ -253,7 +251,7 @@ describe('the deploy phase', () => {
     ).toMatchObject({ state: 'Succeeded', since: at(10) });
   });
 
-  it('asks every target that is watched', () => {
+  it('checks every watched target', () => {
     const asked = {
       healthy: ['Healthy'],
       conditions: [
@@ -277,7 +275,7 @@ describe('the deploy phase', () => {
     ).toBe('Succeeded');
   });
 
-  it('asks what the steps of the promotion want to have watched', () => {
+  it('includes the health checks of steps', () => {
     const asked = { healthy: ['Healthy'] };
     const healthChecks = [
       { ...watchHealthy, target: 'eu' },
@@ -298,7 +296,7 @@ describe('the deploy phase', () => {
     );
   });
 
-  it('takes a condition that somebody else reports, when nobody watches', () => {
+  it('accepts an externally reported condition', () => {
     const asked = { healthy: ['SmokeTest'] };
     expect(deploy({ stage: asked, targets: deployed }).state).toBe(
       'Progressing',
@@ -316,7 +314,7 @@ describe('the deploy phase', () => {
 describe('the health that the deploy phase waits for', () => {
   const eu = [target('eu', 'Succeeded')];
 
-  it('must be about the version that was promoted', () => {
+  it('must be about the promoted version', () => {
     const stateWith = (freight: string) =>
       deploy({
         stage: { healthy: ['Healthy'], requiredTargets: 1 },
@@ -327,7 +325,7 @@ describe('the health that the deploy phase waits for', () => {
     expect(stateWith('f1')).toBe('Succeeded');
   });
 
-  it('is that of the targets that have deployed it', () => {
+  it('covers only the targets that have deployed it', () => {
     const stateWith = (targets: TargetState[]) =>
       deploy({
         stage: {

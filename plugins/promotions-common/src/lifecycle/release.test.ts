@@ -29,7 +29,7 @@ function stateOf(
   });
 }
 
-describe('the state of a whole release', () => {
+describe('releaseOutcome', () => {
   it.each<[Promotion['phase'], string]>([
     ['Pending', 'Waiting'],
     ['Running', 'Promoting'],
@@ -37,37 +37,41 @@ describe('the state of a whole release', () => {
     ['Errored', 'Failed'],
     ['Aborted', 'Aborted'],
     ['Succeeded', 'Succeeded'],
-  ])('is, of a promotion that is %s and has no run, %s', (phase, state) => {
+  ])('maps a %s promotion without a run to %s', (phase, state) => {
     expect(stateOf(phase)).toEqual({ state, message: 'How it is.' });
   });
 
   it.each<[string, Partial<StageRun>, string]>([
-    ['is through', {}, 'Succeeded'],
+    ['succeeded', {}, 'Succeeded'],
     ['has a warning', { verification: 'Warning' }, 'Succeeded'],
     [
       'waits for targets',
       { ...goes, deploy: 'Progressing', verification: 'Pending' },
       'Deploying',
     ],
-    ['is verified', { ...goes, verification: 'Progressing' }, 'Verifying'],
-    ['runs its last tasks', goes, 'Finishing'],
+    ['is verifying', { ...goes, verification: 'Progressing' }, 'Verifying'],
+    ['runs its promotion tasks', goes, 'Finishing'],
     [
-      'could not be deployed',
+      'failed to deploy',
       { state: 'Failed', deploy: 'Failed', verification: 'Deprecated' },
       'Failed',
     ],
-    ['was not verified', { state: 'Failed', verification: 'Failed' }, 'Failed'],
     [
-      'had failed before other freight came',
+      'failed verification',
+      { state: 'Failed', verification: 'Failed' },
+      'Failed',
+    ],
+    [
+      'failed and was then superseded',
       { state: 'Superseded', verification: 'Failed' },
       'Failed',
     ],
     [
-      'made way for other freight',
+      'was superseded',
       { state: 'Superseded', verification: 'Deprecated' },
       'Superseded',
     ],
-  ])('is that of its run, which %s', (_which, run, state) => {
+  ])('follows a run that %s', (_which, run, state) => {
     expect(stateOf('Succeeded', run)).toEqual({
       state,
       message: 'How the run is.',
@@ -75,7 +79,7 @@ describe('the state of a whole release', () => {
     });
   });
 
-  it('is that it failed where a person aborted its checks, and says who', () => {
+  it('is Failed and names the user if the checks were aborted', () => {
     const aborted: Partial<StageRun> = {
       state: 'Failed',
       verification: 'Failed',
@@ -84,16 +88,16 @@ describe('the state of a whole release', () => {
     };
     expect(stateOf('Succeeded', aborted)).toEqual({
       state: 'Failed',
-      message: 'The checks were aborted by ada.',
+      message: 'Checks aborted by ada.',
       runId: 'r1',
     });
   });
 
-  it('is that the stage went back from it, and says why', () => {
+  it('is RolledBack with the reason', () => {
     const run = { state: 'Failed', deploy: 'Failed' } as const;
-    expect(stateOf('Succeeded', run, { reason: 'It was ill.' })).toEqual({
+    expect(stateOf('Succeeded', run, { reason: 'It was unhealthy.' })).toEqual({
       state: 'RolledBack',
-      message: 'It was ill.',
+      message: 'It was unhealthy.',
       runId: 'r1',
     });
     expect(stateOf('Succeeded', run, {}).message).toBe('How the run is.');

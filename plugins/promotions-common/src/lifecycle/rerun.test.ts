@@ -59,10 +59,10 @@ const rerunnable = (
 const GONE =
   'The version is no longer current in prod. Promote it again instead.';
 const UNDER_WAY =
-  'The tasks are still running. Wait until they have ended, or abort them.';
+  'Tasks are still running. Wait for them to finish, or abort them.';
 
-describe('a phase can be run again', () => {
-  it('once it has ended', () => {
+describe('canRerun', () => {
+  it('allows a finished run', () => {
     expect(rerunnable()).toEqual({ possible: true });
     expect(rerunnable({ state: 'Succeeded' })).toEqual({ possible: true });
     const other = { ...task, runId: 'r2', state: 'Progressing' as const };
@@ -70,44 +70,43 @@ describe('a phase can be run again', () => {
   });
 
   it.each([
-    ['another stage', elsewhere],
+    ['in another stage', elsewhere],
     ['other freight', { ...entry, freight: 'f2' }],
-    ['the same, promoted again since', { ...entry, since: at(90) }],
-  ])('not where what is current is %s', (_what, current) => {
+    ['a later promotion of the same freight', { ...entry, since: at(90) }],
+  ])('refuses if the current entry is %s', (_what, current) => {
     expect(rerunnable({}, { current: [current] })).toEqual({
       possible: false,
       reason: GONE,
     });
   });
 
-  it('not once freight of another origin has come', () => {
+  it('refuses a superseded run', () => {
     expect(rerunnable({ state: 'Superseded' }).reason).toBe(GONE);
   });
 
-  it('not while it goes on, whether or not its tasks are made', () => {
+  it('refuses while the run or its tasks are in progress', () => {
     expect(rerunnable({ state: 'Progressing' }).reason).toBe(UNDER_WAY);
     const tasks = [{ ...task, state: 'Progressing' as const }];
     expect(rerunnable({}, { tasks }).reason).toBe(UNDER_WAY);
   });
 
-  it('not before it is deployed', () => {
+  it('refuses before the freight is deployed', () => {
     expect(rerunnable({ state: 'Progressing', deploy: 'Pending' })).toEqual({
       possible: false,
-      reason:
-        'The version is still being deployed. The tasks start after that.',
+      reason: 'The version is still being deployed. Tasks start afterwards.',
     });
     expect(rerunnable({ deploy: 'Failed' }).reason).toBe(
       'The deployment failed, so there is nothing to verify. Fix the deployment, or promote the version again.',
     );
   });
 
-  it('not the promotion tasks of what is not verified', () => {
+  it('refuses promotion tasks before verification has passed', () => {
     expect(rerunnable({}, {}, 'promotionTasks').reason).toBe(
-      'The verification has not succeeded. Run that again instead.',
+      'Verification has not succeeded. Rerun it instead.',
     );
   });
 
-  it('not where nothing is declared, and nothing failed', () => {
+  it('refuses a passed phase without tasks', () => {
     const verified = {
       verification: 'Succeeded',
       promotionTasks: 'Succeeded',
@@ -117,19 +116,19 @@ describe('a phase can be run again', () => {
     );
   });
 
-  it('not in a stage that is gone', () => {
+  it('refuses a removed stage', () => {
     const { pipeline } = aSnapshot([aStage('dev')]);
     expect(rerunnable({}, { pipeline })).toEqual({
       possible: false,
-      reason: 'The pipeline no longer has a stage prod.',
+      reason: 'Stage prod no longer exists.',
     });
   });
 });
 
-describe('the run that begins again', () => {
+describe('rerunOf', () => {
   const { finishedAt: _ended, abortedBy: _who, ...rest } = run;
 
-  it('goes back to the verification, and what follows it', () => {
+  it('resets verification and the later phases', () => {
     expect(rerunOf(run, 'verification', new Date(at(90)))).toEqual({
       ...rest,
       state: 'Progressing',
@@ -137,11 +136,11 @@ describe('the run that begins again', () => {
       verification: 'Pending',
       promotionTasks: 'Pending',
       verifyingSince: at(90),
-      message: 'The verification is running again.',
+      message: 'Rerunning verification.',
     });
   });
 
-  it('goes back to the promotion tasks alone', () => {
+  it('resets only the promotion tasks', () => {
     const verified: StageRun = { ...run, verification: 'Warning' };
     expect(rerunOf(verified, 'promotionTasks', new Date(at(90)))).toEqual({
       ...rest,
@@ -149,17 +148,17 @@ describe('the run that begins again', () => {
       round: 2,
       verification: 'Warning',
       promotionTasks: 'Pending',
-      message: 'The promotion tasks are running again.',
+      message: 'Rerunning promotion tasks.',
     });
   });
 });
 
-describe('a run can be aborted', () => {
+describe('canAbort', () => {
   const abortable = (state: StageRun['state'], tasks: StageTask[]) =>
     canAbort({ snapshot: { tasks }, run: { ...run, state } });
   const busy: StageTask = { ...task, state: 'Pending' };
 
-  it('while tasks of its own are under way', () => {
+  it('requires unfinished tasks of the run', () => {
     expect(abortable('Progressing', [busy])).toEqual({ possible: true });
     const why =
       'The version is still being deployed, so there are no tasks to abort.';
@@ -172,9 +171,9 @@ describe('a run can be aborted', () => {
     );
   });
 
-  it('not once it has ended', () => {
+  it('refuses a finished run', () => {
     expect(abortable('Failed', [busy]).reason).toBe(
-      'The stage run has already ended: it is Failed.',
+      'The stage run has already ended as Failed.',
     );
   });
 });

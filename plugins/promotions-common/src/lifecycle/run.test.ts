@@ -21,7 +21,7 @@ describe('a stage run', () => {
   };
   const targets = [target('eu', 'Succeeded'), target('us', 'Succeeded')];
 
-  it('verifies its freight when it is deployed and no task is to run', () => {
+  it('verifies deployed freight if there are no tasks', () => {
     const result = evaluateRun({
       run,
       stage: stage(),
@@ -39,7 +39,7 @@ describe('a stage run', () => {
     });
   });
 
-  it('waits with its tasks while it is being deployed', () => {
+  it('does not start tasks during the deployment', () => {
     const result = evaluateRun({
       run: { ...run, finishedAt: at(5) },
       stage: stage(),
@@ -48,14 +48,14 @@ describe('a stage run', () => {
       tasks: [],
       now: NOW,
     });
-    const message = 'Deployed to 1 of 3 targets; 2 must report success.';
+    const message = 'Deployed to 1 of 3 targets (2 required).';
     expect(result).toEqual({
       run: { ...run, deploy: 'Progressing', message },
       messages: { deploy: message },
     });
   });
 
-  it('begins with its tasks once it is deployed', () => {
+  it('starts its tasks after the deployment', () => {
     const { begins, ...result } = evaluateRun({
       run,
       stage: {
@@ -121,7 +121,7 @@ describe('a stage run', () => {
     });
   });
 
-  it('recovers when targets that had failed succeed after all', () => {
+  it('recovers if failed targets later succeed', () => {
     const failed = evaluateRun({
       run,
       stage: stage(),
@@ -165,7 +165,7 @@ describe('a stage run', () => {
   });
 });
 
-describe('states of phases', () => {
+describe('phase states', () => {
   it.each([
     [['Failed', 'Progressing'], 2, 'Failed'],
     [['Deprecated'], 1, 'Failed'],
@@ -184,7 +184,7 @@ describe('states of phases', () => {
     ).toBe(expected);
   });
 
-  it('what does not block is only a warning, and only where it failed', () => {
+  it('a non-blocking failure is only a warning', () => {
     const phase = (state: TaskState) =>
       aggregatePhase([{ state, blocking: false }]);
     expect(phase('Failed')).toBe('Warning');
@@ -204,7 +204,7 @@ describe('states of phases', () => {
     expect(aggregateRun(phases)).toEqual({ overall, phases });
   });
 
-  it('a failed phase deprecates those after it, not those before', () => {
+  it('a failed phase deprecates only the later phases', () => {
     expect(
       aggregateRun([
         { name: 'deploy', state: 'Succeeded' },
@@ -222,7 +222,7 @@ describe('states of phases', () => {
   });
 });
 
-describe('freight has failed in a stage', () => {
+describe('hasRunFailed', () => {
   const status = (...verified: string[]): FreightStatus => ({
     currentlyIn: {},
     verifiedIn: Object.fromEntries(
@@ -236,47 +236,52 @@ describe('freight has failed in a stage', () => {
   });
 
   it.each<[string, Partial<StageRun>, FreightStatus, boolean]>([
-    ['where its run goes on', { state: 'Progressing' }, status(), false],
-    ['where its run is through', { state: 'Succeeded' }, status(), false],
-    ['where its run failed', { state: 'Failed' }, status(), true],
     [
-      'where it could not be deployed before other freight came',
+      'is false while the run is in progress',
+      { state: 'Progressing' },
+      status(),
+      false,
+    ],
+    ['is false if the run succeeded', { state: 'Succeeded' }, status(), false],
+    ['is true if the run failed', { state: 'Failed' }, status(), true],
+    [
+      'is true if the deployment failed before it was superseded',
       { state: 'Superseded', deploy: 'Failed' },
       status('prod'),
       true,
     ],
     [
-      'where its verification failed before other freight came',
+      'is true if verification failed before it was superseded',
       { state: 'Superseded', verification: 'Failed' },
       status(),
       true,
     ],
     [
-      'where a promotion task failed before other freight came',
+      'is true if a promotion task failed before it was superseded',
       { state: 'Superseded', promotionTasks: 'Failed' },
       status('prod'),
       true,
     ],
     [
-      'where other freight came before it was through',
+      'is false if it was superseded without a failure',
       { state: 'Superseded' },
       status(),
       false,
     ],
     [
-      'where other freight came while it was verified again',
+      'is true if it was superseded during a rerun and never verified',
       { state: 'Superseded', round: 2 },
       status('dev'),
       true,
     ],
     [
-      'where it had been verified before it was run again',
+      'is false if it was verified before the rerun',
       { state: 'Superseded', round: 2 },
       status('prod'),
       false,
     ],
     [
-      'while it is verified again',
+      'is false during a rerun',
       { state: 'Progressing', round: 2 },
       status(),
       false,

@@ -24,7 +24,7 @@ function aTask(
   };
 }
 
-describe('what is said of the tasks of a phase', () => {
+describe('assessTasks', () => {
   const optional = { blocking: false };
   it.each<[TaskPhase, StageTask[], TaskState, string]>([
     [
@@ -47,7 +47,7 @@ describe('what is said of the tasks of a phase', () => {
         aTask('c', 'Unknown', { title: 'The load' }),
       ],
       'Progressing',
-      '1 of 3 verification tasks have ended; waiting for b and The load.',
+      '1 of 3 verification tasks finished; waiting for b and The load.',
     ],
     [
       'verification',
@@ -96,7 +96,7 @@ describe('what is said of the tasks of a phase', () => {
         aTask('c', 'Succeeded'),
       ],
       'Failed',
-      'The promotion task a did not end.',
+      'The promotion task a did not finish.',
     ],
     [
       'promotionTasks',
@@ -106,7 +106,7 @@ describe('what is said of the tasks of a phase', () => {
         aTask('c', 'Failed', optional),
       ],
       'Warning',
-      'The promotion tasks b and c failed, which is only a warning.',
+      'The promotion tasks b and c failed (non-blocking).',
     ],
   ])('%s of %j', (phase, tasks, state, message) => {
     expect(assessTasks(phase, tasks)).toEqual({
@@ -116,22 +116,22 @@ describe('what is said of the tasks of a phase', () => {
     });
   });
 
-  it('ends when the last of them does', () => {
+  it('ends with the last task', () => {
     const ends = [20, 30, 10].map(second =>
       aTask(`t${second}`, 'Succeeded', { finishedAt: at(second) }),
     );
     expect(assessTasks('verification', ends).endedAt).toBe(at(30));
   });
 
-  it('names the time that they may take', () => {
+  it('names the timeout', () => {
     expect(tookTooLong({ verification: { tasks: [], timeout: 60_000 } })).toBe(
-      'The verification timed out after 1m.',
+      'Verification timed out after 1m.',
     );
   });
 });
 
-describe('the tasks of a phase', () => {
-  it('are those of the run and its round, in the order of the document', () => {
+describe('tasksOf', () => {
+  it('returns the tasks of the current round in document order', () => {
     const tasks = [
       aTask('third', 'Succeeded', { position: 2 }),
       aTask('first', 'Succeeded', { position: 0 }),

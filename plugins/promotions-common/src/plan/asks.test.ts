@@ -44,7 +44,7 @@ const requested = (gates = [calendar] as Parameters<typeof gated>[0]) =>
 const asked = (of: ReturnType<typeof pass>) =>
   of.asks.map(({ askAgainAt: _askAgainAt, ...ask }) => ask);
 
-/** The pipeline after the questions of a pass were answered, or were not. */
+/** Completes the pass's checks with a result or an error. */
 function told(
   of: ReturnType<typeof pass>,
   now: Date,
@@ -60,7 +60,7 @@ function told(
 }
 
 describe('a check', () => {
-  it('is asked for what is pending, and by one alone', () => {
+  it('is claimed once for a pending promotion', () => {
     const first = pass(requested());
     expect(first.asks).toEqual([
       { ...CALENDAR, askAgainAt: later(40 * SECOND).toISOString() },
@@ -79,18 +79,18 @@ describe('a check', () => {
     expect(changed(second)).toEqual([]);
   });
 
-  it('is asked again when who asked has come to no answer', () => {
+  it('is retried when its claim expires', () => {
     const first = pass(requested());
     expect(first.wakeAt).toBe(later(40 * SECOND).toISOString());
     const again = pass(first.snapshot, later(40 * SECOND));
     expect(asked(again)).toEqual([CALENDAR]);
-    // It has not been answered since it was asked first.
+    // `unansweredSince` keeps the time of the first attempt.
     expect(again.changes.checks[0].unansweredSince).toBe(
       later(0).toISOString(),
     );
   });
 
-  it('lets the promotion in once it has answered', () => {
+  it('starts the promotion once it passes', () => {
     const answered = told(pass(requested()), later(SECOND), { status: 'True' });
     const { changes } = pass(answered, later(SECOND));
     expect(changes.promotionsUpdated).toEqual([
@@ -98,7 +98,7 @@ describe('a check', () => {
     ]);
   });
 
-  it('is asked again when the answer does not count any more', () => {
+  it('runs again after its TTL', () => {
     const answered = told(pass(requested()), later(0), { status: 'False' });
     const still = pass(answered, later(5 * MINUTE - 1));
     expect(still.asks).toEqual([]);
@@ -106,7 +106,7 @@ describe('a check', () => {
     expect(asked(pass(still.snapshot, later(5 * MINUTE)))).toEqual([CALENDAR]);
   });
 
-  it('is asked less and less often while it does not answer, until it is given up', () => {
+  it('is retried with backoff until it gives up', () => {
     let { snapshot } = requested() && pass(requested());
     const first = pass(requested());
     snapshot = told(first, later(SECOND), { error: 'No route.' });
@@ -126,10 +126,12 @@ describe('a check', () => {
       { failures: 13, error: 'No route.', unansweredSince: minutesAgo(0) },
     ]);
     const { promotions } = pass(snapshot, later(HOUR)).snapshot;
-    expect(promotions[0].message).toContain('no answer for 1h');
+    expect(promotions[0].message).toContain(
+      'No response from the http check for 1h',
+    );
   });
 
-  it('is asked at once where the gate has changed', () => {
+  it('runs immediately if the gate has changed', () => {
     const answered = told(pass(requested()), later(0), { status: 'False' });
     const other = {
       ...answered,
@@ -143,7 +145,7 @@ describe('a check', () => {
     );
   });
 
-  it('is not asked before it is reached, nor when it is passed over', () => {
+  it('does not run before it is reached, or if it is overridden', () => {
     expect(pass(requested([release, calendar])).asks).toEqual([]);
     const overridden = {
       ...requested(),
@@ -162,7 +164,7 @@ describe('a check', () => {
     expect(pass(overridden).asks).toEqual([]);
   });
 
-  it('is due at once as long as nobody has asked it', () => {
+  it('is due immediately if it has never run', () => {
     const snapshot = requested();
     const context = {
       snapshot,
@@ -175,16 +177,16 @@ describe('a check', () => {
     ]);
   });
 
-  it('is given up as soon as the gate says, also before it is asked again', () => {
+  it('gives up after giveUpAfter, even before the next retry', () => {
     const hasty = { ...calendar, giveUpAfter: 20 * SECOND };
     const first = pass(requested([hasty]));
     expect(first.wakeAt).toBe(later(20 * SECOND).toISOString());
     expect(
       pass(first.snapshot, later(20 * SECOND)).snapshot.promotions[0].message,
-    ).toContain('no answer for 20s');
+    ).toContain('No response from the http check for 20s');
   });
 
-  it('is asked for what a policy would promote next', () => {
+  it('runs for the next policy candidate', () => {
     const snapshot = gated([calendar], {
       freight: [
         someFreight('f1'),
@@ -195,13 +197,13 @@ describe('a check', () => {
     expect(asked(pass(snapshot))).toEqual([CALENDAR]);
   });
 
-  it('is asked for the freight that the button offers, where it is reached', () => {
+  it('runs for the suggested freight once it is reached', () => {
     const offered = { freight: [someFreight('f1')] };
     expect(asked(pass(gated([calendar], offered)))).toEqual([CALENDAR]);
     expect(pass(gated([release, calendar], offered)).asks).toEqual([]);
   });
 
-  it('is asked when it comes to be reached by time alone', () => {
+  it('runs when an earlier wait ends', () => {
     const waits = gated(
       [{ kind: 'wait', name: 'settle', duration: 2 * HOUR }, calendar],
       { freight: [someFreight('f1')] },
@@ -213,7 +215,7 @@ describe('a check', () => {
   });
 });
 
-describe('the question of a check', () => {
+describe('findQuestion', () => {
   const first = pass(requested());
   const [ask] = first.asks;
   const kept = (check: Partial<CheckAnswer>) => ({
@@ -221,7 +223,7 @@ describe('the question of a check', () => {
     checks: [{ ...first.snapshot.checks[0], ...check }],
   });
 
-  it('is told from those of other stages, freight and gates', () => {
+  it('matches by stage, freight and gate', () => {
     const [known] = first.snapshot.checks;
     const [prod] = first.snapshot.pipeline.stages;
     const more = {
@@ -240,7 +242,7 @@ describe('the question of a check', () => {
     });
   });
 
-  it('is there as long as it was not answered', () => {
+  it('returns the input while the claim is valid', () => {
     expect(findQuestion(first.snapshot, ask)).toMatchObject({
       stage: { name: 'prod' },
       freight: { id: 'f1' },
@@ -249,12 +251,15 @@ describe('the question of a check', () => {
   });
 
   it.each([
-    ['somebody has answered it', kept({ askAgainAt: minutesAgo(-9) })],
+    ['another worker has completed it', kept({ askAgainAt: minutesAgo(-9) })],
     ['the gate has changed', kept({ fingerprint: 'other' })],
-    ['nothing is kept of it', { ...first.snapshot, checks: [] }],
-    ['its gate is gone', { ...first.snapshot, pipeline: gated([]).pipeline }],
-    ['its freight is gone', { ...first.snapshot, freight: [] }],
-  ])('is gone when %s', (_, snapshot) => {
+    ['no claim is stored', { ...first.snapshot, checks: [] }],
+    [
+      'the gate was removed',
+      { ...first.snapshot, pipeline: gated([]).pipeline },
+    ],
+    ['the freight was removed', { ...first.snapshot, freight: [] }],
+  ])('returns undefined if %s', (_, snapshot) => {
     expect(findQuestion(snapshot, ask)).toBeUndefined();
   });
 });

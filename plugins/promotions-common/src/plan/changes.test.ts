@@ -57,7 +57,7 @@ const apply = (changes: Partial<PassChanges>) =>
 const statusOf = (id: string, of = snapshot) =>
   of.freight.find(freight => freight.id === id)?.status;
 
-describe('changes of a pass', () => {
+describe('pass changes', () => {
   const some: PassChanges = {
     freightCreated: [someFreight('f3')],
     entered: [runs('dev', 'f3')],
@@ -88,20 +88,20 @@ describe('changes of a pass', () => {
     timeline: [{ at, kind: 'x', actor: 'promotions', message: 'It is.' }],
   };
 
-  it('are none, or some', () => {
+  it('are empty only if every list is', () => {
     expect(isEmpty(noChanges())).toBe(true);
     for (const [part, list] of Object.entries(some)) {
       expect(isEmpty({ ...noChanges(), [part]: list })).toBe(list.length === 0);
     }
   });
 
-  it('of two parts are those of the first, then those of the second', () => {
+  it('merge in order', () => {
     expect(mergeChanges(some, noChanges())).toEqual(some);
     expect(mergeChanges(noChanges(), some)).toEqual(some);
     expect(mergeChanges(some, some).runs).toHaveLength(2);
   });
 
-  it('tell conditions of one type apart by their targets', () => {
+  it('key conditions by type and target', () => {
     const drifted = (target: string, status: string) =>
       aCondition('dev', 'Drifted', status, { target });
     const { conditions } = applyToSnapshot(
@@ -117,7 +117,7 @@ describe('changes of a pass', () => {
     ]);
   });
 
-  it('keep what was verified of freight that nobody knows to have been there', () => {
+  it('keep the verification of freight with no recorded stay', () => {
     const { currentlyIn: _lost, ...rest } = stayed;
     const { freight } = applyToSnapshot(
       {
@@ -133,7 +133,7 @@ describe('changes of a pass', () => {
     expect(freight[1].status.currentlyIn).toEqual({ dev: { since: at } });
   });
 
-  it('that are none leave everything as it is', () => {
+  it('leave the snapshot unchanged if empty', () => {
     const same = applyToSnapshot(snapshot, noChanges());
     expect(same).toEqual(snapshot);
     for (const part of [
@@ -150,7 +150,7 @@ describe('changes of a pass', () => {
 });
 
 describe('freight that enters a stage', () => {
-  it('takes the place of what the stage ran of its origin, alone', () => {
+  it('replaces only the current freight of its origin', () => {
     const next = apply({ entered: [runs('dev', 'f2', at)] });
     expect(next.current).toEqual([
       snapshot.current[0],
@@ -160,7 +160,7 @@ describe('freight that enters a stage', () => {
     expect(statusOf('f2', next)?.currentlyIn).toEqual({ dev: { since: at } });
   });
 
-  it('ends the stay of what was there, whose longest is kept', () => {
+  it('ends the previous stay and keeps the longest soak', () => {
     const next = apply({ entered: [runs('dev', 'f2', at)] });
     expect(statusOf('f1', next)).toEqual({
       ...stayed,
@@ -187,7 +187,7 @@ describe('freight that enters a stage', () => {
     ).toBe(30 * MINUTE);
   });
 
-  it('leaves no soak to what was never verified, or is not known any more', () => {
+  it('records no soak for unverified or unknown freight', () => {
     const plain = structuredClone(snapshot);
     plain.freight[0].status.verifiedIn = {};
     const entered = [runs('dev', 'f2', at)];
@@ -200,7 +200,7 @@ describe('freight that enters a stage', () => {
     expect(enter({ ...snapshot, freight: [f2] }).freight).toHaveLength(1);
   });
 
-  it('makes what has only passed leave as well', () => {
+  it('also ends the stay of passing freight', () => {
     const passed = apply({
       entered: [{ ...runs('dev', 'f2', at), passing: true }],
     });
@@ -214,7 +214,7 @@ describe('freight that enters a stage', () => {
     ).toEqual([[], [], ['dev']]);
   });
 
-  it('stays since it came, where it is there already or only passes', () => {
+  it('keeps the existing stay if it is already there or only passes', () => {
     const again = apply({ entered: [runs('dev', 'f1', at)] });
     expect(statusOf('f1', again)).toEqual(stayed);
     const passing = { ...runs('dev', 'f2', at), passing: true };
@@ -223,7 +223,7 @@ describe('freight that enters a stage', () => {
     expect(next.current[2]).toEqual(runs('dev', 'f2', at));
   });
 
-  it('is new where it was made, and is not made twice', () => {
+  it('is created only once', () => {
     const { status: _none, ...made } = someFreight('f3');
     const { status: _old, ...known } = someFreight('f1');
     const next = apply({
@@ -241,13 +241,13 @@ describe('freight that enters a stage', () => {
     ).toEqual(['f1', 'f2', 'f3']);
   });
 
-  it('says nothing of health checks where it has none', () => {
+  it('omits empty health checks', () => {
     const entry = runs('dev', 'f2', at);
     const next = apply({ entered: [{ ...entry, healthChecks: [] }] });
     expect(next.current).toContainEqual(entry);
   });
 
-  it('may be too old to be known', () => {
+  it('can be missing from the snapshot', () => {
     expect(apply({ entered: [runs('prod', 'gone', at)] }).freight).toHaveLength(
       2,
     );
@@ -257,8 +257,8 @@ describe('freight that enters a stage', () => {
   });
 });
 
-describe('freight that is verified', () => {
-  it('has soaked as long as it was there before', () => {
+describe('verified freight', () => {
+  it('keeps the soak of an earlier stay', () => {
     const plain = structuredClone(snapshot);
     plain.freight[0].status.verifiedIn = {};
     const left = applyToSnapshot(plain, {
@@ -272,7 +272,7 @@ describe('freight that is verified', () => {
     });
   });
 
-  it('is so from the first time on', () => {
+  it('keeps its first verification time', () => {
     const next = apply({
       verified: [
         { stage: 'dev', freight: 'f1', at },
@@ -290,7 +290,7 @@ describe('freight that is verified', () => {
 describe('locks', () => {
   const id = 'promotion-dev-f2';
 
-  it('are taken with the start of a promotion', () => {
+  it('are taken when a promotion starts', () => {
     expect(
       apply({
         promotionsUpdated: [
@@ -300,7 +300,7 @@ describe('locks', () => {
     ).toEqual([lock, { ...lock, lock: 'cache', promotionId: id, since: at }]);
   });
 
-  it('are not taken by what is not known, or has not started', () => {
+  it('are not taken by unknown or pending promotions', () => {
     const locks = ['cache'];
     expect(
       apply({
@@ -312,7 +312,7 @@ describe('locks', () => {
     ).toEqual([lock]);
   });
 
-  it('are free again when the promotion that has taken them ends at once', () => {
+  it('are released if the promotion ends in the same pass', () => {
     const taken = [{ id, startedAt: at, locks: ['cache'] }];
     const ended = [{ id, phase: 'Succeeded' as const }];
     const promotionsUpdated = [...taken, ...ended];
@@ -333,8 +333,8 @@ describe('locks', () => {
   });
 });
 
-describe('what is kept of a place', () => {
-  it('takes the place of what was kept of the same', () => {
+describe('conditions, holds and checks', () => {
+  it('replace stored entries with the same key', () => {
     const ready = aCondition('dev', 'Ready', 'True');
     const eu = { ...ready, target: 'eu' };
     const hold = (stage: string, origin: string) => ({

@@ -51,8 +51,8 @@ function told(
   });
 }
 
-describe('what promotions themselves report of a stage', () => {
-  it('is of what came last', () => {
+describe('stageConditions', () => {
+  it('describes the latest run', () => {
     const older = run('old', { startedAt: minutesAgo(9) });
     for (const all of [
       [older, run('new')],
@@ -78,7 +78,7 @@ describe('what promotions themselves report of a stage', () => {
     ['Failed', 'False'],
     ['Deprecated', 'False'],
     ['Pending', 'Unknown'],
-  ] as const)('of a phase that is %s is %s', (verification, status) => {
+  ] as const)('maps a %s phase to %s', (verification, status) => {
     expect(told([run('f1', { verification })])[1]).toMatchObject({
       type: 'Verified',
       status,
@@ -86,7 +86,7 @@ describe('what promotions themselves report of a stage', () => {
     });
   });
 
-  it('is of each target whether it has drifted', () => {
+  it('reports drift for each target', () => {
     const report = reported('prod', 'f1');
     const drifted = { ...report, target: 'eu', drift: true, url: 'https://x' };
     const place = {
@@ -117,12 +117,12 @@ describe('what promotions themselves report of a stage', () => {
     ]);
   });
 
-  describe('is written anew', () => {
+  describe('for stored conditions', () => {
     const report = reported('prod', 'f1');
     const [before] = told([], [report]);
     const known = { ...before, lastTransitionAt: minutesAgo(60) };
 
-    it('only where it says something else', () => {
+    it('returns only those that changed', () => {
       expect(told([], [report], [known])).toEqual([]);
       expect(told([], [report], [{ ...known, stage: 'dev' }])).toHaveLength(1);
       expect(told([], [report], [{ ...known, target: 'eu' }])).toHaveLength(1);
@@ -134,7 +134,7 @@ describe('what promotions themselves report of a stage', () => {
       [{ message: 'It was.' }, minutesAgo(60)],
       [{ freight: 'f0' }, minutesAgo(60)],
       [{ url: 'https://old' }, minutesAgo(60)],
-    ])('where it said %j, since %s', (other, since) => {
+    ])('replaces %j with transition time %s', (other, since) => {
       expect(told([], [report], [{ ...known, ...other }])).toEqual([
         { ...before, lastTransitionAt: since },
       ]);
@@ -142,7 +142,7 @@ describe('what promotions themselves report of a stage', () => {
   });
 });
 
-describe('a promotion that is made', () => {
+describe('newPromotion', () => {
   const made = (rollbackOf?: string) => {
     const prod = aStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'db')],
@@ -167,17 +167,17 @@ describe('a promotion that is made', () => {
     });
   };
 
-  it('knows what it takes the place of', () => {
+  it('records the freight that it replaces', () => {
     expect(made().plan.replaces).toEqual(['f0']);
   });
 
-  it('knows what it goes back from, if it does', () => {
+  it('records the freight that it rolls back', () => {
     expect(made('f9').promotion.rollbackOf).toBe('f9');
     expect(made().promotion).not.toHaveProperty('rollbackOf');
   });
 });
 
-describe('what is told of a run that a person acts on', () => {
+describe('the timeline entry for a user action', () => {
   const task = (phase: StageTask['phase'], runId = 'f1'): StageTask => ({
     id: `t-${phase}-${runId}`,
     runId,
@@ -202,7 +202,7 @@ describe('what is told of a run that a person acts on', () => {
   it.each([
     ['verification', 'verification'],
     ['promotionTasks', 'promotion tasks'],
-  ] as const)('is which phase is ended: %s', (phase, words) => {
+  ] as const)('names the aborted phase: %s', (phase, words) => {
     const other = task('verification', 'other');
     const { timeline, tasksUpdated } = abortRun(act([other, task(phase)]));
     expect(tasksUpdated.map(({ id }) => id)).toEqual([`t-${phase}-f1`]);
@@ -218,11 +218,11 @@ describe('what is told of a run that a person acts on', () => {
   it.each([
     ['verification', 'verification'],
     ['promotionTasks', 'promotion tasks'],
-  ] as const)('is which phase is run again: %s', (phase, words) => {
+  ] as const)('names the restarted phase: %s', (phase, words) => {
     const { timeline, tasksUpdated } = rerunRun({ ...act([]), phase });
     expect(tasksUpdated).toEqual([]);
     expect(timeline[0].message).toBe(
-      `ada runs the ${words} of alias-f1 in prod again.`,
+      `ada restarted the ${words} of alias-f1 in prod.`,
     );
   });
 });

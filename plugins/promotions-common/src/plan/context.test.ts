@@ -9,19 +9,19 @@ import { StageRun } from '../model';
 import { runs } from './__testUtils__/line';
 import { aliasOf, isRunOf, requestsOrigin } from './context';
 
-describe('what people call freight', () => {
+describe('aliasOf', () => {
   const snapshot = aSnapshot([], { freight: [someFreight('f1')] });
 
-  it('is its alias', () => {
+  it('returns the alias', () => {
     expect(aliasOf(snapshot, 'f1')).toBe('alias-f1');
   });
 
-  it('is the beginning of its id where it is too old to be known', () => {
+  it('returns an ID prefix for freight that is not in the snapshot', () => {
     expect(aliasOf(snapshot, '0123456789abcdef')).toBe('0123456');
   });
 });
 
-describe('a stage requests an origin', () => {
+describe('requestsOrigin', () => {
   const both = aStage('prod', {
     freight: [aRequest({}, 'app'), aRequest({}, 'db')],
   });
@@ -30,12 +30,12 @@ describe('a stage requests an origin', () => {
     ['app', true],
     ['db', true],
     ['config', false],
-  ])('among others: %s', (origin, requested) => {
+  ])('checks every request: %s', (origin, requested) => {
     expect(requestsOrigin(both, origin)).toBe(requested);
   });
 });
 
-describe('a run', () => {
+describe('isRunOf', () => {
   const run: StageRun = {
     id: 'r1',
     stage: 'prod',
@@ -50,11 +50,11 @@ describe('a run', () => {
   };
 
   it.each([
-    ['the same', runs('prod', 'f1', minutesAgo(5)), true],
-    ['one in another stage', runs('dev', 'f1', minutesAgo(5)), false],
-    ['one of other freight', runs('prod', 'f2', minutesAgo(5)), false],
-    ['one before or after it', runs('prod', 'f1', minutesAgo(4)), false],
-  ])('belongs to one stay, of these: %s', (_which, entry, belongs) => {
+    ['the same stay', runs('prod', 'f1', minutesAgo(5)), true],
+    ['another stage', runs('dev', 'f1', minutesAgo(5)), false],
+    ['other freight', runs('prod', 'f2', minutesAgo(5)), false],
+    ['another time', runs('prod', 'f1', minutesAgo(4)), false],
+  ])('compares with %s', (_which, entry, belongs) => {
     expect(isRunOf(run, entry)).toBe(belongs);
   });
 });

@@ -12,7 +12,7 @@ import { FreightStatus, Gate, PipelineSnapshot } from '../model';
 import { pass } from './__testUtils__/line';
 import { applyToSnapshot } from './changes';
 
-/** What becomes of f1, verified in staging an hour ago, in the stage behind it. */
+/** Runs a pass for f1, which staging verified an hour ago. */
 function passing(options: {
   gates?: Gate[];
   status?: Partial<FreightStatus>;
@@ -39,16 +39,16 @@ function passing(options: {
   return pass(snapshot).changes;
 }
 
-/** When it entered. */
+/** When f1 entered the control-flow stage. */
 const entered = (options: Parameters<typeof passing>[0]) =>
   passing(options).entered[0]?.since;
 
 describe('freight enters a control-flow stage', () => {
-  it('when it became available, however late the pass is', () => {
+  it('when it became available, even if the pass is late', () => {
     expect(entered({})).toBe(minutesAgo(60));
   });
 
-  it('not before a rejection of it was taken back', () => {
+  it('not before its rejection was withdrawn', () => {
     expect(
       entered({
         status: {
@@ -61,7 +61,7 @@ describe('freight enters a control-flow stage', () => {
     ).toBe(minutesAgo(20));
   });
 
-  it('when somebody cleared it, unless it was available before', () => {
+  it('when it was cleared, unless it was available earlier', () => {
     const cleared = (minutes: number) => ({
       clearedFor: {
         gate: { by: 'user:default/rita', at: minutesAgo(minutes) },
@@ -84,7 +84,7 @@ describe('freight enters a control-flow stage', () => {
   it.each([
     ['first', [45, 20]],
     ['last', [20, 45]],
-  ])('when the last of its gates was met, be it declared %s', (_, minutes) => {
+  ])('when its longest wait ended, if that is declared %s', (_, minutes) => {
     const gates = minutes.map(
       (m, n): Gate => ({
         kind: 'wait',
@@ -95,7 +95,7 @@ describe('freight enters a control-flow stage', () => {
     expect(entered({ gates })).toBe(minutesAgo(60 - 45));
   });
 
-  it('and older freight that comes later does not take the place of newer', () => {
+  it('without replacing newer freight', () => {
     const of = (id: string, built: number) =>
       someFreight(id, {
         artifacts: [
@@ -122,7 +122,7 @@ describe('freight enters a control-flow stage', () => {
     expect(second.current).toEqual(first.current);
   });
 
-  it('and that is told when it is seen', () => {
+  it('with a timeline entry at the time of the pass', () => {
     expect(passing({}).timeline).toEqual([
       {
         at: minutesAgo(0),
@@ -135,7 +135,7 @@ describe('freight enters a control-flow stage', () => {
     ]);
   });
 
-  it('now, where nobody knows since when a gate is met', () => {
+  it('now, if a gate has no `since`', () => {
     expect(
       entered({
         gates: [{ kind: 'expression', name: 'yes', expression: 'true' }],

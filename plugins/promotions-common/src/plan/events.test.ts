@@ -43,7 +43,7 @@ const version = (text: string) => ({
 const reportedBefore = (id: string, text: string) =>
   someFreight(id, { ...version(text), createdBy: 'sender:cluster' });
 
-/** Passes one after the other, as long as there are events. */
+/** Runs passes until no events remain. */
 function passes(snapshot: PipelineSnapshot) {
   const kinds: string[] = [];
   let last = pass(snapshot);
@@ -57,8 +57,8 @@ function passes(snapshot: PipelineSnapshot) {
   return { snapshot: last.snapshot, kinds, number };
 }
 
-describe('events that wait', () => {
-  it('are looked at before anything else, and are settled with what came of them', () => {
+describe('pending events', () => {
+  it('are processed first and settled with their outcome', () => {
     const event = anEvent('dev', '1.0.0');
     const { changes, snapshot } = pass(
       line({
@@ -88,7 +88,7 @@ describe('events that wait', () => {
     ]);
   });
 
-  it('tell of the freight that they make before what they say of it', () => {
+  it('log created freight before its report', () => {
     const { changes } = pass(line({ events: [anEvent('dev', '2.0.0')] }));
     const [freight] = changes.freightCreated;
     expect(changes.timeline.slice(0, 2)).toEqual([
@@ -102,7 +102,7 @@ describe('events that wait', () => {
     ]);
   });
 
-  it('count from when they were received, not from when a pass came to them', () => {
+  it('count from their time of receipt', () => {
     const { changes } = pass(
       line({
         events: [anEvent('dev', '2.0.0', { receivedAt: minutesAgo(3) })],
@@ -116,7 +116,7 @@ describe('events that wait', () => {
     ]);
   });
 
-  it('let nothing enter a stage before what was there until then', () => {
+  it('never backdate an entry before the previous one', () => {
     const { changes } = pass(
       line({
         freight: [reportedBefore('f1', '1.0.0')],
@@ -127,7 +127,7 @@ describe('events that wait', () => {
     expect(changes.entered[0].since).toBe(minutesAgo(2));
   });
 
-  it('that come together yield what they yield one by one', () => {
+  it('give the same result batched as one by one', () => {
     const start = line({
       freight: [reportedBefore('f0', '0.1.0')],
       current: [runs('prod', 'f0')],
@@ -180,7 +180,7 @@ describe('events that wait', () => {
     });
   };
 
-  it('about one revision after another count in that order, whichever target reports', () => {
+  it('for different revisions apply in order, across targets', () => {
     const { changes } = pass(
       twoTargets({
         current: [runs('prod', 'f1', minutesAgo(9))],
@@ -198,7 +198,7 @@ describe('events that wait', () => {
     ]);
   });
 
-  it('about one target after another are told, also what the last of them mends', () => {
+  it('record a failure even if a later event recovers from it', () => {
     const snapshot = twoTargets({
       events: [
         anEvent('prod', '1.0.0', { target: 'eu', phase: 'Failed' }),
@@ -216,7 +216,7 @@ describe('events that wait', () => {
   it.each([
     [EVENTS_IN_SNAPSHOT, NOW.toISOString()],
     [EVENTS_IN_SNAPSHOT - 1, null],
-  ])('that are %s in a snapshot have the next pass at %s', (length, wakeAt) => {
+  ])('that number %s wake the pipeline at %s', (length, wakeAt) => {
     const { snapshot, ...rest } = pass(
       line({
         events: Array.from({ length }, (_, n) =>
@@ -228,7 +228,7 @@ describe('events that wait', () => {
     expect(rest.wakeAt).toBe(wakeAt);
   });
 
-  it('about one target are looked at a hundred a pass at the most', () => {
+  it('for one target are limited to 100 per pass', () => {
     const first = pass(
       aSnapshot([], {
         events: Array.from({ length: 101 }, () => anEvent('gone', '1.0.0')),
@@ -238,16 +238,16 @@ describe('events that wait', () => {
     expect(first.wakeAt).toBe(NOW.toISOString());
   });
 
-  it('about a stage that is there no more are settled, and change nothing', () => {
+  it('for a removed stage are settled without changes', () => {
     const { changes } = pass(line({ events: [anEvent('qa', '1.0.0')] }));
-    expect(changes.eventsSettled[0].message).toContain('no stage qa');
+    expect(changes.eventsSettled[0].message).toContain('Unknown stage qa');
     expect(changes.targets).toEqual([]);
     expect(changes.timeline).toEqual([
       expect.objectContaining({ kind: 'event.ignored', stage: 'qa' }),
     ]);
   });
 
-  it('are left to the next pass where one pass would be long, and that comes at once', () => {
+  it('carry over to an immediate next pass if there is too much work', () => {
     const freight = Array.from({ length: 2000 }, (_, n) =>
       someFreight(`f${n}`, version(`1.0.${n}`)),
     );
@@ -268,7 +268,7 @@ describe('events that wait', () => {
     );
   });
 
-  it('may be more than a snapshot holds: then the next pass comes at once', () => {
+  it('trigger an immediate next pass if they fill the snapshot', () => {
     const stage = promotedStage('dev');
     stage.targets = Array.from({ length: EVENTS_IN_SNAPSHOT }, (_, n) => ({
       name: `t${n}`,
@@ -287,7 +287,7 @@ describe('events that wait', () => {
     expect(wakeAt).toBe(NOW.toISOString());
   });
 
-  it('make freight with an alias that nothing has, also of what the snapshot does not show', () => {
+  it('create freight with a unique alias, also against freight outside the snapshot', () => {
     const options = (takenAliases?: ReadonlySet<string>) => ({
       snapshot: line({ events: [anEvent('dev', '1.0.0')] }),
       now: NOW,
@@ -305,7 +305,7 @@ describe('events that wait', () => {
   });
 });
 
-describe('a stage that takes freight of two origins', () => {
+describe('a stage with two origins', () => {
   const both = aStage('prod', {
     targets: ['eu', 'us'],
     freight: [aRequest({}, 'app'), aRequest({}, 'db')],
@@ -334,7 +334,7 @@ describe('a stage that takes freight of two origins', () => {
       .filter(({ status }) => status.verifiedIn.prod)
       .map(({ id }) => id);
 
-  it('hears of both, whichever a target reports first', () => {
+  it('verifies both, in any report order', () => {
     const { snapshot } = pass({
       ...start(),
       events: events(
@@ -357,7 +357,7 @@ describe('a stage that takes freight of two origins', () => {
     ]);
   });
 
-  it('orders the reports of each origin by themselves', () => {
+  it('orders reports per origin', () => {
     const { snapshot } = pass({
       ...start(),
       events: events(
@@ -382,7 +382,7 @@ describe('a stage that takes freight of two origins', () => {
     ]);
   });
 
-  it('has drifted while anything that a target has was not promoted there', () => {
+  it('has drifted while a target runs any unpromoted freight', () => {
     const unpromoted = someFreight('a2', version('2.0.0'));
     const before = start();
     const drifted = pass({
@@ -411,7 +411,7 @@ describe('a stage that takes freight of two origins', () => {
     ).toBe('False');
   });
 
-  it('has drifted by a revision that nobody knows, until the target reports another', () => {
+  it('has drifted after an unknown revision, until the next report', () => {
     const [unknown, known] = events(['eu', '9.9.9'], ['eu', '7']);
     const before = start();
     before.pipeline.origins.forEach(origin => {
@@ -423,7 +423,7 @@ describe('a stage that takes freight of two origins', () => {
     expect(snapshot.targets[0]).toMatchObject({ freight: 'd1', drift: false });
   });
 
-  it('remembers what a target has had while the stage took one origin alone', () => {
+  it('keeps reports from when it had one origin', () => {
     const before = start();
     before.pipeline.stages = [{ ...both, freight: both.freight.slice(0, 1) }];
     const alone = pass({ ...before, events: events(['eu', '1.0.0']) }).snapshot;
@@ -436,7 +436,7 @@ describe('a stage that takes freight of two origins', () => {
     expect(verified(snapshot)).toContain('a1');
   });
 
-  it('knows freight that a running promotion is putting there', () => {
+  it('does not count freight that is being promoted as drift', () => {
     const before = start();
     const { snapshot } = pass({
       ...before,

@@ -12,14 +12,14 @@ const healthy = aCondition('dev', 'Healthy', 'True', {
   expiresAt: minutesAgo(-1),
 });
 
-describe('a condition with a time to live', () => {
-  it('is looked at when it expires', () => {
+describe('a condition with a TTL', () => {
+  it('wakes the pipeline when it expires', () => {
     const { changes, wakeAt } = pass(line({ conditions: [healthy] }));
     expect(changes.conditions).toEqual([]);
     expect(wakeAt).toBe(minutesAgo(-1));
   });
 
-  it('is Unknown since that instant, however late the pass is, and says what it was and when', () => {
+  it('becomes Unknown as of its expiry, with its last status in the message', () => {
     const late = pass(line({ conditions: [healthy] }), later(10 * MINUTE));
     expect(late.changes.conditions).toEqual([
       expect.objectContaining({
@@ -36,7 +36,7 @@ describe('a condition with a time to live', () => {
     expect(changed(pass(late.snapshot, later(11 * MINUTE)))).toEqual([]);
   });
 
-  it('holds nothing up that does not look at it, and keeps out what does', () => {
+  it('blocks a promotion only once it has expired', () => {
     const snapshot = gated(
       [
         {

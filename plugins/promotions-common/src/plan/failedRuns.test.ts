@@ -4,8 +4,8 @@ import { automatic, pass, runs } from './__testUtils__/line';
 import { abort, after, both, failed } from './__testUtils__/tasks';
 import { taskEnded } from './tasks';
 
-describe('what hangs on a run that failed', () => {
-  it('is not promoted again on its own once something else runs there', () => {
+describe('after a failed run', () => {
+  it('the freight is not promoted again automatically', () => {
     const bad = failed();
     const back = pass({
       ...bad,
@@ -35,7 +35,7 @@ describe('what hangs on a run that failed', () => {
     autoRollback: { prod: { enabled: true, policy: 'safe' } },
   });
 
-  it('goes back where a policy says so', () => {
+  it('a policy rolls the stage back', () => {
     const [created] = pass(rolling(failed())).changes.promotionsCreated;
     expect(created.promotion).toMatchObject({
       freight: ['f0'],
@@ -45,7 +45,7 @@ describe('what hangs on a run that failed', () => {
     });
   });
 
-  it('goes back from a promotion task that blocks, not from a warning', () => {
+  it('only a blocking promotion task causes a rollback', () => {
     let { snapshot } = pass(both());
     for (const name of ['smoke', 'load']) {
       snapshot = after(snapshot, name, 'Succeeded');
@@ -56,13 +56,13 @@ describe('what hangs on a run that failed', () => {
     expect(pass(rolling(bad)).changes.promotionsCreated).toHaveLength(1);
   });
 
-  it('stays where a person ended it', () => {
+  it('an aborted run is not rolled back', () => {
     const ended = abort(pass(both()).snapshot).snapshot;
     expect(pass(rolling(ended)).changes.promotionsCreated).toEqual([]);
   });
 });
 
-describe('the end of a task', () => {
+describe('taskEnded', () => {
   const begun = pass(both()).snapshot;
   const [task] = begun.tasks;
   const endedAs = (phase: 'Succeeded' | 'Failed' | 'Errored' | 'Aborted') =>
@@ -79,7 +79,7 @@ describe('the end of a task', () => {
     ['Failed', 'Failed'],
     ['Errored', 'Failed'],
     ['Aborted', 'Deprecated'],
-  ] as const)('whose steps are %s is %s', (phase, state) => {
+  ] as const)('maps %s steps to %s', (phase, state) => {
     expect(endedAs(phase).tasksUpdated).toEqual([
       {
         id: task.id,
@@ -90,36 +90,36 @@ describe('the end of a task', () => {
     ]);
   });
 
-  it('says nothing of itself where its steps say nothing', () => {
+  it("keeps the task's message if its steps have none", () => {
     const ended = taskEnded({
       snapshot: begun,
-      task: { ...task, phase: 'promotionTasks', message: 'Asking again.' },
+      task: { ...task, phase: 'promotionTasks', message: 'Retrying.' },
       phase: 'Failed',
       now: NOW,
     });
     expect(ended.tasksUpdated[0]).not.toHaveProperty('message');
     expect(ended.timeline[0].message).toBe(
-      'The promotion task smoke of alias-f1 in prod failed. Asking again.',
+      'The promotion task smoke failed for alias-f1 in prod. Retrying.',
     );
     expect(
       taskEnded({ snapshot: begun, task, phase: 'Failed', now: NOW })
         .timeline[0].message,
-    ).toBe('The verification task smoke of alias-f1 in prod failed.');
+    ).toBe('The verification task smoke failed for alias-f1 in prod.');
   });
 
-  it('is told where it failed', () => {
+  it('adds a timeline entry only for a failure', () => {
     expect(endedAs('Succeeded').timeline).toEqual([]);
     expect(endedAs('Aborted').timeline).toEqual([]);
     expect(endedAs('Failed').timeline).toEqual([
       expect.objectContaining({
         kind: 'task.failed',
         message:
-          "The verification task smoke of alias-f1 in prod failed. Step 'smoke': HTTP 500.",
+          "The verification task smoke failed for alias-f1 in prod. Step 'smoke': HTTP 500.",
         data: expect.objectContaining({ task: task.id, blocking: true }),
       }),
     ]);
     expect(endedAs('Errored').timeline[0].message).toContain(
-      'failed, which is only a warning.',
+      'failed for alias-f1 in prod (non-blocking).',
     );
   });
 });

@@ -17,11 +17,11 @@ const controlFlow = ({ pipeline }: PipelineSnapshot): Stage => ({
   promotion: { ...pipeline.stages[0].promotion, steps: [] },
 });
 
-describe('the run in a stage that the document has no more', () => {
-  it('is superseded, and its tasks are told to stop', () => {
+describe('a run in a removed stage', () => {
+  it('is superseded, and its tasks are aborted', () => {
     const begun = pass(both()).snapshot;
     const gone = pass(withStages(begun, []), later(MINUTE));
-    const message = 'The pipeline no longer has a stage prod.';
+    const message = 'Stage prod no longer exists.';
     expect(runIn(gone.snapshot)).toMatchObject({
       state: 'Superseded',
       deploy: 'Succeeded',
@@ -41,7 +41,7 @@ describe('the run in a stage that the document has no more', () => {
     expect(changed(pass(gone.snapshot, later(MINUTE)))).toEqual([]);
   });
 
-  it('is superseded as well where the stage only passes freight on', () => {
+  it('is also superseded if the stage becomes a control-flow stage', () => {
     const begun = pass(both()).snapshot;
     const { snapshot } = pass(withStages(begun, [controlFlow(begun)]));
     expect(runIn(snapshot)).toMatchObject({
@@ -54,22 +54,22 @@ describe('the run in a stage that the document has no more', () => {
     });
   });
 
-  it('is superseded where other stages are left', () => {
+  it('is superseded if other stages remain', () => {
     const begun = pass(both()).snapshot;
     const [prod] = begun.pipeline.stages;
     const { snapshot } = pass(withStages(begun, [{ ...prod, name: 'qa' }]));
     expect(runIn(snapshot)).toMatchObject({
       state: 'Superseded',
-      message: 'The pipeline no longer has a stage prod.',
+      message: 'Stage prod no longer exists.',
     });
   });
 
-  it('stays as it is where it had ended', () => {
+  it('is unchanged if it had finished', () => {
     const ended = through();
     expect(changed(pass(withStages(ended, [])))).toEqual([]);
   });
 
-  it('goes on with tasks of its own once the stage is back', () => {
+  it('resumes with new tasks when the stage is restored', () => {
     const begun = pass(both()).snapshot;
     const { stages } = begun.pipeline;
     const gone = pass(withStages(begun, []), later(MINUTE)).snapshot;
@@ -94,7 +94,7 @@ describe('the run in a stage that the document has no more', () => {
     ]);
   });
 
-  it('keeps what had passed when the stage is back', () => {
+  it('keeps passed phases when the stage is restored', () => {
     const verified = after(
       after(pass(both()).snapshot, 'smoke', 'Succeeded'),
       'load',

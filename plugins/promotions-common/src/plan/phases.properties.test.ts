@@ -15,14 +15,14 @@ const inPhase = (
   phase: TaskPhase,
 ) => tasksOf(all, run, phase);
 
-describe('whatever happens to a stage', () => {
-  it('a pass leaves nothing to do for a second one', () => {
+describe('in any scenario', () => {
+  it('a second pass has nothing to do', () => {
     always(({ after }) => {
       expect(Object.values(look(after).changes).flat()).toEqual([]);
     });
   });
 
-  it('the order in which tasks and runs are listed does not matter', () => {
+  it('the order of tasks and runs does not matter', () => {
     const byId = (a: { id: string }, b: { id: string }) =>
       a.id.localeCompare(b.id);
     const sorted = ({ snapshot }: ReturnType<typeof look>) => ({
@@ -50,7 +50,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('a run that has ended changes only when it is run again', () => {
+  it('a finished run changes only when it is rerun', () => {
     always(({ before, what, after }) => {
       const now = new Map(after.snapshot.runs.map(run => [run.id, run]));
       const over = before.snapshot.runs
@@ -63,7 +63,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('a task that has ended does not change', () => {
+  it('a finished task does not change', () => {
     always(({ before, after }) => {
       const now = new Map(after.snapshot.tasks.map(task => [task.id, task]));
       const ended = before.snapshot.tasks.filter(task => !isUnfinished(task));
@@ -71,7 +71,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('freight is not verified before all that blocks is through', () => {
+  it('freight is verified only after all blocking tasks succeed', () => {
     always(({ planned, after: { snapshot } }) => {
       for (const { freight } of planned.changes.verified) {
         const run = snapshot.runs.find(
@@ -86,7 +86,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('what is verified stays so', () => {
+  it('verification is permanent', () => {
     always(({ before, after }) => {
       const instants = (snapshot: PipelineSnapshot) =>
         snapshot.freight.map(({ id, status }) => [
@@ -101,7 +101,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('no task is made before the phases before it have passed', () => {
+  it('no task is created before earlier phases have passed', () => {
     always(({ planned, after }) => {
       for (const { task } of planned.changes.tasksCreated) {
         const run = after.snapshot.runs.find(({ id }) => id === task.runId);
@@ -113,7 +113,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('no task is made twice', () => {
+  it('no task is created twice', () => {
     always(({ after }) => {
       const places = after.snapshot.tasks.map(
         ({ runId, phase, round, position }) =>
@@ -123,7 +123,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('nothing is under way for a run that is over', () => {
+  it('a finished run has no unfinished tasks', () => {
     always(({ after: { snapshot } }) => {
       const over = new Set(snapshot.runs.filter(isRunOver).map(({ id }) => id));
       expect(
@@ -134,7 +134,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('the state of a run is that of its phases', () => {
+  it("a run's state follows from its phases", () => {
     always(({ after }) => {
       for (const run of after.snapshot.runs) {
         const states = [run.deploy, run.verification, run.promotionTasks];
@@ -153,7 +153,7 @@ describe('whatever happens to a stage', () => {
     });
   });
 
-  it('the next look is at the instant at which the verification has taken too long', () => {
+  it('the pipeline wakes at the verification timeout', () => {
     const later = '9999-01-01T00:00:00.000Z';
     always(({ planned, after: { snapshot, now } }) => {
       const run = runOf(snapshot);

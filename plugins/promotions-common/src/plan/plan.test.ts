@@ -19,13 +19,13 @@ import {
 } from './__testUtils__/line';
 
 describe('a pass', () => {
-  it('plans nothing where nothing is to be done', () => {
+  it('plans nothing for an idle pipeline', () => {
     const { changes, wakeAt } = pass(line());
     expect(Object.values(changes).flat()).toEqual([]);
     expect(wakeAt).toBeNull();
   });
 
-  it('promotes new freight where a policy says so, and starts it at once', () => {
+  it('creates and starts a policy promotion', () => {
     const { changes } = pass(
       line({
         freight: [someFreight('f1')],
@@ -59,7 +59,7 @@ describe('a pass', () => {
         ...about,
         kind: 'promotion.created',
         actor: 'policy:all',
-        message: 'Policy all promotes alias-f1 to dev.',
+        message: 'Policy all requested a promotion of alias-f1 to dev.',
         data: { policy: 'all', decision: promotion.decision },
       },
       {
@@ -72,7 +72,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('promotes nothing to a stage that only passes freight on, whatever a policy says', () => {
+  it('never promotes to a control-flow stage', () => {
     const gate = aStage('gate', {
       freight: [aRequest({ stages: ['dev'], selection: 'MatchUpstream' })],
     });
@@ -99,7 +99,7 @@ describe('a pass', () => {
     expect(changes.promotionsCreated).toEqual([]);
   });
 
-  it('verifies what is deployed, and promotes it onwards in the same pass', () => {
+  it('verifies deployed freight and promotes it downstream', () => {
     const { changes, snapshot } = pass(
       line({
         freight: [
@@ -127,7 +127,7 @@ describe('a pass', () => {
     );
   });
 
-  it('plans nothing more when its own changes have been made', () => {
+  it('is idempotent', () => {
     const first = pass(
       line({
         freight: [
@@ -175,7 +175,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('lets freight pass a control-flow stage at the instant at which it might, however late it is', () => {
+  it('backdates entry into a control-flow stage', () => {
     const snapshot = aSnapshot(
       [
         aStage('staging', { targets: ['staging'] }),
@@ -216,7 +216,7 @@ describe('a pass', () => {
     expect(wakeAt).toBe(minutesAgo(-30));
   });
 
-  it('starts one promotion a stage, by priority and then by age', () => {
+  it('starts one promotion per stage, by priority and then by age', () => {
     const { changes } = pass(
       line({
         freight: [someFreight('f1'), someFreight('f2'), someFreight('f3')],
@@ -238,7 +238,7 @@ describe('a pass', () => {
     ).toHaveLength(2);
   });
 
-  it('starts none while one runs', () => {
+  it('starts none while another is running', () => {
     const { changes } = pass(
       line({
         freight: [someFreight('f1'), someFreight('f2')],
@@ -251,12 +251,12 @@ describe('a pass', () => {
     expect(changes.promotionsUpdated).toMatchObject([
       {
         id: 'promotion-dev-f2',
-        message: 'Waits until the previous promotion to the stage has ended.',
+        message: 'Waiting for the previous promotion to finish.',
       },
     ]);
   });
 
-  it('leaves pending what has become ineligible, and says why', () => {
+  it('leaves an ineligible promotion pending with a reason', () => {
     const { changes } = pass(
       line({
         freight: [
@@ -283,7 +283,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('says why a promotion waits whose stage is gone', () => {
+  it('explains a pending promotion to a removed stage', () => {
     const snapshot = line({
       freight: [someFreight('f1')],
       promotions: [aPromotion('qa', 'f1', 'Pending')],
@@ -292,7 +292,9 @@ describe('a pass', () => {
     expect(changes.promotionsUpdated).toMatchObject([
       {
         id: 'promotion-qa-f1',
-        message: expect.stringContaining('no longer has a stage qa'),
+        message: expect.stringContaining(
+          'Stage qa no longer accepts promotions',
+        ),
       },
     ]);
     expect(
@@ -311,13 +313,13 @@ describe('a pass', () => {
       {
         id: 'promotion-gate-f1',
         message: expect.stringContaining(
-          'no longer has a stage gate to promote to',
+          'Stage gate no longer accepts promotions',
         ),
       },
     ]);
   });
 
-  it('shows the newest of what passes a control-flow stage at one instant', () => {
+  it('makes the newest freight current in a control-flow stage', () => {
     const createdAt = minutesAgo(60);
     const { snapshot } = pass(
       aSnapshot([aStage('gate')], {
@@ -332,7 +334,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('reports nothing of a target that was renamed or removed', () => {
+  it('ignores renamed and removed targets', () => {
     const { changes } = pass(
       line({
         freight: [someFreight('f1')],
@@ -342,7 +344,7 @@ describe('a pass', () => {
     expect(changes.conditions).toEqual([]);
   });
 
-  it('looks up what the stages run as often for much freight as for little', () => {
+  it('reads the current freight a constant number of times', () => {
     const lookUps = (count: number) => {
       const snapshot = line({
         freight: Array.from({ length: count }, (_, i) => someFreight(`f${i}`)),
@@ -364,7 +366,7 @@ describe('a pass', () => {
     expect(lookUps(200)).toBe(lookUps(2));
   });
 
-  it('is not made for what time does not make available', () => {
+  it('is not scheduled for freight that waiting cannot make available', () => {
     const snapshot = line({
       freight: [someFreight('f1')],
       autoPromotion: automatic('staging'),
@@ -406,7 +408,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('calls drift settled once its freight has been promoted there', () => {
+  it('clears drift once its freight is promoted', () => {
     const { snapshot } = pass(
       line({
         freight: [someFreight('f1')],
@@ -421,7 +423,7 @@ describe('a pass', () => {
     });
   });
 
-  it('lets no more freight into a control-flow stage at once than a short pass can, and goes on at once', () => {
+  it('limits entries into a control-flow stage and continues immediately', () => {
     const many = aSnapshot([aStage('gate')], {
       freight: Array.from({ length: 2000 }, (_, n) =>
         someFreight(`f${String(n).padStart(4, '0')}`),

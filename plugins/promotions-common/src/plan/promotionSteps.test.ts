@@ -23,7 +23,7 @@ const stageOf = (promotion: PromotionDocument) =>
     },
   );
 
-/** What a policy makes of new freight. */
+/** The promotions that a policy creates for new freight. */
 const promoted = (promotion: PromotionDocument) =>
   pass(
     aSnapshot([stageOf(promotion)], {
@@ -68,12 +68,12 @@ describe('a promotion', () => {
     ).toEqual(created.steps.map(({ id, target }) => [id, target]));
   });
 
-  it('has the steps as they are declared, where they are run once', () => {
+  it('uses the declared steps without forEachTarget', () => {
     const stage = stageOf({ steps: [{ uses: 'http' }] });
     expect(promotionSteps(stage)).toEqual(stage.promotion.steps);
   });
 
-  it.each(strategies)('of a policy runs the steps of %j', (promotion, ids) => {
+  it.each(strategies)('by a policy runs the steps of %j', (promotion, ids) => {
     expect(promoted(promotion)[0].steps.map(({ id }) => id)).toEqual(ids);
     const eachTarget = promoted({ ...promotion, forEachTarget: true });
     expect(eachTarget[0].steps.map(({ id }) => id)).toEqual(
@@ -81,7 +81,10 @@ describe('a promotion', () => {
     );
   });
 
-  it.each(strategies)('is for people alone where %j is manual', promotion => {
-    expect(promoted({ ...promotion, manual: true })).toEqual([]);
-  });
+  it.each(strategies)(
+    'is not created by a policy if %j is manual',
+    promotion => {
+      expect(promoted({ ...promotion, manual: true })).toEqual([]);
+    },
+  );
 });

@@ -33,7 +33,7 @@ describe('the promotion phase', () => {
     expect(kinds(done)).toEqual(['stage.warned']);
     expect(statusOf(done.snapshot, 'PromotionTasks')).toEqual([
       'True',
-      'The promotion task notify (HTTP 503) failed, which is only a warning.',
+      'The promotion task notify (HTTP 503) failed (non-blocking).',
     ]);
     expect(statusOf(done.snapshot, 'Verified')).toEqual([
       'True',

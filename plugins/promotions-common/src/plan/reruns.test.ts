@@ -65,7 +65,7 @@ describe('running it again', () => {
     expect(done.changes.timeline).toEqual([
       expect.objectContaining({
         kind: 'stage.verified',
-        message: 'alias-f1 is verified in prod again.',
+        message: 'alias-f1 was verified in prod again.',
       }),
     ]);
   });
@@ -111,7 +111,7 @@ describe('running it again', () => {
       expect.objectContaining({
         kind: 'run.rerun',
         actor: 'user:default/rita',
-        message: 'rita runs the verification of alias-f1 in prod again.',
+        message: 'rita restarted the verification of alias-f1 in prod.',
         data: { run: runIn(snapshot).id, phase: 'verification', round: 2 },
       }),
     ]);

@@ -73,9 +73,7 @@ describe('the run of one stage', () => {
       ['prod', 'f2', 'Progressing'],
       ['qa', 'f3', 'Progressing'],
     ]);
-    expect(onward.runs[0].message).toBe(
-      'Another version was promoted to the stage.',
-    );
+    expect(onward.runs[0].message).toBe('Superseded by another version.');
     expect(tasksOf('prod', onward)).toEqual(['Pending', 'Pending']);
   });
 
@@ -205,7 +203,7 @@ describe('what is told of a run', () => {
       {
         ...rest,
         kind: 'stage.verified',
-        message: 'alias-f1 is verified in prod.',
+        message: 'alias-f1 was verified in prod.',
       },
     ]);
     const again = pass(
@@ -240,7 +238,7 @@ describe('what is told of a run', () => {
         ...about(snapshot),
         kind: 'stage.warned',
         message:
-          'There is a warning about alias-f1 in prod. The verification task load (too slow) failed, which is only a warning.',
+          'alias-f1 has a warning in prod. The verification task load (too slow) failed (non-blocking).',
         data: { ...about(snapshot).data, phase: 'verification' },
       },
     ]);

@@ -147,7 +147,7 @@ describe('freight that was promoted without anything to change', () => {
     ]);
     expect(changes.verified).toHaveLength(1);
     expect(changes.timeline[0].message).toBe(
-      'alias-f1 was already in dev/dev: there was nothing to change.',
+      'alias-f1 was already deployed to dev/dev. No changes were needed.',
     );
     expect(pass(snapshot).changes.targets).toEqual([]);
   });

@@ -135,7 +135,7 @@ describe('the verification of freight that is deployed', () => {
     const half = after(begun, 'load', 'Succeeded');
     expect(runIn(half)).toMatchObject({
       verification: 'Pending',
-      message: '1 of 2 verification tasks have ended; waiting for smoke.',
+      message: '1 of 2 verification tasks finished; waiting for smoke.',
     });
     expect(statusOf(half, 'Deployed')).toEqual([
       'True',
@@ -143,7 +143,7 @@ describe('the verification of freight that is deployed', () => {
     ]);
     expect(statusOf(half, 'Verified')).toEqual([
       'Unknown',
-      '1 of 2 verification tasks have ended; waiting for smoke.',
+      '1 of 2 verification tasks finished; waiting for smoke.',
     ]);
   });
 
@@ -290,7 +290,7 @@ describe('the verification of freight that is deployed', () => {
       expect.objectContaining({
         kind: 'stage.warned',
         message:
-          'There is a warning about alias-f1 in prod. The verification task Load test (too slow) failed, which is only a warning.',
+          'alias-f1 has a warning in prod. The verification task Load test (too slow) failed (non-blocking).',
       }),
     ]);
     expect(statusOf(warned.snapshot, 'Verified')?.[0]).toBe('True');
@@ -323,7 +323,7 @@ describe('a verification that takes too long', () => {
       verification: 'Failed',
     });
     expect(over.changes.tasksUpdated[0]).toMatchObject({
-      message: 'The verification timed out after 20m.',
+      message: 'Verification timed out after 20m.',
       abortRequestedBy: 'promotions',
     });
     expect(kinds(over)).toEqual(['task.failed', 'task.failed', 'stage.failed']);
@@ -334,7 +334,7 @@ describe('a verification that takes too long', () => {
       stage: 'prod',
       freight: 'f1',
       message:
-        'The verification task smoke of alias-f1 in prod failed. The verification timed out after 20m.',
+        'The verification task smoke of alias-f1 in prod failed. Verification timed out after 20m.',
       data: {
         run: runIn(begun).id,
         task: begun.tasks[0].id,

@@ -161,7 +161,7 @@ describe('a bundle', () => {
     const off = {
       start: false,
       state: 'Skipped',
-      message: "The condition of the bundle 'x' is not true: false",
+      message: "The condition of the bundle 'x' is false: false",
     };
     expect(reasons('false')).toEqual([off, off]);
     expect(reasons('1')).toEqual([
@@ -169,12 +169,12 @@ describe('a bundle', () => {
         start: false,
         state: 'Errored',
         message:
-          "The condition of the bundle 'x' must be true or false, but it is 1.",
+          "The condition of the bundle 'x' must be true or false, not 1.",
       },
       {
         start: false,
         state: 'Skipped',
-        message: "The condition of the bundle 'x' is not valid.",
+        message: "The condition of the bundle 'x' is invalid.",
       },
     ]);
   });
@@ -390,7 +390,7 @@ describe('what a step of a bundle sees', () => {
     expect(stepVariables(work, at).parameters).toEqual({ value: 102 });
     expect(decideStart(work, indexOf(work, 'x/in/b'))).toMatchObject({
       start: false,
-      message: 'The condition of the step is not true: parameters.value == 1',
+      message: 'The condition of the step is false: parameters.value == 1',
     });
   });
 
@@ -518,7 +518,7 @@ describe('a secret as a parameter', () => {
       start: false,
       state: 'Errored',
       message:
-        "The condition of the step is not valid: The parameter 'headers' holds a secret, which no condition can use.",
+        "The condition of the step is invalid: Parameter 'headers' contains a secret and cannot be used in a condition.",
     });
     expect(decideStart(workWith({}, 'parameters.plain == 1'), 0)).toEqual({
       start: true,

@@ -51,7 +51,7 @@ describe('decideStart', () => {
     expect(message(workAfter('', { if: '  failure() ' }))).toEqual({
       start: false,
       state: 'Skipped',
-      message: 'The condition of the step is not true: failure()',
+      message: 'The condition of the step is false: failure()',
     });
   });
 
@@ -60,7 +60,7 @@ describe('decideStart', () => {
     expect(decideStart(workAfter('', { if: `"${text}"` }), 0)).toEqual({
       start: false,
       state: 'Errored',
-      message: `The condition of the step must be true or false, but it is "${text.slice(
+      message: `The condition of the step must be true or false, not "${text.slice(
         0,
         99,
       )}.`,
@@ -69,11 +69,10 @@ describe('decideStart', () => {
 
   it('says what is wrong', () => {
     expect(decideStart(workAfter('', { if: '"yes"' }), 0)).toMatchObject({
-      message:
-        'The condition of the step must be true or false, but it is "yes".',
+      message: 'The condition of the step must be true or false, not "yes".',
     });
     expect(decideStart(workAfter('', { if: "status('b')" }), 0)).toMatchObject({
-      message: expect.stringContaining("there is no earlier step 'b'"),
+      message: expect.stringContaining("unknown earlier step 'b'"),
     });
   });
 });

@@ -11,8 +11,8 @@ import { Approval, PipelineSnapshot } from '../../model';
 import { SnapshotIndex } from '../SnapshotIndex';
 
 /**
- * What is asked about freight `f1` that would enter `prod`, which takes it
- * from `qa` and `staging`, for the requirement `asked`.
+ * Context for evaluating the requirement `asked` for freight `f1` in `prod`,
+ * whose upstreams are `qa` and `staging`.
  */
 export function aQuestion(
   options: Partial<GateQuestion> & {
@@ -41,7 +41,7 @@ export function aQuestion(
   };
 }
 
-/** That somebody approved, so many minutes ago, what is asked about. */
+/** An approval of that requirement, given that many minutes ago. */
 export function anApproval(
   name: string,
   minutes: number = 5,

@@ -26,14 +26,14 @@ import {
 } from '../../model';
 import { stageGates } from '../stageGates';
 
-/** A stage, freight for it, and all that decisions look at. */
+/** A stage, its freight and a snapshot. */
 export interface World {
   snapshot: PipelineSnapshot;
   stage: Stage;
   freight: FreightWithStatus;
 }
 
-/** Nothing lies further ahead, or back, so that tests need not look far. */
+/** Maximum distance from now in minutes, which keeps searches short. */
 const SPAN = 120;
 
 const past = fc.integer({ min: 0, max: SPAN }).map(minutesAgo);
@@ -262,7 +262,7 @@ const runs: fc.Arbitrary<StageRun[]> = few(
   2,
 );
 
-/** What was said about one gate: by each person once. */
+/** Decisions at one gate, at most one per user. */
 const said = fc.uniqueArray(
   fc.record({
     by: fc.constantFrom(...PEOPLE),
@@ -272,7 +272,7 @@ const said = fc.uniqueArray(
   { selector: ({ by }) => by, maxLength: 3 },
 ) as fc.Arbitrary<Array<Pick<Approval, 'by' | 'decision' | 'at'>>>;
 
-/** What there may be beside a gate. */
+/** State that can accompany a gate. */
 const about = fc.record({
   said,
   override: fc.option(future, { nil: undefined, freq: 3 }),
@@ -299,7 +299,7 @@ const freezes: fc.Arbitrary<Freeze[]> = few(few(windows, 2), 2).map(found =>
   })),
 );
 
-/** Stages with gates of all kinds, and all that can be known about them. */
+/** Arbitrary stages with gates of all kinds, and their state. */
 export const worlds: fc.Arbitrary<World> = fc
   .record({
     request: fc.record({

@@ -42,43 +42,41 @@ const reject = (name: string, minutes = 5, comment?: string) =>
   anApproval(name, minutes, { decision: 'reject', comment });
 
 describe('an approval gate', () => {
-  it('tells of whom nobody knows also where it is met', () => {
+  it('reports unknown refs even if it is met', () => {
     expect(
       ask({ from: ['group:default/release', 'group:default/gone'] }, [
         approve('bob'),
       ]).message,
-    ).toBe(
-      'bob has approved it. The catalog does not know group:default/gone.',
-    );
+    ).toBe('Approved by bob. Not found in the catalog: group:default/gone.');
   });
 
-  it('waits until somebody has approved, and says how many are missing', () => {
+  it('waits and reports the number of missing approvals', () => {
     expect(ask({ count: 2 }, [])).toMatchObject({
       status: 'Waiting',
-      message: 'Waits for the approval of 2 people with the permission.',
+      message: 'Waiting for 2 approvals from anyone with permission.',
       who: ['permission:promotions.gate.approve'],
       approval: { count: 2, missing: 2, approvals: [], from: [] },
     });
   });
 
-  it('is met by as many different people as it asks for', () => {
+  it('is met by the required number of distinct users', () => {
     expect(ask({ count: 2 }, [approve('bob', 9)])).toMatchObject({
       status: 'Waiting',
       message:
-        'bob has approved it. Waits for the approval of 1 more person with the permission.',
+        'Approved by bob. Waiting for 1 more approval from anyone with permission.',
       approval: { missing: 1 },
     });
     expect(
       ask({ count: 2 }, [approve('bob', 9), approve('cyd', 4)]),
     ).toMatchObject({
       status: 'Met',
-      message: 'bob and cyd have approved it.',
+      message: 'Approved by bob and cyd.',
       since: minutesAgo(4),
       approval: { missing: 0 },
     });
   });
 
-  it('counts a person once, by the latest decision', () => {
+  it("counts only each user's latest decision", () => {
     expect(
       ask({ count: 2 }, [approve('bob', 9), approve('bob', 4)]).approval,
     ).toMatchObject({ missing: 1, approvals: [{ at: minutesAgo(4) }] });
@@ -90,7 +88,7 @@ describe('an approval gate', () => {
     );
   });
 
-  it('is not met while anybody rejects it, however many approve', () => {
+  it('is unmet after any rejection, regardless of approvals', () => {
     const answer = ask({ count: 1 }, [
       approve('bob'),
       reject('dan', 3, 'The database is not ready.'),
@@ -99,7 +97,7 @@ describe('an approval gate', () => {
     expect(answer).toMatchObject({
       status: 'Unmet',
       message:
-        'dan (The database is not ready) and eve reject it. A single rejection keeps it out until it is withdrawn.',
+        'Rejected by dan (The database is not ready) and eve. Blocked until every rejection is withdrawn.',
       since: minutesAgo(3),
       approval: { rejections: [{ by: 'user:default/dan' }, {}], missing: 0 },
     });
@@ -110,25 +108,30 @@ describe('an approval gate', () => {
     ['gate', { gate: 'other' }],
     ['freight', { freight: 'f2' }],
     ['stage', { stage: 'staging' }],
-  ])('hears nothing of what was said about another %s', (_, other) => {
+  ])('ignores decisions for another %s', (_, other) => {
     expect(
       ask({}, [approve('bob', 1, other), { ...reject('cyd'), ...other }])
         .approval,
     ).toMatchObject({ approvals: [], rejections: [], ignored: [] });
   });
 
-  describe('that names people', () => {
+  describe('with approvers', () => {
     it.each<[string, string[], string, boolean]>([
       ['a user', ['user:default/dan'], 'dan', true],
-      ['somebody else', ['user:default/dan'], 'bob', false],
+      ['another user', ['user:default/dan'], 'bob', false],
       ['a member', ['group:default/release'], 'bob', true],
-      ['a member of a group below', ['group:default/release'], 'cyd', true],
-      ['a member of the group above', ['group:default/leads'], 'bob', true],
+      ['a member of a child group', ['group:default/release'], 'cyd', true],
+      [
+        'a member of a cyclic parent group',
+        ['group:default/leads'],
+        'bob',
+        true,
+      ],
       ['an outsider', ['group:default/release'], 'tom', false],
       ['an owner', ['owner'], 'tia', true],
-      ['somebody who owns nothing', ['owner'], 'bob', false],
+      ['a non-owner', ['owner'], 'bob', false],
       ['one of several', ['owner', 'group:default/release'], 'cyd', true],
-    ])('hears %s', (_, from, name, counts) => {
+    ])('handles decisions of %s', (_, from, name, counts) => {
       expect(ask({ from }, [approve(name)]).status).toBe(
         counts ? 'Met' : 'Waiting',
       );
@@ -137,12 +140,12 @@ describe('an approval gate', () => {
       );
     });
 
-    it('says whose decision counts neither way', () => {
+    it('reports ignored decisions', () => {
       expect(
         ask({ from: ['group:default/release'] }, [approve('tom')]),
       ).toMatchObject({
         message:
-          'Waits for the approval of 1 person from release. tom is not an approver for this gate.',
+          'Waiting for 1 approval from release. tom is not an approver for this gate.',
         approval: {
           approvals: [],
           ignored: [
@@ -155,12 +158,11 @@ describe('an approval gate', () => {
       });
     });
 
-    it('names who can meet it, with the owners in the place of `owner`', () => {
+    it('lists the approvers, with `owner` resolved', () => {
       expect(
         ask({ from: ['owner', 'group:default/release'] }, []),
       ).toMatchObject({
-        message:
-          'Waits for the approval of 1 person from the owner (team) or release.',
+        message: 'Waiting for 1 approval from the owner (team) or release.',
         who: ['group:default/team', 'group:default/release'],
       });
     });
@@ -169,19 +171,19 @@ describe('an approval gate', () => {
       [
         'a group that does not exist',
         ['group:default/gone'],
-        'Nobody can approve it: there are no people in gone. The catalog does not know group:default/gone.',
+        'No eligible approvers in gone. Not found in the catalog: group:default/gone.',
       ],
       [
         'an empty group',
         ['group:default/empty'],
-        'Nobody can approve it: there are no people in empty.',
+        'No eligible approvers in empty.',
       ],
       [
         'a user who does not exist',
         ['user:default/ghost'],
-        'Nobody can approve it: there are no people in ghost. The catalog does not know user:default/ghost.',
+        'No eligible approvers in ghost. Not found in the catalog: user:default/ghost.',
       ],
-    ])('is not met by %s, and says so', (_, from, message) => {
+    ])('is unmet with a reason for %s', (_, from, message) => {
       expect(ask({ from }, [approve('ghost')])).toMatchObject({
         status: 'Unmet',
         message: expect.stringContaining(message),
@@ -189,7 +191,7 @@ describe('an approval gate', () => {
       });
     });
 
-    it('is not met where it asks the owner and there is none', () => {
+    it('is unmet if it lists `owner` and the entity has none', () => {
       expect(
         ask({ from: ['owner'] }, [approve('tom')], {
           people: { ...people, owners: [] },
@@ -197,35 +199,35 @@ describe('an approval gate', () => {
       ).toMatchObject({
         status: 'Unmet',
         message: expect.stringContaining(
-          'there are no people in the owner of the entity.',
+          "No eligible approvers in the entity's owner.",
         ),
       });
     });
 
-    it('waits for those who exist, and names those who do not', () => {
+    it('waits for existing approvers and reports unknown ones', () => {
       expect(
         ask({ from: ['group:default/gone', 'user:default/dan'] }, []),
       ).toMatchObject({
         status: 'Waiting',
         message: expect.stringContaining(
-          'The catalog does not know group:default/gone.',
+          'Not found in the catalog: group:default/gone.',
         ),
         approval: { unknown: ['group:default/gone'] },
       });
     });
 
-    it('says when there are not enough people', () => {
+    it('reports too few eligible approvers', () => {
       expect(
         ask({ count: 3, from: ['group:default/team'] }, [approve('tom')]),
       ).toMatchObject({
         status: 'Waiting',
         message:
-          'tom has approved it. Waits for the approval of 2 more people from team. There are only 2 of them.',
+          'Approved by tom. Waiting for 2 more approvals from team. Too few eligible approvers (2).',
       });
     });
   });
 
-  describe('whose people are not known now', () => {
+  describe('while the catalog is unavailable', () => {
     const away: PeopleDirectory = {
       owners: ['group:default/team'],
       members: {},
@@ -234,14 +236,13 @@ describe('an approval gate', () => {
     };
     const from = ['owner', 'user:default/dan'];
 
-    it('waits, and says why, whoever has said what', () => {
+    it('waits with a reason and ignores all decisions', () => {
       const answer = ask({ from }, [approve('dan'), reject('tom')], {
         people: away,
       });
       expect(answer).toMatchObject({
         status: 'Waiting',
-        message:
-          'The approvers are not known now. The catalog does not answer.',
+        message: 'Cannot resolve the approvers. The catalog does not answer.',
         who: ['group:default/team', 'user:default/dan'],
         approval: {
           count: 1,
@@ -252,7 +253,7 @@ describe('an approval gate', () => {
           ignored: [
             {
               by: 'user:default/dan',
-              why: 'It is not known now whether dan is an approver.',
+              why: 'Cannot verify that dan is an approver.',
             },
             { by: 'user:default/tom' },
           ],
@@ -262,23 +263,23 @@ describe('an approval gate', () => {
       expect(answer).not.toHaveProperty('until');
     });
 
-    it('does not mind where it names nobody', () => {
+    it('is unaffected if it lists no approvers', () => {
       expect(ask({}, [approve('dan')], { people: away }).status).toBe('Met');
       expect(ask({}, [reject('dan')], { people: away }).status).toBe('Unmet');
     });
   });
 
-  describe('that prevents approving oneself', () => {
+  describe('with preventSelfApproval', () => {
     const requestedBy = 'user:default/ada';
 
-    it('does not count the approval of who asks for the promotion', () => {
+    it("ignores the requester's approval", () => {
       expect(ask({}, [approve('ada')], { requestedBy })).toMatchObject({
         status: 'Waiting',
         approval: {
           missing: 1,
           ignored: [
             {
-              why: 'ada cannot approve a promotion of their own.',
+              why: 'ada cannot approve their own promotion.',
             },
           ],
         },
@@ -288,16 +289,16 @@ describe('an approval gate', () => {
       ).toBe('Waiting');
     });
 
-    it('hears who asks when they reject it', () => {
+    it("counts the requester's rejection", () => {
       expect(ask({}, [reject('ada')], { requestedBy }).status).toBe('Unmet');
     });
 
-    it('counts everybody else, and everybody where nobody asks', () => {
+    it('counts other users, and anyone if there is no requester', () => {
       expect(ask({}, [approve('bob')], { requestedBy }).status).toBe('Met');
       expect(ask({}, [approve('ada')]).status).toBe('Met');
     });
 
-    it('counts them too where it does not prevent it', () => {
+    it('counts the requester if disabled', () => {
       expect(
         ask({ preventSelfApproval: false }, [approve('ada')], { requestedBy })
           .status,
@@ -305,12 +306,12 @@ describe('an approval gate', () => {
     });
   });
 
-  describe('whose approvals expire', () => {
+  describe('with expiresAfter', () => {
     const gate = { count: 2, expiresAfter: 60 * MINUTE };
     const approvals = [approve('bob', 50), approve('cyd', 20), approve('dan')];
     const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
-    it('is met until there are not enough any more', () => {
+    it('is met until too few approvals remain', () => {
       expect(ask(gate, approvals)).toMatchObject({
         status: 'Met',
         until: minutesAgo(-40),
@@ -322,7 +323,7 @@ describe('an approval gate', () => {
         approval: {
           missing: 1,
           ignored: [
-            { why: 'The approval of bob expired after 1h.' },
+            { why: "bob's approval expired after 1h." },
             { by: 'user:default/cyd' },
           ],
         },
@@ -330,13 +331,13 @@ describe('an approval gate', () => {
       expect(later).not.toHaveProperty('until');
     });
 
-    it('does not count an approval that is just as old', () => {
+    it('ignores an approval exactly at its expiry', () => {
       const once = { ...gate, count: 1 };
       expect(ask(once, [approve('bob', 60)]).status).toBe('Waiting');
       expect(ask(once, [approve('bob', 59)]).status).toBe('Met');
     });
 
-    it('never forgets a rejection', () => {
+    it('never expires a rejection', () => {
       expect(ask(gate, [reject('bob', 6000)]).status).toBe('Unmet');
     });
   });

@@ -58,63 +58,65 @@ const ask = (
 const after = (minutes: number) => NOW.getTime() + minutes * MINUTE;
 
 describe('a check', () => {
-  it('waits for its first answer', () => {
+  it('waits for its first result', () => {
     const answer = ask(gate, []);
     expect(answer).toMatchObject({
       status: 'Waiting',
-      message: 'The check by http has not answered yet.',
+      message: 'Waiting for the http check.',
       who: ['http'],
     });
     expect(answer).not.toHaveProperty('until');
   });
 
   it.each([
-    ['True', 'Met', 'The check by http has answered True (open).'],
-    [
-      'False',
-      'Unmet',
-      'The check by http has answered False (open); it must be True.',
-    ],
+    ['True', 'Met', 'The http check returned True (open).'],
+    ['False', 'Unmet', 'The http check returned False (open). Expected True.'],
     [
       'Unknown',
       'Unmet',
-      'The check by http has answered Unknown (open); it must be True.',
+      'The http check returned Unknown (open). Expected True.',
     ],
-  ])('without an expression, that answered %s is %s', (status, is, message) => {
-    expect(
-      ask(gate, [
-        known(gate, {
-          answered: { status, message: 'open', url: 'https://c.example.com' },
-        }),
-      ]),
-    ).toMatchObject({
-      status: is,
-      message,
-      since: minutesAgo(4),
-      until: minutesAgo(-6),
-      url: 'https://c.example.com',
-    });
-  });
+  ])(
+    'without an expression and with status %s is %s',
+    (status, is, message) => {
+      expect(
+        ask(gate, [
+          known(gate, {
+            answered: { status, message: 'open', url: 'https://c.example.com' },
+          }),
+        ]),
+      ).toMatchObject({
+        status: is,
+        message,
+        since: minutesAgo(4),
+        until: minutesAgo(-6),
+        url: 'https://c.example.com',
+      });
+    },
+  );
 
   it.each([
     [{ status: 'Unknown', pending: true }, 'Waiting'],
     [{ status: 'Unknown', reason: 'Pending' }, 'Unmet'],
     [{ status: 'False', pending: true }, 'Unmet'],
-  ])('waits only for a result that is announced: %j is %s', (answered, is) => {
+  ])('waits only for a pending result: %j is %s', (answered, is) => {
     expect(ask(gate, [known(gate, { answered })]).status).toBe(is);
   });
 
-  it.each(['True', 'False'])('tells all that was answered: %s', status => {
-    expect(ask(gate, [known(gate, { answered: { status } })])).toMatchObject({
-      who: ['http'],
-      details: { uses: 'http', answer: { at: minutesAgo(4), status } },
-    });
-  });
+  it.each(['True', 'False'])(
+    'includes the result in the details: %s',
+    status => {
+      expect(ask(gate, [known(gate, { answered: { status } })])).toMatchObject({
+        who: ['http'],
+        details: { uses: 'http', answer: { at: minutesAgo(4), status } },
+      });
+    },
+  );
 
   it.each([
     [false, 'Met', 'and response.body.open == false is true.'],
     [true, 'Unmet', 'and response.body.open == false is false.'],
-  ])('with an expression is told by it: %s', (open, status, message) => {
+  ])('is decided by its expression: %s', (open, status, message) => {
     expect(
       ask(asking, [
         known(asking, {
@@ -123,21 +125,21 @@ describe('a check', () => {
       ]),
     ).toMatchObject({
       status,
-      message: `The check by http has answered False, ${message}`,
+      message: `The http check returned False, ${message}`,
     });
   });
 
   it.each<[string, unknown, RegExp]>([
     ['cannot be evaluated', { body: {} }, /There is no 'open'/],
-    ['has nothing to look at', undefined, /cannot be evaluated/],
-  ])('whose expression %s is not met', (_, response, message) => {
+    ['has no response to read', undefined, /cannot be evaluated/],
+  ])('is unmet if its expression %s', (_, response, message) => {
     const answer = ask(asking, [known(asking, { answered: { response } })]);
     expect(answer.status).toBe('Unmet');
     expect(answer.message).toMatch(message);
     expect(answer.details?.error).toBeDefined();
   });
 
-  it('sees in its expression the status, and what every gate sees', () => {
+  it('exposes the status and the gate variables to its expression', () => {
     const expect2 =
       "status == 'ok' && freight.id == 'f1' && stage.name == 'prod'";
     const wide = { ...gate, expect: expect2 };
@@ -146,27 +148,27 @@ describe('a check', () => {
     ).toBe('Met');
   });
 
-  it('hears an answer for its time to live', () => {
+  it('uses a result until its TTL ends', () => {
     const checks = [known(gate, { answered: {} })];
     expect(ask(gate, checks, { now: after(6) - 1 }).status).toBe('Met');
     expect(ask(gate, checks, { now: after(6) })).toMatchObject({
       status: 'Waiting',
-      message: 'The check by http has not answered yet.',
+      message: 'Waiting for the http check.',
     });
   });
 
   it.each<[string, Partial<CheckAnswer>]>([
-    ['of the gate as it was', { fingerprint: 'other' }],
-    ['of another gate', { gate: 'other' }],
-    ['about other freight', { freight: 'f2' }],
-    ['about another stage', { stage: 'staging' }],
-  ])('hears nothing of an answer %s', (_, other) => {
+    ['for an earlier version of the gate', { fingerprint: 'other' }],
+    ['for another gate', { gate: 'other' }],
+    ['for other freight', { freight: 'f2' }],
+    ['for another stage', { stage: 'staging' }],
+  ])('ignores a result %s', (_, other) => {
     expect(ask(gate, [known(gate, { answered: {}, ...other })]).status).toBe(
       'Waiting',
     );
   });
 
-  it('gives up when nobody has answered for too long', () => {
+  it('gives up after giveUpAfter without a response', () => {
     const checks = [
       known(gate, {
         unansweredSince: minutesAgo(20),
@@ -176,7 +178,7 @@ describe('a check', () => {
     ];
     expect(ask(gate, checks)).toMatchObject({
       status: 'Waiting',
-      message: 'The check by http has not answered yet. Connection refused.',
+      message: 'Waiting for the http check. Connection refused.',
       since: minutesAgo(20),
       until: minutesAgo(-40),
       details: { failures: 3 },
@@ -185,14 +187,13 @@ describe('a check', () => {
     const given = ask(gate, checks, { now: after(40) });
     expect(given).toMatchObject({
       status: 'Unmet',
-      message:
-        'The check by http has had no answer for 1h. Connection refused.',
+      message: 'No response from the http check for 1h. Connection refused.',
     });
     expect(given).not.toHaveProperty('until');
   });
 
-  it('knows no change where one not met follows the other', () => {
-    // The answer is over after the engine has given up.
+  it('reports no change if it stays unmet', () => {
+    // The result expires after the engine has given up.
     const checks = [
       known(gate, {
         answered: { status: 'False' },
@@ -202,7 +203,7 @@ describe('a check', () => {
     expect(ask(gate, checks)).not.toHaveProperty('until');
   });
 
-  it('changes when a condition expires that its expression looks at', () => {
+  it('changes when a condition that its expression reads expires', () => {
     const looking = {
       ...gate,
       expect: "conditions.staging.Healthy.status == 'True'",

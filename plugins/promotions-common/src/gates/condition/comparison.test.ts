@@ -1,6 +1,6 @@
 import { compares, Comparisons, describeComparison } from './comparison';
 
-describe('a status', () => {
+describe('compares', () => {
   it.each<[string, Comparisons, boolean, string]>([
     ['True', { equals: 'True' }, true, 'be True'],
     ['False', { equals: 'True' }, false, 'be True'],
@@ -17,12 +17,12 @@ describe('a status', () => {
       true,
       'be Low, not be High, be Low and match L.*',
     ],
-  ])('%s that must compare by %j: %s', (status, asked, holds, told) => {
+  ])('tests %s against %j: %s', (status, asked, holds, told) => {
     expect(compares(status, asked)).toBe(holds);
     expect(describeComparison(asked)).toBe(told);
   });
 
-  it('is compared with patterns up to 256 characters, where it has up to 1000', () => {
+  it('limits patterns to 256 characters and statuses to 1000', () => {
     const long = 'a'.repeat(256);
     expect(compares(long, { matches: long })).toBe(true);
     expect(() => compares('a', { matches: `${long}a` })).toThrow(
@@ -34,7 +34,7 @@ describe('a status', () => {
     );
   });
 
-  it('is compared with any number of patterns', () => {
+  it('handles more patterns than it caches', () => {
     for (let n = 0; n < 2; n++) {
       for (let pattern = 0; pattern < 201; pattern++) {
         expect(compares(`v${pattern}`, { matches: `v${pattern}` })).toBe(true);

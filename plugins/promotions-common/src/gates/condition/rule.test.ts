@@ -71,18 +71,18 @@ describe('a condition gate', () => {
     ['in', { in: ['ok', 'degraded'] }, 'down', false],
     ['in', { in: [] }, '', false],
     ['matches', { matches: 'ok.*' }, 'ok, mostly', true],
-    ['matches only the whole', { matches: 'ok' }, 'not ok', false],
-    ['matches either whole', { matches: 'a|ok' }, 'not ok', false],
-    ['all that is asked', { matches: 'o.*', notEquals: 'oh' }, 'ok', true],
-    ['all that is asked', { matches: 'o.*', notEquals: 'oh' }, 'oh', false],
+    ['matches only the whole status', { matches: 'ok' }, 'not ok', false],
+    ['anchors every alternative', { matches: 'a|ok' }, 'not ok', false],
+    ['all comparisons', { matches: 'o.*', notEquals: 'oh' }, 'ok', true],
+    ['all comparisons', { matches: 'o.*', notEquals: 'oh' }, 'oh', false],
   ])('compares: %s %j with %s', (_, gate, status, met) => {
     expect(ask(gate, [healthy(status)]).status).toBe(met ? 'Met' : 'Unmet');
   });
 
-  it('is unmet while nobody has reported the condition', () => {
+  it('is unmet if the condition was never reported', () => {
     expect(ask({ notEquals: 'False' }, [])).toMatchObject({
       status: 'Unmet',
-      message: 'Nobody has reported Healthy of staging.',
+      message: 'Healthy has not been reported for staging.',
     });
     expect(
       ask({ equals: 'True' }, [
@@ -92,20 +92,20 @@ describe('a condition gate', () => {
     ).toBe('Unmet');
   });
 
-  it('says what the condition is, why, and what it must be', () => {
+  it('reports the status and its reason', () => {
     const answer = ask({ equals: 'True' }, [
       healthy('False', { message: 'HTTP 503', url: 'https://a.example.com' }),
     ]);
     expect(answer).toMatchObject({
       status: 'Unmet',
-      message: 'Healthy of staging is False (HTTP 503); it must be True.',
+      message: 'staging is unhealthy (HTTP 503).',
       since: minutesAgo(30),
       url: 'https://a.example.com',
     });
   });
 
   describe('with a pattern', () => {
-    it('takes time in proportion to the status, whatever the pattern', () => {
+    it('runs in linear time for any pattern', () => {
       const start = cpuTime();
       const { status } = ask({ matches: '(a+)+b' }, [healthy('a'.repeat(900))]);
       expect(status).toBe('Unmet');
@@ -113,15 +113,10 @@ describe('a condition gate', () => {
     });
 
     it.each([
-      ['that cannot be read', '(', 'x', /not a valid RE2 expression/],
-      ['that is too long', 'a'.repeat(257), 'x', /longer than 256/],
-      [
-        'and a status that is too long',
-        'a*',
-        'a'.repeat(1001),
-        /longer than 1000/,
-      ],
-    ])('%s is unmet and says so', (_, matches, status, message) => {
+      ['an invalid pattern', '(', 'x', /Invalid RE2 pattern/],
+      ['a pattern that is too long', 'a'.repeat(257), 'x', /longer than 256/],
+      ['a status that is too long', 'a*', 'a'.repeat(1001), /longer than 1000/],
+    ])('is unmet with a reason for %s', (_, matches, status, message) => {
       const answer = ask({ matches }, [healthy(status)]);
       expect(answer.status).toBe('Unmet');
       expect(answer.message).toMatch(message);
@@ -129,19 +124,19 @@ describe('a condition gate', () => {
     });
   });
 
-  describe('that has to hold for some time', () => {
+  describe('with `for`', () => {
     const gate = { equals: 'True', for: HOUR };
 
-    it('waits, and tells since when it holds and until when it waits', () => {
+    it('waits, and reports since and until', () => {
       expect(ask(gate, [healthy('True')])).toMatchObject({
         status: 'Waiting',
-        message: 'Healthy of staging is True, but not yet for 1h.',
+        message: 'staging is healthy, but not yet for 1h.',
         since: minutesAgo(30),
         until: minutesAgo(-30),
       });
     });
 
-    it('is met at that very instant', () => {
+    it('is met exactly when the time has passed', () => {
       const until = NOW.getTime() + 30 * MINUTE;
       expect(ask(gate, [healthy('True')], { now: until - 1 }).status).toBe(
         'Waiting',
@@ -159,26 +154,26 @@ describe('a condition gate', () => {
     });
   });
 
-  describe('about the same freight', () => {
+  describe('with sameFreight', () => {
     const gate = { equals: 'True', sameFreight: true };
 
-    it('is met by a condition about it', () => {
+    it('is met by a condition about the freight', () => {
       expect(ask(gate, [healthy('True', { freight: 'f1' })]).status).toBe(
         'Met',
       );
     });
 
     it.each([['f0'], [undefined]])(
-      'takes a condition about %s as not reported',
+      'treats a condition about %s as not reported',
       freight => {
         expect(ask(gate, [healthy('True', { freight })])).toMatchObject({
           status: 'Unmet',
-          message: 'Nobody has reported Healthy of staging for this version.',
+          message: 'Healthy has not been reported for this version in staging.',
         });
       },
     );
 
-    it('does not count the time before it came', () => {
+    it('ignores the time before the freight arrived', () => {
       const freight = someFreight('f1', {
         status: { currentlyIn: currentlyIn({ staging: 10 }) },
       });
@@ -194,12 +189,12 @@ describe('a condition gate', () => {
     });
   });
 
-  describe('about targets', () => {
+  describe('with targets', () => {
     const gate = { equals: 'True' };
     const eu = (status: string) => healthy(status, { target: 'eu' });
     const us = (status: string) => healthy(status, { target: 'us' });
 
-    it('looks at the one target that it names', () => {
+    it('checks only the named target', () => {
       expect(
         ask({ ...gate, target: 'eu' }, [eu('True'), us('False')]).status,
       ).toBe('Met');
@@ -207,41 +202,41 @@ describe('a condition gate', () => {
         ask({ ...gate, target: 'us' }, [eu('True'), us('False')]),
       ).toMatchObject({
         status: 'Unmet',
-        message: 'Healthy of us in staging is False; it must be True.',
+        message: 'staging/us is unhealthy.',
       });
       expect(ask({ ...gate, target: 'us' }, [healthy('True')]).status).toBe(
         'Unmet',
       );
     });
 
-    it('needs all of them when it names none', () => {
+    it('checks all targets if none is named', () => {
       expect(ask(gate, [eu('True'), us('True')]).status).toBe('Met');
       expect(ask(gate, [eu('True'), us('False')])).toMatchObject({
         status: 'Unmet',
-        message: 'Healthy of us in staging is False; it must be True.',
+        message: 'staging/us is unhealthy.',
       });
       expect(ask(gate, [healthy('False'), us('True')]).status).toBe('Unmet');
     });
 
-    it('needs those too that are watched and have not reported yet', () => {
+    it('also requires watched targets that have not reported', () => {
       expect(ask(gate, [eu('False')], { watched: ['us', 'eu'] })).toMatchObject(
-        { status: 'Unmet', message: expect.stringContaining('eu in staging') },
+        { status: 'Unmet', message: expect.stringContaining('staging/eu') },
       );
       expect(ask(gate, [us('False')], { watched: ['us', 'eu'] })).toMatchObject(
-        { status: 'Unmet', message: expect.stringContaining('us in staging') },
+        { status: 'Unmet', message: expect.stringContaining('staging/us') },
       );
       expect(ask(gate, [eu('True')], { watched: ['eu', 'us'] })).toMatchObject({
         status: 'Unmet',
-        message: 'Nobody has reported Healthy of us in staging.',
+        message: 'Healthy has not been reported for staging/us.',
       });
     });
 
-    it('passes over targets that the stage has no more', () => {
+    it('ignores removed targets', () => {
       const gone = healthy('False', { target: 'gone' });
       expect(ask(gate, [healthy('True'), gone]).status).toBe('Met');
     });
 
-    it('waits for the one that holds last', () => {
+    it('waits for the last target', () => {
       const late = healthy('True', {
         target: 'us',
         lastTransitionAt: minutesAgo(5),
@@ -253,12 +248,12 @@ describe('a condition gate', () => {
     });
   });
 
-  describe('that expires', () => {
+  describe('with an expiring condition', () => {
     const expiring = (status: string, options: Partial<Condition> = {}) =>
       healthy(status, { expiresAt: minutesAgo(-5), ...options });
     const expiry = NOW.getTime() + 5 * MINUTE;
 
-    it('is met until then, and Unknown from then on', () => {
+    it('is met until the expiry, then Unknown', () => {
       const gate = { equals: 'True' };
       expect(ask(gate, [expiring('True')])).toMatchObject({
         status: 'Met',
@@ -267,26 +262,26 @@ describe('a condition gate', () => {
       expect(ask(gate, [expiring('True')], { now: expiry })).toMatchObject({
         status: 'Unmet',
         message: expect.stringMatching(
-          /^Healthy of staging is Unknown \(The last report has expired: it was True at .*\); it must be True\.$/,
+          /^Healthy is Unknown in staging \(Report expired\. The last status was True at .*\)\. It must be True\.$/,
         ),
         since: minutesAgo(-5),
       });
     });
 
-    it('meets by that a gate that asks for nothing else', () => {
+    it('changes at the expiry if Unknown meets the gate', () => {
       expect(ask({ notEquals: 'False' }, [expiring('False')])).toMatchObject({
         status: 'Unmet',
         until: minutesAgo(-5),
       });
     });
 
-    it('tells no change where it meets the gate either way', () => {
+    it('reports no change if the gate stays met', () => {
       expect(
         ask({ notEquals: 'False' }, [expiring('True')]),
       ).not.toHaveProperty('until');
     });
 
-    it('has to hold again, where it has to hold for some time', () => {
+    it('restarts the `for` time at the expiry', () => {
       const gate = { notEquals: 'False', for: HOUR };
       const long = expiring('True', { lastTransitionAt: minutesAgo(90) });
       expect(ask(gate, [long])).toMatchObject({
@@ -299,13 +294,13 @@ describe('a condition gate', () => {
       });
     });
 
-    it('ends a wait that would have been over later', () => {
+    it('ends a longer wait at the expiry', () => {
       expect(
         ask({ equals: 'True', for: HOUR }, [expiring('True')]),
       ).toMatchObject({ status: 'Waiting', until: minutesAgo(-5) });
     });
 
-    it('changes with the first of several targets', () => {
+    it('changes when the first target expires', () => {
       expect(
         ask({ equals: 'True' }, [
           expiring('True', { target: 'eu', expiresAt: minutesAgo(-9) }),
@@ -315,7 +310,7 @@ describe('a condition gate', () => {
     });
   });
 
-  it('is asked once for all freight, unless it is about the same', () => {
+  it('is the same for all freight unless sameFreight is set', () => {
     const gate: ConditionGate = {
       kind: 'condition',
       name: 'c',
@@ -331,12 +326,12 @@ describe('a condition gate', () => {
   });
 });
 
-describe('what a condition gate is told by', () => {
-  it('is the condition, and for how long it has held', () => {
+describe('the result of a condition gate', () => {
+  it('includes the condition and how long it has held', () => {
     const condition = healthy('True', { target: 'eu' });
     expect(ask({ target: 'eu', equals: 'True' }, [condition])).toEqual({
       status: 'Met',
-      message: 'Healthy of eu in staging is True.',
+      message: 'staging/eu is healthy.',
       since: minutesAgo(30),
       who: ['staging'],
       details: { condition },
@@ -344,20 +339,20 @@ describe('what a condition gate is told by', () => {
     expect(
       ask({ target: 'eu', equals: 'True', for: 10 * MINUTE }, [condition]),
     ).toMatchObject({
-      message: 'Healthy of eu in staging is True, for at least 10m.',
+      message: 'staging/eu is healthy and has been for at least 10m.',
       since: minutesAgo(20),
     });
     expect(ask({}, [])).toMatchObject({ who: ['staging'] });
   });
 
-  it('is that which is met last, in whatever order they are reported', () => {
+  it('is that of the target that is met last, in any order', () => {
     const since = (target: string, minutes: number) =>
       healthy('True', { target, lastTransitionAt: minutesAgo(minutes) });
     const reports = [since('eu', 9), since('us', 5)];
     for (const conditions of [reports, [...reports].reverse()]) {
       expect(ask({ equals: 'True' }, conditions)).toMatchObject({
         status: 'Met',
-        message: 'Healthy of us in staging is True.',
+        message: 'staging/us is healthy.',
         since: minutesAgo(5),
       });
     }
@@ -365,7 +360,7 @@ describe('what a condition gate is told by', () => {
     expect(ask({ equals: 'True' }, swapped).since).toBe(minutesAgo(5));
     expect(ask({ equals: 'True', for: HOUR }, swapped)).toMatchObject({
       status: 'Waiting',
-      message: 'Healthy of eu in staging is True, but not yet for 1h.',
+      message: 'staging/eu is healthy, but not yet for 1h.',
       until: minutesAgo(-55),
     });
     expect(ask({ equals: 'True', for: HOUR }, reports)).toMatchObject({
@@ -373,7 +368,7 @@ describe('what a condition gate is told by', () => {
     });
   });
 
-  it('is not asked of a target for which something else is watched', () => {
+  it('ignores targets that only watch another type', () => {
     expect(
       ask(
         { type: 'Smoke', equals: 'True' },
@@ -385,9 +380,9 @@ describe('what a condition gate is told by', () => {
     ).toBe('Met');
   });
 
-  it('may be of a stage that is gone', () => {
+  it('handles a removed stage', () => {
     expect(ask({ stage: 'gone' }, []).message).toBe(
-      'Nobody has reported Healthy of gone.',
+      'Healthy has not been reported for gone.',
     );
   });
 });

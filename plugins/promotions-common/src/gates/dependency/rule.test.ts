@@ -49,7 +49,7 @@ const ask = (
   );
 
 describe('a dependency', () => {
-  it('is met where everything pointed to was promoted there', () => {
+  it('is met if all related entities were promoted', () => {
     expect(ask([on('users'), on('billing')])).toMatchObject({
       status: 'Met',
       message: 'billing and users are ready in prod.',
@@ -57,7 +57,7 @@ describe('a dependency', () => {
     });
   });
 
-  it('names them by what they are called, not by what their pipelines are', () => {
+  it('sorts entities by name, not by pipeline ID', () => {
     expect(
       ask([
         on('users', { pipelineId: 'a' }),
@@ -66,7 +66,7 @@ describe('a dependency', () => {
     ).toBe('billing and users are ready in prod.');
   });
 
-  it('asks nothing of what has no such stage, or is pointed to otherwise', () => {
+  it('ignores other stages and relations', () => {
     expect(ask([])).toMatchObject({
       status: 'Met',
       message: 'No related entity (dependsOn) has a stage prod.',
@@ -79,18 +79,18 @@ describe('a dependency', () => {
     ).toBe('Met');
   });
 
-  it('waits while a promotion runs there, whatever came before', () => {
+  it('waits while a promotion is running', () => {
     expect(ask([on('billing'), on('users', { running: true })])).toMatchObject({
       status: 'Waiting',
-      message: 'Waits for users: a promotion to its prod is running.',
+      message: 'Waiting for users to finish its promotion to prod.',
       who: ['component:default/users'],
     });
   });
 
-  it('is not met where nothing was promoted there', () => {
+  it('is unmet if nothing was promoted', () => {
     expect(ask([on('users', { last: undefined })])).toMatchObject({
       status: 'Unmet',
-      message: 'Nothing has been promoted to prod of users yet.',
+      message: 'users has not been promoted to prod yet.',
       who: ['component:default/users'],
     });
   });
@@ -99,10 +99,10 @@ describe('a dependency', () => {
     ['Failed'],
     ['Errored'],
     ['Aborted'],
-  ])('is not met where the last promotion ended as %s', phase => {
+  ])('is unmet if the last promotion ended as %s', phase => {
     expect(ask([on('users', { last: ended(phase) })])).toMatchObject({
       status: 'Unmet',
-      message: `The last promotion to prod of users ended as ${phase}, with 1.4.0.`,
+      message: `The last promotion of users to prod (1.4.0) ended as ${phase}.`,
     });
   });
 
@@ -111,17 +111,17 @@ describe('a dependency', () => {
     ['1.x', true],
     ['>=2', false],
     ['^1.5.0', false],
-  ])('with the range %s asks for a version within it', (constraint, met) => {
+  ])('checks the version against the range %s', (constraint, met) => {
     const answer = ask([on('users')], { constraint });
     expect(answer.status).toBe(met ? 'Met' : 'Unmet');
     expect(answer.message).toBe(
       met
         ? 'users is ready in prod.'
-        : `users has v1.4.0 in prod, which is not in the range ${constraint}.`,
+        : `users has v1.4.0 in prod, which does not satisfy ${constraint}.`,
     );
   });
 
-  it('names all that it waits for, by the order of their names', () => {
+  it('lists all open dependencies by name', () => {
     expect(
       ask([
         on('users', { running: true }),
@@ -131,7 +131,7 @@ describe('a dependency', () => {
     ).toMatchObject({
       status: 'Unmet',
       message:
-        'Nothing has been promoted to prod of billing yet. Waits for other/mail: a promotion to its prod is running. Waits for users: a promotion to its prod is running.',
+        'billing has not been promoted to prod yet. Waiting for other/mail to finish its promotion to prod. Waiting for users to finish its promotion to prod.',
       who: [
         'component:default/billing',
         'component:other/mail',
@@ -140,20 +140,20 @@ describe('a dependency', () => {
     });
   });
 
-  it('names the pipeline where it has a name of its own', () => {
+  it('names the pipeline if it differs from the entity', () => {
     expect(
       ask([on('users', { pipelineName: 'nightly', running: true })]).message,
-    ).toBe('Waits for users (nightly): a promotion to its prod is running.');
+    ).toBe('Waiting for users (nightly) to finish its promotion to prod.');
   });
 });
 
-describe('what a dependency is told by', () => {
+describe('the result of a dependency gate', () => {
   const earlier = (name: string, minutes: number) =>
     on(name, {
       last: { ...on(name).last!, finishedAt: minutesAgo(minutes) },
     });
 
-  it('is all that is pointed to, in one order, and the last that was promoted', () => {
+  it('lists all dependencies in a stable order, with the latest promotion time', () => {
     const [a, b, c] = [earlier('a', 5), earlier('b', 3), earlier('c', 7)];
     for (const states of [
       [a, b, c],
@@ -180,7 +180,7 @@ describe('what a dependency is told by', () => {
     expect(ask([])).not.toHaveProperty('since');
   });
 
-  it('orders what is called the same by its pipeline', () => {
+  it('breaks ties by pipeline ID', () => {
     const [x, y] = ['x', 'y'].map(pipelineId => ({ ...on('a'), pipelineId }));
     for (const states of [
       [x, y],

@@ -8,7 +8,7 @@ import { aQuestion } from '../../decision/__testUtils__/question';
 import { SnapshotIndex } from '../../decision/SnapshotIndex';
 import { expressionRule } from './rule';
 
-/** As many conditions as minutes, of which one expires each minute. */
+/** Evaluates with one condition expiring each minute. */
 function ask(expression: string, minutes: number) {
   const conditions = Array.from({ length: minutes }, (_, n) => ({
     ...aCondition('staging', `Healthy${n}`, 'True'),
@@ -29,18 +29,18 @@ function ask(expression: string, minutes: number) {
 const ANY =
   "conditions.staging.exists(type, conditions.staging[type].status == 'True')";
 
-describe('an expression that reads many conditions that expire', () => {
-  it('changes with the one that matters, however many do before', () => {
+describe('an expression that reads many expiring conditions', () => {
+  it('changes at the expiry that affects its value', () => {
     expect(ask(ANY, 200)).toMatchObject({
       status: 'Met',
       until: minutesAgo(-200),
     });
   });
 
-  it('is tried less often where it is asked about each freight', () => {
+  it('checks fewer expiries if it depends on the freight', () => {
     const ofFreight = `${ANY} && freight.id != ''`;
     expect(ask(ofFreight, 50)).toMatchObject({ until: minutesAgo(-50) });
-    // Then the decision is taken again, changed or not.
+    // At the limit, the decision is re-evaluated regardless.
     expect(ask(ofFreight, 60)).toMatchObject({
       status: 'Met',
       until: minutesAgo(-51),

@@ -46,7 +46,7 @@ describe('an expression gate', () => {
     expect(ask(expression).status).toBe(status);
   });
 
-  it('says what it is', () => {
+  it('reports its value', () => {
     const expression = 'freight.metadata.risk < 3';
     expect(ask(expression)).toEqual({
       status: 'Met',
@@ -58,34 +58,34 @@ describe('an expression gate', () => {
 
   it.each([
     ['cannot be evaluated', "conditions.nope.Healthy.status == 'True'", /nope/],
-    ['cannot be read', 'freight.', /./],
-    ['has no clock', 'now > 0', /There is no variable 'now'/],
-    ['results in text', "'yes'", /true or false, not a string/],
-    ['results in nothing', 'null', /true or false, not null/],
-    ['results in a list', '[true]', /true or false, not a list/],
-    ['results in a map', "{'a': true}", /true or false, not a map/],
-  ])('that %s is unmet and says so', (_, expression, message) => {
+    ['cannot be parsed', 'freight.', /./],
+    ['reads the time', 'now > 0', /There is no variable 'now'/],
+    ['returns a string', "'yes'", /true or false, not a string/],
+    ['returns null', 'null', /true or false, not null/],
+    ['returns a list', '[true]', /true or false, not a list/],
+    ['returns a map', "{'a': true}", /true or false, not a map/],
+  ])('is unmet with a reason if it %s', (_, expression, message) => {
     const answer = ask(expression);
     expect(answer.status).toBe('Unmet');
     expect(answer.message).toMatch(message);
     expect(answer.details?.error).toMatch(message);
   });
 
-  describe('that looks at conditions', () => {
+  describe('that reads conditions', () => {
     const expiring = (type: string, minutes: number) =>
       aCondition('staging', type, 'True', { expiresAt: minutesAgo(-minutes) });
     const conditions = [expiring('Healthy', 10), expiring('Ready', 5)];
     const healthy = "conditions.staging.Healthy.status == 'True'";
     const ready = "conditions.staging.Ready.status == 'True'";
 
-    it('sees those that have expired as Unknown', () => {
+    it('sees expired ones as Unknown', () => {
       const now = NOW.getTime() + 5 * MINUTE;
       expect(ask(ready, { conditions, now: now - 1 }).status).toBe('Met');
       expect(ask(ready, { conditions, now }).status).toBe('Unmet');
       expect(ask(healthy, { conditions, now }).status).toBe('Met');
     });
 
-    it('tells when its value changes by that', () => {
+    it('reports when an expiry changes its value', () => {
       expect(ask(healthy, { conditions }).until).toBe(minutesAgo(-10));
       expect(ask(ready, { conditions }).until).toBe(minutesAgo(-5));
       expect(ask(`${healthy} || ${ready}`, { conditions }).until).toBe(
@@ -99,7 +99,7 @@ describe('an expression gate', () => {
       ).toMatchObject({ status: 'Unmet', until: minutesAgo(-5) });
     });
 
-    it('tells none where its value remains', () => {
+    it('reports no change if its value stays the same', () => {
       expect(ask(`${healthy} || true`, { conditions })).not.toHaveProperty(
         'until',
       );

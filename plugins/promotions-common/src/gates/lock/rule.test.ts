@@ -26,32 +26,32 @@ const ask = (snapshot: Partial<PipelineSnapshot>) =>
   );
 
 describe('a lock', () => {
-  it('is free while nobody holds it, whoever holds another', () => {
+  it('is met while nobody holds it', () => {
     expect(ask({})).toEqual({
       status: 'Met',
-      message: 'No other promotion holds the lock database.',
+      message: 'Lock database is available.',
       details: { lock: 'database' },
     });
     expect(ask({ locks: [held({ lock: 'other' })] }).status).toBe('Met');
   });
 
-  it('is waited for while a promotion of another pipeline holds it', () => {
+  it("waits while another pipeline's promotion holds it", () => {
     expect(ask({ locks: [held()] })).toMatchObject({
       status: 'Waiting',
       message:
-        'Waits for the lock database, which a promotion to prod of billing holds.',
+        'Waiting for lock database, held by a promotion of billing to prod.',
       since: minutesAgo(3),
       who: ['component:default/billing'],
       details: { lock: 'database', holder: { promotionId: 'x' } },
     });
   });
 
-  it('is waited for while others hold it, though the freight is asked for itself', () => {
+  it('waits for another holder even if the freight has a pending promotion', () => {
     const mine = aPromotion('prod', 'f1', 'Pending', { id: 'mine' });
     expect(ask({ promotions: [mine], locks: [held()] }).status).toBe('Waiting');
   });
 
-  it('names the freight that holds it in the same pipeline', () => {
+  it("names the holder's freight in the same pipeline", () => {
     const promotion = aPromotion('staging', 'f2', 'Running', { id: 'x' });
     const pending = aPromotion('staging', 'f1', 'Pending', { id: 'y' });
     expect(
@@ -61,15 +61,15 @@ describe('a lock', () => {
         locks: [held({ pipelineId: 'p1', stage: 'staging' })],
       }).message,
     ).toBe(
-      'Waits for the lock database, which the promotion of alias-f2 to staging holds.',
+      'Waiting for lock database, held by the promotion of alias-f2 to staging.',
     );
     expect(
       ask({ locks: [held({ pipelineId: 'p1', stage: 'staging' })] }).message,
-    ).toBe('Waits for the lock database, which a promotion to staging holds.');
+    ).toBe('Waiting for lock database, held by a promotion to staging.');
   });
 
   it.each<['Pending' | 'Running']>([['Pending'], ['Running']])(
-    'does not wait for the promotion itself, which is %s',
+    'does not wait for its own %s promotion',
     phase => {
       expect(
         ask({
@@ -90,7 +90,7 @@ describe('a lock', () => {
       aPromotion('staging', 'f1', 'Running', { id: 'x' }),
     ],
     [
-      'the freight that ended',
+      'the freight that has ended',
       aPromotion('prod', 'f1', 'Succeeded', { id: 'x' }),
     ],
   ])('waits for a promotion of %s', (_, promotion) => {
@@ -101,11 +101,11 @@ describe('a lock', () => {
   });
 });
 
-describe('the lock of a set that waits for its merge', () => {
+describe('a lock held by a set that waits for a merge', () => {
   it.each([
     [['f1', 'c1'], 'Met'],
     [['f1'], 'Waiting'],
-  ])('is for %j: %s', (together, status) => {
+  ])('for the new set %j is %s', (together, status) => {
     expect(
       ask({
         together,

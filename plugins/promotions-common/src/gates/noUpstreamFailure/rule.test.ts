@@ -28,29 +28,26 @@ const ask = (runs: StageRun[], options: Parameters<typeof aQuestion>[0] = {}) =>
     aQuestion({ snapshot: { runs }, ...options }),
   );
 
-describe('a gate that asks for no failure upstream', () => {
+describe('a noUpstreamFailure gate', () => {
   it.each<[string, StageRun[]]>([
     ['nothing has run', []],
     [
-      'all has succeeded',
+      'all runs succeeded',
       [run('qa', 'Succeeded'), run('staging', 'Succeeded')],
     ],
-    ['something still runs', [run('qa', 'Progressing')]],
-    ['newer freight has come in between', [run('qa', 'Superseded')]],
+    ['a run is in progress', [run('qa', 'Progressing')]],
+    ['a run was superseded', [run('qa', 'Superseded')]],
+    ['a rerun succeeded', [run('qa', 'Succeeded', { round: 2 })]],
     [
-      'it succeeded when it was run again',
-      [run('qa', 'Succeeded', { round: 2 })],
-    ],
-    [
-      'it was not through with a task that only warns',
+      'a non-blocking task failed',
       [run('qa', 'Succeeded', { promotionTasks: 'Warning' })],
     ],
     ['other freight has failed', [run('qa', 'Failed', { freight: 'f2' })]],
     ['it has failed in a stage that is not upstream', [run('dev', 'Failed')]],
-  ])('is met where %s', (_, runs) => {
+  ])('is met if %s', (_, runs) => {
     expect(ask(runs)).toEqual({
       status: 'Met',
-      message: 'It has not failed in any upstream stage.',
+      message: 'No upstream failures.',
     });
   });
 
@@ -59,17 +56,17 @@ describe('a gate that asks for no failure upstream', () => {
     ['its deployment', run('qa', 'Superseded', { deploy: 'Failed' })],
     ['its verification', run('qa', 'Superseded', { verification: 'Failed' })],
     [
-      'a promotion task that blocks',
+      'a blocking promotion task',
       run('qa', 'Superseded', { promotionTasks: 'Failed' }),
     ],
     [
-      'the verification before one that did not end',
+      'the round before a superseded rerun',
       run('qa', 'Superseded', { verification: 'Deprecated', round: 2 }),
     ],
-  ])('is not met where %s has failed, whatever others say', (_, failed) => {
+  ])('is unmet if %s failed in any upstream', (_, failed) => {
     expect(ask([run('staging', 'Succeeded'), failed])).toMatchObject({
       status: 'Unmet',
-      message: 'It has failed in qa. Promote or verify it there again.',
+      message: 'Failed in qa. Promote or verify it there again.',
       since: minutesAgo(8),
       who: ['qa'],
       details: {
@@ -80,7 +77,7 @@ describe('a gate that asks for no failure upstream', () => {
     });
   });
 
-  it('is not met as soon as a task that blocks has failed, though others are under way', () => {
+  it('is unmet as soon as a blocking task fails', () => {
     const task = (overrides: Partial<StageTask>): StageTask => ({
       id: 't1',
       runId: 'run-qa',
@@ -108,29 +105,29 @@ describe('a gate that asks for no failure upstream', () => {
     expect(statusWith({ round: 1 })).toBe('Waiting');
   });
 
-  it('waits while it is verified again', () => {
+  it('waits during a rerun', () => {
     const again = run('qa', 'Progressing', { round: 2, message: 'Waiting.' });
     expect(ask([run('staging', 'Succeeded'), again])).toEqual({
       status: 'Waiting',
-      message: 'Its tasks in qa are running again.',
+      message: 'Waiting for tasks to rerun in qa.',
       who: ['qa'],
       details: { again: [{ stage: 'qa', run: 'run-qa', message: 'Waiting.' }] },
     });
     expect(ask([run('staging', 'Failed'), again]).status).toBe('Unmet');
   });
 
-  it('names all of them', () => {
+  it('names all failed stages', () => {
     expect(
       ask([run('staging', 'Failed'), run('qa', 'Failed')]).message,
-    ).toContain('It has failed in qa and staging.');
+    ).toContain('Failed in qa and staging.');
   });
 
-  it('tells since when it has failed anywhere', () => {
+  it('reports the earliest failure', () => {
     const later = run('qa', 'Failed', { finishedAt: minutesAgo(2) });
     expect(ask([later, run('staging', 'Failed')]).since).toBe(minutesAgo(8));
   });
 
-  it('asks only where freight of that origin comes from', () => {
+  it("checks only the upstreams of the freight's origin", () => {
     const stage = aStage('prod', {
       freight: [
         aRequest({ stages: ['dev'] }, 'db'),
@@ -141,7 +138,7 @@ describe('a gate that asks for no failure upstream', () => {
     expect(ask([run('qa', 'Failed')], { stage }).status).toBe('Unmet');
   });
 
-  it('forgives what has succeeded later, in whatever order it is listed', () => {
+  it('uses the latest run, in any order', () => {
     const failed = run('qa', 'Failed', { id: 'b', startedAt: minutesAgo(20) });
     const healed = run('qa', 'Succeeded', { id: 'a' });
     expect(ask([failed, healed]).status).toBe('Met');
@@ -151,7 +148,7 @@ describe('a gate that asks for no failure upstream', () => {
     );
   });
 
-  it('asks nothing where freight comes directly', () => {
+  it('is met for a direct request', () => {
     expect(
       ask([run('qa', 'Failed')], {
         stage: aStage('prod', { freight: [aRequest()] }),

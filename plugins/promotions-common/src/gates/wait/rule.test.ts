@@ -16,39 +16,39 @@ describe('a wait', () => {
   it('counts from when the freight became available', () => {
     expect(ask(now - 20 * MINUTE)).toEqual({
       status: 'Waiting',
-      message: 'It has not been available for 1h yet.',
+      message: 'Waiting until the version has been available for 1h.',
       since: minutesAgo(20),
       until: minutesAgo(-40),
     });
   });
 
-  it('is over at that very instant', () => {
+  it('is met exactly when the time has passed', () => {
     const until = now + 40 * MINUTE;
     const from = now - 20 * MINUTE;
     expect(ask(from, { now: until - 1 }).status).toBe('Waiting');
     expect(ask(from, { now: until })).toEqual({
       status: 'Met',
-      message: 'It has been available for 1h or longer.',
+      message: 'The 1h wait has ended.',
       since: minutesAgo(-40),
     });
   });
 
-  it('is no wait where it is of no length', () => {
+  it('is met immediately with a duration of 0', () => {
     expect(ask(now, { duration: 0 }).status).toBe('Met');
   });
 
-  it('tells its end where it is known when the freight will be available', () => {
+  it('reports its end if the time of availability is known', () => {
     expect(ask(now + 10 * MINUTE)).toMatchObject({
       status: 'Waiting',
-      message: 'The wait of 1h starts when it becomes available.',
+      message: 'The 1h wait starts when the version becomes available.',
       until: minutesAgo(-70),
     });
   });
 
-  it('has not begun while nobody knows that', () => {
+  it('is not evaluated if the time of availability is unknown', () => {
     expect(ask(Infinity)).toEqual({
       status: 'NotEvaluated',
-      message: 'The wait of 1h starts when it becomes available.',
+      message: 'The 1h wait starts when the version becomes available.',
     });
   });
 });

@@ -16,7 +16,7 @@ const ask = (gate: Partial<WindowGate>, now: string) =>
   );
 
 describe('a window gate', () => {
-  it('is met while a window is open, and tells until when', () => {
+  it('is met while a window is open, and reports until when', () => {
     expect(ask({ allow: [office] }, '2026-01-12T08:00:00Z')).toEqual({
       status: 'Met',
       message:
@@ -29,7 +29,7 @@ describe('a window gate', () => {
     });
   });
 
-  it('waits while none is, and tells when one opens', () => {
+  it('waits while closed, and reports the next opening', () => {
     expect(ask({ allow: [office] }, '2026-01-10T12:00:00Z')).toMatchObject({
       status: 'Waiting',
       message:
@@ -38,7 +38,7 @@ describe('a window gate', () => {
     });
   });
 
-  it('waits while a deny window is open, whatever is allowed', () => {
+  it('waits during a deny window, even if an allow window is open', () => {
     const deny = [{ to: '2026-01-13T12:00:00Z' }];
     const answer = ask({ allow: [office], deny }, '2026-01-12T12:00:00Z');
     expect(answer).toMatchObject({
@@ -50,7 +50,7 @@ describe('a window gate', () => {
     });
   });
 
-  it('is met for good where nothing shuts it any more', () => {
+  it('stays met if it never closes again', () => {
     const answer = ask(
       { deny: [{ to: '2026-01-13T12:00:00Z' }] },
       '2026-01-13T12:00:00Z',
@@ -62,7 +62,7 @@ describe('a window gate', () => {
     expect(answer).not.toHaveProperty('until');
   });
 
-  it('is unmet once it never opens again', () => {
+  it('is unmet if it never opens again', () => {
     const answer = ask(
       { allow: [{ to: '2026-01-10T12:00:00Z' }] },
       '2026-01-10T12:00:00Z',
@@ -70,12 +70,12 @@ describe('a window gate', () => {
     expect(answer).toMatchObject({
       status: 'Unmet',
       message:
-        'The window does not open in the next year. Change the windows of the gate, or override it.',
+        "The window does not open within a year. Change the gate's windows, or override it.",
     });
     expect(answer).not.toHaveProperty('until');
   });
 
-  it('lets nothing in when its windows cannot be read', () => {
+  it('blocks if its windows are invalid', () => {
     expect(
       ask(
         { allow: [{ ...office, timeZone: 'Europe/Nowhere' }] },
@@ -83,14 +83,12 @@ describe('a window gate', () => {
       ),
     ).toMatchObject({
       status: 'Unmet',
-      message: expect.stringMatching(
-        /^The windows are not valid: There is no time zone 'Europe\/Nowhere'/,
-      ),
+      message: expect.stringMatching(/^Invalid windows: .*Europe\/Nowhere/),
       details: { error: expect.stringMatching(/Europe\/Nowhere/) },
     });
   });
 
-  it('says the same of all freight', () => {
+  it('is the same for all freight', () => {
     expect(windowRule.sameForAllFreight?.({} as WindowGate)).toBe(true);
   });
 });

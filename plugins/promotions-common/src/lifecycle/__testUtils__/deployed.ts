@@ -3,11 +3,11 @@ import { Stage, TargetState } from '../../model';
 /** When the freight entered the stage. */
 export const ENTERED = '2026-01-10T12:00:00.000Z';
 
-/** So many seconds after that. */
+/** That many seconds later. */
 export const at = (seconds: number) =>
   new Date(Date.parse(ENTERED) + seconds * 1000).toISOString();
 
-/** A stage of which two of three targets have to report. */
+/** A stage that requires two of three targets. */
 export function stage(overrides: Partial<Stage> = {}): Stage {
   return {
     name: 'prod',
@@ -27,7 +27,7 @@ export function stage(overrides: Partial<Stage> = {}): Stage {
   };
 }
 
-/** What a target reports of f1, ten seconds after it entered. */
+/** A target's report for f1, ten seconds after it entered. */
 export function target(
   name: string,
   phase: TargetState['phase'],

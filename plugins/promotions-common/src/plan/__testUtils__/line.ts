@@ -24,7 +24,7 @@ const step: StepDefinition = {
   retry: {},
 };
 
-/** A stage that is promoted to, with one target of its own name. */
+/** A stage with one step and one target named after it. */
 export function promotedStage(
   name: string,
   options: Parameters<typeof aStage>[1] = {},
@@ -34,7 +34,7 @@ export function promotedStage(
   return stage;
 }
 
-/** dev → staging → prod, each with one target of its own name and one step. */
+/** dev → staging → prod, each with one step and one target named after it. */
 export function line(
   overrides: Partial<PipelineSnapshot> = {},
 ): PipelineSnapshot {
@@ -48,7 +48,7 @@ export function line(
   return aSnapshot(stages, overrides);
 }
 
-/** One stage, `prod`, that takes freight directly and has these gates. */
+/** A single stage, `prod`, with a direct request and these gates. */
 export function gated(
   gates: Gate[],
   overrides: Partial<PipelineSnapshot> = {},
@@ -56,13 +56,13 @@ export function gated(
   return aSnapshot([promotedStage('prod', { gates })], overrides);
 }
 
-/** Stages into which a policy called `all` promotes. */
+/** Enables automatic promotion to the stages, by a policy named `all`. */
 export const automatic = (...stages: string[]) =>
   Object.fromEntries(
     stages.map(stage => [stage, { enabled: true, policy: 'all' }]),
   );
 
-/** The target of a stage reports the freight. */
+/** A report of the freight from the stage's target. */
 export function reported(
   stage: string,
   freight: string,
@@ -80,14 +80,14 @@ export function reported(
   };
 }
 
-/** The stage runs the freight. */
+/** Makes the freight current in the stage. */
 export const runs = (
   stage: string,
   freight: string,
   since = minutesAgo(5),
 ): CurrentFreight => ({ stage, origin: 'app', freight, since });
 
-/** So much later than the instant that tests decide for. */
+/** That many milliseconds after NOW. */
 export const later = (milliseconds: number) =>
   new Date(NOW.getTime() + milliseconds);
 
@@ -97,7 +97,7 @@ export function pass(snapshot: PipelineSnapshot, now = NOW) {
   return planPass({ snapshot, now, newId: () => `id-${++ids}` });
 }
 
-/** All that the pass changes, as one list. */
+/** All changes of a pass, as one list. */
 export function changed(of: ReturnType<typeof pass>): unknown[] {
   return Object.values(of.changes).flat();
 }

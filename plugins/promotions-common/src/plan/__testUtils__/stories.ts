@@ -21,7 +21,7 @@ import { isRunOf } from '../context';
 import { planPass } from '../plan';
 import { abortRun, rerunRun } from '../reruns';
 
-/** Everything that can happen to a stage and its runs. */
+/** An event that affects a stage and its runs. */
 export type Happening =
   | { kind: 'task'; name: string; state: StageTask['state'] }
   | { kind: 'time'; minutes: number }
@@ -122,7 +122,7 @@ export interface World {
   now: Date;
 }
 
-/** prod runs f1, and nothing has been planned yet. */
+/** prod runs f1, and no pass has run yet. */
 function begin(story: Story): World {
   const stage = stageWithTasks('prod', story.phases, {
     targets: story.targets,
@@ -134,7 +134,7 @@ function begin(story: Story): World {
   return { snapshot, now: NOW };
 }
 
-/** The run of what prod runs. */
+/** The run of prod's current freight. */
 export function runOf({
   runs: all,
   current,
@@ -142,7 +142,7 @@ export function runOf({
   return all.find(run => current.some(entry => isRunOf(run, entry)));
 }
 
-/** The world once it has happened; as it was where it cannot happen. */
+/** Applies an event, or returns the world unchanged if it does not apply. */
 function happen({ snapshot, now }: World, what: Happening): World {
   const write = (changes: Partial<PassChanges>): World => ({
     snapshot: applyToSnapshot(snapshot, { ...noChanges(), ...changes }),
@@ -225,16 +225,16 @@ function happen({ snapshot, now }: World, what: Happening): World {
   }
 }
 
-/** A pass whose ids depend on nothing but what is there already. */
+/** Runs a pass with IDs that depend only on the snapshot. */
 export function look({ snapshot, now }: World) {
   let next = snapshot.runs.length + snapshot.tasks.length;
   return planPass({ snapshot, now, newId: () => `id-${++next}` });
 }
 
 /**
- * Lets the story happen, and looks after each of its happenings.
+ * Applies each event of the scenario, followed by a pass.
  *
- * @param check - is told what was there before and after it
+ * @param check - Called with the state before and after each event.
  */
 function tell(
   story: Story,
@@ -256,7 +256,7 @@ function tell(
   }
 }
 
-/** Holds after each of the happenings of any story. */
+/** Asserts that the check holds after every event of any scenario. */
 export const always = (check: Parameters<typeof tell>[1]) =>
   fc.assert(
     fc.property(stories, story => tell(story, check)),

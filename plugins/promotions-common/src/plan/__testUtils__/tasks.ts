@@ -18,7 +18,7 @@ import { applyToSnapshot, noChanges } from '../changes';
 import { abortRun, rerunRun } from '../reruns';
 import { later, pass, promotedStage, runs } from './line';
 
-/** A task of one step. */
+/** A task with one step. */
 export function aTask(
   id: string,
   options: Partial<Omit<TaskDefinition, 'id'>> = {},
@@ -31,13 +31,13 @@ export function aTask(
   };
 }
 
-/** What a stage says about its tasks. */
+/** The task settings of a stage. */
 export type Phases = Pick<
   Stage,
   'verification' | 'promotionTasks' | 'failFast'
 >;
 
-/** A stage with one step, no target to wait for, and these tasks. */
+/** A stage with one step, no targets and these tasks. */
 export function stageWithTasks(
   name: string,
   phases: Phases,
@@ -46,7 +46,7 @@ export function stageWithTasks(
   return { ...promotedStage(name, { targets: [], ...options }), ...phases };
 }
 
-/** prod, which runs f1 since five minutes, with these tasks. */
+/** prod with these tasks. f1 entered it five minutes ago. */
 export function prodWith(
   phases: Phases,
   overrides: Partial<PipelineSnapshot> = {},
@@ -62,14 +62,14 @@ export function prodWith(
   });
 }
 
-/** The run of what came last. */
+/** The latest run. */
 export function runIn(snapshot: PipelineSnapshot): StageRun {
   return [...snapshot.runs].sort((a, b) =>
     b.startedAt.localeCompare(a.startedAt),
   )[0];
 }
 
-/** The tasks of the present round, by name. */
+/** The task states of the current round, by name. */
 export function tasksIn(
   snapshot: PipelineSnapshot,
   phase?: TaskPhase,
@@ -87,7 +87,7 @@ export function tasksIn(
   );
 }
 
-/** As it is once a task of the present round has come to something. */
+/** Sets the state of a task in the current round. */
 export function withTask(
   snapshot: PipelineSnapshot,
   name: string,
@@ -114,7 +114,7 @@ export function withTask(
   });
 }
 
-/** The same, and what a pass makes of it. */
+/** Sets the state of a task, then runs a pass. */
 export function after(
   snapshot: PipelineSnapshot,
   name: string,
@@ -124,7 +124,7 @@ export function after(
   return pass(withTask(snapshot, name, state, message)).snapshot;
 }
 
-/** prod with two tasks in each phase; that to notify does not block. */
+/** prod with two tasks in each phase. `notify` is non-blocking. */
 export const both = ({ failFast }: Pick<Stage, 'failFast'> = {}) =>
   prodWith({
     verification: { tasks: [aTask('smoke'), aTask('load')] },
@@ -132,7 +132,7 @@ export const both = ({ failFast }: Pick<Stage, 'failFast'> = {}) =>
     failFast,
   });
 
-/** What the pass tells. */
+/** The timeline entry kinds of a pass. */
 export const kinds = (of: ReturnType<typeof pass>) =>
   of.changes.timeline.map(({ kind }) => kind);
 
@@ -144,7 +144,7 @@ export const statusOf = (snapshot: PipelineSnapshot, type: string) => {
   return found && [found.status, found.message];
 };
 
-/** The run fails in its verification. */
+/** A run that failed verification. */
 export const failed = () =>
   after(
     pass(both({ failFast: true })).snapshot,
@@ -153,7 +153,7 @@ export const failed = () =>
     'HTTP 500.',
   );
 
-/** The run is through. */
+/** A run that succeeded. */
 export const through = () => {
   let { snapshot } = pass(both());
   for (const name of ['smoke', 'load', 'notify', 'tag']) {
@@ -162,7 +162,7 @@ export const through = () => {
   return snapshot;
 };
 
-/** Somebody runs the phase again, a minute later. */
+/** Reruns the phase a minute later. */
 export const rerun = (
   snapshot: PipelineSnapshot,
   phase: 'verification' | 'promotionTasks',
@@ -182,7 +182,7 @@ export const rerun = (
     now,
   );
 
-/** Somebody ends the run. */
+/** Aborts the run. */
 export const abort = (snapshot: PipelineSnapshot) => {
   const changes = abortRun({
     snapshot,

@@ -67,7 +67,7 @@ const failed = aRun({
   state: 'Failed',
   deploy: 'Failed',
   verification: 'Deprecated',
-  message: 'The deployment failed in prod.',
+  message: 'Deployment failed in prod.',
 });
 
 const unwell = aCondition('prod', 'Healthy', 'False', {
@@ -185,7 +185,7 @@ describe('automatic rollback', () => {
   it('tells what it does, and that it holds the stage', () => {
     const { changes } = pass(prod());
     const [{ promotion }] = changes.promotionsCreated;
-    const message = `prod is rolled back from alias-f3 to alias-f2. ${evidence.message}`;
+    const message = `Rolling back prod from alias-f3 to alias-f2. ${evidence.message}`;
     expect(promotion.rollback).toEqual({ from: ['f3'], evidence });
     const about = { at: minutesAgo(0), actor: 'policy:safe', stage: 'prod' };
     const [hold] = changes.holdsSet;
@@ -208,7 +208,7 @@ describe('automatic rollback', () => {
         kind: 'hold.set',
         freight: 'f3',
         message:
-          'There is a hold on prod: policies do not promote versions of app there until it is lifted.',
+          'prod is on hold. Versions of app are not promoted automatically until the hold is lifted.',
         data: {
           stage: 'prod',
           origin: 'app',
@@ -232,7 +232,7 @@ describe('automatic rollback', () => {
     const manual = prod();
     manual.pipeline.stages[0].promotion.manual = true;
     const refused = pass(manual);
-    const message = `${evidence.message} It is not rolled back. The pipeline document allows only people to promote to prod.`;
+    const message = `${evidence.message} Automatic rollback is not possible. The pipeline document allows only manual promotion to prod.`;
     expect(refused.changes.timeline).toEqual([
       {
         at: minutesAgo(0),

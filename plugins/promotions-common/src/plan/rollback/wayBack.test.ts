@@ -71,7 +71,7 @@ function back(
 }
 
 const NONE =
-  'prod has verified no other version of app that is not rejected or rolled back.';
+  'prod has no other verified version of app that is not rejected or rolled back.';
 const rejected = (stage?: string) => ({
   currentlyIn: {},
   clearedFor: {},
@@ -144,14 +144,14 @@ describe('the way back of a stage', () => {
 
   it('is not taken where people promote by hand', () => {
     expect(back([good], {}, { manual: true })).toBe(
-      'The pipeline document allows only people to promote to prod.',
+      'The pipeline document allows only manual promotion to prod.',
     );
   });
 
   it.each([
-    [{}, 'There is a hold.'],
-    [{ reason: 'We look at it.' }, 'There is a hold: We look at it.'],
-    [{ at: minutesAgo(5) }, 'There is a hold.'],
+    [{}, 'The stage is on hold.'],
+    [{ reason: 'We look at it.' }, 'The stage is on hold: We look at it.'],
+    [{ at: minutesAgo(5) }, 'The stage is on hold.'],
     [{ at: minutesAgo(6) }, 'good'],
     [{ stage: 'dev' }, 'good'],
     [{ origin: 'db' }, 'good'],
