@@ -16,24 +16,25 @@ import { normalizePhases } from './normalizeTasks';
 import { PipelineDocument, StageDocument } from './schema/pipeline';
 import { strategySteps } from './strategies';
 
-/** Milliseconds between two probes of a condition. */
+/** Default probe interval of a condition, in milliseconds. */
 export const DEFAULT_EVERY = 30_000;
-/** Milliseconds that a probe may take. */
+/** Default probe timeout, in milliseconds. */
 const DEFAULT_TIMEOUT = 10_000;
-/** For so many probes that fail in a row, what was seen before them counts. */
+/** By default, the last result stays valid for this many failed probes. */
 const PROBES_IN_TTL = 10;
-/** Milliseconds that what was seen counts at the least. */
+/** Lower bound of the default TTL, in milliseconds. */
 const MIN_DEFAULT_TTL = 10 * 60_000;
 
 type ConditionDocument = NonNullable<StageDocument['conditions']>[number];
 type RequestDocument = NonNullable<StageDocument['freight']>[number];
 
 /**
- * The pipeline of a document, with every default filled in. The document must
- * have the shape of its schema; everything else that `parsePipelineDocument`
- * checks is not looked at here.
+ * Converts a document to a pipeline with all defaults applied. The document
+ * must match its schema; the other checks of `parsePipelineDocument` are not
+ * run.
  *
- * @throws InputError where a duration is none
+ * @throws InputError if a duration is invalid
+ *
  * @public
  */
 export function normalizePipeline(document: PipelineDocument): Pipeline {
@@ -60,10 +61,11 @@ export function* normalizeInSlices(document: PipelineDocument): Work<Pipeline> {
 }
 
 /**
- * One stage of a document, with every default filled in.
+ * Converts one stage of a document, with all defaults applied.
  *
- * @param context - the name of the stage before, and of all origins, and the
- * bundles of steps
+ * @param context - the name of the previous stage, all origin names, and the
+ * step bundles
+ *
  * @public
  */
 export function normalizeStage(
@@ -147,7 +149,9 @@ function normalizeStrategy(
   return strategy === undefined || strategy === 'OneOf' ? 'Any' : strategy;
 }
 
-/** Never more than there are: with no targets nothing has to report. */
+/**
+ * Capped at the number of targets, so a stage without targets requires none.
+ */
 function requiredTargets(
   required: StageDocument['requiredTargets'] = 'any',
   targets: number,
@@ -173,7 +177,7 @@ function normalizeCondition(watch: ConditionDocument): ConditionWatch {
 }
 
 /**
- * How a condition is watched, with every default filled in.
+ * Applies the defaults to a watched condition.
  *
  * @public
  */

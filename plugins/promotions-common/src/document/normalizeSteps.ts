@@ -6,34 +6,34 @@ import { parseDuration } from '../time';
 import { BundleDocument } from './schema/bundles';
 import { StepDocument } from './schema/steps';
 
-/** The bundles of a pipeline, by their names. @internal */
+/** @internal */
 export type BundleDocuments = Readonly<Record<string, BundleDocument>>;
 
-/** How deeply bundles may use each other. */
+/** Maximum nesting depth of bundles. */
 export const MAX_NESTING = 10;
 
 const BUNDLE_PREFIX = 'task:';
 
-/** The bundle that a step uses, if it does not do something itself. */
+/** Returns the bundle name if `uses` refers to a bundle. */
 export function bundleNameOf(uses: string): string | undefined {
   return uses.startsWith(BUNDLE_PREFIX)
     ? uses.slice(BUNDLE_PREFIX.length)
     : undefined;
 }
 
-/** `step-1`: the place in the list. */
+/** Returns `step-1` for the first step, and so on. */
 export function defaultStepId(index: number): string {
   return `step-${index + 1}`;
 }
 
 /**
- * The steps of a document with every default filled in, and each step that
- * uses a bundle written out as the steps of that bundle; their ids are
- * `<id>/<id in the bundle>`.
+ * Applies defaults to the steps of a document and expands bundles. A step from
+ * a bundle gets the id `<id>/<id in the bundle>`.
  *
  * @param bundles - `spec.tasks` of the document
- * @throws InputError where a bundle does not exist, uses itself, or a duration
- * is none; `parsePipelineDocument` tells all of that with its place
+ * @throws InputError if a bundle is unknown or recursive, or a duration is
+ * invalid. `parsePipelineDocument` reports these errors with their positions.
+ *
  * @public
  */
 export function expandSteps(
@@ -43,7 +43,7 @@ export function expandSteps(
   return expandWithin(steps, bundles, []);
 }
 
-/** @param within - the bundles that the steps belong to, innermost first */
+/** @param within - the enclosing bundles, innermost first */
 function expandWithin(
   steps: readonly StepDocument[],
   bundles: BundleDocuments,
@@ -60,11 +60,11 @@ function expandWithin(
     }
     const bundle = own(bundles, name);
     if (!bundle) {
-      throw new InputError(`There is no bundle of steps '${name}'.`);
+      throw new InputError(`Unknown step bundle '${name}'.`);
     }
     if (within.length >= MAX_NESTING) {
       throw new InputError(
-        `The bundle of steps '${name}' uses itself, or bundles are nested more than ${MAX_NESTING} deep.`,
+        `Step bundle '${name}' uses itself, or bundles are nested more than ${MAX_NESTING} levels deep.`,
       );
     }
     const used: StepBundle = {
@@ -79,7 +79,7 @@ function expandWithin(
   });
 }
 
-/** What is given, then the defaults; what may be left out is null. */
+/** Resolves each parameter to the passed value, its default, or null. */
 function parametersOf(
   { parameters = {} }: BundleDocument,
   given: Record<string, unknown> = {},

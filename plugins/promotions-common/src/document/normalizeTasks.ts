@@ -4,12 +4,12 @@ import { BundleDocuments, expandSteps } from './normalizeSteps';
 import { StageDocument } from './schema/pipeline';
 import { TaskDocument } from './schema/tasks';
 
-/** `task-1`: the place in its phase. */
+/** Returns `task-1` for the first task of a phase, and so on. */
 export function defaultTaskId(index: number): string {
   return `task-${index + 1}`;
 }
 
-/** The phases after the deployment, where the stage has any. */
+/** Normalizes the post-deployment phases that the stage defines. */
 export function normalizePhases(
   { verification, promotionTasks, failFast }: StageDocument,
   bundles: BundleDocuments | undefined,
@@ -50,7 +50,7 @@ function normalizeTasks(
   });
 }
 
-/** What a step of a bundle says itself is meant more precisely. */
+/** A step's own `retry` settings take precedence over the task's. */
 function withRetry(
   step: StepDefinition,
   { limit, timeout }: NonNullable<TaskDocument['retry']> = {},

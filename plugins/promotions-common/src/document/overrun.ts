@@ -15,7 +15,10 @@ const ADVICE: Record<Activity, string> = {
     'time windows. Use fewer different windows, or schedules that start less often.',
 };
 
-/** The error for a document that exceeds its budget, at the place where it did. */
+/**
+ * Builds the error for a document that exceeds its budget, positioned where it
+ * ran out.
+ */
 export function overrunError(
   { limit, activity, path, text }: Overrun,
   source: SourceDocument | undefined,

@@ -27,25 +27,29 @@ import { shown } from './suggest';
 import { readYaml } from './yaml/read';
 import { SourceDocument } from './yaml/SourceDocument';
 
-/** What a file of pipeline documents came to. @public */
+/**
+ * The result of parsing a file of pipeline documents.
+ *
+ * @public
+ */
 export type ParsedPipelines =
   | { pipelines: Pipeline[]; errors?: undefined }
   | { errors: DocumentError[]; pipelines?: undefined };
 
-/** 1 MiB. */
 const DEFAULT_MAX_BYTES = 1024 * 1024;
 
 /**
- * Reads a file of pipeline documents. Each YAML document in it is a pipeline;
- * they are good together, or not at all.
+ * Parses and validates a file of pipeline documents. Each YAML document is one
+ * pipeline, and an error in any of them fails the whole file.
  *
- * All errors are told at once, in the order of the file, each with its path in
- * the document, line and column, and a sentence that says what to do.
+ * All errors are returned together in file order, each with a path, line,
+ * column and message.
  *
- * A file that exceeds the budget of work is refused with a single error.
+ * A file that exceeds the work budget is rejected with a single error.
  *
  * @param text - YAML
- * @param registry - the kinds of steps and sources that there are
+ * @param registry - the registered step and source kinds
+ *
  * @public
  */
 export function parsePipelineDocument(
@@ -109,7 +113,10 @@ export function* readFile(
   return errors.length > 0 ? { errors: inOrder(errors) } : { pipelines };
 }
 
-/** Only what is not good as it is written is read as it is meant. */
+/**
+ * Validates a document as written, and tries coercion only if that fails or
+ * numbers are ambiguous.
+ */
 export function* readSource(
   source: SourceDocument,
   registry: DocumentRegistry,
@@ -174,7 +181,7 @@ function nameOf(document: Cursor): Cursor {
   return document.get('metadata').get('name');
 }
 
-/** An entity's pipelines are told apart by their names. */
+/** Checks that the name is unique among the entity's pipelines. */
 function checkName(
   name: Cursor,
   taken: ParsePipelineOptions['takenNames'],
@@ -184,14 +191,14 @@ function checkName(
   if (where !== undefined) {
     report.add(
       name.path,
-      `There is already a pipeline called ${shown(
+      `A pipeline named ${shown(
         name.text ?? '',
-      )} ${where}. Give this one another name.`,
+      )} already exists ${where}. Use another name.`,
     );
   }
 }
 
-/** The document with what the schemas of the sources filled in. */
+/** Returns the document with the defaults of the source schemas applied. */
 function withConfigurations(
   document: PipelineDocument,
   configurations: CheckedConfigurations,
@@ -224,7 +231,7 @@ function withConfigurations(
   };
 }
 
-/** As they stand in the file; what is about all of it comes last. */
+/** Sorts errors by position, with whole-file errors last. */
 function inOrder(errors: DocumentError[]): DocumentError[] {
   const rank = ({ line }: DocumentError) => (line === 0 ? Infinity : line);
   return errors.sort((a, b) =>

@@ -17,20 +17,28 @@ import { Report } from './Report';
 
 /** @public */
 export interface ParseGatesOptions {
-  /** The kinds of condition sources that there are. */
+  /** The registered condition sources. */
   registry: Pick<DocumentRegistry, 'conditionSources'>;
-  /** Absent: what the gates will reach is not checked. */
+  /** If absent, access to external resources is not checked. */
   reach?: DocumentReach;
-  /** Where the gates stand, for the paths of errors. Default: `gates`. */
+  /** Prefix of error paths. Defaults to `gates`. */
   path?: string;
 }
 
-/** What the gates of a policy came to. @public */
+/**
+ * The result of parsing the gates of a policy.
+ *
+ * @public
+ */
 export type ParsedGates =
   | { gates: Gate[]; errors?: undefined }
   | { errors: DocumentError[]; gates?: undefined };
 
-/** What the windows of a freeze came to. @public */
+/**
+ * The result of parsing the windows of a freeze.
+ *
+ * @public
+ */
 export type ParsedTimeWindows =
   | { windows: TimeWindow[]; errors?: undefined }
   | { errors: DocumentError[]; windows?: undefined };
@@ -38,18 +46,19 @@ export type ParsedTimeWindows =
 const gatesSchema = z.array(gateSchema).max(MAX_GATES);
 
 const freezeWindowsSchema = timeWindowsSchema.min(1, {
-  error: 'There is no window. Add at least one.',
+  error: 'At least one window is required.',
 });
 
-/** A value has no text: its errors have a path, and 0 for line and column. */
+/** JSON values have no source text, so errors have line and column 0. */
 const nowhere = { positionOf: () => ({ line: 0, column: 0 }) };
 
 /**
- * Reads gates that stand outside of a pipeline document, as those that a
- * policy makes mandatory. They are written, and checked, as in a document; but
- * each needs a name, and the stages of condition gates are not known.
+ * Parses gates outside a pipeline document, such as the mandatory gates of a
+ * policy. The format and validation are the same as in a document, except that
+ * each gate needs a name and the stages of condition gates are not checked.
  *
- * @param value - JSON; none at all are no gates
+ * @param value - JSON; null or undefined means no gates
+ *
  * @public
  */
 export function parseGates(
@@ -69,11 +78,12 @@ export function parseGates(
 }
 
 /**
- * Reads time windows that stand outside of a pipeline document, as those of a
- * freeze. They are written, and checked, as in a `window` gate.
+ * Parses time windows outside a pipeline document, such as those of a freeze.
+ * The format and validation are the same as in a `window` gate.
  *
  * @param value - JSON
- * @param path - where the windows stand, for the paths of errors
+ * @param path - prefix of error paths
+ *
  * @public
  */
 export function parseTimeWindows(
@@ -97,18 +107,22 @@ function checkNamed(gates: Cursor[], report: Report) {
     if (gate.isMap && !gate.get('name').exists) {
       report.add(
         gate.path,
-        'The gate of a policy needs a name, by which people see, approve and override it. Add `name`.',
+        'A policy gate requires a `name`, which identifies it for approvals and overrides.',
       );
     }
   }
 }
 
-/** Nothing tells how another number was written: 1.1 may have been 1.10. */
+/**
+ * Only integers can be coerced to strings: 1.1 may have been written as 1.10.
+ */
 function wholeNumber(_: Path, value: number | boolean): string | undefined {
   return Number.isSafeInteger(value) ? String(value) : undefined;
 }
 
-/** The shape first, and then what must fit together, as far as it is there. */
+/**
+ * Validates the schema, then runs the consistency checks on the valid parts.
+ */
 function check<T>(
   value: unknown,
   options: {

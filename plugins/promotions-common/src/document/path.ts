@@ -1,7 +1,7 @@
 /** Keys and indices from the root of a document to a value in it. */
 export type Path = ReadonlyArray<string | number>;
 
-/** As people read it: `spec.stages[1].freight[0].origin`. */
+/** Formats a path, such as `spec.stages[1].freight[0].origin`. */
 export function formatPath(path: Path): string {
   return path.reduce<string>((text, part) => {
     if (typeof part === 'number') {

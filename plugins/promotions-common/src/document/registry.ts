@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { ClusterPlace } from '../model';
 
 /**
- * What a step, condition source or freight source will ask for with a
- * configuration; see `OutboundNeeds` of promotions-node.
+ * The external resources that a step, condition source or freight source
+ * accesses with a given configuration. See `OutboundNeeds` in promotions-node.
  *
  * @public
  */
@@ -16,38 +16,35 @@ export interface DocumentNeeds {
 }
 
 /**
- * Where in a document a step stands.
+ * The position of a step in a document.
  *
  * @public
  */
 export interface StepPlace {
   /** Name of its stage. */
   stage: string;
-  /** Names of all stages, with those of their targets. */
+  /** Target names of every stage, by stage name. */
   stages: ReadonlyMap<string, readonly string[]>;
-  /** It is a task, or a step of one. */
+  /** Whether the step is a task or part of one. */
   task: boolean;
-  /**
-   * Milliseconds after its first start when it is given up, where the document
-   * says so.
-   */
+  /** Timeout in milliseconds from its first start, if the document sets one. */
   timeout?: number;
 }
 
 /**
- * What is wrong with a step where it stands.
+ * A context-dependent validation error in a step.
  *
  * @public
  */
 export interface StepProblem {
-  /** Keys of the configuration; none: the step as a whole. */
+  /** Path within the configuration. Empty for the step as a whole. */
   path: Array<string | number>;
-  /** A sentence. */
+  /** User-facing message. */
   message: string;
 }
 
 /**
- * A kind of step, as far as checking documents needs it. A `StepRunner` is one.
+ * The part of a `StepRunner` that document validation needs.
  *
  * @public
  */
@@ -56,13 +53,15 @@ export interface StepKind {
   /** The keys of the configuration that accept secrets. Defaults to all. */
   secretFields?: string[];
   needs?(config: unknown): DocumentNeeds;
-  /** What of the configuration cannot come true there. */
+  /**
+   * Returns the errors in the configuration that depend on the step's position.
+   */
   problems?(config: unknown, place: StepPlace): StepProblem[];
 }
 
 /**
- * A kind of condition source or freight source, as far as checking documents
- * needs it. A `ConditionSource` and a `FreightSource` are such.
+ * The part of a `ConditionSource` or `FreightSource` that document validation
+ * needs.
  *
  * @public
  */
@@ -74,7 +73,7 @@ export interface SourceKind {
 }
 
 /**
- * The kinds that exist, by the names that documents use.
+ * The registered kinds, keyed by the names that documents use.
  *
  * @public
  */
@@ -85,8 +84,9 @@ export interface DocumentRegistry {
 }
 
 /**
- * Says what the pipelines of an entity may reach. Each answers with a
- * sentence that names what is lacking, or nothing where it is granted.
+ * Checks which resources the pipelines of an entity can access. Each method
+ * returns an error message that names the missing grant, or undefined if access
+ * is allowed.
  *
  * @public
  */
@@ -95,20 +95,27 @@ export interface DocumentReach {
   url(url: string): string | undefined;
   /** @param name - as in `secrets.<name>` */
   secret(name: string): string | undefined;
-  /** Of the events service; left out where no step publishes to one. */
+  /**
+   * Checks a topic of the events service. Optional if no step publishes events.
+   */
   topic?(topic: string): string | undefined;
-  /** Left out where nothing reaches a Kubernetes cluster. */
+  /** Optional if nothing accesses a Kubernetes cluster. */
   cluster?(place: ClusterPlace): string | undefined;
 }
 
 /** @public */
 export interface ParsePipelineOptions {
-  /** Longer documents are refused; bytes, default 1 MiB. */
+  /** Maximum document size in bytes. Defaults to 1 MiB. */
   maxBytes?: number;
-  /** Absent: what documents will reach is not checked. */
+  /** If absent, access to external resources is not checked. */
   reach?: DocumentReach;
-  /** Names of the entity's other pipelines, and where their documents lie. */
+  /**
+   * Names of the entity's other pipelines, mapped to the location of their
+   * documents.
+   */
   takenNames?: ReadonlyMap<string, string>;
-  /** Names of environments; absent: they are not known. */
+  /**
+   * Names of the environments. If absent, environment names are not checked.
+   */
   environments?: ReadonlySet<string>;
 }

@@ -4,12 +4,12 @@ import { StepDocument } from './schema/steps';
 
 const DEFAULT_BRANCH = 'main';
 const ALIAS = '${{ freight.alias }}';
-/** Something is to be proposed; a commit of nothing is none. */
+/** Skips the pull request if the commit changed nothing. */
 const CHANGED = 'success() && outputs.commit.changed';
 
 /**
- * The steps that the `strategy` of a promotion stands for; none without one.
- * They are steps like any other, so that there is one road.
+ * Expands the `strategy` of a promotion into ordinary steps. Returns none
+ * without a strategy.
  */
 export function strategySteps(promotion: PromotionDocument): StepDocument[] {
   switch (promotion.strategy) {
@@ -39,8 +39,8 @@ function commitSteps(promotion: PromotionDocument): StepDocument[] {
 
 function pullRequestSteps(promotion: PromotionDocument): StepDocument[] {
   const { repository, branch = DEFAULT_BRANCH, message, merge } = promotion;
-  // Of its own for each promotion: what an earlier one of the same freight has
-  // left behind is neither built on nor proposed again.
+  // One branch per promotion, so that leftovers of an earlier promotion of the
+  // same freight are not reused.
   const source = `promotions/\${{ pipeline.name }}/${place(
     promotion,
     '/',
@@ -69,7 +69,7 @@ function pullRequestSteps(promotion: PromotionDocument): StepDocument[] {
             uses: 'git-merge-pr',
             id: 'merge-pr',
             if: CHANGED,
-            // What others push to the branch is for people to merge.
+            // Never auto-merge commits that someone else pushed to the branch.
             with: { ...request, commit: '${{ outputs.push.commit }}' },
           },
         ]
@@ -107,10 +107,10 @@ const FIELDS: Record<string, Record<string, Path>> = {
 };
 
 /**
- * Where something within a step of a strategy can be mended.
+ * Maps a path in a generated step to the strategy field to report errors at.
  *
- * @param path - from the step
- * @returns the path from `promotion`
+ * @param path - relative to the step
+ * @returns the path relative to `promotion`
  */
 export function placeInStrategy(step: string | undefined, path: Path): Path {
   const fields = FIELDS[step ?? ''] ?? {};
@@ -128,7 +128,7 @@ export function placeInStrategy(step: string | undefined, path: Path): Path {
   return first === 'with' && fields['*'] ? fields['*'] : ['strategy'];
 }
 
-/** The stage, and the target where the steps are run for each. */
+/** Template for the stage name, plus the target name with `forEachTarget`. */
 function place(
   { forEachTarget }: PromotionDocument,
   separator: string,

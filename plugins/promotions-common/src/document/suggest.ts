@@ -2,9 +2,8 @@ import { charge } from '../support/budget';
 import { revealed } from './yaml/characters';
 
 /**
- * The word that was probably meant, if there is one: the nearest of the known
- * ones that is at most a third of the word away (insertions, deletions,
- * substitutions, swapped neighbours).
+ * Returns the closest known word within an edit distance of a third of the
+ * word's length. Swapping adjacent characters counts as one edit.
  */
 export function suggest(
   word: string,
@@ -28,10 +27,9 @@ export function suggest(
 }
 
 /**
- * ` Did you mean …?`, to be put after a sentence, or nothing.
+ * Returns ` Did you mean …?` to append to a message, or an empty string.
  *
  * @public
- *
  * @public
  */
 export function didYouMean(word: string, known: Iterable<string>): string {
@@ -40,24 +38,25 @@ export function didYouMean(word: string, known: Iterable<string>): string {
 }
 
 /**
- * A sentence about a name that nothing has, with those that there are.
+ * Formats the error for an unknown name, with a suggestion or else the
+ * available names.
  *
- * @param otherwise - what to do where no other name comes near
+ * @param advice - appended if there is no similar name
  */
 export function noSuch(
   what: string,
   name: string,
   known: Iterable<string>,
-  otherwise: string,
+  advice: string,
 ): string {
   const all = [...known];
-  const others = all.length > 0 ? `only ${listed(all)}` : 'and no other';
-  return `There is no ${what} ${shown(name)}, ${others}.${
-    didYouMean(name, all) || ` ${otherwise}`
+  const available = all.length > 0 ? ` Available: ${listed(all)}.` : '';
+  return `Unknown ${what} ${shown(name)}.${
+    didYouMean(name, all) || `${available} ${advice}`
   }`;
 }
 
-/** `a`, `b` and `c`, in code style; cut where there are very many. */
+/** Formats words as `a`, `b` and `c` in code style, truncated after 30. */
 export function listed(words: Iterable<string>): string {
   const quoted = [...words].map(word => `\`${word}\``);
   if (quoted.length > 30) {
@@ -68,13 +67,16 @@ export function listed(words: Iterable<string>): string {
     : `${quoted.slice(0, -1).join(', ')} and ${quoted[quoted.length - 1]}`;
 }
 
-/** A value as it may be shown in a sentence: on one line, never long, and all of it visible. */
+/**
+ * Formats a value for a message: on one line, truncated, and with invisible
+ * characters revealed.
+ */
 export function shown(text: string): string {
   const line = revealed(text).replace(/\s+/g, ' ');
   return `\`${line.length > 80 ? `${line.slice(0, 77)}…` : line}\``;
 }
 
-/** Longer words are not compared: nobody misspells them, and it would cost. */
+/** Longer words are not compared, to bound the cost. */
 const MAX_LENGTH = 64;
 
 /** Optimal string alignment distance. */

@@ -1,6 +1,6 @@
 /**
- * An expression, or a template, that cannot be read or evaluated, or that
- * costs too much. The message is one sentence for the author of the document.
+ * Thrown when an expression or template cannot be parsed or evaluated, or is
+ * too expensive. The message is written for the author of the document.
  *
  * @public
  */

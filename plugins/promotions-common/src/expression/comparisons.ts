@@ -1,7 +1,11 @@
 import { Expr, parseExpression } from './syntax';
 import { pathOf } from './uses';
 
-/** A member of a variable beside a constant, as in `a.b < 3`. @public */
+/**
+ * A comparison of a variable's field with a constant, such as `a.b < 3`.
+ *
+ * @public
+ */
 export interface Comparison {
   path: string[];
   operator: '==' | '!=' | '<' | '<=' | '>' | '>=';
@@ -11,10 +15,12 @@ export interface Comparison {
 const OPERATORS = ['==', '!=', '<', '<=', '>', '>='] as const;
 
 /**
- * What must all hold for an expression to be true, so that it can be told in
- * words. Undefined where it is more than comparisons joined by `&&`.
+ * Splits an expression into comparisons that must all hold, so that it can be
+ * described in words. Returns undefined unless it consists only of comparisons
+ * joined by `&&`.
  *
- * @throws ExpressionError where it cannot be read
+ * @throws ExpressionError if it cannot be parsed
+ *
  * @public
  */
 export function comparisonsOf(

@@ -4,21 +4,21 @@ import { markUnchanging } from './values';
 
 type ConditionsOfStage = Record<string, Record<string, unknown>>;
 
-/** Conditions as they are between two instants at which one expires. */
+/** The conditions during an interval in which none expires. */
 interface Era {
   byStage: Record<string, ConditionsOfStage>;
-  /** Stage to `conditions` as its gates see it. */
+  /** The `conditions` variable of each stage's gates, by stage name. */
   seenFrom: Map<string, Record<string, unknown>>;
 }
 
 /**
- * What `conditions` is in the expressions of gates, made once for each stage
- * and for each span in which no condition expires.
+ * Builds the `conditions` variable of gate expressions, cached per stage and
+ * per interval in which no condition expires.
  */
 export class ConditionsContext {
   readonly #snapshot: PipelineSnapshot;
   readonly #expiries: number[];
-  readonly #eras = new Map<number, Era>();
+  readonly #intervals = new Map<number, Era>();
 
   constructor(snapshot: PipelineSnapshot) {
     this.#snapshot = snapshot;
@@ -27,9 +27,9 @@ export class ConditionsContext {
       .filter(expiry => expiry < Infinity);
   }
 
-  /** @param now - Milliseconds since 1970. */
+  /** @param now - Epoch milliseconds. */
   at(now: number, stage: string): Record<string, unknown> {
-    const { byStage, seenFrom } = this.#era(now);
+    const { byStage, seenFrom } = this.#interval(now);
     let conditions = seenFrom.get(stage);
     if (!conditions) {
       conditions = markUnchanging({ ...byStage[stage], ...byStage });
@@ -38,13 +38,13 @@ export class ConditionsContext {
     return conditions;
   }
 
-  #era(now: number): Era {
-    // How many have expired tells the spans apart.
+  #interval(now: number): Era {
+    // The number of expired conditions identifies the interval.
     const number = this.#expiries.reduce((n, at) => (at <= now ? n + 1 : n), 0);
-    let era = this.#eras.get(number);
+    let era = this.#intervals.get(number);
     if (!era) {
       era = { byStage: byStageAt(this.#snapshot, now), seenFrom: new Map() };
-      this.#eras.set(number, era);
+      this.#intervals.set(number, era);
     }
     return era;
   }

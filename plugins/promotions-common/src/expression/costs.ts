@@ -2,7 +2,7 @@ import { CelValue, isCelList, isCelMap } from '@bufbuild/cel';
 import { limits } from './limits';
 import { weightOf } from './values';
 
-/** Comparisons of single characters that take a unit of work. */
+/** Character comparisons per unit of work. */
 const COMPARISONS = 512;
 
 type Cost = (values: readonly CelValue[]) => number;
@@ -10,18 +10,18 @@ type Cost = (values: readonly CelValue[]) => number;
 const weightOfAll: Cost = values =>
   values.reduce<number>((sum, value) => sum + weightOf(value), 0);
 
-/** Both are walked only as far as they are alike. */
+/** Comparison stops at the end of the smaller value. */
 const comparing: Cost = ([left, right]) =>
   Math.min(weightOf(left), weightOf(right));
 
-/** A needle may be compared at every place of the haystack. */
+/** Worst case: the needle is compared at every position of the haystack. */
 const searching: Cost = values =>
   weightOfAll(values) + (length(values[0]) * length(values[1])) / COMPARISONS;
 
 const member: Cost = ([key, collection]) =>
   isCelMap(collection) ? keyCost(key, collection.size) : weightOf(collection);
 
-/** A number that is not among the keys is compared with every key. */
+/** Looking up a missing numeric key scans all keys. */
 export function keyCost(key: CelValue, size: number): number {
   return typeof key === 'string' ? 0 : size / 64;
 }
@@ -45,7 +45,7 @@ const costs: ReadonlyMap<string, Cost> = new Map<string, Cost>([
   ['int', ([value]) => length(value)],
   ['uint', ([value]) => length(value)],
   ['double', ([value]) => length(value)],
-  // Each makes a formatter for its time zone.
+  // Each call creates a formatter for its time zone.
   ...[
     'getFullYear',
     'getMonth',
@@ -61,11 +61,11 @@ const costs: ReadonlyMap<string, Cost> = new Map<string, Cost>([
 ]);
 
 /**
- * Units of work that calling a function takes, before it is called. Without
- * an entry here it is the weight of all arguments.
+ * Estimates the units of work of a function call before it runs. Defaults to
+ * the total weight of the arguments.
  *
- * @param name - as the syntax tree has it: `_==_`, `contains`, …
- * @param values - the arguments; for a method, what it is called on comes first
+ * @param name - the name in the syntax tree, such as `_==_` or `contains`
+ * @param values - the arguments, preceded by the receiver for a method
  */
 export function costOf(name: string, values: readonly CelValue[]): number {
   return 1 + (costs.get(name) ?? weightOfAll)(values);
@@ -78,9 +78,9 @@ function length(value: CelValue): number {
 }
 
 /**
- * The engine is linear in the text, but each character may cost as much as
- * the compiled pattern is long, which repetitions multiply. Classes of
- * Unicode are long tables.
+ * RE2 takes time proportional to the text length times the size of the compiled
+ * pattern. Repetitions multiply that size, and Unicode classes add large
+ * tables.
  */
 function regexCost(text: CelValue, pattern: CelValue): number {
   if (typeof pattern !== 'string' || pattern.length > limits.pattern) {

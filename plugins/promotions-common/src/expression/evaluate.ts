@@ -10,13 +10,13 @@ import { Names, parseExpression } from './syntax';
 import { ANY_MEMBER, argumentsOf, memberNames } from './uses';
 import { fromJson, toJson } from './values';
 
-/** The function of conditions that takes the id of a step. */
+/** Name of the function that returns a step's status in `if` expressions. */
 export const STATUS = 'status';
 
-/** Of names that there are, those that a message lists. */
+/** Maximum number of names listed in an error message. */
 const MOST_NAMES = 20;
 
-/** Names that mean a type, as in `type(x) == string`. */
+/** Type identifiers, as in `type(x) == string`. */
 const TYPE_NAMES = new Set([
   'bool',
   'bytes',
@@ -32,51 +32,58 @@ const TYPE_NAMES = new Set([
 ]);
 
 /**
- * What an expression may call beside the functions of the language.
+ * Options for evaluating an expression.
  *
  * @public
  */
 export interface EvaluateOptions {
-  /** By name; arguments and results are JSON. All parameters are required. */
+  /**
+   * Custom functions by name. Arguments and results are JSON, and all
+   * parameters are required.
+   */
   functions?: Record<string, (...args: unknown[]) => unknown>;
 }
 
 /**
- * What is known to expressions in one place; see `checkExpression`.
+ * The names that are available to an expression; see `checkExpression`.
  *
  * @public
  */
 export interface ExpressionScope {
-  /** Names of the variables that exist there; absent: not checked. */
+  /** Available variables. Not checked if absent. */
   variables?: readonly string[];
-  /** Names of functions beside those of the language. */
+  /** Available custom functions. */
   functions?: readonly string[];
-  /** Why a secret may not be used there, in a sentence; absent: not checked. */
+  /**
+   * Returns an error message if the secret is not allowed. Not checked if
+   * absent.
+   */
   secret?(name: string): string | undefined;
-  /** All that variables have, by their names; absent: not checked. */
+  /** Available fields, by variable name. Not checked if absent. */
   members?: Readonly<Record<string, readonly string[]>>;
-  /** Ids that `status` may be asked about; absent: not checked. */
+  /** Step ids that `status` accepts. Not checked if absent. */
   steps?: readonly string[];
 }
 
 /**
  * Evaluates a CEL expression.
  *
- * Whole numbers of the context are CEL integers, all other numbers doubles;
- * arithmetic may mix the two. Beside CEL's standard functions there are
- * `charAt`, `indexOf`, `join`, `lastIndexOf`, `lowerAscii`, `replace`,
- * `split`, `substring`, `trim` and `upperAscii`. Regular expressions are
- * RE2's. There is no clock.
+ * Whole numbers in the context are CEL integers and all other numbers are
+ * doubles; arithmetic can mix the two. In addition to the standard CEL
+ * functions, `charAt`, `indexOf`, `join`, `lastIndexOf`, `lowerAscii`,
+ * `replace`, `split`, `substring`, `trim` and `upperAscii` are available.
+ * Regular expressions use RE2 syntax. The current time is not available.
  *
- * The work is limited, so that no expression holds up the process: 4,096
- * characters of source, 60,000 units of work (one for each node that is
- * evaluated, more for large values), and values of a bounded size.
+ * So that no expression blocks the process, evaluation is limited to 4,096
+ * characters of source, 60,000 units of work (one per evaluated node, more for
+ * large values), and values of bounded size.
  *
  * @param expression - CEL
- * @param context - the variables; plain JSON
+ * @param context - the variables, as plain JSON
  * @returns plain JSON
- * @throws ExpressionError when it cannot be read or evaluated, costs too much,
- * or results in something that is not JSON
+ * @throws ExpressionError if it cannot be parsed or evaluated, is too
+ * expensive, or does not return JSON
+ *
  * @public
  */
 export function evaluateExpression(
@@ -88,8 +95,7 @@ export function evaluateExpression(
 }
 
 /**
- * Evaluates several expressions over one context, which share the work that
- * is allowed.
+ * Creates an evaluator whose expressions share one context and one work limit.
  */
 export function evaluator(
   context: Record<string, unknown>,
@@ -116,11 +122,12 @@ export function evaluator(
 }
 
 /**
- * Whether the text is an expression, without evaluating it: its syntax, its
- * size, that all functions (and variables, where `scope` lists them) exist,
- * and that secrets, where there are any, are granted and only handed on.
+ * Validates an expression without evaluating it: its syntax, its size, that all
+ * functions (and variables, if `scope` lists them) exist, and that secrets are
+ * granted and only forwarded.
  *
  * @throws ExpressionError
+ *
  * @public
  */
 export function checkExpression(
@@ -131,7 +138,7 @@ export function checkExpression(
   for (const name of names.functions) {
     if (!known().has(name) && !scope.functions?.includes(name)) {
       throw new ExpressionError(
-        `There is no function '${name}'.${insteadOf(name)}`,
+        `Unknown function '${name}'.${insteadOf(name)}`,
       );
     }
   }
@@ -142,9 +149,7 @@ export function checkExpression(
       !TYPE_NAMES.has(name)
     ) {
       throw new ExpressionError(
-        `There is no variable '${name}' here. There are: ${scope.variables.join(
-          ', ',
-        )}.`,
+        `Unknown variable '${name}'. Available: ${scope.variables.join(', ')}.`,
       );
     }
   }
@@ -160,7 +165,7 @@ export function checkExpression(
   checkStatus(expression, scope);
 }
 
-/** What Kargo has functions for stands in `freight` here. */
+/** Kargo functions, and the `freight` fields that replace them. */
 const KARGO: Readonly<Record<string, string>> = {
   imageFrom: 'images',
   chartFrom: 'charts',
@@ -169,7 +174,7 @@ const KARGO: Readonly<Record<string, string>> = {
 
 function insteadOf(name: string): string {
   return Object.hasOwn(KARGO, name)
-    ? ` Write \`freight.${KARGO[name]}.<name>\`, or \`freight.origins.<origin>.${KARGO[name]}.<name>\` for that of one origin.`
+    ? ` Use \`freight.${KARGO[name]}.<name>\`, or \`freight.origins.<origin>.${KARGO[name]}.<name>\` for a specific origin.`
     : '';
 }
 
@@ -178,14 +183,14 @@ function checkMembers(expression: string, { members = {} }: ExpressionScope) {
     for (const name of memberNames(expression, variable)) {
       if (name !== ANY_MEMBER && !names.includes(name)) {
         throw new ExpressionError(
-          `There is no '${variable}.${name}' here. ${thereAre(names)}`,
+          `Unknown field '${variable}.${name}'. ${thereAre(names)}`,
         );
       }
     }
   }
 }
 
-/** A step of a bundle is found below the id of the bundle. */
+/** The id of a step in a bundle is prefixed with the id of the bundle. */
 function checkStatus(
   expression: string,
   { functions, steps }: ExpressionScope,
@@ -196,19 +201,19 @@ function checkStatus(
   for (const id of argumentsOf(expression, STATUS)) {
     if (id !== undefined && steps && !steps.includes(id.split('/')[0])) {
       throw new ExpressionError(
-        `There is no earlier step '${id}' here. ${thereAre(steps)}`,
+        `No earlier step has the id '${id}'. ${thereAre(steps)}`,
       );
     }
   }
 }
 
-/** The names that people may have meant, as far as they can be looked over. */
+/** Lists the available names for an error message. */
 function thereAre(names: readonly string[]): string {
   const more = names.length - MOST_NAMES;
   const shown = names.slice(0, MOST_NAMES).join(', ');
   return names.length === 0
-    ? 'There are none.'
-    : `There are: ${shown}${more > 0 ? ` and ${more} more` : ''}.`;
+    ? 'None are available here.'
+    : `Available: ${shown}${more > 0 ? ` and ${more} more` : ''}.`;
 }
 
 let knownNames: Set<string> | undefined;
@@ -218,7 +223,7 @@ function known(): Set<string> {
   return knownNames;
 }
 
-/** Converts a variable when it is first read, and meters the loops. */
+/** Converts variables lazily, and meters loops. */
 function bindings(
   context: Record<string, unknown>,
   meter: Meter,
@@ -262,24 +267,24 @@ function explain(error: Error & { exprId?: bigint }, names: Names): string {
   if (error.message === 'unresolved attribute') {
     for (const [name, id] of names.variables) {
       if (id === error.exprId) {
-        return `There is no variable '${name}'.`;
+        return `Unknown variable '${name}'.`;
       }
     }
   }
   const missing = /^field not found: (.*)$/s.exec(error.message);
   if (missing) {
-    return `There is no '${missing[1]}'.`;
+    return `Field '${missing[1]}' not found.`;
   }
   const unbound = /^unbound function: (.*)$/s.exec(error.message);
   if (unbound) {
-    return `There is no function '${unbound[1]}'.`;
+    return `Unknown function '${unbound[1]}'.`;
   }
   const operator =
     /^found no matching overload for '(.*)' applied to '.*\bnull_type\b/s
       .exec(error.message)?.[1]
       .replace(/^@|_/g, '');
   if (operator) {
-    return `A value is null, and '${operator}' does not work with null. Ask first whether the value is there, as in \`x != null && x < 3\`.`;
+    return `Cannot apply '${operator}' to null. Check the value first, as in \`x != null && x < 3\`.`;
   }
   return `The expression cannot be evaluated: ${error.message}.`;
 }

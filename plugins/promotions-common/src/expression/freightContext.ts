@@ -4,22 +4,23 @@ import { listed } from '../support/sentences';
 import { Untold } from './values';
 
 /**
- * What `freight` is in expressions: alias, id, origin, version, createdAt,
- * createdBy, metadata and labels of the first, and the artifacts of all by kind
- * and name:
+ * Builds the `freight` variable of expressions. It has the alias, id, origin,
+ * version, createdAt, createdBy, metadata and labels of the first freight, and
+ * the artifacts of all freight by kind and name:
  * - `images.<name>`: `repository`, `tag`, `digest`
  * - `charts.<name>`: `repository`, `version`
  * - `commits.<name>`: `id`, `repository`, `branch`, `tag`, `subject`, `author`
  * - `generic.<name>`: `version`, `url`
  *
- * Each also has `createdAt`. What is not known is not there (`has(…)` asks).
- * Of artifacts with one name, that of the first freight counts, and of one
- * freight the earlier one. Where only others have it, and not the same, looking
- * at it is an error that says so. `version` is what people call the version of
+ * Each artifact also has `createdAt`. Unknown fields are absent; test them with
+ * `has(…)`. If artifacts share a name, the first freight wins, and within one
+ * freight the earlier artifact. If only other freight has the name, with
+ * different values, reading it is an error. `version` is the display version of
  * the first artifact.
  *
- * @param freights - what is promoted first, then what the stage keeps of other
- * origins; at least one
+ * @param freights - the promoted freight, followed by the stage's freight from
+ * other origins; at least one
+ *
  * @public
  */
 export function freightContext(
@@ -43,8 +44,7 @@ export function freightContext(
 }
 
 /**
- * What `freight.origins` is in the expressions of steps: by origin, all that
- * `freight` is.
+ * Builds `freight.origins`: a `freight` variable for each origin.
  *
  * @internal
  */
@@ -56,7 +56,7 @@ export function originsContext(
   );
 }
 
-/** What the artifacts of each kind are found by. */
+/** The field of `freight` for each artifact kind. */
 const GROUPS = {
   image: 'images',
   chart: 'charts',
@@ -84,7 +84,9 @@ function byName(
   ]);
 }
 
-/** Of entries with one key the last counts. */
+/**
+ * Reversed so that the first artifact with a name wins in `Object.fromEntries`.
+ */
 function namedIn(
   { artifacts }: Freight,
   kind: Artifact['kind'],
@@ -95,7 +97,10 @@ function namedIn(
     .reverse();
 }
 
-/** What several origins call the same is found only where it is the same. */
+/**
+ * An artifact name shared by several origins resolves only if the values are
+ * equal.
+ */
 function theOne(byOrigin: ReadonlyMap<string, unknown>, path: string): unknown {
   const [first, ...rest] = byOrigin.values();
   const text = JSON.stringify(first);
@@ -104,15 +109,15 @@ function theOne(byOrigin: ReadonlyMap<string, unknown>, path: string): unknown {
   }
   const origins = [...byOrigin.keys()];
   return new Untold(
-    `Freight of the origins ${listed(
+    `\`${path}\` differs between origins ${listed(
       origins,
-    )} has \`${path}\`, and not the same. Say which one is meant, as in \`freight.origins${memberOf(
+    )}. Specify the origin, as in \`freight.origins${memberOf(
       origins[0],
     )}.${path}\`.`,
   );
 }
 
-/** As it follows the name of a map. */
+/** Formats a CEL field access. */
 function memberOf(name: string): string {
   return /^[a-z_]\w*$/i.test(name) ? `.${name}` : `['${name}']`;
 }

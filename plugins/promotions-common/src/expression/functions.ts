@@ -22,10 +22,10 @@ import { CHARACTERS, concatenate, weightOf, withEveryKey } from './values';
 const { DOUBLE, DYN, INT, STRING } = CelScalar;
 const LIST = listType(DYN);
 
-/** Units of work that making an error value takes. */
+/** Units of work charged for creating an error value. */
 const ERROR = 10;
 
-/** Of the library's functions over text, those whose result is bounded. */
+/** The library's string functions whose result size is bounded. */
 const TEXT_FUNCTIONS = new Set([
   'charAt',
   'indexOf',
@@ -39,11 +39,11 @@ const TEXT_FUNCTIONS = new Set([
 ]);
 
 /**
- * Everything that expressions may call: the standard functions, those over
- * text, and arithmetic between whole numbers and decimals, which JSON does not
- * tell apart. All of it charges the meter before it works.
+ * All functions available to expressions: the standard ones, string functions,
+ * and arithmetic that mixes integers and doubles, which JSON does not
+ * distinguish. Each charges the meter before it runs.
  *
- * @param meter - gives the meter of the evaluation that runs now
+ * @param meter - returns the meter of the current evaluation
  */
 export function meteredFunctions(meter: () => Meter): CelFunc[] {
   const standard = Array.from(celEnv().funcs);
@@ -56,7 +56,7 @@ export function meteredFunctions(meter: () => Meter): CelFunc[] {
   ];
 }
 
-/** The names of everything that can be called by name. */
+/** Returns the names of all functions, excluding operators. */
 export function callableNames(): Set<string> {
   return new Set(
     meteredFunctions(() => new Meter(0))
@@ -92,7 +92,9 @@ function metered(func: CelFunc, meter: () => Meter): CelFunc {
       );
 }
 
-/** What the metered tree calls, and what replaces a part of the library. */
+/**
+ * Internal functions for the metered tree, and overrides of library functions.
+ */
 function ownFunctions(meter: () => Meter): CelFunc[] {
   return [
     celFunc(MADE, [DYN], DYN, value => {
@@ -109,7 +111,7 @@ function ownFunctions(meter: () => Meter): CelFunc[] {
       return at(collection, key, meter());
     }),
     celFunc('_+_', [LIST, LIST], LIST, (left, right) => {
-      // Copying is quick: the elements are only referred to.
+      // Cheap, because only references are copied.
       meter().charge(1 + (left.size + right.size) / 64);
       const joined = concatenate(left, right);
       meter().checkWeight(weightOf(joined));
@@ -131,7 +133,7 @@ function at(collection: CelValue, key: CelValue, meter: Meter): CelValue {
       typeof key !== 'boolean' &&
       !isCelUint(key)
     ) {
-      throw new Error('a map has keys that are text, numbers or booleans');
+      throw new Error('map keys must be strings, numbers or booleans');
     }
     meter.charge(keyCost(key, collection.size));
     const value = collection.get(key);
@@ -145,16 +147,18 @@ function at(collection: CelValue, key: CelValue, meter: Meter): CelValue {
   if (isCelList(collection)) {
     return elementAt(collection, isCelUint(key) ? key.value : key);
   }
-  throw new Error('only lists and maps have elements');
+  throw new Error('only lists and maps can be indexed');
 }
 
 function elementAt(list: CelList, key: CelValue): CelValue {
   if (typeof key !== 'bigint' && typeof key !== 'number') {
-    throw new Error('the elements of a list have numbers');
+    throw new Error('list indexes must be numbers');
   }
   const value = list.get(Number(key));
   if (value === undefined) {
-    throw new Error(`the list of ${list.size} has no element ${key}`);
+    throw new Error(
+      `index ${key} is out of range for a list of size ${list.size}`,
+    );
   }
   return value;
 }
@@ -177,8 +181,8 @@ function mixedArithmetic(): CelFunc[] {
 }
 
 /**
- * All occurrences; the library's own has no bound on what it makes on the
- * way.
+ * Replaces all occurrences. The library's version does not bound its
+ * intermediate results.
  */
 function replace(meter: () => Meter): CelFunc {
   return celMethod(
@@ -196,7 +200,7 @@ function replace(meter: () => Meter): CelFunc {
   );
 }
 
-/** A function that one evaluation brings with it. */
+/** Declares a custom function. */
 export function givenFunction(
   name: string,
   parameters: number,

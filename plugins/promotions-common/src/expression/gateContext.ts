@@ -10,32 +10,32 @@ import { freightContext } from './freightContext';
 import { markUnchanging } from './values';
 
 /**
- * What the expression of a gate sees:
- * - `freight`: see `freightContext`;
- * - `stage`, `pipeline`: see `stageContext` and `pipelineContext`;
- * - `entity`: the catalog entity;
- * - `conditions.<stage>.<type>` of all stages, with status, reason, message,
- *   source, url, freight, observedAt and lastTransitionAt, and those that are about
- *   one target below `targets.<target>`. Of the stage itself also
- *   `conditions.<type>`, unless a stage has the name of the type;
- * - `upstream.<stage>` for each stage that the freight may come from:
- *   `verified` and `verifiedAt`, whether and when it verified this freight;
- *   `since`, when the freight entered it, if it is there now; `current`, the
- *   alias and id of what it runs of the same origin. What is not known is
- *   null.
+ * Builds the variables of a gate expression:
+ * - `freight`: see `freightContext`
+ * - `stage`, `pipeline`: see `stageContext` and `pipelineContext`
+ * - `entity`: the catalog entity
+ * - `conditions.<stage>.<type>` for all stages, with status, reason, message,
+ *   source, url, freight, observedAt and lastTransitionAt. Per-target
+ *   conditions are under `targets.<target>`. The stage's own conditions are
+ *   also at `conditions.<type>`, unless a stage has that name.
+ * - `upstream.<stage>` for each upstream stage: `verified` and `verifiedAt` for
+ *   this freight; `since`, when the freight entered the stage if it is still
+ *   there; and `current`, the alias and id of the stage's freight from the same
+ *   origin. Unknown values are null.
  *
- * There is no clock: windows, waits and soaks know when they change, an
- * expression does not. What time does is that conditions expire.
+ * The current time is not available, because the engine could not predict when
+ * the result changes. Time only affects which conditions have expired.
  *
- * @param input - the snapshot must not be changed afterwards: what it gives to
- * expressions is kept for the next decision over it
+ * @param input - the snapshot must not be modified afterwards, because derived
+ * values are cached per snapshot
+ *
  * @public
  */
 export function gateContext(input: {
   snapshot: PipelineSnapshot;
   stage: Stage;
   freight: FreightWithStatus;
-  /** Milliseconds since 1970: which conditions have expired. */
+  /** Epoch milliseconds, used to expire conditions. */
   now: number;
 }): Record<string, unknown> {
   const { snapshot, stage, freight, now } = input;
@@ -45,7 +45,7 @@ export function gateContext(input: {
     stage: shared.stage.of(stage),
     pipeline: shared.pipeline,
     entity: shared.entity,
-    // Made when they are read: few expressions name them.
+    // Computed lazily, because few expressions use them.
     get conditions() {
       return shared.conditions.at(now, stage.name);
     },
@@ -56,8 +56,8 @@ export function gateContext(input: {
 }
 
 /**
- * What `stage` is in expressions: `name`, `description`, `labels` and
- * `targets` (`name`, `labels`).
+ * Builds the `stage` variable of expressions: `name`, `description`, `labels`
+ * and `targets` (`name`, `labels`).
  *
  * @public
  */
@@ -73,7 +73,7 @@ export function stageContext(
 }
 
 /**
- * What `pipeline` is in expressions: `id`, `name` and `entityRef`.
+ * Builds the `pipeline` variable of expressions: `id`, `name` and `entityRef`.
  *
  * @public
  */
@@ -86,20 +86,22 @@ export function pipelineContext(pipeline: {
   return { id, name, entityRef };
 }
 
-/** What is made once for each thing, and converted once. */
+/**
+ * Caches one variable per object, so that it is built and converted only once.
+ */
 class Kept<T extends object> {
   readonly #make: (thing: T) => Record<string, unknown>;
-  readonly #made = new Map<T, Record<string, unknown>>();
+  readonly #cache = new Map<T, Record<string, unknown>>();
 
   constructor(make: (thing: T) => Record<string, unknown>) {
     this.#make = make;
   }
 
   of(thing: T): Record<string, unknown> {
-    let made = this.#made.get(thing);
+    let made = this.#cache.get(thing);
     if (!made) {
       made = markUnchanging(this.#make(thing));
-      this.#made.set(thing, made);
+      this.#cache.set(thing, made);
     }
     return made;
   }
@@ -111,15 +113,15 @@ interface SharedContext {
   conditions: ConditionsContext;
   freight: Kept<FreightWithStatus>;
   stage: Kept<Stage>;
-  /** Freight id to alias. */
+  /** Aliases by freight id. */
   aliases: Map<string, string>;
-  /** Stage to what it runs. */
+  /** Current freight by stage name. */
   current: Map<string, CurrentFreight[]>;
 }
 
 const contexts = new WeakMap<PipelineSnapshot, SharedContext>();
 
-/** The parts that are the same for many decisions, made once for a snapshot. */
+/** Returns the variables that decisions share, cached per snapshot. */
 function sharedContext(snapshot: PipelineSnapshot): SharedContext {
   let shared = contexts.get(snapshot);
   if (!shared) {

@@ -1,61 +1,61 @@
 import { charge } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 
-/** What one expression may be and use, at the most. */
+/** Size and cost limits of expressions. */
 export const limits = {
   /** Characters of source. */
   source: 4_096,
-  /** Nodes of the syntax tree, macros expanded. */
+  /** Syntax tree nodes, after macro expansion. */
   nodes: 2_000,
-  /** Levels of the syntax tree. */
+  /** Syntax tree depth. */
   depth: 200,
-  /** Loops (`all`, `exists`, `map`, `filter` …) inside each other's bodies. */
+  /** Nesting depth of loops (`all`, `exists`, `map`, `filter` …). */
   loops: 8,
   /**
-   * Units of work of one evaluation. A unit is about what evaluating one node
-   * takes: half a microsecond where this was measured.
+   * Units of work per evaluation. One unit is the cost of evaluating one node,
+   * roughly half a microsecond.
    */
   work: 60_000,
   /** Units of work of all expressions in one template. */
   templateWork: 120_000,
-  /** Levels of a template. */
+  /** Nesting depth of a template. */
   templateDepth: 64,
-  /** Weight (see `weightOf`) of one value that an evaluation makes. */
+  /** Weight (see `weightOf`) of any value that an evaluation creates. */
   weight: 50_000,
   /** Characters of a regular expression. */
   pattern: 256,
 } as const;
 
-/** Thrown within an evaluation to end it at once. */
+/** Thrown to abort an evaluation. */
 class WorkUsedUpError extends Error {}
 
 /**
- * Counts what one evaluation costs, and ends it when that is too much.
+ * Tracks the cost of one evaluation, and aborts it at the limit.
  *
- * The library turns what a function throws into an error value, which `||`,
- * `exists` and others pass over. So the meter remembers that it ran out, and
- * whoever started the evaluation asks it afterwards.
+ * The library turns exceptions into error values, which `||`, `exists` and
+ * others ignore. The meter therefore records the abort, and the caller must
+ * check `reason` afterwards.
  */
 export class Meter {
-  #left: number;
+  #remaining: number;
   #reason: string | undefined;
 
-  /** @param work - units that may be used */
+  /** @param work - the limit, in units of work */
   constructor(work: number) {
-    this.#left = work;
+    this.#remaining = work;
   }
 
-  /** Why the evaluation was given up; undefined while it may go on. */
+  /** Why the evaluation was aborted, or undefined if it was not. */
   get reason(): string | undefined {
     return this.#reason;
   }
 
   charge(units: number): void {
-    this.#left -= units;
-    // Written so that NaN ends the evaluation too.
-    if (!(this.#left >= 0)) {
+    this.#remaining -= units;
+    // Negated so that NaN also aborts the evaluation.
+    if (!(this.#remaining >= 0)) {
       this.giveUp(
-        'it takes too much work. Loop over less, or split it into several expressions',
+        'it exceeds the work limit. Iterate over fewer items, or split it into several expressions',
       );
     }
     charge(units / 2, 'expressions');
@@ -73,11 +73,11 @@ export class Meter {
   }
 }
 
-/** @throws ExpressionError when the source is longer than is allowed. */
+/** @throws ExpressionError if the source is too long. */
 export function checkSourceLength(expression: string): void {
   if (expression.length > limits.source) {
     throw new ExpressionError(
-      `The expression has ${expression.length} characters; at most ${limits.source} are allowed.`,
+      `The expression has ${expression.length} characters; the maximum is ${limits.source}.`,
     );
   }
 }

@@ -1,8 +1,8 @@
 import { childrenOf, Expr, Loop, loopBody } from './syntax';
 
 /**
- * Names that the metered tree uses. No source can contain them: `@` begins no
- * name of the language.
+ * Internal names in the metered tree. They cannot collide with source, because
+ * CEL identifiers cannot start with `@`.
  */
 export const COST = '@cost:';
 export const MADE = '@made';
@@ -10,15 +10,15 @@ export const RANGE = '@range';
 export const INDEX = '@index';
 
 /**
- * Rewrites a syntax tree, in place, so that evaluating it is metered:
- * - each pass through a loop first reads a variable `@cost:<nodes>`, whose
- *   getter charges the meter and throws when that is used up. Unlike an error
- *   value, which a loop keeps and goes on with, this ends the evaluation;
- * - what a loop runs over goes through `@range`, because it is copied first;
- * - list and map literals go through `@made`, which weighs them, so that a
- *   few nested `[x, x]` cannot stand for a million values;
- * - `a[b]` becomes `@index(a, b)`, because the library searches all keys of a
- *   map for a number that it does not have.
+ * Rewrites a syntax tree in place so that its evaluation is metered:
+ * - Each loop iteration first reads a variable `@cost:<nodes>`, whose getter
+ *   charges the meter and throws at the limit. Unlike an error value, this
+ *   stops the loop.
+ * - The range of a loop is wrapped in `@range`, because it is copied first.
+ * - List and map literals are wrapped in `@made`, which checks their weight, so
+ *   that a few nested `[x, x]` cannot expand to a million values.
+ * - `a[b]` becomes `@index(a, b)`, because the library scans all keys of a map
+ *   for a missing numeric key.
  *
  * Functions meter themselves.
  */
@@ -33,7 +33,7 @@ export function meter(node: Expr): void {
     (kind.case === 'listExpr' && kind.value.elements.length > 0) ||
     (kind.case === 'structExpr' && kind.value.entries.length > 0)
   ) {
-    // The literal moves into a copy; its place in the tree becomes the call.
+    // Copy the literal, and turn the original node into the call.
     const literal: Expr = { ...node };
     node.exprKind = call(node.id, MADE, [literal]).exprKind;
   }
@@ -53,7 +53,7 @@ function meterLoop(loop: Loop): void {
   loop.iterRange = call(range.id, RANGE, [range]);
 }
 
-/** What evaluating the node costs, without the passes of the loops in it. */
+/** Returns the cost of evaluating a node, excluding loop iterations. */
 function nodesOf(node: Expr): number {
   if (node.exprKind.case === 'comprehensionExpr') {
     const { iterRange, accuInit } = node.exprKind.value;

@@ -9,7 +9,7 @@ import { chargeParsing, Names, parseAnew } from './syntax';
 import { fromJson, toJson } from './values';
 import { withoutStackTraces } from '../support/withoutStackTraces';
 
-/** Functions that an evaluation brings with it, over JSON. */
+/** Custom functions that take and return JSON. */
 export type Functions = Record<string, (...args: unknown[]) => unknown>;
 
 interface Running {
@@ -18,8 +18,8 @@ interface Running {
 }
 
 /**
- * The evaluation that runs now. Planned expressions are shared by all
- * evaluations, and evaluating never waits for anything.
+ * The current evaluation. Plans are shared between evaluations, which is safe
+ * because evaluation is synchronous.
  */
 let running: Running = { meter: new Meter(0), functions: {} };
 
@@ -29,15 +29,12 @@ export interface Planned {
   names: Names;
 }
 
-/** Plans that are kept; the one that was not used for longest goes first. */
+/** Size of the LRU cache of plans. */
 const PLANS = 500;
 const plans = new LRUCache<string, Planned>({ max: PLANS });
 const environments = new Map<string, ReturnType<typeof celEnv>>();
 
-/**
- * Evaluates a planned expression with the functions and the meter that this
- * evaluation brings with it.
- */
+/** Evaluates a planned expression with the given functions and meter. */
 export function runPlanned(
   planned: Planned,
   variables: Record<string, CelValue>,
@@ -46,7 +43,7 @@ export function runPlanned(
   const outer = running;
   running = now;
   try {
-    // Errors are ordinary values of the language, and a loop may make thousands.
+    // Errors are ordinary CEL values, and a loop can create thousands.
     return withoutStackTraces(() => planned.run(variables));
   } finally {
     running = outer;
@@ -54,7 +51,7 @@ export function runPlanned(
 }
 
 /**
- * Reads an expression and plans it, or finds the plan made before.
+ * Parses and plans an expression, or returns its cached plan.
  *
  * @throws ExpressionError
  */

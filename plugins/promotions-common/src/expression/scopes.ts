@@ -6,7 +6,7 @@ const ORIGINS = 'freight.origins';
 const ABOUT_PROMOTION = ['freight', 'stage', 'pipeline', 'entity', 'promotion'];
 
 /**
- * What the expression of a gate may name; see `gateContext`.
+ * The scope of a gate expression; see `gateContext`.
  *
  * @public
  */
@@ -19,13 +19,12 @@ export const gateScope: ExpressionScope = {
     'conditions',
     'upstream',
   ],
-  // The answer to a check is kept for one freight, whatever goes with it.
+  // A check's result is stored per freight, regardless of the rest of its set.
   members: { [ORIGINS]: [] },
 };
 
 /**
- * What the `expect` of a `check` gate may name: what a gate sees, and what was
- * answered.
+ * The scope of `expect` in a `check` gate: the gate scope plus the response.
  *
  * @public
  */
@@ -35,27 +34,30 @@ export const checkScope: ExpressionScope = {
 };
 
 /**
- * Where an expression of a promotion stands, as far as that decides what it
- * may name.
+ * The context that determines the scope of an expression in a promotion.
  *
  * @public
  */
 export interface StepSurroundings {
-  /** The steps are run for each target. */
+  /** Whether the steps run once per target. */
   target?: boolean;
-  /** Names of the parameters of the bundle around it. */
+  /** Parameter names of the enclosing bundle. */
   parameters?: readonly string[];
-  /** Names of all `vars`; absent: not checked. */
+  /** Names of all `vars`. Not checked if absent. */
   vars?: readonly string[];
-  /** Ids of the steps before it that it sees; absent: not checked. */
+  /** Ids of the visible earlier steps. Not checked if absent. */
   earlier?: readonly string[];
-  /** Origins whose freight the stage takes; absent: not checked. */
+  /** Origins that the stage requests. Not checked if absent. */
   origins?: readonly string[];
-  /** Why a secret may not be used there, in a sentence. */
+  /** Returns an error message if the secret is not allowed. */
   secret?(name: string): string | undefined;
 }
 
-/** What the expressions in a promotion's `vars` may name. @public */
+/**
+ * Returns the scope of the expressions in a promotion's `vars`.
+ *
+ * @public
+ */
 export function varsScopeIn({
   target,
   origins,
@@ -67,8 +69,8 @@ export function varsScopeIn({
 }
 
 /**
- * What the expressions in the `with` of a step may name. It has
- * `secrets` because the rendered configuration is never stored.
+ * Returns the scope of the expressions in a step's `with`. It includes
+ * `secrets`, because the rendered configuration is never stored.
  *
  * @public
  */
@@ -81,7 +83,11 @@ export function stepScopeIn(surroundings: StepSurroundings): ExpressionScope {
   };
 }
 
-/** What the `if` of a step may name and call. @public */
+/**
+ * Returns the scope of a step's `if`.
+ *
+ * @public
+ */
 export function stepConditionScopeIn(
   surroundings: StepSurroundings,
 ): ExpressionScope {

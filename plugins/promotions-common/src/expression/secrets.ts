@@ -1,22 +1,26 @@
 import { ExpressionError } from './ExpressionError';
 import { childrenOf, Expr } from './syntax';
 
-/** The variable that holds the secrets which are granted. */
+/** Name of the variable with the granted secrets. */
 export const SECRETS = 'secrets';
-/** The variable that holds the parameters of a bundle of steps. @internal */
+/**
+ * Name of the variable with the parameters of a step bundle.
+ *
+ * @internal
+ */
 export const PARAMETERS = 'parameters';
 
 const NO_PARAMETERS: ReadonlySet<string> = new Set();
 
 /**
- * The secrets that an expression names.
+ * Returns the secrets that an expression uses.
  *
- * They can only be handed on whole: what was made of one (its length, a part
- * of it, a comparison) could not be told from other text any more, and so not
- * be kept out of what is stored and shown.
+ * Secrets can only be forwarded whole. A derived value (a length, substring or
+ * comparison) could not be recognized, and so could not be redacted.
  *
- * @param holding - parameters that hold secrets; they are only handed on, too
- * @throws ExpressionError when it does something else with them
+ * @param holding - parameters that contain secrets, to which the same rule
+ * applies
+ * @throws ExpressionError if a secret is used in any other way
  */
 export function secretNames(
   root: Expr,
@@ -32,11 +36,11 @@ interface Walk {
   holding: ReadonlySet<string>;
 }
 
-/** @param whole - whether the result of the node is handed on as it is */
+/** @param whole - whether the node's result is forwarded unchanged */
 function visit(node: Expr, whole: boolean, walk: Walk): void {
   if (isSecrets(node)) {
     throw new ExpressionError(
-      'Secrets are only handed on as they are. Write `secrets.<name>` with the name of one: alone, joined to text with `+`, or chosen with `? :`.',
+      'Secrets cannot be inspected or transformed. Use `secrets.<name>` on its own, joined to text with `+`, or selected with `? :`.',
     );
   }
   const kind = node.exprKind;
@@ -60,7 +64,9 @@ function visit(node: Expr, whole: boolean, walk: Walk): void {
   });
 }
 
-/** Loops may not give the name to something else either: it is not told apart. */
+/**
+ * Also matches a loop variable named `secrets`, which is therefore not allowed.
+ */
 function isSecrets(node: Expr): boolean {
   return isIdentifier(node, SECRETS);
 }
@@ -71,7 +77,7 @@ function isIdentifier({ exprKind: kind }: Expr, name: string): boolean {
   );
 }
 
-/** @returns whether the node is a parameter, or something within one */
+/** @returns whether the node is a parameter or a field of one */
 function checkParameter(
   node: Expr,
   whole: boolean,
@@ -79,19 +85,19 @@ function checkParameter(
 ): boolean {
   if (isIdentifier(node, PARAMETERS)) {
     throw new ExpressionError(
-      `A parameter holds a secret here, so that each is named for itself. Write \`${PARAMETERS}.<name>\`.`,
+      `A parameter contains a secret, so parameters must be accessed by name. Use \`${PARAMETERS}.<name>\`.`,
     );
   }
   const name = parameterOf(node);
   if (name !== undefined && holding.has(name) && !whole) {
     throw new ExpressionError(
-      `The parameter '${name}' holds a secret, which is only handed on as it is: alone, joined to text with \`+\`, or chosen with \`? :\`.`,
+      `Parameter '${name}' contains a secret. Use it only on its own, joined to text with \`+\`, or selected with \`? :\`.`,
     );
   }
   return name !== undefined;
 }
 
-/** `a` of `parameters.a` and `parameters.a.b`. */
+/** Returns `a` for `parameters.a` and `parameters.a.b`. */
 function parameterOf({ exprKind: kind }: Expr): string | undefined {
   if (
     kind.case !== 'selectExpr' ||

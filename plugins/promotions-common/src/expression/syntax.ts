@@ -4,25 +4,27 @@ import { keptByText } from '../support/kept';
 import { ExpressionError } from './ExpressionError';
 import { checkSourceLength, limits } from './limits';
 
-/** A node of the syntax tree, macros expanded. */
+/** A syntax tree node, after macro expansion. */
 export type Expr = ReturnType<typeof parse>['expr'];
-/** What `all`, `exists`, `map`, `filter` and `exists_one` become. */
+/**
+ * The node that `all`, `exists`, `map`, `filter` and `exists_one` expand to.
+ */
 export type Loop = Extract<
   Expr['exprKind'],
   { case: 'comprehensionExpr' }
 >['value'];
 
-/** What an expression names. */
+/** The identifiers that an expression uses. */
 export interface Names {
-  /** Variables that are not bound by a loop, with the nodes' ids. */
+  /** Free variables, mapped to their node ids. */
   variables: Map<string, bigint>;
-  /** Functions and methods that are called; operators are not among them. */
+  /** Called functions and methods, excluding operators. */
   functions: Set<string>;
 }
 
 /**
- * Reads an expression, and refuses what could be too expensive already to
- * plan.
+ * Parses an expression without the cache, and rejects one that could be too
+ * expensive to plan.
  *
  * @throws ExpressionError
  */
@@ -41,10 +43,9 @@ export function parseAnew(expression: string): {
     if (error instanceof RangeError) {
       throw tooDeep();
     }
-    throw new ExpressionError(
-      `The expression cannot be read: ${syntaxMessage(error)}`,
-      { cause: error },
-    );
+    throw new ExpressionError(`Invalid expression: ${syntaxMessage(error)}`, {
+      cause: error,
+    });
   }
   const names: Names = { variables: new Map(), functions: new Set() };
   const walk: Walk = { names, nodes: 0 };
@@ -89,7 +90,7 @@ function visit(node: Expr, place: Place, walk: Walk): void {
   walk.nodes += 1;
   if (walk.nodes > limits.nodes) {
     throw new ExpressionError(
-      `The expression has more than ${limits.nodes} parts. Split it into several.`,
+      `The expression has more than ${limits.nodes} nodes. Split it into several.`,
     );
   }
   if (place.depth > limits.depth || place.loops > limits.loops) {
@@ -122,22 +123,21 @@ function collectNames(node: Expr, place: Place, names: Names): void {
     names.functions.add(kind.value.function);
   } else if (kind.case === 'structExpr' && kind.value.messageName !== '') {
     throw new ExpressionError(
-      `'${kind.value.messageName}{…}' makes a message, which expressions here cannot. Use a map: {'key': value}.`,
+      `Message literals such as '${kind.value.messageName}{…}' are not supported. Use a map: {'key': value}.`,
     );
   }
 }
 
-/** What a loop evaluates once, outside its own variables. */
+/** The parts of a loop that are evaluated once, outside its scope. */
 function loopHead(loop: Loop): Expr[] {
   return present(loop.iterRange, loop.accuInit);
 }
 
-/** What a loop evaluates with its own variables. */
+/** The parts of a loop that are evaluated in its scope. */
 export function loopBody(loop: Loop): Expr[] {
   return present(loop.loopCondition, loop.loopStep, loop.result);
 }
 
-/** The nodes directly below one. */
 export function childrenOf(node: Expr): Expr[] {
   const kind = node.exprKind;
   switch (kind.case) {
@@ -171,7 +171,7 @@ function tooDeep(): ExpressionError {
   );
 }
 
-/** `<input>:1:5: found x but expecting a, b or c` without the long list. */
+/** Shortens `<input>:1:5: found x but expecting a, b or c`. */
 function syntaxMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const match = /^<input>:(\d+):(\d+): (.*?)(?: but expecting .*)?$/s.exec(
@@ -182,9 +182,9 @@ function syntaxMessage(error: unknown): string {
   }
   const [, line, column, found] = match;
   const text = found
-    .replace(/^found end of input$/, 'it ends too early')
-    .replace(/^found (.*)$/s, "there is an unexpected '$1'");
+    .replace(/^found end of input$/, 'unexpected end of input')
+    .replace(/^found (.*)$/s, "unexpected '$1'");
   return line === '1'
-    ? `${text}, at character ${column}.`
-    : `${text}, in line ${line} at character ${column}.`;
+    ? `${text} at character ${column}.`
+    : `${text} at line ${line}, character ${column}.`;
 }

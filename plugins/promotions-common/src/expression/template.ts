@@ -12,24 +12,24 @@ import { parseExpression } from './syntax';
 import { parseTemplate } from './templateText';
 
 /**
- * Where in a value something is: keys of objects and indices of arrays.
+ * A path of object keys and array indices within a value.
  *
  * @public
  */
 export type TemplatePath = Array<string | number>;
 
 /**
- * Fills in the expressions of a value.
+ * Renders the expressions in a value, without modifying it.
  *
- * Within text, `${{ expression }}` stands for the result. Text that is nothing
- * but one expression becomes the result itself and keeps its type; in longer
- * text the result is written out, and everything that is not text as JSON.
- * `$${{` stands for `${{` itself. Keys of objects are left as they are. The
- * value is not changed.
+ * In a string, `${{ expression }}` is replaced with its result. A string that
+ * consists of a single expression takes the type of the result. In a longer
+ * string, results other than strings are serialized as JSON. `$${{` escapes
+ * `${{`. Object keys are not rendered.
  *
- * @param value - JSON, as in a document
- * @param context - the variables of the expressions; JSON
- * @throws ExpressionError naming the place in the value
+ * @param value - JSON
+ * @param context - the variables, as JSON
+ * @throws ExpressionError with the path in its message
+ *
  * @public
  */
 export function renderTemplate(
@@ -44,9 +44,10 @@ export function renderTemplate(
 }
 
 /**
- * All expressions in a value, with where they are.
+ * Returns all expressions in a value, with their paths.
  *
- * @throws ExpressionError when a `${{` is not closed
+ * @throws ExpressionError if a `${{` is not closed
+ *
  * @public
  */
 export function templateExpressions(
@@ -65,11 +66,12 @@ export function templateExpressions(
 }
 
 /**
- * All secrets that the expressions in a value name.
+ * Returns all secrets that the expressions in a value use.
  *
- * @throws ExpressionError when an expression with secrets cannot be read, or
- * does more with them than hand them on
- * @param holding - parameters of a bundle of steps that hold secrets
+ * @throws ExpressionError if an expression with secrets cannot be parsed, or
+ * does more than forward them
+ * @param holding - bundle parameters that contain secrets
+ *
  * @public
  */
 export function templateSecrets(
@@ -79,7 +81,7 @@ export function templateSecrets(
   const names = new Set<string>();
   const parameters = new Set(holding);
   for (const { expression } of templateExpressions(value)) {
-    // Most expressions have none, and need not be read for that.
+    // Fast path: most expressions use no secrets.
     if (
       expression.includes(SECRETS) ||
       (parameters.size > 0 && expression.includes(PARAMETERS))
@@ -93,8 +95,8 @@ export function templateSecrets(
 }
 
 /**
- * Everything that is wrong with the expressions in a value, without evaluating
- * them.
+ * Validates the expressions in a value without evaluating them, and returns all
+ * errors.
  *
  * @public
  */
@@ -145,7 +147,7 @@ function renderText(
     .join('');
 }
 
-/** A copy of the value in which every text has gone through the function. */
+/** Returns a copy of the value with the function applied to every string. */
 function mapText(
   value: unknown,
   path: TemplatePath,
@@ -162,8 +164,7 @@ function mapText(
     return value.map((item, index) => mapText(item, [...path, index], map));
   }
   if (typeof value === 'object' && value !== null) {
-    // fromEntries defines members and never calls a setter: `__proto__` is a
-    // key like any other.
+    // `fromEntries` never calls setters, so `__proto__` is an ordinary key.
     return Object.fromEntries(
       Object.entries(value).map(([key, member]) => [
         key,

@@ -1,7 +1,7 @@
 import { charge } from '../support/budget';
 import { ExpressionError } from './ExpressionError';
 
-/** A stretch of text, or an expression within it. */
+/** Literal text or an expression. */
 export type TemplatePart =
   | { kind: 'text'; text: string }
   | { kind: 'expression'; source: string };
@@ -10,9 +10,9 @@ const OPEN = '${{';
 const ESCAPED = '$${{';
 
 /**
- * Cuts text into what stands for itself and the expressions in `${{ }}`.
+ * Splits a string into literal text and `${{ }}` expressions.
  *
- * @throws ExpressionError when an expression is not closed
+ * @throws ExpressionError if an expression is not closed
  */
 export function parseTemplate(text: string): TemplatePart[] {
   const parts: TemplatePart[] = [];
@@ -46,10 +46,7 @@ export function parseTemplate(text: string): TemplatePart[] {
   return parts;
 }
 
-/**
- * Where the `}}` is that closes the expression: not within its text, and not
- * what closes maps in it.
- */
+/** Finds the closing `}}`, skipping string literals and the braces of maps. */
 function endOfExpression(text: string, start: number): number {
   let depth = 0;
   let position = start;
@@ -69,11 +66,14 @@ function endOfExpression(text: string, start: number): number {
     position += 1;
   }
   throw new ExpressionError(
-    "An expression that begins with '${{' has no closing '}}'. Write '$${{' where no expression is meant.",
+    "'${{' has no closing '}}'. Use '$${{' for literal text.",
   );
 }
 
-/** The position after a string literal; the end of the text if it has none. */
+/**
+ * Returns the position after a string literal, or the end of the text if it is
+ * not closed.
+ */
 function endOfString(text: string, start: number): number {
   const quote = text[start];
   const closing = text.startsWith(quote.repeat(3), start)

@@ -6,11 +6,10 @@ import { childrenOf, Expr, parseExpression } from './syntax';
 
 const CONDITIONS = 'conditions';
 
-/** Expressions that are kept. */
 const KEPT = 500;
 
 /**
- * The variables that an expression names; none, where it cannot be read.
+ * Returns the variables that an expression uses, or none if it is invalid.
  *
  * @internal
  */
@@ -26,21 +25,21 @@ export const variablesOf = keptByText(
 );
 
 /**
- * Which conditions an expression looks at.
+ * The conditions that an expression reads.
  *
  * @internal
  */
 export interface ConditionUses {
-  /** It reads none at all. */
+  /** Whether it reads no conditions. */
   none: boolean;
-  /** False only where it certainly does not read it. */
+  /** False only if the expression certainly does not read the condition. */
   mayRead(condition: Condition, ownStage: string): boolean;
 }
 
 /**
- * Finds the conditions that an expression of a gate names, as in
- * `conditions.staging.Healthy` and `conditions['Healthy']`. What it does not
- * name by itself may be any.
+ * Finds the conditions that a gate expression reads, such as
+ * `conditions.staging.Healthy` or `conditions['Healthy']`. Dynamic access can
+ * read any condition.
  *
  * @internal
  */
@@ -48,14 +47,19 @@ export const conditionsNamed = keptByText(KEPT, expression =>
   asUses(pathsOf(expression, CONDITIONS)),
 );
 
-/** The variable is used otherwise than by the names of its members. @internal */
+/**
+ * Marks a variable that is used as a whole or accessed dynamically.
+ *
+ * @internal
+ */
 export const ANY_MEMBER = '*';
 
 /**
- * The members of a variable that an expression names, as in `vars.repo` and
- * `vars['repo']`; none, where it cannot be read.
+ * Returns the fields of a variable that an expression reads, such as
+ * `vars.repo` or `vars['repo']`, or none if it is invalid.
  *
- * @param variable - or a map within one, as `freight.origins`
+ * @param variable - a variable or a nested map, such as `freight.origins`
+ *
  * @internal
  */
 export function memberNames(
@@ -63,7 +67,7 @@ export function memberNames(
   variable: string,
 ): ReadonlySet<string> {
   const [name, ...within] = variable.split('.');
-  // Most expressions do not name it, and need not be read for that.
+  // Fast path: skip parsing if the name does not occur.
   return new Set(
     [name, ...within].every(part => expression.includes(part))
       ? pathsOf(expression, name)
@@ -74,11 +78,12 @@ export function memberNames(
 }
 
 /**
- * What an expression gives a function that takes one argument, wherever it
- * calls it: the text, or undefined where that is worked out.
+ * Returns the argument of each call to a one-argument function: the string
+ * literal, or undefined if it is computed.
  *
- * @throws ExpressionError where it gives it more or less than one, or cannot
- * be read
+ * @throws ExpressionError if a call has another number of arguments, or the
+ * expression cannot be parsed
+ *
  * @internal
  */
 export function argumentsOf(
@@ -95,7 +100,7 @@ export function argumentsOf(
       const { args } = kind.value;
       if (args.length !== 1) {
         throw new ExpressionError(
-          `The function '${name}' takes one argument, not ${args.length}.`,
+          `Function '${name}' takes one argument, not ${args.length}.`,
         );
       }
       found.push(textOf(args[0]));
@@ -119,7 +124,11 @@ function asUses(paths: string[][]): ConditionUses {
   };
 }
 
-/** The names that follow the variable, wherever it is named. @public */
+/**
+ * Returns the field path of every use of a variable.
+ *
+ * @public
+ */
 export function pathsOf(expression: string, variable: string): string[][] {
   const paths: string[][] = [];
   const visit = (node: Expr) => {
@@ -133,13 +142,13 @@ export function pathsOf(expression: string, variable: string): string[][] {
   try {
     visit(parseExpression(expression).root);
   } catch {
-    // What cannot be read reads nothing; evaluating it says what is wrong.
+    // An invalid expression reads nothing. Evaluation reports the error.
     return [];
   }
   return paths;
 }
 
-/** Undefined where the node is not a member of the variable. */
+/** Returns undefined if the node is not the variable or one of its fields. */
 export function pathOf(node: Expr, variable: string): string[] | undefined {
   const kind = node.exprKind;
   if (kind.case === 'identExpr') {

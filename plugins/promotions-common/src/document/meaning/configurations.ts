@@ -2,13 +2,15 @@ import { z } from 'zod';
 import { Cursor } from '../Cursor';
 import { DocumentRegistry } from '../registry';
 
-/** What is given to a step or a source, and what that takes. */
+/** The configuration of a step or source, and its schema. */
 export interface Configuration {
   config: Cursor;
   schema: z.ZodType;
 }
 
-/** All configurations of a document whose step or source there is. */
+/**
+ * Returns the configurations of all registered steps and sources in a document.
+ */
 export function configurationsOf(
   spec: Cursor,
   registry: DocumentRegistry,
@@ -52,7 +54,7 @@ export function configurationsOf(
   ];
 }
 
-/** Those of the checks among some gates. */
+/** Returns the configurations of the check gates among `gates`. */
 export function gateConfigurations(
   gates: Cursor[],
   registry: Pick<DocumentRegistry, 'conditionSources'>,

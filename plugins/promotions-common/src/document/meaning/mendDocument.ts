@@ -14,11 +14,11 @@ import { asMeant, setAt, TextAt } from './asMeant';
 import { Configuration, configurationsOf } from './configurations';
 
 /**
- * Makes the value of a document what its author means, see {@link asMeant},
- * with the configurations of its steps and sources. Numbers that may as well
- * be text, and would then be another text, are told.
+ * Coerces a document, including step and source configurations, with
+ * {@link coerceToSchema}. Reports numbers that could also be strings and would
+ * lose their spelling, such as `1.10`.
  *
- * @returns whether anything was changed or told
+ * @returns whether anything was changed or reported
  */
 export function* mendDocument(
   source: SourceDocument,
@@ -50,14 +50,16 @@ export function* mendDocument(
 }
 
 /**
- * `True` is what conditions say. `true` is not, and as it stands there it
- * might be either.
+ * Conditions report `True`, not `true`. Only the capitalized spelling is
+ * unambiguous.
  */
 function capitalized(text: string | undefined): string | undefined {
   return text && /^[TF][a-z]+$/.test(text) ? text : undefined;
 }
 
-/** Those numbers stay that are at places where no text can be. */
+/**
+ * Reports ambiguous numbers, except where the schema does not accept a string.
+ */
 function* tellInexact(
   source: SourceDocument,
   configurations: Configuration[],
@@ -90,20 +92,20 @@ function* tellInexact(
     if (refused.has(formatPath(path))) {
       setAt(value, path, number);
     } else {
-      const quoted = `Put it in quotes, \`'${text}'\`, if it is text`;
+      const quoted = `Quote it as \`'${text}'\` if it is text`;
       report.add(
         path,
         Number.isFinite(number)
           ? `${shown(
               text,
             )} without quotes is the number ${number}. ${quoted}, or write \`${number}\` if it is a number.`
-          : `${shown(text)} is not a number that can be used here. ${quoted}.`,
+          : `${shown(text)} is not a valid number here. ${quoted}.`,
       );
     }
   }
 }
 
-/** The same place where items were made lists. */
+/** Adjusts a path for values that were wrapped in a list. */
 function placeIn(value: unknown, path: Path): Path {
   return path.reduce<Path>((place, part) => {
     const isList = Array.isArray(valueAt(value, place));
@@ -117,7 +119,7 @@ function isWithin(path: Path, other: Path): boolean {
   return other.every((part, index) => path[index] === part);
 }
 
-/** Where a schema wants another type. */
+/** Returns the paths at which the schema expects another type. */
 function refusedPaths(schema: z.ZodType, value: unknown, at: Path): string[] {
   const { error } = parseSync(schema, value);
   return (error?.issues ?? [])

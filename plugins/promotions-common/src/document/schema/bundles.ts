@@ -2,20 +2,20 @@ import { z } from 'zod';
 import { nameField, parameterNameField } from './fields';
 import { stepsField } from './steps';
 
-/** The most bundles that a pipeline may have. */
+/** Maximum number of bundles per pipeline. */
 export const MAX_BUNDLES = 100;
 
 const parameterSchema = z
   .strictObject({
-    description: z.string().describe('Description for people.').optional(),
+    description: z.string().describe('Human-readable description.').optional(),
     default: z
       .json()
-      .describe('Value if none is given. `${{ }}` contains a CEL expression.')
+      .describe('Default value. `${{ }}` contains a CEL expression.')
       .optional(),
     required: z
       .boolean()
       .describe(
-        'Whether a value must be given. Default: true, unless there is a `default`. Without a value and a default, the parameter is `null`.',
+        'Whether a value must be passed. Default: true, unless there is a `default`. An omitted parameter without a default is `null`.',
       )
       .optional(),
   })
@@ -23,24 +23,23 @@ const parameterSchema = z
 
 export const bundleSchema = z
   .strictObject({
-    description: z.string().describe('Description for people.').optional(),
+    description: z.string().describe('Human-readable description.').optional(),
     parameters: z
       .record(parameterNameField('Name of the parameter.'), parameterSchema)
       .describe(
-        'Parameters of the bundle. Their values are given in `with`, and the steps use them as `parameters.<name>`.',
+        'Parameters of the bundle. Values are passed in `with`, and steps read them as `parameters.<name>`.',
       )
       .optional(),
-    steps: stepsField('The steps, in their order.').min(1, {
-      error: 'The bundle has no steps. Add one.',
+    steps: stepsField('Steps to run, in order.').min(1, {
+      error: 'A bundle needs at least one step.',
     }),
   })
   .describe('A bundle of steps. Use it with `uses: task:<name>`.');
 
-/** The bundles of a pipeline, by their names. */
 export const bundlesField = z
   .record(nameField('Name of the bundle.'), bundleSchema)
   .refine(bundles => Object.keys(bundles).length <= MAX_BUNDLES, {
-    error: `There are more than ${MAX_BUNDLES} bundles. Remove those that nothing uses.`,
+    error: `There are more than ${MAX_BUNDLES} bundles. Remove unused ones.`,
   })
   .meta({
     description:
@@ -48,5 +47,9 @@ export const bundlesField = z
     maxProperties: MAX_BUNDLES,
   });
 
-/** A bundle of steps, as people write it. @public */
+/**
+ * A step bundle as written in a document.
+ *
+ * @public
+ */
 export type BundleDocument = z.input<typeof bundleSchema>;

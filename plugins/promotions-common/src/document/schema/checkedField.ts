@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { charge, oncePerBudget, Work } from '../../support/budget';
 
-/** Checks that the running parse has skipped. Undefined: checks run at once. */
+/**
+ * Checks deferred by the running parse. If undefined, checks run immediately.
+ */
 let postponed: Array<Work<string | undefined>> | undefined;
 
 /**
- * Text that a function accepts, or rejects with an error message.
+ * A string field that is validated by a function that throws.
  *
  * @param prepare - Does expensive preparation for `check` in slices.
  */

@@ -22,9 +22,9 @@ import {
 import { shown } from '../suggest';
 import { checkedField, messageOf } from './checkedField';
 
-/** Fields that occur in several places of the document. */
+/** Field schemas shared across the document. */
 
-/** Longer ranges are not read. */
+/** Maximum length of a version range. */
 const MAX_CONSTRAINT = 256;
 
 function named(what: string, pattern: RegExp, help: string) {
@@ -36,42 +36,40 @@ function named(what: string, pattern: RegExp, help: string) {
       })
       .refine(value => !isInherited(value), {
         error: issue =>
-          `${shown(
-            `${issue.input}`,
-          )} cannot be used here. Choose another name.`,
+          `${shown(`${issue.input}`)} is reserved. Use another name.`,
       })
       .describe(description);
 }
 
-export const nameField = named('a name', NAME_PATTERN, NAME_HELP);
+export const nameField = named('a valid name', NAME_PATTERN, NAME_HELP);
 export const stepIdField = named(
-  'the id of a step',
+  'a valid step id',
   STEP_ID_PATTERN,
   STEP_ID_HELP,
 );
 export const parameterNameField = named(
-  'the name of a parameter',
+  'a valid parameter name',
   PARAMETER_PATTERN,
   PARAMETER_HELP,
 );
 export const conditionTypeField = named(
-  'a type of condition',
+  'a valid condition type',
   CONDITION_TYPE_PATTERN,
   CONDITION_TYPE_HELP,
 );
 export const relationField = named(
-  'a type of relation',
+  'a valid relation type',
   RELATION_PATTERN,
   RELATION_HELP,
 );
 
-/** When a window opens. */
+/** A cron expression for the start of a window. */
 export const scheduleField = checkedField(parseCron);
 
 export const timeZoneField = checkedField(checkTimeZone);
 export const instantField = checkedField(checkInstant);
 
-/** A duration as text; what it is in milliseconds must be at least `minimum`. */
+/** A duration string of at least `minimum` milliseconds. */
 export function durationField(description: string, minimum = 0) {
   return z
     .string()
@@ -83,7 +81,7 @@ export function durationField(description: string, minimum = 0) {
     })
     .meta({
       description: `${description} A duration such as \`30s\`, \`1h30m\` or \`PT5M\`.`,
-      // Without a unit it is none, but for 0.
+      // A number without a unit is invalid, except for 0.
       not: { type: 'number', exclusiveMinimum: 0 },
     });
 }
@@ -91,29 +89,25 @@ export function durationField(description: string, minimum = 0) {
 function durationProblem(value: string, minimum: number): string | undefined {
   try {
     return parseDuration(value) < minimum
-      ? `${shown(value)} is too short; this must be at least ${
-          minimum / 1000
-        }s.`
+      ? `${shown(value)} is too short. The minimum is ${minimum / 1000}s.`
       : undefined;
   } catch (error) {
     return messageOf(error);
   }
 }
 
-/** A CEL expression that names only what is in scope. */
+/** A CEL expression that uses only names in scope. */
 export function expressionField(description: string, scope: ExpressionScope) {
   return checkedField(value => checkExpression(value, scope))(description);
 }
 
-/** A pattern that the status of a condition is compared with. */
+/** A regular expression for the status of a condition. */
 export const patternField = checkedField(value => {
   try {
     compares('', { matches: value });
   } catch (error) {
     throw new Error(
-      `${messageOf(
-        error,
-      )} Fix it. RE2 has neither look-arounds nor back-references.`,
+      `${messageOf(error)} RE2 does not support lookarounds or backreferences.`,
     );
   }
 }, loadUnicodeClasses);
@@ -124,7 +118,7 @@ export const constraintField = checkedField(value => {
     throw new Error(
       `${shown(
         value,
-      )} is not a range of semantic versions. Write it like \`^2.1.0\`, \`2.x\` or \`>=2.1.0 <3.0.0\`.`,
+      )} is not a semantic version range. Use a range such as \`^2.1.0\`, \`2.x\` or \`>=2.1.0 <3.0.0\`.`,
     );
   }
 });

@@ -15,7 +15,7 @@ const availabilityStrategySchema = z
       percentage: z
         .number()
         .describe(
-          'Percentage of the stages that must have verified the freight, or more.',
+          'Minimum percentage of the stages that must have verified the freight.',
         ),
     }),
   ])
@@ -28,7 +28,7 @@ const sourcesSchema = z
     direct: z
       .boolean()
       .describe(
-        'Whether freight can enter directly from its origin, without another stage before. Default: false.',
+        'Whether freight can enter directly from its origin, without passing an upstream stage. Default: false.',
       )
       .optional(),
     stages: z
@@ -42,13 +42,12 @@ const sourcesSchema = z
     selection: z
       .enum(['NewestFreight', 'MatchUpstream'])
       .describe(
-        'What policies promote: the newest eligible freight (default), or the current freight of the only upstream stage.',
+        'Which freight policies promote: the newest eligible freight (default), or the current freight of the only upstream stage.',
       )
       .optional(),
   })
   .describe('Where freight of this origin comes from.');
 
-/** What a stage asks for from one origin. */
 export const freightRequestSchema = z
   .strictObject({
     origin: nameField('Name of the origin.'),

@@ -3,10 +3,15 @@ import { bundlesField } from './bundles';
 import { nameField } from './fields';
 import { stageSchema } from './stage';
 
-/** The one version of the document that is understood. */
+/** The only supported version of the document format. */
 export const API_VERSION = 'promotions/v1alpha1';
 
-/** More of them would not be looked at by a person, and cost every decision. @public */
+/**
+ * Maximum number of stages per pipeline. Each stage adds to the cost of every
+ * decision.
+ *
+ * @public
+ */
 export const MAX_STAGES = 250;
 
 const originSchema = z
@@ -20,7 +25,7 @@ const originSchema = z
       )
       .max(20)
       .describe(
-        'Where to look for new versions. Each entry has the name of a freight source and its configuration. Without subscriptions, freight is pushed through the API.',
+        'Sources to poll for new versions. Each entry maps the name of a freight source to its configuration. Without subscriptions, freight is pushed through the API.',
       )
       .optional(),
     creation: z
@@ -33,8 +38,8 @@ const originSchema = z
   .describe('Where freight comes from.');
 
 /**
- * The pipeline document, as people write it: what may be left out is left
- * out, and durations are text.
+ * Schema of the pipeline document as written: defaults are not applied, and
+ * durations are strings.
  *
  * @public
  */
@@ -47,10 +52,13 @@ export const pipelineDocumentSchema = z
     metadata: z
       .strictObject({
         name: nameField('Name of the pipeline, unique for its entity.'),
-        title: z.string().describe('Name for people.').optional(),
-        description: z.string().describe('Description for people.').optional(),
+        title: z.string().describe('Display name.').optional(),
+        description: z
+          .string()
+          .describe('Human-readable description.')
+          .optional(),
       })
-      .describe('Names and description of the pipeline.'),
+      .describe('Name, title and description of the pipeline.'),
     spec: z
       .strictObject({
         origins: z
@@ -62,17 +70,17 @@ export const pipelineDocumentSchema = z
           .optional(),
         stages: z
           .array(stageSchema)
-          .min(1, { error: 'A pipeline needs at least one stage. Add one.' })
+          .min(1, { error: 'A pipeline needs at least one stage.' })
           .max(MAX_STAGES)
-          .describe('The stages, in their usual order.'),
+          .describe('The stages, usually in promotion order.'),
         tasks: bundlesField.optional(),
       })
       .describe('The pipeline.'),
   })
-  .describe('A pipeline of Promotions for Backstage.');
+  .describe('A Promotions for Backstage pipeline.');
 
 /**
- * The pipeline document, as people write it.
+ * A pipeline document as written.
  *
  * @public
  */
@@ -86,14 +94,14 @@ export type PipelineDocument = z.input<typeof pipelineDocumentSchema>;
 export type StageDocument = PipelineDocument['spec']['stages'][number];
 
 /**
- * A gate, as people write it.
+ * A gate as written in a document.
  *
  * @public
  */
 export type GateDocument = NonNullable<StageDocument['gates']>[number];
 
 /**
- * A span of time, as people write it.
+ * A time window as written in a document.
  *
  * @public
  */

@@ -8,28 +8,30 @@ export const promotionSchema = z
     vars: anyMapField(
       'Values that the steps can use as `vars.<name>`.',
     ).optional(),
-    steps: stepsField('The steps, in their order.').optional(),
+    steps: stepsField('Steps to run, in order.').optional(),
     strategy: z
       .enum(STRATEGIES)
-      .describe('Short form for common steps. Use either this or `steps`.')
+      .describe(
+        'Shorthand for a common sequence of steps. Use either this or `steps`.',
+      )
       .optional(),
     ...strategyFields,
     manual: z
       .boolean()
       .describe(
-        'Whether only people, and no policies, promote into this stage. Default: false.',
+        'Whether the stage allows only manual promotions, regardless of policies. Default: false.',
       )
       .optional(),
     together: z
       .boolean()
       .describe(
-        'Whether policies promote the new freight of all origins in one promotion, or none of it. Default: false.',
+        'Whether policies promote the new freight of all origins atomically, in one promotion. Default: false.',
       )
       .optional(),
     forEachTarget: z
       .boolean()
       .describe(
-        'Whether the steps run for each target in turn. They can use `target`. Default: false.',
+        'Whether the steps run once per target, in order. They can then use `target`. Default: false.',
       )
       .optional(),
   })
@@ -38,5 +40,9 @@ export const promotionSchema = z
     ...strategyConditions,
   });
 
-/** How freight is promoted, as people write it. @public */
+/**
+ * The `promotion` section of a stage as written.
+ *
+ * @public
+ */
 export type PromotionDocument = z.input<typeof promotionSchema>;

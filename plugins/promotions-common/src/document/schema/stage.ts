@@ -15,17 +15,17 @@ import {
   verificationSchema,
 } from './tasks';
 
-/** Milliseconds; nobody wants to be asked more often. */
+/** Minimum probe interval, in milliseconds. */
 const MIN_INTERVAL = 1_000;
 /** Milliseconds. */
 const MIN_TIMEOUT = 100;
 
 const targetSchema = z
   .strictObject({
-    name: nameField('Name of the target, as in deployment events.'),
-    labels: labelsField('Labels for people and policies.').optional(),
+    name: nameField('Name of the target, as used in deployment events.'),
+    labels: labelsField('Labels of the target.').optional(),
   })
-  .describe('One place that the stage deploys to.');
+  .describe('A destination that the stage deploys to.');
 
 const conditionSchema = z
   .strictObject({
@@ -38,11 +38,11 @@ const conditionSchema = z
       'Target of the condition. Default: the whole stage.',
     ).optional(),
     every: durationField(
-      'How often the source is checked. Default: 30s.',
+      'How often the source is polled. Default: 30s.',
       MIN_INTERVAL,
     ).optional(),
     timeout: durationField(
-      'Time limit for an answer. Default: 10s.',
+      'Timeout of one poll. Default: 10s.',
       MIN_TIMEOUT,
     ).optional(),
     ttl: durationField(
@@ -50,18 +50,17 @@ const conditionSchema = z
       MIN_INTERVAL,
     ).optional(),
   })
-  .describe('A condition of the stage that is checked regularly.');
+  .describe('A condition of the stage that is polled.');
 
-/** One stage of a pipeline. */
 export const stageSchema = z
   .strictObject({
     name: nameField('Name of the stage, unique in the pipeline.'),
-    description: z.string().describe('Description for people.').optional(),
+    description: z.string().describe('Human-readable description.').optional(),
     labels: labelsField(
-      'Labels for people, policies and expressions.',
+      'Labels of the stage, for use in policies and expressions.',
     ).optional(),
     environment: nameField(
-      'Environment that the stage belongs to, if its steps do not show that by themselves.',
+      'Environment that the stage belongs to, if it cannot be inferred from its steps.',
     ).optional(),
     freight: z
       .array(freightRequestSchema)
@@ -73,12 +72,12 @@ export const stageSchema = z
     targets: z
       .array(targetSchema)
       .max(200)
-      .describe('The places that the stage deploys to.')
+      .describe('The destinations that the stage deploys to.')
       .optional(),
     requiredTargets: z
       .union([
         z.enum(['any', 'all'], {
-          error: 'This must be `any`, `all`, or a whole number of targets.',
+          error: 'Expected `any`, `all`, or a whole number of targets.',
         }),
         z.int().min(1),
       ])
@@ -96,7 +95,7 @@ export const stageSchema = z
     conditions: z
       .array(conditionSchema)
       .max(100)
-      .describe('Conditions that are checked regularly.')
+      .describe('Conditions to poll.')
       .optional(),
     gates: z
       .array(gateSchema)
@@ -111,5 +110,5 @@ export const stageSchema = z
     failFast: failFastField,
   })
   .describe(
-    'A place that freight is promoted to. Without steps and targets, it is a control-flow stage, which freight only passes through.',
+    'A stage that freight is promoted to. Without steps and targets, it is a control-flow stage, which freight only passes through.',
   );

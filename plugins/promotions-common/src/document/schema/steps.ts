@@ -7,10 +7,10 @@ import {
   stepIdField,
 } from './fields';
 
-/** The most steps that one list may have. */
+/** Maximum number of steps in one list. */
 const MAX_STEPS = 100;
 
-/** What it may name depends on where the step stands, see `checkSteps`. */
+/** The available variables depend on the step's position; see `checkSteps`. */
 const anywhere: ExpressionScope = {
   functions: ['always', 'success', 'failure', 'status'],
 };
@@ -23,9 +23,9 @@ export const stepSchema = z
         'Kind of step, such as `git-clone`, or `task:<name>` for a bundle in `spec.tasks`.',
       ),
     id: stepIdField(
-      'Id for its outputs in later steps, `outputs.<id>`. Default: `step-1` and so on.',
+      'Id that later steps use to read its outputs, as `outputs.<id>`. Default: `step-1` and so on.',
     ).optional(),
-    name: z.string().describe('Name for people.').optional(),
+    name: z.string().describe('Display name.').optional(),
     with: anyMapField(
       'Configuration of the step, or parameters of the bundle. `${{ }}` contains a CEL expression.',
     ).optional(),
@@ -44,23 +44,24 @@ export const stepSchema = z
         errorThreshold: z
           .int()
           .min(1)
-          .describe(
-            'Number of consecutive failures after which the step gives up.',
-          )
+          .describe('Number of consecutive errors after which the step fails.')
           .optional(),
         timeout: durationField(
-          'Time limit from the first start of the step.',
+          'Timeout, measured from the first start of the step.',
           1000,
         ).optional(),
       })
-      .describe('Limits for repeated attempts.')
+      .describe('Retry limits.')
       .optional(),
   })
   .describe('One action of a promotion or task.');
 
-/** A list of steps, as people write it. */
 export const stepsField = (description: string) =>
   z.array(stepSchema).max(MAX_STEPS).describe(description);
 
-/** A step, as people write it. @public */
+/**
+ * A step as written in a document.
+ *
+ * @public
+ */
 export type StepDocument = z.input<typeof stepSchema>;

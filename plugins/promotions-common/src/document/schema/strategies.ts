@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What stands for the usual steps; see `strategySteps`. */
+/** Shorthands for common step sequences; see `strategySteps`. */
 export const STRATEGIES = ['pull-request', 'commit', 'notification'] as const;
 
 export type Strategy = (typeof STRATEGIES)[number];
@@ -16,13 +16,13 @@ const updateSchema = z
       .describe('Whether to add missing keys instead of failing.')
       .optional(),
   })
-  .describe('The change in the repository.');
+  .describe('The change to make in the repository.');
 
 /** The keys of `promotion` that belong to its strategy. */
 export const strategyFields = {
   repository: z
     .string()
-    .describe('Address of the git repository: http or https.')
+    .describe('HTTP or HTTPS URL of the Git repository.')
     .optional(),
   branch: z.string().describe('Branch to change. Default: main.').optional(),
   update: updateSchema.optional(),
@@ -33,20 +33,20 @@ export const strategyFields = {
   merge: z
     .boolean()
     .describe(
-      'Whether to merge the pull request as soon as possible, instead of waiting for a person. Default: false.',
+      'Whether to merge the pull request automatically as soon as possible. Default: false.',
     )
     .optional(),
   to: z
     .union([z.string(), z.array(z.string()).min(1).max(50)])
     .describe(
-      'Who is notified: `owners` of the entity (default), the `requester`, `approvers`, or users and groups by their entity references.',
+      "Recipients: the entity's `owners` (default), the `requester`, `approvers`, or entity references of users and groups.",
     )
     .optional(),
 };
 
 export type StrategyField = keyof typeof strategyFields;
 
-/** Which of them a strategy takes, and those that it needs. */
+/** The required and optional fields of each strategy. */
 export const FIELDS_OF: Record<
   Strategy,
   { needs: StrategyField[]; takes: StrategyField[] }
@@ -59,7 +59,7 @@ export const FIELDS_OF: Record<
   notification: { needs: [], takes: ['message', 'to'] },
 };
 
-/** The same for editors. */
+/** `STRATEGY_KEYS` as JSON Schema conditions, for editors. */
 export const strategyConditions = {
   allOf: [
     ...STRATEGIES.map(strategy => ({
@@ -80,7 +80,7 @@ export const strategyConditions = {
   ],
 };
 
-/** The fields that do not belong to a strategy, or to none. */
+/** Forbids the fields of other strategies, or all fields without a strategy. */
 function without(strategy?: Strategy): Record<string, false> {
   const own: string[] = strategy
     ? [...FIELDS_OF[strategy].needs, ...FIELDS_OF[strategy].takes]

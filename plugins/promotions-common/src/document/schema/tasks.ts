@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { durationField, stepIdField } from './fields';
 import { stepSchema } from './steps';
 
-/** They run side by side, and people look at them together. */
+/** Maximum number of tasks per phase. They run in parallel. */
 const MAX_TASKS = 50;
 
-/** Who wants more wants a timeout instead. */
+/** For more retries, use a timeout instead. */
 const MAX_RETRIES = 10;
 
 const { uses, name, with: configuration } = stepSchema.shape;
@@ -21,7 +21,7 @@ const taskSchema = z
     blocking: z
       .boolean()
       .describe(
-        'Whether the phase fails if the task fails. Otherwise, there is only a warning. Default: true.',
+        'Whether the phase fails if the task fails. If false, a failure is only a warning. Default: true.',
       )
       .optional(),
     retry: z
@@ -30,14 +30,14 @@ const taskSchema = z
           .int()
           .min(0)
           .max(MAX_RETRIES)
-          .describe('How often a failed step is tried again. Default: 0.')
+          .describe('Number of times a failed step is retried. Default: 0.')
           .optional(),
         timeout: durationField(
-          'Time limit for a step, from its first start.',
+          'Timeout of each step, measured from its first start.',
           1000,
         ).optional(),
       })
-      .describe('Limits for repeated attempts.')
+      .describe('Retry limits.')
       .optional(),
   })
   .describe('A task: one step, or the steps of a bundle.');
@@ -48,14 +48,14 @@ const tasksField = (description: string) =>
 export const failFastField = z
   .boolean()
   .describe(
-    'Whether the first failure of a blocking task stops the other tasks. In the stage, it applies to both phases. Default: false.',
+    'Whether the first failure of a blocking task stops the other tasks. Set on the stage, it applies to both phases. Default: false.',
   )
   .optional();
 
 export const verificationSchema = z
   .strictObject({
     timeout: durationField(
-      'Time limit for all tasks together. Tasks that are still running then fail.',
+      'Timeout of the whole verification. Tasks that are still running then fail.',
       1000,
     ).optional(),
     failFast: failFastField,
@@ -67,5 +67,9 @@ export const promotionTasksField = tasksField(
   'Tasks that run in parallel once freight is verified.',
 );
 
-/** A task of a stage, as people write it. @public */
+/**
+ * A stage task as written in a document.
+ *
+ * @public
+ */
 export type TaskDocument = z.input<typeof taskSchema>;

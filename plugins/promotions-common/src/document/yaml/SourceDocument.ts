@@ -8,10 +8,11 @@ export interface Position {
   column: number;
 }
 
-/** One YAML document of a file: its value, and where everything in it stands. */
+/** One YAML document of a file, with its value and source positions. */
 export class SourceDocument {
   /**
-   * @param inexact - paths of numbers that, written again, would be another text
+   * @param inexact - paths of numbers that do not round-trip to their source
+   * text
    */
   constructor(
     readonly value: unknown,
@@ -21,15 +22,15 @@ export class SourceDocument {
     private readonly lines: LineCounter,
   ) {}
 
-  /** Another value, whose parts stand where those of this one do. */
+  /** Returns a copy with another value and the same source positions. */
   withValue(value: unknown): SourceDocument {
     const { inexact, document, anchors, lines } = this;
     return new SourceDocument(value, inexact, document, anchors, lines);
   }
 
   /**
-   * The place of the value at the path, or of its key. Where there is no such
-   * value, the place of the nearest one that would hold it.
+   * Returns the position of the value or key at the path. Falls back to the
+   * nearest existing ancestor.
    */
   positionOf(path: Path, at: 'key' | 'value' = 'value'): Position {
     const way = this.#follow(path);
@@ -42,7 +43,7 @@ export class SourceDocument {
     return positionAt(this.lines, offset ?? this.document.range[0]);
   }
 
-  /** What is written for the number, or for `true` or `false`, at the path. */
+  /** Returns the source text of the number or boolean at the path. */
   textAt(path: Path): string | undefined {
     const way = this.#follow(path);
     const node = resolved(way.at(-1)?.node, this.anchors);
@@ -50,8 +51,8 @@ export class SourceDocument {
   }
 
   /**
-   * The values from the root to the path, as far as there are any. One that
-   * stands for a list of one is its first item, too.
+   * Returns the nodes along the path, as far as they exist. A value that is
+   * shorthand for a list of one also counts as its first item.
    */
   #follow(path: Path): Array<{ key?: unknown; node: unknown }> {
     const way: Array<{ key?: unknown; node: unknown }> = [
@@ -78,7 +79,7 @@ export class SourceDocument {
   }
 }
 
-/** Nothing was written: there is no place but that of the key. */
+/** An empty value has no position of its own. */
 function isEmpty(node: unknown): boolean {
   return (
     !isAlias(node) &&
@@ -86,7 +87,6 @@ function isEmpty(node: unknown): boolean {
   );
 }
 
-/** Position of an offset in the text. */
 export function positionAt(lines: LineCounter, offset: number): Position {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(line, 1), column: Math.max(col, 1) };

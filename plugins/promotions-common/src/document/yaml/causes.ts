@@ -1,32 +1,30 @@
 import { ODD_STRUCTURE, ODD_BLANK, quoted, tellOddBlank } from './characters';
 
-/** What a person did, and where in the line. */
+/** A likely cause of a syntax error, and its position in the line. */
 export interface Cause {
-  /** From 0. */
+  /** Zero-based. */
   index: number;
   message: string;
 }
 
-/** Where a value may begin: after a key, or after the dash of an item. */
+/** Matches where a value can start: after a key or a list item's dash. */
 const BEGINNING =
   /(?:[\w.$/-]+|'[^']*'|"[^"]*"):[ ]+|(?:^|(?<=[ ]))-[ ]+|[[,][ ]*/g;
 
-/** Signs that mean something else to YAML than text. */
+/** YAML indicator characters. */
 const SIGN = /^(?!!!)[>|*&!@`%]/;
 
 /**
- * Why a line cannot be read, where it is one of the usual slips: mostly a
- * text that needs quotes.
+ * Explains a syntax error if it is a common mistake, usually missing quotes.
  *
- * @param at - where the error was found, from 0
+ * @param at - zero-based column of the error
  */
 export function causeOf(line: string, at: number): Cause | undefined {
   if (ODD_STRUCTURE.test(line)) {
     return { index: line.search(ODD_BLANK), message: tellOddBlank(line) };
   }
   if (line.startsWith('```')) {
-    const message =
-      'This line belongs to Markdown around the document. Remove it.';
+    const message = 'This line is a Markdown code fence. Remove it.';
     return { index: 0, message };
   }
   if (/^ *\t/.test(line)) {
@@ -43,17 +41,19 @@ export function causeOf(line: string, at: number): Cause | undefined {
   const text = textFrom(line.slice(start), isInside);
   const why = text && whyQuotes(text, isInside);
   return why
-    ? { index: start, message: `${why} Write \`${quoted(unquoted(text))}\`.` }
+    ? { index: start, message: `${why} Use \`${quoted(unquoted(text))}\`.` }
     : undefined;
 }
 
-/** A key whose colon has no blank after it, which makes all of it a text. */
+/**
+ * Detects a missing space after the colon, which turns the line into a string.
+ */
 export function gluedKey(line: string): Cause | undefined {
   const [, key, value] = /^\s*(?:- +)*([\w.-]+):([^\s:/].*)$/.exec(line) ?? [];
   return key
     ? {
         index: line.indexOf(':'),
-        message: `A space is missing after the colon. Write \`${key}: ${value}\`.`,
+        message: `A space is missing after the colon. Use \`${key}: ${value}\`.`,
       }
     : undefined;
 }
@@ -64,29 +64,29 @@ function whyQuotes(text: string, isInside: boolean): string | undefined {
   }
   if (SIGN.test(text)) {
     const sign = text.startsWith('`') ? 'a backtick' : `\`${text[0]}\``;
-    return `Text that begins with ${sign} must be in quotes.`;
+    return `Text that starts with ${sign} must be in quotes.`;
   }
   if (/^(?:'[^']*'|"[^"]*")\s*\S/.test(text)) {
-    return 'The quotes end before the text does.';
+    return 'The text continues after the closing quote.';
   }
   return /^[^'"{[].*:(?: |$)/.test(text)
     ? 'Text that contains a colon followed by a space must be in quotes.'
     : undefined;
 }
 
-/** `it's` of `'it's'`. */
+/** Returns `it's` for `'it's'`. */
 function unquoted(text: string): string {
   return /^(['"])(?:(?!\1).)*\1(?:(?!\1).)*\1$/.test(text)
     ? text.slice(1, -1)
     : text;
 }
 
-/** Where the value begins that is nearest before the error. */
+/** Returns the start of the last value before the error. */
 function startOf(line: string, at: number): number | undefined {
   let start: number | undefined;
   for (const match of line.matchAll(BEGINNING)) {
     const end = match.index + match[0].length;
-    // The library is one character early at times.
+    // The parser sometimes reports errors one character early.
     if (end <= at + 1) {
       start = end;
     }
@@ -94,7 +94,7 @@ function startOf(line: string, at: number): number | undefined {
   return start;
 }
 
-/** The text as it was meant, as far as the line tells. */
+/** Extracts the intended text from the rest of the line. */
 function textFrom(rest: string, isInside: boolean): string {
   const text = isInside
     ? /^(?:\$\{\{.*?\}\}|'[^']*'|"[^"]*"|\([^)]*\)|[^,}\]])*/.exec(rest)?.[0] ??

@@ -1,19 +1,19 @@
 import { charge } from '../../support/budget';
 
-/** Blanks, and characters without a width, that YAML takes for text. */
+/** Unicode spaces and zero-width characters that YAML treats as text. */
 const ODD =
   '\\u00a0\\u00ad\\u1680\\u2000-\\u200f\\u2028\\u2029\\u202f\\u205f\\u2060\\u3000\\ufeff';
 const BLANK = new RegExp(`[\\s${ODD}]`);
 const BEFORE = new RegExp(`^${BLANK.source}+`);
 
-/** One of them, wherever it stands. */
+/** Matches one of these characters anywhere. */
 export const ODD_BLANK = new RegExp(`[${ODD}]`);
-/** One of them where the structure of a document asks for a blank. */
+/** Matches one of these characters where YAML syntax requires a space. */
 export const ODD_STRUCTURE = new RegExp(
   `^[ ${ODD}]*[${ODD}]|^\\s*(?:- +)*[\\w.-]+:[ ]*[${ODD}]|^\\s*-[${ODD}]`,
 );
 
-/** The text without any blanks around it, visible or not. */
+/** Trims whitespace, including invisible characters. */
 export function trimmed(text: string): string {
   // A pattern that ends in `$` would take quadratic time.
   let end = text.length;
@@ -23,17 +23,17 @@ export function trimmed(text: string): string {
   return text.slice(0, end).replace(BEFORE, '');
 }
 
-/** What stands in the place of a blank, and how to mend it. */
+/** Formats the error for an invisible character in place of a space. */
 export function tellOddBlank(text: string): string {
   const character = ODD_BLANK.exec(text)?.[0] ?? '\u00a0';
   const name =
     character === '\u00a0' ? 'a no-break space' : 'an invisible character';
-  return `There is ${name} (${codeOf(
+  return `Found ${name} (${codeOf(
     character,
-  )}) here, which YAML does not treat as a space. Replace it with an ordinary space, or remove it.`;
+  )}), which YAML does not treat as a space. Replace it with a regular space, or remove it.`;
 }
 
-/** The text with the codes of such characters in their places. */
+/** Replaces invisible characters with their code points. */
 export function revealed(text: string): string {
   charge(1 + text.length / 50);
   return text.replace(
@@ -47,7 +47,7 @@ function codeOf(character: string): string {
   return `U+${code.padStart(4, '0')}`;
 }
 
-/** The text in quotes, as YAML reads it. */
+/** Quotes text as a YAML scalar. */
 export function quoted(text: string): string {
   charge(5 + text.length / 50);
   return text.includes("'") && !/["\\]/.test(text)

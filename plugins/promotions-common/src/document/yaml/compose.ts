@@ -2,17 +2,19 @@ import { CST, Document, Lexer, LineCounter, Parser } from 'yaml';
 import { charge, Work } from '../../support/budget';
 import { PieceComposer } from './pieces';
 
-/** Depth at which nesting is no longer something that a person wrote. */
+/** Maximum parser stack depth, far beyond any handwritten document. */
 const MAX_STACK = 200;
-/** Words, spaces, line ends and signs of a text; they cost more than its size. */
+/**
+ * Maximum number of lexemes. Parsing cost depends on these more than on size.
+ */
 const MAX_LEXEMES = 250_000;
-/** YAML documents in one text. */
+/** Maximum number of YAML documents per file. */
 const MAX_DOCUMENTS = 50;
 
 /** Lexemes that are parsed between two yields. */
 const LEXEMES_PER_SLICE = 1_000;
 
-/** A text that would take too much to read. */
+/** Thrown when a file exceeds the parser limits. */
 export class UnreadableYamlError extends Error {
   constructor(message: string, readonly offset: number) {
     super(message);
@@ -20,7 +22,7 @@ export class UnreadableYamlError extends Error {
 }
 
 /**
- * The YAML documents of a text, with their syntax errors in them.
+ * Parses a file into YAML documents, which carry their own syntax errors.
  *
  * @throws UnreadableYamlError
  */
@@ -34,7 +36,7 @@ export function* composeDocuments(
     for (const document of composed) {
       if (documents.length >= MAX_DOCUMENTS) {
         throw new UnreadableYamlError(
-          `There are more than ${MAX_DOCUMENTS} documents in this file. Split them into several files.`,
+          `This file has more than ${MAX_DOCUMENTS} documents. Split it into several files.`,
           document.range[0],
         );
       }
@@ -62,17 +64,17 @@ export function* composeDocuments(
   return documents;
 }
 
-/** The parser keeps a stack of its own, the composer after it recurses. */
+/** The parser is iterative, but the composer that follows it recurses. */
 function checkLimits({ stack, offset }: Parser, lexemes: number) {
   if (stack.length > MAX_STACK) {
     throw new UnreadableYamlError(
-      'This is nested too deeply. Make it flatter.',
+      'The document is nested too deeply. Reduce the nesting.',
       offset,
     );
   }
   if (lexemes > MAX_LEXEMES) {
     throw new UnreadableYamlError(
-      'The document has too many parts to be read. Make it smaller.',
+      'The document has too many tokens. Make it smaller.',
       offset,
     );
   }

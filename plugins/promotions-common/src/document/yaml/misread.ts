@@ -9,19 +9,21 @@ import {
 } from './characters';
 import { offsetOf } from './nodes';
 
-/** What YAML reads as something else than its author wrote. */
+/** Valid YAML that does not mean what its author intended. */
 export interface Misreading {
   offset: number;
   message: string;
 }
 
 const TYPOGRAPHIC = /[‘’‚“”„«»‹›]/;
-/** With another such quote on the way, it is a text that has a quotation in it. */
+/**
+ * Does not match text with further quotes inside, which contains a quotation.
+ */
 const IN_TYPOGRAPHIC = /^[‘’‚“”„«»‹›][^‘’‚“”„«»‹›]*[‘’‚“”„«»‹›]?$/;
 
 /**
- * Finds what is good YAML, and surely not what was meant: text that a comma
- * ends inside of braces, quotes that are none, blanks that are none.
+ * Finds valid YAML that is certainly a mistake: text cut off by a comma inside
+ * braces, typographic quotes, and invisible characters.
  */
 export function findMisreadings(
   document: Document.Parsed,
@@ -58,17 +60,17 @@ export function findMisreadings(
   return Array.from(found, ([offset, message]) => ({ offset, message }));
 }
 
-/** `{{ name }}` is a map within a map. */
+/** `{{ name }}` parses as a nested map. */
 function tellTemplate(map: YAMLMap, text: string): string | undefined {
   const [start, end] = map.range ?? [0, 0];
   return isMap(map.items[0]?.key)
-    ? `Text that begins with \`{{\` must be in quotes. Write \`${quoted(
+    ? `Text that starts with \`{{\` must be in quotes. Use \`${quoted(
         text.slice(start, end),
       )}\`.`
     : undefined;
 }
 
-/** `>2` announces lines that are indented by two blanks, and none follow. */
+/** `>2` parses as an empty block scalar with an indentation of two. */
 function tellBlock(node: Scalar, text: string): string | undefined {
   const isBlock =
     node.type === Scalar.BLOCK_FOLDED || node.type === Scalar.BLOCK_LITERAL;
@@ -78,7 +80,7 @@ function tellBlock(node: Scalar, text: string): string | undefined {
       ) ?? []
     : [];
   return written && node.value === ''
-    ? `Text that begins with \`${sign}\` must be in quotes. Write \`${quoted(
+    ? `Text that starts with \`${sign}\` must be in quotes. Use \`${quoted(
         written,
       )}\`.`
     : undefined;
@@ -101,13 +103,13 @@ function tellOddCharacters(
     return tellOddBlank(value);
   }
   return IN_TYPOGRAPHIC.test(value)
-    ? `These are typographic quotes, which YAML treats as part of the text. Use straight ones: \`${quoted(
+    ? `YAML treats typographic quotes as part of the text. Use straight quotes: \`${quoted(
         withoutTypographic(value),
-      )}\`. If they belong to the text, write \`${quoted(value)}\`.`
+      )}\`. To keep them, use \`${quoted(value)}\`.`
     : undefined;
 }
 
-/** Texts with what a comma has cut off them: keys without a colon. */
+/** Finds text that a comma has split, leaving keys without a colon. */
 function findCutTexts(
   map: YAMLMap,
   text: string,
@@ -134,7 +136,7 @@ function withoutTypographic(text: string): string {
   return text.replace(/^[‘’‚“”„«»‹›]|[‘’‚“”„«»‹›]$/g, '').trim();
 }
 
-/** Nothing stands before it in its line, as it is with a key. */
+/** Whether the node starts its line, like a key. */
 function isKeyOfItsLine(node: Scalar, text: string): boolean {
   const offset = offsetOf(node) ?? 0;
   const before = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);

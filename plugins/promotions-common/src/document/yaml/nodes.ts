@@ -11,13 +11,10 @@ import {
   YAMLMap,
 } from 'yaml';
 
-/** What each alias of a document stands for. */
+/** The node that each alias resolves to. */
 export type Anchors = ReadonlyMap<Alias, Node | undefined>;
 
-/**
- * Finds what the aliases stand for in one walk through the document: the
- * nearest anchor of the name before the alias.
- */
+/** Resolves all aliases in one pass, each to the nearest preceding anchor. */
 export function findAnchors(document: Document.Parsed): Anchors {
   const named = new Map<string, Node>();
   const aliases = new Map<Alias, Node | undefined>();
@@ -44,12 +41,12 @@ export function findAnchors(document: Document.Parsed): Anchors {
   return aliases;
 }
 
-/** `<<`, written plainly, takes over the keys of other maps. */
+/** Whether the key is an unquoted `<<`. */
 export function isMergeKey(key: unknown): boolean {
   return isScalar(key) && key.value === '<<' && key.type === Scalar.PLAIN;
 }
 
-/** A key as text; undefined where it cannot be one. */
+/** Returns a key as a string, or undefined if it is null or not a scalar. */
 export function keyText(key: unknown): string | undefined {
   if (!isScalar(key) || key.value === null || key.value === undefined) {
     return undefined;
@@ -57,7 +54,7 @@ export function keyText(key: unknown): string | undefined {
   return writtenText(key) ?? String(key.value);
 }
 
-/** What is written for a number, `true` or `false`: `1.10`, where it is 1.1. */
+/** Returns the source text of a number or boolean, such as `1.10` for 1.1. */
 export function writtenText(node: unknown): string | undefined {
   return isScalar(node) &&
     (typeof node.value === 'number' || typeof node.value === 'boolean')
@@ -65,17 +62,17 @@ export function writtenText(node: unknown): string | undefined {
     : undefined;
 }
 
-/** Whether the number is that text, and no other one is written for it. */
+/** Whether the number round-trips to its source text. */
 export function isExact(value: number, text: string): boolean {
   return Number.isFinite(value) && String(value) === text.replace(/^\./, '0.');
 }
 
-/** The node itself, or what it stands for where it is an alias. */
+/** Resolves an alias, and returns other nodes unchanged. */
 export function resolved(node: unknown, anchors: Anchors): unknown {
   return isAlias(node) ? anchors.get(node) : node;
 }
 
-/** The maps that a merge key takes over, nearest first. */
+/** Returns the maps that a merge key includes, in order of precedence. */
 export function mergedMaps(pair: Pair, anchors: Anchors): unknown[] {
   const value = resolved(pair.value, anchors);
   return isSeq(value) ? value.items : [pair.value];
@@ -83,7 +80,7 @@ export function mergedMaps(pair: Pair, anchors: Anchors): unknown[] {
 
 const pairs = new WeakMap<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
 
-/** The pairs of a map by their keys, the first of each. */
+/** Indexes the pairs of a map by key. The first duplicate wins. */
 function ownPairs(map: YAMLMap): ReadonlyMap<string | undefined, Pair> {
   let known = pairs.get(map);
   if (!known) {
@@ -98,7 +95,7 @@ function ownPairs(map: YAMLMap): ReadonlyMap<string | undefined, Pair> {
   return known;
 }
 
-/** The pair of a key, in the map itself or in what it merges. */
+/** Finds the pair for a key in a map or the maps that it merges. */
 export function findPair(
   map: YAMLMap,
   key: string,
@@ -125,7 +122,6 @@ export function findPair(
   return undefined;
 }
 
-/** Offset of a node in the text. */
 export function offsetOf(node: unknown): number | undefined {
   return (node as { range?: [number, number, number] } | null)?.range?.[0];
 }

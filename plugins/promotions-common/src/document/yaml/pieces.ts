@@ -2,15 +2,17 @@ import { Composer, CST, Document, isCollection, visit } from 'yaml';
 import { charge, Work } from '../../support/budget';
 import { withoutStackTraces } from '../../support/withoutStackTraces';
 
-/** Units of work from which a collection of a large text is composed separately. */
+/**
+ * Minimum cost at which a collection in a large file is composed separately.
+ */
 const PIECE_COST = 50;
 
-/** Characters up to which a text is composed in one piece. */
+/** Files up to this many characters are composed in one piece. */
 const SMALL_TEXT = 30_000;
 
 /**
- * Duplicate keys, merge keys and aliases are left to the reader of the nodes:
- * the library's own handling is quadratic, or reports no position.
+ * Duplicate keys, merge keys and aliases are handled in `toValue`, because the
+ * library's handling is quadratic or reports no position.
  */
 function createComposer(): Composer {
   return new Composer({
@@ -32,7 +34,7 @@ function createComposer(): Composer {
 export class PieceComposer {
   readonly #composer = createComposer();
   readonly #pieceCost: number;
-  /** By the emptied token. */
+  /** Composed collections, keyed by their emptied token. */
   readonly #pieces = new Map<CST.Token | undefined, Document.Parsed>();
 
   constructor(textLength: number) {

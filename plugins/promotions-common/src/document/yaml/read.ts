@@ -10,22 +10,21 @@ import { findAnchors } from './nodes';
 import { positionAt, SourceDocument } from './SourceDocument';
 import { toValue } from './toValue';
 
-/** Syntax errors follow from each other: more than these tell nothing new. */
+/** Syntax errors cascade, so further ones add no information. */
 const MAX_SYNTAX_ERRORS = 10;
 
-/** What was read of a text; documents that do not parse are left out. */
+/** The result of reading a file. Documents that do not parse are omitted. */
 export interface ReadYaml {
   documents: SourceDocument[];
   errors: DocumentError[];
 }
 
-/** Reads the YAML documents of a text. */
 export function* readYaml(written: string, maxBytes: number): Work<ReadYaml> {
-  // Each is the end of a line to YAML, but not to the library.
+  // YAML treats a lone CR as a line break, but the library does not.
   const text = written.replace(/\r(?!\n)/g, '\n');
   const bytes = byteLength(text, maxBytes);
   if (bytes > maxBytes) {
-    const message = `The document is larger than ${maxBytes} bytes, which is the limit. Make it smaller, or ask an administrator to raise \`promotions.documents.maxBytes\`.`;
+    const message = `The document exceeds the limit of ${maxBytes} bytes. Make it smaller, or ask an administrator to raise \`promotions.documents.maxBytes\`.`;
     return { documents: [], errors: [aboutAll(message)] };
   }
   const lines = new LineCounter();
@@ -48,7 +47,7 @@ export function* readYaml(written: string, maxBytes: number): Work<ReadYaml> {
   }
   if (read.length === 0) {
     const message =
-      'The document is empty. Write a pipeline into it, beginning with `apiVersion: promotions/v1alpha1` and `kind: Pipeline`.';
+      'The document is empty. Add a pipeline, starting with `apiVersion: promotions/v1alpha1` and `kind: Pipeline`.';
     return { documents: [], errors: [aboutAll(message)] };
   }
   return {
@@ -99,8 +98,8 @@ function* readDocument(
 }
 
 /**
- * Where the cause is known, it is told once, and nothing of what follows from
- * it; otherwise what the library says.
+ * Reports a recognized cause once and suppresses the errors that follow from
+ * it. Falls back to the parser's messages.
  */
 function syntaxErrors(
   problems: readonly YAMLError[],
@@ -131,7 +130,7 @@ function syntaxErrors(
   return [...errors.values()];
 }
 
-/** Longer lines are not looked through. */
+/** Number of characters of a line that are searched for a cause. */
 const MAX_LINE = 1000;
 
 function lineFrom(text: string, start: number): string {
@@ -140,18 +139,21 @@ function lineFrom(text: string, start: number): string {
 
 function syntaxMessage(code: string, message: string): string {
   return code === 'BLOCK_AS_IMPLICIT_KEY'
-    ? 'The lines below are indented as if they belonged to this value. Give them the indentation of the keys beside it.'
-    : `This is not valid YAML: ${uncapitalized(
+    ? 'The following lines are indented as part of this value. Align them with the neighboring keys.'
+    : `Invalid YAML: ${uncapitalized(
         message,
-      )}. Fix it here or in the lines before.`;
+      )}. Check this line and the lines before it.`;
 }
 
-/** Two lines of dashes, say, with nothing in between. */
+/** True for two consecutive `---` lines, for example. */
 function isEmpty({ contents }: Document.Parsed): boolean {
   return contents === null || (isScalar(contents) && contents.value === null);
 }
 
-/** Warnings are about tags and directives, which change what a value means. */
+/**
+ * Warnings count as errors: they concern tags and directives, which change
+ * values.
+ */
 function hasErrors(document: Document.Parsed): boolean {
   return document.errors.length > 0 || document.warnings.length > 0;
 }
@@ -164,7 +166,10 @@ function uncapitalized(text: string): string {
   return (text.charAt(0).toLowerCase() + text.slice(1)).replace(/\.$/, '');
 }
 
-/** UTF-8 bytes; not counted out where the characters alone are too many. */
+/**
+ * Returns the UTF-8 size, without encoding a text that is clearly over the
+ * limit.
+ */
 function byteLength(text: string, limit: number): number {
   return text.length > limit
     ? text.length

@@ -14,10 +14,10 @@ import {
 } from './nodes';
 import { Path } from '../path';
 
-/** A thing that YAML allows and a pipeline document does not. */
+/** Valid YAML that pipeline documents do not support. */
 export type NodeProblem = { path: Path; offset: number; message: string };
 
-/** Values that aliases may add to a document, in all. */
+/** Maximum number of values that aliases can add to a document. */
 const MAX_ALIASED = 10_000;
 const MAX_DEPTH = 64;
 
@@ -25,7 +25,7 @@ class Conversion {
   readonly problems: NodeProblem[] = [];
   readonly inexact: Path[] = [];
   readonly #open = new Set<unknown>();
-  /** The alias of the document itself that is being followed. */
+  /** The outermost alias that is being expanded. */
   #outermost?: { node: unknown; path: Path };
   #aliased = 0;
 
@@ -34,7 +34,7 @@ class Conversion {
   convert(node: unknown, path: Path, aliased: boolean): unknown {
     charge(0.5 + path.length / 50);
     if (aliased && ++this.#aliased > MAX_ALIASED) {
-      this.#tellFlood(node, path);
+      this.#reportAliasLimit(node, path);
       return undefined;
     }
     if (isAlias(node)) {
@@ -47,7 +47,11 @@ class Conversion {
       return null;
     }
     if (path.length > MAX_DEPTH) {
-      this.#tell(node, path, 'This is nested too deeply. Make it flatter.');
+      this.#report(
+        node,
+        path,
+        'The document is nested too deeply. Reduce the nesting.',
+      );
       return undefined;
     }
     this.#open.add(node);
@@ -63,37 +67,42 @@ class Conversion {
   #alias(node: { source: string }, path: Path, within: boolean): unknown {
     const target = resolved(node, this.anchors);
     if (target === undefined) {
-      const message = `There is no anchor \`&${
+      const message = `Unknown anchor \`&${
         node.source
-      }\` before this. Define it further up, or write the value out. If it is text, put it in quotes: ${quoted(
+      }\`. Define it earlier, or inline the value. If this is text, quote it: ${quoted(
         `*${node.source}`,
       )}.`;
-      this.#tell(node, path, message);
+      this.#report(node, path, message);
       return undefined;
     }
     if (this.#open.has(target)) {
-      const message = `\`*${node.source}\` refers to a value that contains it. Write the value out.`;
-      this.#tell(node, path, message);
+      const message = `\`*${node.source}\` refers to a value that contains it. Inline the value.`;
+      this.#report(node, path, message);
       return undefined;
     }
-    return this.#within(node, path, within, () =>
+    return this.#trackAlias(node, path, within, () =>
       this.convert(target, path, true),
     );
   }
 
-  /** Remembers the alias that a person would look at. */
-  #within<T>(node: unknown, path: Path, within: boolean, convert: () => T): T {
+  /** Tracks the outermost alias, for error positions. */
+  #trackAlias<T>(
+    node: unknown,
+    path: Path,
+    within: boolean,
+    convert: () => T,
+  ): T {
     if (!within) {
       this.#outermost = { node, path };
     }
     return convert();
   }
 
-  #tellFlood(node: unknown, path: Path) {
+  #reportAliasLimit(node: unknown, path: Path) {
     if (this.#aliased === MAX_ALIASED + 1) {
-      const message = `The aliases of this document stand for more than ${MAX_ALIASED} values. Use fewer of them.`;
+      const message = `The aliases in this document expand to more than ${MAX_ALIASED} values. Use fewer aliases.`;
       const place = this.#outermost ?? { node, path };
-      this.#tell(place.node, place.path, message);
+      this.#report(place.node, place.path, message);
     }
   }
 
@@ -115,7 +124,7 @@ class Conversion {
     }
     for (const pair of map.items) {
       if (isMergeKey(pair.key)) {
-        this.#within(pair.value, path, aliased, () =>
+        this.#trackAlias(pair.value, path, aliased, () =>
           this.#merge(pair, path, own),
         );
       }
@@ -130,40 +139,37 @@ class Conversion {
   ): string | undefined {
     const key = keyText(pair.key);
     if (key === undefined) {
-      this.#tell(
+      this.#report(
         pair.key ?? pair.value,
         path,
-        'A key must be text. Write `key: value`.',
+        'A key must be text. Use `key: value`.',
       );
       return undefined;
     }
     if (key === '__proto__') {
-      this.#tell(
+      this.#report(
         pair.key,
         [...path, key],
-        'This key cannot be used. Remove it.',
+        'This key is reserved. Remove it.',
       );
       return undefined;
     }
     if (own.has(key)) {
-      const message = `The key ${shown(
-        key,
-      )} appears twice. Remove one of the two.`;
-      this.#tell(pair.key, [...path, key], message);
+      const message = `Duplicate key ${shown(key)}. Remove one of the two.`;
+      this.#report(pair.key, [...path, key], message);
       return undefined;
     }
     return key;
   }
 
-  /** Keys that are there already win over merged ones. */
+  /** Existing keys take precedence over merged ones. */
   #merge(pair: Pair, path: Path, own: Map<string, unknown>) {
     for (const source of mergedMaps(pair, this.anchors)) {
       const value = this.convert(source, path, true);
       if (value === null || typeof value !== 'object' || Array.isArray(value)) {
         if (value !== undefined) {
-          const message =
-            '`<<` merges the keys of a map. Give it an alias of a map.';
-          this.#tell(pair.key, path, message);
+          const message = '`<<` can only merge a map. Use an alias of a map.';
+          this.#report(pair.key, path, message);
         }
         continue;
       }
@@ -175,18 +181,17 @@ class Conversion {
     }
   }
 
-  #tell(node: unknown, path: Path, message: string) {
+  #report(node: unknown, path: Path, message: string) {
     this.problems.push({ path, offset: offsetOf(node) ?? 0, message });
   }
 }
 
 /**
- * The value of a document as plain JSON. What JSON does not have is told and
- * left out: other keys than text, values that contain themselves, and aliases
- * that multiply a few lines into a flood of values.
+ * Converts a document to plain JSON. Reports and omits unsupported keys,
+ * recursive values and excessive alias expansion.
  *
- * @returns also where numbers are that, written again, would be another text,
- * or that JSON does not have
+ * @returns the value, the problems, and the paths of numbers that are not
+ * finite or do not round-trip to their source text
  */
 export function toValue(
   document: Document.Parsed,
