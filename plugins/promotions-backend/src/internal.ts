@@ -80,6 +80,7 @@ export {
   type EventLimits,
   EventReceiver,
 } from './integrations/events/EventReceiver';
+/** @internal */
 export { createRevisionMatcher } from './integrations/probes/RevisionMatcher';
 /** @internal */
 export { type KnownSender } from './integrations/events/Sender';
