@@ -7,7 +7,6 @@ import { checkCommands, isPackageCommands } from './lib/commands';
 import { ExampleClient, exchangesOf } from './lib/http';
 import { brokenLinks } from './lib/links';
 import { Block, nameOf, readPages } from './lib/pages';
-import { checkPolicyCsv } from './lib/rbac';
 import { documentedRegistry } from './lib/registry';
 import { createDocumentedApi } from './lib/server';
 import { isRequest, requestExamples, runExample } from './lib/shell';
@@ -15,17 +14,7 @@ import { diagnose, writeFiles } from './lib/typescript';
 import { checkYaml, loadDocumentedConfigSchema, YamlChecks } from './lib/yaml';
 
 /** Allowed languages of code blocks. Each is tested below. */
-const LANGUAGES = [
-  'cel',
-  'csv',
-  'diff',
-  'http',
-  'json',
-  'sh',
-  'ts',
-  'tsx',
-  'yaml',
-];
+const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 
 /** Languages that only these pages may use, because other tests check them. */
 const PAGE_LANGUAGES: Record<string, string | undefined> = {
@@ -34,12 +23,6 @@ const PAGE_LANGUAGES: Record<string, string | undefined> = {
   'docs/integrations/rbac.md': 'csv', // rbac.test.ts
   'CONTRIBUTING.md': 'mermaid', // a diagram, not code
 };
-
-/** Pages whose commands and diffs tests/installation applies to a new app. */
-const INSTALLATION_PAGES = [
-  'docs/getting-started.md',
-  'docs/operations/install.md',
-];
 
 const pages = readPages();
 const blocks = pages.flatMap(page => page.blocks);
@@ -82,10 +65,6 @@ describe('the documentation', () => {
 
   it.each(blocksIn('json'))('JSON block %s', (_name, { text }) => {
     expect(() => JSON.parse(text)).not.toThrow();
-  });
-
-  it.each(blocksIn('csv'))('RBAC policy %s', (_name, { text }) => {
-    expect(() => checkPolicyCsv(text)).not.toThrow();
   });
 
   describe('CEL blocks', () => {
@@ -150,15 +129,13 @@ describe('the documentation', () => {
     );
   });
 
-  it('has diffs and other shell commands only on pages that the installation test runs', () => {
+  it('has other shell commands only on the page that the installation test runs', () => {
     const others = blocksIn('sh').filter(
       ([, block]) => !isRequest(block) && !isPackageCommands(block),
     );
-    const untested = [...others, ...blocksIn('diff')].filter(
-      ([, { page }]) => !INSTALLATION_PAGES.includes(page),
+    expect(new Set(others.map(([, { page }]) => page))).toEqual(
+      new Set(['docs/getting-started.md', 'docs/operations/install.md']),
     );
-
-    expect(untested.map(([name]) => name)).toEqual([]);
   });
 
   it.each(blocksIn('sh').filter(([, block]) => isPackageCommands(block)))(

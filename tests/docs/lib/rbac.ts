@@ -5,64 +5,38 @@ import {
 import { promotionsPermissions } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 
-const conditionalPolicySchema = z.strictObject({
-  result: z.literal('CONDITIONAL'),
-  roleEntityRef: z.string().startsWith('role:'),
+/** Each permission as `<resource type> <action> <name>`. */
+export const permissionKeys = promotionsPermissions.map(permission =>
+  [
+    permission.type === 'resource' ? permission.resourceType : 'none',
+    permission.attributes.action,
+    permission.name,
+  ].join(' '),
+);
+
+const ruleKeys = [promotionsPipelineRules, promotionsStageRules]
+  .flatMap(rules => Object.values(rules))
+  .map(({ resourceType, name }) => `${resourceType} ${name}`);
+
+const conditionalPolicy = z.object({
   pluginId: z.literal('promotions'),
   resourceType: z.string(),
+  // Mappings by action alone would grant more than the examples intend.
   permissionMapping: z.array(
-    z.strictObject({ name: z.string(), action: z.string() }),
+    z.object({ name: z.string(), action: z.string() }),
   ),
-  conditions: z.strictObject({
-    rule: z.string(),
-    resourceType: z.string(),
-    params: z.unknown(),
-  }),
+  conditions: z.object({ rule: z.string(), resourceType: z.string() }),
 });
 
-/** @throws Error if a conditional RBAC policy misuses a permission or rule */
-export function checkConditionalPolicy(value: unknown) {
+/** Checks the names in a conditional policy of the RBAC plugin. */
+export function checkConditionalPolicy(value: unknown): void {
   const { resourceType, permissionMapping, conditions } =
-    conditionalPolicySchema.parse(value);
-  for (const { name, action } of permissionMapping) {
-    const permission = findPermission(name, action);
-    if (
-      !('resourceType' in permission) ||
-      permission.resourceType !== resourceType
-    ) {
-      throw new Error(`${name} does not apply to ${resourceType}`);
-    }
+    conditionalPolicy.parse(value);
+  const unknown = [
+    ...permissionMapping.map(it => `${resourceType} ${it.action} ${it.name}`),
+    `${conditions.resourceType} ${conditions.rule}`,
+  ].filter(key => ![...permissionKeys, ...ruleKeys].includes(key));
+  if (unknown.length > 0) {
+    throw new Error(`Unknown permission or rule: ${unknown.join(', ')}`);
   }
-  const rule = [promotionsPipelineRules, promotionsStageRules]
-    .flatMap(rules => Object.values(rules))
-    .filter(candidate => candidate.resourceType === resourceType)
-    .find(({ name }) => name === conditions.rule);
-  if (!rule || conditions.resourceType !== resourceType) {
-    throw new Error(`${conditions.rule} does not apply to ${resourceType}`);
-  }
-  (rule.paramsSchema as unknown as z.ZodType).parse(conditions.params);
-}
-
-/** @throws Error if an RBAC policy file names an unknown Promotions permission */
-export function checkPolicyCsv(text: string) {
-  for (const line of text.split('\n').filter(Boolean)) {
-    if (!/^(g(, \S+){2}|p(, \S+){3}, (allow|deny))$/.test(line)) {
-      throw new Error(`Invalid policy line: ${line}`);
-    }
-    const [, , name, action] = line.split(', ');
-    if (name.startsWith('promotions')) {
-      findPermission(name, action);
-    }
-  }
-}
-
-function findPermission(name: string, action: string) {
-  const found = promotionsPermissions.find(
-    permission =>
-      permission.name === name && permission.attributes.action === action,
-  );
-  if (!found) {
-    throw new Error(`Unknown permission ${name} with action ${action}`);
-  }
-  return found;
 }

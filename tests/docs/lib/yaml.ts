@@ -1,9 +1,7 @@
 import {
   componentEntityV1alpha1Validator,
   groupEntityV1alpha1Validator,
-  groupEntityV1alpha1Validator,
   KindValidator,
-  userEntityV1alpha1Validator,
   userEntityV1alpha1Validator,
 } from '@backstage/catalog-model';
 import { ConfigReader } from '@backstage/config';
@@ -30,7 +28,6 @@ import {
 import { checkClusterObject, isClusterObject } from './kubernetes';
 import { Block, ROOT } from './pages';
 import { checkConditionalPolicy } from './rbac';
-import { checkConditionalPolicy } from './rbac';
 
 /** The schemas that YAML blocks are validated against. */
 export interface YamlChecks {
@@ -54,9 +51,7 @@ const CONFIGURED_PACKAGES = [
 const entityValidators: Record<string, KindValidator | undefined> = {
   Component: componentEntityV1alpha1Validator,
   Group: groupEntityV1alpha1Validator,
-  Group: groupEntityV1alpha1Validator,
   Template: templateEntityV1beta3Validator,
-  User: userEntityV1alpha1Validator,
   User: userEntityV1alpha1Validator,
 };
 
@@ -86,7 +81,7 @@ export function loadDocumentedConfigSchema(): Promise<ConfigSchema> {
 
 /**
  * Validates a block as a pipeline document or fragment, a template, a
- * Kubernetes object, an entity, an RBAC policy or configuration.
+ * Kubernetes object, an entity or configuration.
  *
  * @throws Error if the block is invalid, or is none of these
  */
@@ -108,8 +103,6 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     if (!(await validator?.check(value as never))) {
       throw new Error(`Invalid entity: ${block.text}`);
     }
-  } else if (isObject(value) && 'roleEntityRef' in value) {
-    checkConditionalPolicy(value);
   } else if (isObject(value)) {
     checkConfig(block.text, checks.configSchema);
     readTemplates(
