@@ -22,6 +22,12 @@ const SCREENSHOT = path.resolve(
   '../../.test-results/installation/tab.png',
 );
 
+/** Matches the response to a caller who lacks the permission. */
+const lacks =
+  (permission: string) => (error: { statusCode?: number; cause?: Error }) =>
+    error.statusCode === 403 &&
+    Boolean(error.cause?.message.includes(permission));
+
 /** Follows Getting started in an app, with the page's own commands and files. */
 export class GettingStarted {
   #remote?: Remote;
@@ -143,7 +149,7 @@ export class GettingStarted {
     const approval = { ...promotion, gate, decision: 'approve' as const };
     await assert.rejects(
       owner.api.approve(owner.id, approval),
-      /promotions\.gate\.approve/,
+      lacks('promotions.gate.approve'),
     );
     await assert.rejects(
       owner.api.overrideGates(owner.id, {
@@ -152,7 +158,7 @@ export class GettingStarted {
         reason: 'Urgent',
         expiresAt: new Date(Date.now() + 600_000).toISOString(),
       }),
-      /promotions\.gate\.override/,
+      lacks('promotions.gate.override'),
     );
     assert.match(await this.#remote!.file('prod/values.yaml'), /none/);
 
