@@ -2,30 +2,34 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { LeaseLostError, Store, WorkRef } from '../../database/Store';
 import { Halt, throwIfHalted } from '../worker/halt';
 
-/** Of the time of a lease; later nobody can be sure to hold it. */
+/**
+ * Fraction of the lease duration after which an unrenewed lease counts as lost.
+ */
 const CERTAIN = 0.9;
-/** Of the time of a lease; later it is asked for before each outside effect. */
+/**
+ * Fraction of the lease duration after which a side effect must renew it first.
+ */
 const FRESH = 0.6;
 
 interface Reading {
-  /** Milliseconds that only ever grow. */
+  /** Monotonic time in milliseconds. */
   elapsed: number;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the Unix epoch. */
   wall: number;
 }
 
 /**
- * Keeps the lease on a promotion or task, and notices when its work has to
- * end: an abort was asked for, or the lease is lost, or may be, because the
- * store does not answer.
+ * Renews the lease on a promotion or task. Halts the work when an abort is
+ * requested, when the lease is lost, or when it may have expired because the
+ * database does not respond.
  */
 export class LeaseRenewer {
   readonly #controller = new AbortController();
   #timer?: NodeJS.Timeout;
   #deadline?: NodeJS.Timeout;
   #stopped = false;
-  /** Readings of both clocks before the lease was last extended for sure. */
-  #since?: Reading;
+  /** Clock readings taken before the last successful renewal. */
+  #renewedAt?: Reading;
 
   constructor(
     private readonly options: {
@@ -34,7 +38,7 @@ export class LeaseRenewer {
       fence: number;
       leaseMs: number;
       now: () => Date;
-      /** Milliseconds that only ever grow; default: `performance.now`. */
+      /** Monotonic clock in milliseconds. Defaults to `performance.now`. */
       elapsed?: () => number;
       logger: LoggerService;
     },
@@ -45,17 +49,17 @@ export class LeaseRenewer {
     return this.#controller.signal;
   }
 
-  /** What both clocks say, to be read before a lease is taken or extended. */
+  /** Reads both clocks. Call before acquiring or renewing a lease. */
   static read(now: () => Date, elapsed = () => performance.now()): Reading {
     return { elapsed: elapsed(), wall: now().getTime() };
   }
 
-  /** @param before - read before the lease was taken */
+  /** @param before - the reading taken before the lease was acquired */
   start(before: Reading) {
-    this.#held(before);
+    this.#recordRenewal(before);
   }
 
-  /** Extends the lease now, and sees whether an abort was asked for. */
+  /** Renews the lease now, and halts the work if an abort was requested. */
   async check(): Promise<void> {
     clearTimeout(this.#timer);
     if (this.#stopped) {
@@ -70,7 +74,7 @@ export class LeaseRenewer {
         now(),
         leaseMs,
       );
-      this.#held(before);
+      this.#recordRenewal(before);
       if (abortRequested) {
         this.halt('abort');
       }
@@ -79,25 +83,24 @@ export class LeaseRenewer {
         this.halt('lost');
       } else {
         logger.warn(
-          `The lease on ${work.kind} ${work.id} could not be extended; it is tried again`,
+          `Failed to renew the lease on ${work.kind} ${work.id}; retrying`,
           error as Error,
         );
-        this.#arm();
+        this.#scheduleRenewal();
       }
     }
   }
 
   /**
-   * Resolves when this worker is sure to hold the work for some time to come:
-   * at once where the lease was extended lately, else after it was extended
-   * now. A process may have been paused for any time before it asks, during
-   * which no timer of it told anybody.
+   * Ensures that the lease stays valid for a while, renewing it unless it was
+   * renewed recently. The timers alone are not enough: they do not fire while
+   * the process is paused.
    *
-   * @throws LeaseLostError or Halt when the work is not to go on
+   * @throws LeaseLostError or Halt if the work must stop
    */
   async confirm(): Promise<void> {
     if (this.#stopped) {
-      // It has ended, or was given back.
+      // The work has ended or was released.
       this.halt('lost');
     }
     throwIfHalted(this.signal);
@@ -107,23 +110,23 @@ export class LeaseRenewer {
     await Promise.race([this.check(), this.#halted()]);
     throwIfHalted(this.signal);
     if (!this.#isFresh()) {
-      // The store did not answer, or the process was paused once more.
+      // The database did not respond, or the process was paused again.
       this.halt('lost');
       throwIfHalted(this.signal);
     }
   }
 
   /**
-   * The same for what has to be done although an abort was asked for.
+   * Like `confirm`, for cleanup that must run even after an abort.
    *
-   * @throws LeaseLostError when the work is held by somebody else, or may be
+   * @throws LeaseLostError if another worker may own the lease
    */
   async confirmHeld(): Promise<void> {
     if (!this.#stopped && !this.#isFresh()) {
       await this.check();
     }
     if (this.#stopped || !this.#isFresh()) {
-      throw new LeaseLostError('It may be held by another worker.');
+      throw new LeaseLostError('Another worker may own the lease.');
     }
   }
 
@@ -138,15 +141,15 @@ export class LeaseRenewer {
   }
 
   /**
-   * By both clocks: one of them stands still while the machine sleeps, the
-   * other may be set.
+   * Uses both clocks: the monotonic one stops while the machine sleeps, and the
+   * wall clock can be adjusted.
    */
   #isFresh(): boolean {
-    if (!this.#since) {
+    if (!this.#renewedAt) {
       return false;
     }
     const now = this.#read();
-    const { elapsed, wall } = this.#since;
+    const { elapsed, wall } = this.#renewedAt;
     const passed = Math.max(now.elapsed - elapsed, Math.abs(now.wall - wall));
     return passed < this.options.leaseMs * FRESH;
   }
@@ -161,12 +164,12 @@ export class LeaseRenewer {
     });
   }
 
-  #held(since: Reading) {
-    if (this.#since && this.#since.elapsed > since.elapsed) {
-      // A later answer has come first.
+  #recordRenewal(since: Reading) {
+    if (this.#renewedAt && this.#renewedAt.elapsed > since.elapsed) {
+      // A later renewal has already completed.
       return;
     }
-    this.#since = since;
+    this.#renewedAt = since;
     clearTimeout(this.#deadline);
     if (this.#stopped) {
       return;
@@ -174,10 +177,10 @@ export class LeaseRenewer {
     const passed = this.#read().elapsed - since.elapsed;
     const rest = this.options.leaseMs * CERTAIN - passed;
     this.#deadline = setTimeout(() => this.halt('lost'), Math.max(0, rest));
-    this.#arm();
+    this.#scheduleRenewal();
   }
 
-  #arm() {
+  #scheduleRenewal() {
     clearTimeout(this.#timer);
     if (!this.#stopped) {
       this.#timer = setTimeout(

@@ -7,38 +7,37 @@ import {
 } from '../../database/promotions/stepLogs';
 import { messageOf } from '../../lib/messageOf';
 
-/** Where the lines of one promotion or task go. */
 export interface LogSinkOptions {
-  /** Stores lines, in the order in which they are given. */
+  /** Stores lines in order. */
   append(lines: NewLogLine[]): Promise<void>;
   now(): Date;
-  /** The backend's own. */
+  /** The backend's logger. */
   logger: LoggerService;
-  /** Milliseconds after which a line is stored at the latest; default 500. */
+  /** Maximum delay before a line is stored. Defaults to 500. */
   flushMs?: number;
-  /** What the store keeps; it is no use to hand it more. */
+  /** The database's log limits. Anything beyond them is not sent. */
   limits?: LogLimits;
 }
 
-/** Lines that wait to be stored are stored at once when they are so many. */
+/** Number of buffered lines that triggers an immediate flush. */
 const FULL = 200;
-/** Characters that may wait to be stored; more come only faster than that. */
+/** Maximum size of the buffer in characters. Further lines are dropped. */
 const MAX_WAITING = 8 * 1024 * 1024;
 
 type Level = NewLogLine['level'];
 
 /**
- * Takes what the steps of one promotion or task write, and stores it a little
- * later, several lines at once. Steps never wait for it and are never ended by
- * it: what cannot be stored is tried again, as long as there is room.
+ * Buffers the step logs of one promotion or task and stores them in batches.
+ * Logging never blocks or fails a step: failed writes are retried while the
+ * buffer has room.
  */
 export class LogSink {
   #lines: NewLogLine[] = [];
-  /** Characters of the lines that wait. */
-  #waiting = 0;
-  #taken = 0;
-  /** How many lines there was no room for, and the last of them. */
-  #lost?: Loss;
+  /** Size of the buffer in characters. */
+  #bufferSize = 0;
+  #accepted = 0;
+  /** Number of dropped lines, and the last of them. */
+  #dropped?: Loss;
   #timer?: NodeJS.Timeout;
   #writing?: Promise<void>;
   readonly #limits: LogLimits;
@@ -47,17 +46,19 @@ export class LogSink {
     this.#limits = options.limits ?? DEFAULT_LOG_LIMITS;
   }
 
-  /** A logger that writes to this and to the backend's logger alike. */
+  /**
+   * Returns a logger that writes to both this sink and the backend's logger.
+   */
   loggerFor(
     step: { index: number; attempts: number },
-    beside: LoggerService,
+    backendLogger: LoggerService,
     labels: JsonObject = {},
   ): LoggerService {
     const write =
       (level: Level): LoggerService['info'] =>
       (message, meta) => {
-        beside[level](message, meta);
-        this.#take({
+        backendLogger[level](message, meta);
+        this.#enqueue({
           step: step.index,
           attempt: step.attempts,
           at: this.options.now().toISOString(),
@@ -71,17 +72,17 @@ export class LogSink {
       info: write('info'),
       debug: write('debug'),
       child: more =>
-        this.loggerFor(step, beside.child(more), { ...labels, ...more }),
+        this.loggerFor(step, backendLogger.child(more), { ...labels, ...more }),
     };
   }
 
-  /** Stores what has come so far. Never throws. */
+  /** Stores all buffered lines. Never throws. */
   async flush(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    // What is being written now may be less than all.
+    // The write in progress may not include the latest lines.
     await this.#writing;
-    if (this.#lines.length > 0 || this.#lost) {
+    if (this.#lines.length > 0 || this.#dropped) {
       this.#writing ??= this.#write().finally(() => {
         this.#writing = undefined;
       });
@@ -89,27 +90,28 @@ export class LogSink {
     }
   }
 
-  #take(line: NewLogLine) {
-    // One more than are kept, by which the store sees that there were more.
-    if (this.#taken > this.#limits.logLines) {
+  #enqueue(line: NewLogLine) {
+    // Accept one line over the limit, so that the database marks the log as
+    // truncated.
+    if (this.#accepted > this.#limits.logLines) {
       return;
     }
-    if (this.#waiting + line.message.length > MAX_WAITING) {
-      this.#lost = { count: (this.#lost?.count ?? 0) + 1, last: line };
-      this.#arm();
+    if (this.#bufferSize + line.message.length > MAX_WAITING) {
+      this.#dropped = { count: (this.#dropped?.count ?? 0) + 1, last: line };
+      this.#scheduleFlush();
       return;
     }
-    this.#taken += 1;
-    this.#waiting += line.message.length;
+    this.#accepted += 1;
+    this.#bufferSize += line.message.length;
     this.#lines.push(line);
     if (this.#lines.length >= FULL && !this.#writing) {
       void this.flush();
     } else {
-      this.#arm();
+      this.#scheduleFlush();
     }
   }
 
-  #arm() {
+  #scheduleFlush() {
     this.#timer ??= setTimeout(
       () => void this.flush(),
       this.options.flushMs ?? 500,
@@ -119,20 +121,17 @@ export class LogSink {
   async #write(): Promise<void> {
     const { append, logger } = this.options;
     const lines = [...this.#lines];
-    const lost = this.#lost;
+    const lost = this.#dropped;
     try {
       await append(lost ? [...lines, lossOf(lost)] : lines);
       this.#lines.splice(0, lines.length);
-      this.#lost = without(this.#lost, lost);
+      this.#dropped = without(this.#dropped, lost);
       lines.forEach(({ message }) => {
-        this.#waiting -= message.length;
+        this.#bufferSize -= message.length;
       });
     } catch (error) {
-      logger.warn(
-        'What steps wrote could not be stored; it is tried again',
-        error as Error,
-      );
-      this.#arm();
+      logger.warn('Failed to store step logs; retrying', error as Error);
+      this.#scheduleFlush();
     }
   }
 }
@@ -146,29 +145,30 @@ function lossOf({ count, last }: Loss): NewLogLine {
   return {
     ...last,
     level: 'warn',
-    message: `${count} lines were left out here, because they came faster than they could be stored.`,
+    message: `${count} lines were dropped because they were logged faster than they could be stored.`,
   };
 }
 
-/** What has been lost since some of it was told. */
+/** Subtracts the dropped lines that have already been reported. */
 function without(lost: Loss | undefined, told: Loss | undefined) {
   const count = (lost?.count ?? 0) - (told?.count ?? 0);
   return lost && count > 0 ? { ...lost, count } : undefined;
 }
 
-/** What people read of it: the message, then what was said beside it. */
+/** Formats a log line: the message, followed by its error or metadata. */
 function lineOf(
   message: string,
   meta: Error | JsonObject | undefined,
   labels: JsonObject,
   length: number,
 ): string {
-  const beside = meta instanceof Error ? labels : { ...labels, ...meta };
+  const fields = meta instanceof Error ? labels : { ...labels, ...meta };
   const parts = [
     message,
     ...(meta instanceof Error ? [messageOf(meta)] : []),
-    ...(Object.keys(beside).length > 0 ? [JSON.stringify(beside)] : []),
+    ...(Object.keys(fields).length > 0 ? [JSON.stringify(fields)] : []),
   ];
-  // One more than are kept, by which the store sees that it was longer.
+  // Keep one character over the limit, so that the database marks the line as
+  // truncated.
   return parts.join(' ').slice(0, length + 1);
 }

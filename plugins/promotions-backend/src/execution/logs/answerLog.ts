@@ -3,9 +3,9 @@ import { AttemptOutcome, hasFailed } from '../retries/attempt';
 import { WorkPass } from '../worker/pass';
 
 /**
- * What a step said stands in its record only until it says something else; in
- * its log it stays, with what earlier attempts said. Of one that only says
- * again what it is waiting for, once is enough. Secrets have been taken out.
+ * Copies the message of a result to the step's log, because the step record
+ * keeps only the latest one. A repeated `Running` message is logged once.
+ * Secrets are already masked.
  */
 export function logAnswer(
   { ref, host }: WorkPass,

@@ -33,26 +33,23 @@ import { messageOf } from '../../lib/messageOf';
 import { addDiffs } from './fileDiffs';
 import { previewHost, PreviewSurroundings, Seen } from './previewHost';
 
-/** Previews that run at the same time; others wait for their turn. */
 const AT_ONCE = 4;
 
-/** Milliseconds. */
 const LONGEST = 30_000;
-/** What of it steps have to stop, once they are told to. */
+/** The part of the timeout that is reserved for steps to stop. */
 const GRACE = 2_000;
 
 const TOO_LONG =
-  'The preview took too long and was stopped. The promotion itself has more time.';
+  'The preview timed out. The promotion itself has a longer timeout.';
 
-/** What {@link Previewer} needs. */
 export interface PreviewerOptions extends PreviewSurroundings {
   access: PipelineAccess;
   longestMs?: number;
 }
 
-/** Runs the first steps of promotions that nobody has asked for. */
+/** Previews a promotion by running its first steps without side effects. */
 export class Previewer {
-  readonly #turn = pLimit(AT_ONCE);
+  readonly #limit = pLimit(AT_ONCE);
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: PreviewerOptions) {}
@@ -62,10 +59,10 @@ export class Previewer {
   }
 
   /**
-   * How a promotion would change files.
+   * Returns the file changes that a promotion would make.
    *
-   * @throws InputError for a stage or freight that the pipeline does not have
-   * @throws ConflictError when the pipeline is archived
+   * @throws InputError if the stage or freight is not in the pipeline
+   * @throws ConflictError if the pipeline is archived
    */
   async preview(
     pipelineId: string,
@@ -73,7 +70,7 @@ export class Previewer {
     actor: Actor,
   ): Promise<Preview> {
     const work = await this.#plan(pipelineId, request, actor);
-    return this.#turn(() => this.#run(work));
+    return this.#limit(() => this.#run(work));
   }
 
   async #plan(
@@ -124,7 +121,7 @@ export class Previewer {
       work,
       halt,
       graceMs: GRACE,
-      // Then the working directory goes.
+      // Collect the diffs before the working directory is removed.
       finish: () => addDiffs(files, seen, halt),
     });
     try {
@@ -134,28 +131,34 @@ export class Previewer {
       }
       return { files, ...toldOf(work, seen, halt) };
     } catch (error) {
-      return { files: [], message: this.#whyNot(error, halt) };
+      return { files: [], message: this.#errorMessage(error, halt) };
     } finally {
       await new WorkDirs(workDirBase, work).remove().catch(error => {
-        // It goes at the next start.
-        logger.warn('What a preview worked on could not be removed', error);
+        // It is removed at the next startup.
+        logger.warn(
+          'Failed to remove the working directory of a preview',
+          error,
+        );
       });
     }
   }
 
-  #whyNot(error: unknown, halt: AbortSignal): string {
+  #errorMessage(error: unknown, halt: AbortSignal): string {
     if (halt.aborted) {
       return TOO_LONG;
     }
     if (isTerminal(error)) {
       return messageOf(error);
     }
-    this.options.logger.warn('A preview ended early', error as Error);
-    return 'The preview did not succeed. Try again later.';
+    this.options.logger.warn('Preview failed', error as Error);
+    return 'The preview failed. Try again later.';
   }
 }
 
-/** In a promotion, a target may have to wait until the one before it is done. */
+/**
+ * Splits the work by target, so that no target waits for an earlier one as it
+ * would in a promotion.
+ */
 function eachTarget(work: Work, now: Date): Work[] {
   const targets = new Set(work.steps.map(({ target }) => target));
   return [...targets].map(target => ({
@@ -163,12 +166,12 @@ function eachTarget(work: Work, now: Date): Work[] {
     steps: work.steps.map(step =>
       step.target === target
         ? step
-        : endStep(step, 'Skipped', 'It is of another target.', now),
+        : endStep(step, 'Skipped', 'Belongs to another target.', now),
     ),
   }));
 }
 
-/** Why there is no more to see. */
+/** Explains why the preview stopped. */
 function toldOf(
   work: Work,
   { steps, stopped }: Seen,

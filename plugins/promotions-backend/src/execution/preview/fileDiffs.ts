@@ -1,13 +1,13 @@
 import { FileDiff } from '@promotions/backstage-plugin-promotions-common';
 import { Seen } from './previewHost';
 
-/** Characters of one diff, and of all, that people may read. */
+/** Maximum characters of one diff, and of all diffs together. */
 const LONGEST = 100_000;
 const MOST = 1_000_000;
 
 /**
- * Adds how the steps have changed files, without secrets and within limits.
- * None of them is asked twice.
+ * Appends the steps' file changes, masked and truncated. Each step is queried
+ * once.
  */
 export async function addDiffs(
   files: FileDiff[],
@@ -18,7 +18,7 @@ export async function addDiffs(
   for (const [id, { runner, context }] of asked) {
     asked.delete(id);
     const changed = await runner.changedFiles!({ ...context, signal });
-    // Secrets first: what is cut off may not be known for one any more.
+    // Mask before truncating: a partial secret may not be recognized.
     for (const file of context.withoutSecrets(changed)) {
       const diff = wholeLines(file.diff, Math.min(LONGEST, left));
       left -= diff.length;

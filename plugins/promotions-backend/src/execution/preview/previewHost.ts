@@ -11,7 +11,6 @@ import { WorkHost } from '../worker/pass';
 import { Work } from '../../engine/work/work';
 import { WorkSurroundings } from '../worker/workHost';
 
-/** What running a preview needs of the rest of the backend. */
 export type PreviewSurroundings = Pick<
   WorkSurroundings,
   | 'limits'
@@ -26,14 +25,14 @@ export type PreviewSurroundings = Pick<
   registry: Pick<WorkSurroundings['registry'], 'steps'>;
 };
 
-/** What is known of the steps of a preview. */
+/** The state of the steps of a preview. */
 export interface Seen {
   steps: StepRecord[];
-  /** Steps that cannot run in a preview, where one target or the other stopped. */
+  /** IDs of the steps that cannot run in a preview and stopped a target. */
   stopped: Set<string>;
   /**
-   * Steps that know how files have changed, with what they were told. By their
-   * ids, since they are run again where the working directory is built anew.
+   * Steps that can report changed files, with their contexts. Keyed by ID,
+   * because they run again when the working directory is rebuilt.
    */
   asked: Map<string, { runner: StepRunner; context: StepContext<unknown> }>;
 }
@@ -44,7 +43,10 @@ const SECRET_PLACEHOLDER = 'secret-placeholder';
 /** Longer than any preview. */
 const FOR_EVER = 60 * 60_000;
 
-/** Runs the steps of work as a worker does, but stores and changes nothing. */
+/**
+ * Creates a host that runs steps like a worker, but without storing anything or
+ * causing side effects.
+ */
 export function previewHost(
   surroundings: PreviewSurroundings,
   parts: Pick<WorkHost, 'finish' | 'graceMs' | 'halt'> & { work: Work },
@@ -94,7 +96,7 @@ export function previewHost(
     },
     report: async () => {},
     beforeEffect: async () => {
-      throw new TerminalError('A preview changes nothing outside.');
+      throw new TerminalError('A preview cannot change external systems.');
     },
     log: new LogSink({ append: async () => {}, now, logger }),
     limits: surroundings.limits,
@@ -121,7 +123,10 @@ function noting(runner: StepRunner, { asked }: Seen): StepRunner {
   };
 }
 
-/** In place of a step that must not run: what comes after it does not, either. */
+/**
+ * Replaces a step that must not run. It never finishes, so later steps do not
+ * run either.
+ */
 function stopper(
   { uses, description }: StepRunner,
   { stopped }: Seen,

@@ -7,14 +7,14 @@ import { contextOf, renderConfig } from '../stepContext/context';
 import { haltOf, throwIfLost } from '../worker/halt';
 import { EndPhase, WorkHost, WorkPass } from '../worker/pass';
 
-/** How often one step tries, and for how long in all; milliseconds. */
+/** Retry limits: attempts per step, delay between them, and total timeout. */
 const TRIES = 3;
 const PAUSE_MS = 1_000;
 const LONGEST_MS = 30_000;
 
 /**
- * The steps that may have left something open which nobody is to carry out any
- * more: those that were started for what has failed, be it one target alone.
+ * Returns the started steps of failed work, or of failed targets, that may have
+ * left something open, such as a pull request.
  */
 export function toWithdraw(
   pass: Pick<WorkPass, 'host' | 'plan' | 'steps'>,
@@ -32,7 +32,7 @@ export function toWithdraw(
   );
 }
 
-/** The page of a promotion, for the comment on what is withdrawn. */
+/** URL of the promotion's page, for the comment on a closed pull request. */
 export function promotionUrl(
   { uiBaseUrl }: Pick<WorkHost, 'uiBaseUrl'>,
   id: string,
@@ -41,11 +41,11 @@ export function promotionUrl(
 }
 
 /**
- * Has steps of work that ends take back what they have left open outside. What
- * cannot be taken back in time is left to people, and told in the log of the
- * step: the end of the work does not depend on it.
+ * Asks steps to close what they left open in external systems. Failures and
+ * timeouts are written to the step's log and do not keep the work from
+ * finishing.
  *
- * @throws LeaseLostError when somebody else holds the work
+ * @throws LeaseLostError if another worker owns the lease
  */
 export async function withdraw(
   pass: WorkPass,
@@ -55,10 +55,10 @@ export async function withdraw(
   const { host } = pass;
   const stop = new AbortController();
   const timer = setTimeout(
-    () => stop.abort(new Error('It took too long.')),
+    () => stop.abort(new Error('Cleanup timed out.')),
     LONGEST_MS,
   );
-  // That it is aborted is no reason to leave off, but why this is done.
+  // Keep going on an abort: it is the reason for the cleanup.
   const onHalt = () => {
     const halt = haltOf(host.halt);
     if (halt && halt.kind !== 'abort') {
@@ -116,9 +116,7 @@ async function withdrawStep(
       if (tried >= TRIES || signal.aborted) {
         host.log
           .loggerFor(step, host.logger)
-          .warn(
-            `What it left open could not be cleaned up: ${messageOf(error)}`,
-          );
+          .warn(`Cleanup failed: ${messageOf(error)}`);
         return;
       }
       await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);

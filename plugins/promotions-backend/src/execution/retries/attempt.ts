@@ -2,14 +2,13 @@ import { ifInTime, LONGEST_TIMER } from '../../lib/inTime';
 import { Halt, haltOf } from '../worker/halt';
 import { resultOfError, StepAnswer } from './result';
 
-/** How an attempt ended. */
 export type AttemptOutcome =
   | { kind: 'result'; result: StepAnswer }
   | { kind: 'timedOut' }
-  /** `settled` is false when the runner goes on although it was told to stop. */
+  /** `settled` is false if the runner did not stop within the grace period. */
   | { kind: 'halted'; halt: Halt; settled: boolean };
 
-/** Whether the runner has answered, or thrown, that it has failed. */
+/** Whether the runner returned a failure or threw. */
 export function hasFailed(outcome: AttemptOutcome): boolean {
   return (
     outcome.kind === 'result' &&
@@ -18,14 +17,13 @@ export function hasFailed(outcome: AttemptOutcome): boolean {
 }
 
 /**
- * Runs a step once, until it answers, its time is over, or the pass has to
- * end. In the latter cases the runner's signal is aborted, and it gets
- * `graceMs` to clean up.
+ * Runs a step once, until it returns, times out or is halted. On a timeout or
+ * halt, the runner's signal is aborted and it has `graceMs` to clean up.
  *
- * A step that succeeded before it noticed a halt has succeeded: its effect is
- * there. Past its time it has not.
+ * A success during the grace period of a halt counts, because the side effect
+ * has happened. A success after the timeout does not.
  *
- * @param attempt - never has to settle, and may throw anything
+ * @param attempt - may never settle, and may throw anything
  */
 export async function runAttempt(
   attempt: (signal: AbortSignal) => Promise<StepAnswer>,
@@ -58,7 +56,7 @@ export async function runAttempt(
   }
 }
 
-/** Never rejects: what is thrown, at once or later, is a result too. */
+/** Never rejects: synchronous and asynchronous errors become results. */
 async function start(
   attempt: (signal: AbortSignal) => Promise<StepAnswer>,
   signal: AbortSignal,

@@ -24,7 +24,7 @@ import { resultOfError, StepAnswer } from './result';
 import { decideStartWithSecrets } from '../secrets/secrets';
 import { definitionOf, nameOf } from '../../engine/work/work';
 
-/** A step that can be attempted. */
+/** A step that is ready to run. */
 interface Attempt extends RenderedConfig {
   index: number;
   runner: StepRunner;
@@ -32,9 +32,10 @@ interface Attempt extends RenderedConfig {
 }
 
 /**
- * Looks at one step: asks its condition if it has not started, and makes one
- * attempt. When this returns the step has ended, waits (`wakeAt`), or the pass
- * has to end.
+ * Makes one attempt at a step, after evaluating its `if` when it has not
+ * started. On return the step has ended, is scheduled for a retry or poll
+ * (`wakeAt`), or the pass is halted. `endAttempt` decides whether and when to
+ * retry.
  */
 export async function performStep(
   pass: WorkPass,
@@ -46,7 +47,7 @@ export async function performStep(
   }
 }
 
-/** Undefined when the step has ended without being started. */
+/** Returns undefined if the step ended without running. */
 async function prepare(
   pass: WorkPass,
   index: number,
@@ -64,7 +65,7 @@ async function prepare(
     const runner = host.runner(step.uses);
     if (!runner) {
       throw new RenderError(
-        `There is no kind of step called '${step.uses}'. Install the module that provides it, or correct the name.`,
+        `Unknown step '${step.uses}'. Install the module that provides it, or correct the name.`,
       );
     }
     const abandoned = whyAbandoned(step);
@@ -88,7 +89,7 @@ async function prepare(
   }
 }
 
-/** A directory that cannot be made counts as a failure of the step. */
+/** A failure to prepare the directory counts as a failed attempt. */
 async function prepareDirectory(
   pass: WorkPass,
   { index, runner, limits }: Attempt,
@@ -136,11 +137,11 @@ async function makeAttempt(pass: WorkPass, attempt: Attempt): Promise<void> {
         'The working directory was removed while the step was running. It is being rebuilt, and the step will restart.',
       );
   }
-  // Whoever reads that it has ended finds all that it wrote.
+  // Flush first, so that a finished step always has its complete log.
   await host.log.flush();
   throwIfLost(host.halt);
   if (!uprooted) {
-    // Else nothing has answered, as when the process has ended.
+    // Otherwise record nothing, so that the step restarts as after a crash.
     await record(pass, attempt, outcome);
   }
 }
@@ -179,14 +180,14 @@ async function record(
         : `${nameOf(pass)} was aborted, but the step did not stop in time.`,
     );
   } else if (!outcome.settled) {
-    // Whoever takes over must not do so while the runner is at work.
+    // Keep the lease: no other worker may take over while the runner is active.
     throw new Error(`Step '${step.id}' did not stop when the worker stopped`);
   }
 }
 
 /**
- * Conditions are told before the step is stored: should the process end in
- * between, the step is run, and they are told, again.
+ * Reports conditions before storing the step. After a crash in between, the
+ * step runs and reports them again.
  */
 async function recordAnswer(
   pass: WorkPass,
@@ -217,7 +218,7 @@ async function recordAnswer(
   }
 }
 
-/** A step that asks for something that cannot be watched is in error. */
+/** An invalid health check turns the result into an error. */
 function withWatches(
   pass: WorkPass,
   { conditions, healthChecks, left, ...result }: StepAnswer,

@@ -19,10 +19,10 @@ import {
   parseLeft,
 } from '../stepContext/reports';
 
-/** Bytes of JSON that the output of a step may have. */
+/** Default maximum size of a step's output, as JSON. */
 const MAX_OUTPUT = 64 * 1024;
 
-/** How an attempt ended, and what it tells about the stage. */
+/** The result of an attempt, and what it reports about the stage. */
 export type StepAnswer = AttemptResult & {
   conditions?: StepCondition[];
   healthChecks?: HealthCheck[];
@@ -52,12 +52,12 @@ const answer = z.union([
 ]);
 
 /**
- * What a runner returned, if it is a result: of the right form, with an output
- * that is JSON, as its schema says, and not larger than it may be.
+ * Validates a runner's return value. The output must be JSON, match the
+ * runner's schema and fit the size limit.
  *
- * @param mask - takes out secrets, before anything is cut off within one
+ * @param mask - masks secrets before the message is truncated
  * @param protect - removes secrets from the output. Defaults to masking them
- * @throws Error that says what is wrong with it
+ * @throws Error if the result is invalid
  */
 export function parseStepResult(
   value: unknown,
@@ -111,7 +111,7 @@ function parseOutput(
     throw wrong('is not an object');
   }
   if (Buffer.byteLength(JSON.stringify(json)) > maxBytes) {
-    throw wrong(`has more than ${maxBytes / 1024} KiB`);
+    throw wrong(`is larger than ${maxBytes / 1024} KiB`);
   }
   const checked = runner.schema.output?.safeParse(json);
   if (checked && !checked.success) {
@@ -120,7 +120,7 @@ function parseOutput(
   return json;
 }
 
-/** What a runner threw, which may be anything, as a result. */
+/** Converts any thrown value to a result. */
 export function resultOfError(error: unknown): AttemptResult {
   return {
     status: 'Errored',

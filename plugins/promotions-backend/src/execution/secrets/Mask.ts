@@ -10,14 +10,14 @@ import { formsOf } from './secretForms';
 
 export const MASK = '***';
 const MAX_DEPTH = 100;
-/** Shorter beginnings of a form could be anything. */
+/** Minimum length of a prefix to mask. Shorter ones match unrelated text. */
 const SHORTEST_HEAD = 8;
 const LONGER_THAN_A_WORD = 20;
 
 /**
- * Replaces secrets by `***` in what leaves a step or a source, in every form in
- * which they usually travel, also where the text was cut off within the later
- * half of one.
+ * Replaces secrets with `***` in the output of a step or condition source.
+ * Recognizes common encodings, and secrets that are truncated in their second
+ * half.
  */
 export class Mask {
   readonly #values = new Set<string>();
@@ -32,7 +32,7 @@ export class Mask {
     }
   }
 
-  /** From now on, also in the loggers that were made before. */
+  /** Adds a secret. Also applies to loggers that were created earlier. */
   add(value: string): void {
     if (!this.#values.has(value)) {
       this.#values.add(value);
@@ -40,7 +40,10 @@ export class Mask {
     }
   }
 
-  /** For what rules decide on, where the beginning of a secret may be a word that counts. */
+  /**
+   * Returns a mask that ignores short prefixes, for values that rules evaluate:
+   * the start of a secret may be a meaningful word.
+   */
   sparingWords(): Mask {
     return new Mask(this.#values, LONGER_THAN_A_WORD);
   }
@@ -55,18 +58,20 @@ export class Mask {
     return masked + text.slice(position);
   }
 
-  /** A copy of JSON, keys included. */
+  /** Returns a masked copy of a JSON value, including its keys. */
   json<T>(value: T): T {
     return this.#masked(value, 0) as T;
   }
 
-  /** What was thrown as an error that is as terminal as it was. */
+  /**
+   * Converts a thrown value to a masked error. A terminal error stays terminal.
+   */
   error(error: unknown): Error {
     const message = this.#messageOf(error);
     return isTerminal(error) ? new TerminalError(message) : new Error(message);
   }
 
-  /** A logger that writes no secrets. */
+  /** Returns a logger that masks secrets. */
   logger(logger: LoggerService): LoggerService {
     const write =
       (level: 'error' | 'warn' | 'info' | 'debug'): LoggerService['info'] =>
@@ -123,7 +128,7 @@ export class Mask {
         ]),
       );
     }
-    // Whatever else it is: what would be written of it.
+    // Mask any other object as it would be serialized.
     try {
       return this.#masked(JSON.parse(JSON.stringify(value)), depth);
     } catch {
@@ -131,7 +136,7 @@ export class Mask {
     }
   }
 
-  /** Where secrets stand, from the first to the last, without overlaps. */
+  /** Returns the sorted, non-overlapping ranges that contain secrets. */
   #ranges(text: string): Array<[number, number]> {
     const found = this.#forms.flatMap(form =>
       occurrences(text, form, this.shortestHead),

@@ -1,4 +1,6 @@
-/** The files and folders of a working directory that may contain a secret. */
+/**
+ * The files and directories of a working directory that may contain a secret.
+ */
 export class SecretPaths {
   readonly #paths: Set<string>;
 
@@ -24,8 +26,8 @@ export class SecretPaths {
 }
 
 /**
- * Ends every name with a slash, so that a folder is a prefix of its contents.
- * Some file systems ignore case and Unicode normalization.
+ * Ends every name with a slash, so that a directory is a prefix of its
+ * contents. Some file systems ignore case and Unicode normalization.
  */
 function normalize(path: string): string {
   return path

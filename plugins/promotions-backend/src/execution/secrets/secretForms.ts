@@ -1,11 +1,11 @@
-/** Lines and forms that are shorter could be anything. */
+/** Minimum length of a text to mask. Shorter ones match unrelated text. */
 const SHORTEST = 8;
 
 /**
- * How a secret looks in what servers and programs answer and write: as it is,
- * in lower case, line by line, in JSON (also JSON within JSON, and without letters beyond
- * ASCII), in addresses and forms, and in base64, also within something longer
- * such as `user:password`.
+ * Returns the forms in which a secret may appear in responses and logs:
+ * verbatim, lowercase, line by line, JSON-escaped (also twice, or as ASCII),
+ * URL-encoded, form-encoded, and base64, also inside a longer value such as
+ * `user:password`.
  */
 export function formsOf(secret: string): string[] {
   const lines = secret.split(/\r?\n/).map(line => line.trim());
@@ -20,7 +20,7 @@ export function formsOf(secret: string): string[] {
     ]);
 }
 
-/** What becomes of letters beyond ASCII in headers, which are Latin-1. */
+/** Decodes UTF-8 as Latin-1, as happens to non-ASCII text in HTTP headers. */
 function misread(text: string): string {
   return Buffer.from(text, 'utf8').toString('latin1');
 }
@@ -53,7 +53,8 @@ function base64Forms(text: string): string[] {
   const whole = bytes.toString('base64');
   const within = [0, 1, 2].map(before => {
     const shifted = Buffer.concat([Buffer.alloc(before), bytes]);
-    // Each sign stands for six bits; these have none of what is around.
+    // Each character encodes six bits. Keep those that do not depend on the
+    // surrounding bytes.
     return shifted
       .toString('base64')
       .slice(Math.ceil((before * 8) / 6), Math.floor((shifted.length * 8) / 6));

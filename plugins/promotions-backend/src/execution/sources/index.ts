@@ -4,10 +4,10 @@ import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { catalogConditionSource } from './catalog';
 import { httpConditionSource } from './http';
 
-/** The condition sources that need no module. */
+/** Condition sources that are available without a module. */
 export const builtInConditionSources: ConditionSource[] = [httpConditionSource];
 
-/** Those that need services of the backend to be made. */
+/** Built-in condition sources that depend on backend services. */
 export function serviceConditionSources(services: {
   catalog: CatalogService;
   auth: AuthService;

@@ -24,20 +24,20 @@ import { HIDDEN, SecretFlow } from '../secrets/SecretFlow';
 import { secretsOf } from '../secrets/secrets';
 import { definitionOf, idempotencyKeyOf } from '../../engine/work/work';
 
-/** The configuration of a step, which is nowhere stored. */
+/** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
   config: unknown;
-  /** For all that the step lets out. */
+  /** Applied to everything that the step returns, throws or logs. */
   mask: Mask;
   flow: SecretFlow;
   sealer: OutputSealer;
 }
 
 /**
- * The configuration of a step: its expressions filled in, also with secrets,
- * then checked against the runner's schema.
+ * Renders the expressions in a step's configuration, including secrets, and
+ * validates it against the runner's schema.
  *
- * @throws ExpressionError or RenderError with a sentence for a person
+ * @throws ExpressionError or RenderError with a user-facing message
  */
 export async function renderConfig(
   pass: WorkPass,
@@ -66,12 +66,12 @@ export async function renderConfig(
     return { config, mask, flow, sealer };
   } catch (error) {
     throw secrets.readsOutputs
-      ? new RenderError(`The configuration of the step is not valid. ${HIDDEN}`)
+      ? new RenderError(`Invalid step configuration. ${HIDDEN}`)
       : masked(error, mask);
   }
 }
 
-/** What is wrong with a configuration may tell what stands in it. */
+/** Masks a configuration error, which may quote secret values. */
 function masked(error: unknown, mask: Mask): unknown {
   if (error instanceof RenderError) {
     return new RenderError(mask.text(error.message));
@@ -89,18 +89,18 @@ async function parseConfig(
   const parsed = await runner.schema.config.safeParseAsync(rendered);
   if (!parsed.success) {
     throw new RenderError(
-      `The configuration of the step is not valid for '${
-        runner.uses
-      }': ${formatIssues(parsed.error)}`,
+      `Invalid configuration for '${runner.uses}': ${formatIssues(
+        parsed.error,
+      )}`,
     );
   }
   return parsed.data;
 }
 
 /**
- * Asks a runner once. Whatever comes out of it holds no secrets.
+ * Calls a runner once, and removes secrets from its result or error.
  *
- * @throws what the runner throws, or Error when it gives no result
+ * @throws the runner's error, or Error if the result is invalid
  */
 export async function runStep(
   pass: WorkPass,
@@ -131,11 +131,11 @@ interface RunOptions extends RenderedConfig {
   index: number;
   signal: AbortSignal;
   replay: boolean;
-  /** The work has ended; an abort, too, lets it take back what it left open. */
+  /** Set during cleanup, which may cause side effects even after an abort. */
   withdrawing?: boolean;
 }
 
-/** Runners get copies, so that they change nothing but the outside world. */
+/** Builds a runner's context from copies, so that it cannot modify the pass. */
 export function contextOf(
   pass: WorkPass,
   options: RunOptions & { trace: TraceContext | undefined },
@@ -143,7 +143,7 @@ export function contextOf(
   const { promotion, task, plan, facts, host } = pass;
   const { stage } = plan;
   const step = pass.steps[options.index];
-  // A runner that goes on although its time is over changes nothing any more.
+  // Blocks side effects of a runner that keeps running after its timeout.
   const beforeEffect = async () => {
     options.signal.throwIfAborted();
     await host.beforeEffect(options.withdrawing);
@@ -206,7 +206,7 @@ export function contextOf(
   return context;
 }
 
-/** Secrets are taken out first, whoever reads what is written. */
+/** Masks secrets before they reach either log. */
 function loggerOf({ ref, host }: WorkPass, step: StepRecord, mask: Mask) {
   const own = host.logger.child({ [ref.kind]: ref.id, step: step.id });
   return mask.logger(host.log.loggerFor(step, own));

@@ -1,6 +1,6 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
-/** A step that cannot be run as it was declared; trying again cannot help. */
+/** The step cannot run as declared. Not retried. */
 export class RenderError extends TerminalError {
   override name = 'RenderError';
 }

@@ -3,10 +3,10 @@ import { z } from 'zod';
 const MAX_DEPTH = 100;
 
 /**
- * A copy of a value that is JSON. Members that are undefined are left out.
+ * Copies a JSON value, omitting undefined properties.
  *
- * @param path - where the value is, for the message
- * @throws Error naming the place of what JSON cannot hold
+ * @param path - location of the value, for the error message
+ * @throws Error with the path of a value that is not JSON
  */
 export function toPlainJson(
   value: unknown,
@@ -38,7 +38,6 @@ export function toPlainJson(
   );
 }
 
-/** Whether it is an object that holds members and is nothing else. */
 export function isPlainObject(
   value: unknown,
 ): value is Record<string, unknown> {
@@ -46,11 +45,12 @@ export function isPlainObject(
     return false;
   }
   const prototype = Object.getPrototypeOf(value);
-  // Of another realm, the prototype is another object without a prototype.
+  // Also accepts plain objects of other realms, which have their own
+  // `Object.prototype`.
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** All that a schema has to say, in one line. */
+/** Formats all validation issues on one line. */
 export function formatIssues(error: z.ZodError): string {
   return error.issues
     .map(issue =>

@@ -13,22 +13,21 @@ import { z } from 'zod';
 import { formatIssues, toPlainJson } from './json';
 import type { Mask } from '../secrets/Mask';
 
-/** Of one result. */
+/** Maximum number of entries in each list of a result. */
 const MOST = 50;
-/** Characters of a text that are kept. */
 const LONGEST = 2_000;
-/** Milliseconds, as documents have them. */
+/** In milliseconds. The same minimums apply in pipeline documents. */
 const MIN_INTERVAL = 1_000;
 const MIN_TIMEOUT = 100;
 
-/** Of those that promotions report, steps know of this one alone. */
+/** The only built-in condition type that steps may report. */
 const OF_STEPS = 'PullRequestOpen';
 
 const reportedType = z
   .string()
   .regex(CONDITION_TYPE_PATTERN, CONDITION_TYPE_HELP)
   .refine(name => name === OF_STEPS || !REPORTED_CONDITIONS.includes(name), {
-    error: 'is reported by Promotions itself',
+    error: 'is reserved for Promotions',
   });
 
 const text = z
@@ -74,7 +73,7 @@ const healthChecks = z
   )
   .max(MOST);
 
-/** What comes before the host, and what comes after the path. */
+/** Matches the user info, query and fragment of a URL. */
 const CREDENTIALS = /^([a-z][a-z\d+.-]*:\/\/)[^/?#]*@|[?#].*$/gis;
 
 const left = z
@@ -92,7 +91,7 @@ const left = z
   )
   .max(MOST);
 
-/** @throws Error that says what is wrong with them */
+/** @throws Error if the conditions are invalid */
 export function parseConditions(
   value: unknown,
   uses: string,
@@ -100,18 +99,17 @@ export function parseConditions(
   const parsed = conditions.optional().safeParse(value);
   if (!parsed.success) {
     throw new Error(
-      `The conditions that '${uses}' reports are wrong: ${formatIssues(
-        parsed.error,
-      )}.`,
+      `'${uses}' reported invalid conditions: ${formatIssues(parsed.error)}.`,
     );
   }
   return parsed.data;
 }
 
 /**
- * What a step says that it has left outside, in addresses without credentials.
+ * Validates the revisions that a step produced, and strips credentials from
+ * their URLs.
  *
- * @throws Error that says what is wrong with it
+ * @throws Error if the revisions are invalid
  */
 export function parseLeft(
   value: unknown,
@@ -120,19 +118,17 @@ export function parseLeft(
   const parsed = left.optional().safeParse(value);
   if (!parsed.success) {
     throw new Error(
-      `'${uses}' reported invalid revisions that it left outside: ${formatIssues(
-        parsed.error,
-      )}.`,
+      `'${uses}' reported invalid revisions: ${formatIssues(parsed.error)}.`,
     );
   }
   return parsed.data;
 }
 
 /**
- * Health checks are stored, so that they must not hold secrets; a check
- * without its secret would check something else.
+ * Validates health checks. They are stored, so a secret is rejected: masking it
+ * would change what is checked.
  *
- * @throws TerminalError that says what is wrong with them
+ * @throws TerminalError if the health checks are invalid
  */
 export function parseHealthChecks(
   value: unknown,
@@ -140,7 +136,7 @@ export function parseHealthChecks(
   mask: Pick<Mask, 'json'> | undefined,
 ): HealthCheck[] | undefined {
   const wrong = (why: string) =>
-    new TerminalError(`The health checks of '${uses}' are wrong: ${why}.`);
+    new TerminalError(`'${uses}' reported invalid health checks: ${why}.`);
   const parsed = healthChecks.optional().safeParse(value);
   if (!parsed.success) {
     throw wrong(formatIssues(parsed.error));
@@ -155,7 +151,7 @@ export function parseHealthChecks(
     throw wrong((error as Error).message);
   }
   if (mask && JSON.stringify(mask.json(json)) !== JSON.stringify(json)) {
-    throw wrong('they hold a secret, which is never stored');
+    throw wrong('they contain a secret, which cannot be stored');
   }
   return json;
 }

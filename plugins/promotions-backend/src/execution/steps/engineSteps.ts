@@ -8,7 +8,7 @@ import { waitForApprovalRunner } from './wait-for-approval/waitForApproval';
 import { waitForConditionRunner } from './wait-for-condition/waitForCondition';
 import { waitForDeploymentRunner } from './wait-for-deployment/waitForDeployment';
 
-/** The steps that have to do with the rest of their pipeline. */
+/** Built-in steps that read or change their pipeline. */
 export function engineSteps(services: StepServices): StepRunner[] {
   return [
     notifyRunner(services),

@@ -12,7 +12,7 @@ import { waitRunner } from './wait/wait';
 import { yamlParseRunner } from './yaml-parse/yamlParse';
 import { yamlUpdateRunner } from './yaml-update/yamlUpdate';
 
-/** The steps that need no module. */
+/** Steps that are available without a module. */
 export const builtInSteps: StepRunner[] = [
   composeOutputRunner,
   copyRunner,

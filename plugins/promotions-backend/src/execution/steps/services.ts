@@ -1,22 +1,22 @@
 import { PipelineAccess } from '../../engine/changePipeline';
 import { Outbounds } from '../../outbound';
 
-/** What steps need that have to do with the rest of their pipeline. */
+/** Dependencies of the steps that read or change their pipeline. */
 export interface StepServices {
   access: PipelineAccess;
   topicRefusal: Outbounds['topicRefusal'];
 }
 
 /**
- * When a step looks again that is woken by what it waits for: what it is told
- * by the catalog, say, wakes nobody.
+ * Fallback polling interval of waiting steps. Most changes wake them at once,
+ * but some, such as catalog changes, do not.
  */
 export const LOOK_AGAIN_MS = 60_000;
 
-/** Nobody waits longer for a machine, unless the document says so. */
+/** Default timeout of steps that wait for an external system. */
 export const PATIENCE_MS = 60 * 60 * 1000;
 
-/** Milliseconds until it is to be looked at again. */
+/** Returns the delay until the next poll, in milliseconds. */
 export function lookAgainAfter(now: Date, until: string | undefined): number {
   return until === undefined
     ? LOOK_AGAIN_MS

@@ -9,8 +9,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * The freight that a promotion brings, or that a task is about, and not what
- * the stage keeps of other origins.
+ * Returns the freight of the promotion or task, without the stage's freight
+ * from other origins.
  */
 export function movedFreight(context: {
   freight: Freight[];
@@ -22,7 +22,7 @@ export function movedFreight(context: {
   return ids.flatMap(id => freight.find(one => one.id === id) ?? []);
 }
 
-/** Who acts, for what a step writes to its pipeline. */
+/** Identifies the step as the actor of a pipeline change. */
 export function actingStep(
   context: Pick<
     StepContext<unknown>,

@@ -12,45 +12,51 @@ import { SecretPaths } from '../secrets/SecretPaths';
 import { Work } from '../../engine/work/work';
 
 /**
- * The working directory of a promotion or task on this machine, and which
- * steps have built it.
+ * The local working directory of a promotion or task.
  *
- * A note beside the directory says what is in it. The note is removed before
- * the directory changes and written when that is done, so that after a crash,
- * a failed attempt, or a time in which another machine went on with the work,
- * the directory is known not to be what is needed. It is then built again.
+ * A marker file next to the directory lists the step attempts that built it.
+ * The marker is removed before the directory changes and written afterwards.
+ * After a crash, a failed attempt or progress on another replica, it is missing
+ * or outdated, and the directory is rebuilt.
  */
 export class WorkDir {
   readonly path: string;
-  /** Stored in the second line of the note, since it describes these files. */
+  /**
+   * Stored in the second line of the marker, because it describes these files.
+   */
   secretPaths = new SecretPaths();
-  readonly #note: string;
-  /** What the note says, where that is known. */
-  #noted?: string;
-  /** See {@link identity}; of the last look. */
-  #seen?: string;
+  readonly #markerPath: string;
+  /** Cached content of the marker file. */
+  #cachedMarker?: string;
+  /** The last result of {@link identity}. */
+  #lastIdentity?: string;
 
-  /** @param base - absolute; only for the working directories of this process */
+  /**
+   * @param base - absolute path, used only for this process's working
+   * directories
+   */
   constructor(base: string, name: string) {
     if (!/^[\w-]+(\.\d+)?$/.test(name)) {
-      throw new Error(`'${name}' cannot be the name of a directory`);
+      throw new Error(`Invalid directory name '${name}'`);
     }
     this.path = join(base, name);
-    this.#note = `${this.path}.json`;
+    this.#markerPath = `${this.path}.json`;
   }
 
-  /** Whether it is there and holds what these attempts have built, no more. */
+  /** Whether the directory exists and was built by exactly these attempts. */
   async holds(attempts: string[]): Promise<boolean> {
-    const before = this.#seen;
+    const before = this.#lastIdentity;
     if ((await this.identity()) !== before) {
-      // What is known is of the one that was there before.
-      this.#noted = undefined;
+      // The cached marker belongs to a directory that was replaced.
+      this.#cachedMarker = undefined;
     }
-    this.#noted ??= await readFile(this.#note, 'utf8').catch(() => undefined);
-    // A note that was cut off by a crash does not end with a line break.
-    const [built, secrets, end] = this.#noted?.split('\n') ?? [];
+    this.#cachedMarker ??= await readFile(this.#markerPath, 'utf8').catch(
+      () => undefined,
+    );
+    // A marker that was truncated by a crash has no final line break.
+    const [built, secrets, end] = this.#cachedMarker?.split('\n') ?? [];
     if (
-      this.#seen === undefined ||
+      this.#lastIdentity === undefined ||
       built !== JSON.stringify(attempts) ||
       end !== ''
     ) {
@@ -61,41 +67,41 @@ export class WorkDir {
   }
 
   /**
-   * Which directory it is: another one when it was removed and made again.
-   * Undefined while there is none.
+   * Returns an ID that changes when the directory is recreated, or undefined if
+   * it does not exist.
    */
   async identity(): Promise<string | undefined> {
     try {
       const found = await stat(this.path);
-      this.#seen = found.isDirectory()
+      this.#lastIdentity = found.isDirectory()
         ? [found.dev, found.ino, found.birthtimeMs].join(':')
         : undefined;
     } catch {
-      this.#seen = undefined;
+      this.#lastIdentity = undefined;
     }
-    return this.#seen;
+    return this.#lastIdentity;
   }
 
-  /** Which it was when somebody looked last. */
+  /** The last result of {@link identity}. */
   get seen(): string | undefined {
-    return this.#seen;
+    return this.#lastIdentity;
   }
 
-  /** From now on nobody knows what is in it, until `built` says. */
+  /** Marks the contents as unknown until `markBuilt` is called. */
   async changing(): Promise<void> {
-    this.#noted = undefined;
-    await rm(this.#note, { force: true });
+    this.#cachedMarker = undefined;
+    await rm(this.#markerPath, { force: true });
   }
 
   async built(attempts: string[]): Promise<void> {
     const note = [attempts, this.secretPaths]
       .map(line => `${JSON.stringify(line)}\n`)
       .join('');
-    await writeFile(this.#note, note, { mode: 0o600 });
-    this.#noted = note;
+    await writeFile(this.#markerPath, note, { mode: 0o600 });
+    this.#cachedMarker = note;
   }
 
-  /** Makes it, or makes it empty. */
+  /** Creates or empties the directory. */
   async clear(): Promise<void> {
     await this.remove();
     this.secretPaths = new SecretPaths();
@@ -109,15 +115,16 @@ export class WorkDir {
 }
 
 /**
- * The working directories of one promotion or task: one for each target that
- * its steps are run for, and one for the steps that are run for none.
+ * The working directories of a promotion or task: one per target, and one for
+ * steps without a target.
  */
 export class WorkDirs {
   readonly #byTarget = new Map<string | undefined, WorkDir>();
 
   constructor(base: string, { ref, steps }: Pick<Work, 'ref' | 'steps'>) {
     this.#byTarget.set(undefined, new WorkDir(base, ref.id));
-    // Numbered, since names of targets are no names of directories everywhere.
+    // Use numbers, because target names are not valid directory names on every
+    // system.
     for (const { target } of steps) {
       if (!this.#byTarget.has(target)) {
         const name = `${ref.id}.${this.#byTarget.size}`;
@@ -129,7 +136,7 @@ export class WorkDirs {
   of(step: { target?: string }): WorkDir {
     const found = this.#byTarget.get(step.target);
     if (!found) {
-      throw new Error(`There is no directory for target ${step.target}`);
+      throw new Error(`No working directory for target ${step.target}`);
     }
     return found;
   }
@@ -141,12 +148,14 @@ export class WorkDirs {
   }
 }
 
-/** Only what is named like an id of a promotion or task was made here. */
+/**
+ * Matches entries named after a promotion or task ID. Others are never removed.
+ */
 const OWN = /^([0-9A-Z]{26})(\.\d+)?(\.json)?$/;
 
 /**
- * Removes the working directories that were left behind by what ended
- * elsewhere, or just before a crash.
+ * Removes the working directories of work that ended on another replica or just
+ * before a crash.
  *
  * @param isOpen - whether the promotion or task may still need its directory
  */

@@ -12,21 +12,20 @@ import { haltOf, throwIfLost } from '../worker/halt';
 import { WorkPass } from '../worker/pass';
 import { WorkDir } from './WorkDirs';
 
-/** How often building a directory is tried before the step counts as failed. */
+/** Number of attempts to build a directory before the step fails. */
 const TRIES = 3;
 
-/** `failure` when it cannot be made; neither when the pass has to end. */
+/** If not ready, `failure` is set unless the pass was halted. */
 interface Prepared {
   ready: boolean;
   failure?: AttemptResult & { status: 'Errored' };
 }
 
 /**
- * Sees to it that the working directory holds what the succeeded steps before
- * this one have built, and nothing else. Where it does not (it is gone, an
- * attempt was interrupted or failed in it, another machine went on meanwhile),
- * the steps that declare to build it, and only those, are replayed in order;
- * their recorded outputs stay as they are.
+ * Ensures that the working directory contains exactly what the earlier
+ * successful steps built. If it is missing, or stale after a failed attempt or
+ * progress on another replica, replays the steps that declare `buildsWorkDir`,
+ * in order. Their stored outputs do not change.
  */
 export async function prepareWorkDir(
   pass: WorkPass,
@@ -62,21 +61,21 @@ export async function prepareWorkDir(
   }
 }
 
-/** Notes that a step has added to the directory what it was to add. */
+/** Records that a step has finished changing the directory. */
 export async function markBuilt(pass: WorkPass, index: number): Promise<void> {
   const builders = [...buildersBefore(pass, index), pass.steps[index]];
   const workDir = pass.workDirs.of(pass.steps[index]);
   try {
     await workDir.built(builders.map(attemptKey));
   } catch (error) {
-    // Without the note it is built again, which is slower and not wrong.
+    // Without the marker the directory is rebuilt, which is slower but correct.
     pass.host.logger.warn(
-      `Nothing could be noted about ${workDir.path}: ${messageOf(error)}`,
+      `Failed to write the marker file of ${workDir.path}: ${messageOf(error)}`,
     );
   }
 }
 
-/** Each target has a working directory of its own. */
+/** Returns the earlier steps that built this target's working directory. */
 function buildersBefore(pass: WorkPass, index: number): StepRecord[] {
   return pass.steps
     .slice(0, index)
@@ -92,7 +91,7 @@ function attemptKey(step: StepRecord): string {
   return `${step.id}#${step.attempts}`;
 }
 
-/** Undefined when the directory is built. */
+/** Returns undefined on success. */
 async function rebuild(
   pass: WorkPass,
   workDir: WorkDir,
@@ -103,7 +102,7 @@ async function rebuild(
     const { host } = pass;
     const runner = host.runner(step.uses);
     if (!runner) {
-      throw new Error(`The kind of step '${step.uses}' no longer exists.`);
+      throw new Error(`Step '${step.uses}' is no longer installed.`);
     }
     const outcome = await runAttempt(
       async signal =>
@@ -126,12 +125,14 @@ async function rebuild(
       return 'halted';
     }
     if (outcome.kind === 'timedOut') {
-      return failed(`replaying step '${step.id}' took too long.`);
+      return failed(`replaying step '${step.id}' timed out.`);
     }
     if (outcome.result.status !== 'Succeeded') {
       const { message, status } = outcome.result;
       return failed(
-        `replaying step '${step.id}' gave ${status}: ${message ?? 'no reason'}`,
+        `replaying step '${step.id}' returned ${status}: ${
+          message ?? 'no reason'
+        }`,
         'terminal' in outcome.result && outcome.result.terminal,
       );
     }
@@ -142,12 +143,12 @@ async function rebuild(
 function failed(message: string, terminal?: boolean) {
   return {
     status: 'Errored' as const,
-    message: `The working directory could not be built: ${message}`,
+    message: `Failed to build the working directory: ${message}`,
     terminal,
   };
 }
 
-/** Ends early, without an error, when the pass has to end. */
+/** Resolves early if the pass is halted. */
 async function pause(milliseconds: number, halt: AbortSignal): Promise<void> {
   await sleep(milliseconds, undefined, { signal: halt }).catch(() => undefined);
 }

@@ -8,12 +8,12 @@ import { WorkPass, save, saveAll } from '../worker/pass';
 import { idempotencyKeyOf } from '../../engine/work/work';
 
 /**
- * Has steps done anew for one that has found that they worked on something
- * which is no longer so; then it is asked again, in the time that it has. What
- * is to be done is stored at once, so that whoever goes on does all of it.
+ * Reruns earlier steps for a step that found their results outdated, and then
+ * that step, within its remaining timeout. All resets are stored in one
+ * transaction, so that another worker can resume.
  *
- * @param asking - as after its answer
- * @param from - idempotency key of the first step to be done anew
+ * @param requester - the requesting step, with its result applied
+ * @param from - idempotency key of the first step to rerun
  */
 export async function redo(
   pass: WorkPass,
@@ -26,7 +26,7 @@ export async function redo(
     .filter(step => step.target === asking.target && hasEnded(step));
   const first = before.findIndex(step => idempotencyKeyOf(pass, step) === from);
   if (first < 0) {
-    const message = `It asks for an earlier step to run again, but there is none with the key '${from}'.`;
+    const message = `Cannot rerun an earlier step: no step has the key '${from}'.`;
     await save(pass, endStep(asking, 'Errored', message, host.now()));
     return;
   }
@@ -36,7 +36,7 @@ export async function redo(
   });
   const { wakeAt, ...rest } = asking;
   const [earliest, ...others] = again.map(beginAnew);
-  // It starts only where those before it have succeeded, as at first.
+  // Reset to Pending, so that it starts only if the rerun steps succeed.
   const changed: StepRecord[] = [
     { ...earliest, wakeAt },
     ...others,
@@ -45,7 +45,7 @@ export async function redo(
   for (const step of again) {
     host.log
       .loggerFor(step, host.logger)
-      .info(`It runs again for step '${asking.id}': ${asking.message}`);
+      .info(`Rerunning for step '${asking.id}': ${asking.message}`);
   }
   await host.log.flush();
   await saveAll(pass, changed);

@@ -12,70 +12,71 @@ import { workOf } from '../../engine/work/work';
 import { sweepWorkDirs } from '../workDirs/WorkDirs';
 import { logOf, workHost, WorkSurroundings } from './workHost';
 
-/** What a worker needs. Durations are milliseconds. */
+/** Options of {@link StepWorker}. */
 export interface StepWorkerOptions extends WorkSurroundings {
   store: WorkSurroundings['store'] &
     Pick<Store, 'claimWork' | 'extendLease' | 'getTask' | 'releaseWork'>;
   /**
-   * For how long work is held; default {@link LEASE_MS}. Of a worker that has
-   * gone silent, others take it over when that is over and they look again.
+   * Lease duration. Other workers can take over once a lease expires. Defaults
+   * to {@link LEASE_MS}.
    */
   leaseMs?: number;
-  /** For how long the steps under way may go on at a stop; default 5,000. */
+  /** How long running steps may continue at shutdown. Defaults to 5,000. */
   drainMs?: number;
 }
 
-/** How long work is held, unless it is extended; milliseconds. */
+/** Default lease duration. */
 export const LEASE_MS = 20_000;
 
-/** A promotion or task that this worker looks at. */
+/** A promotion or task that this worker is processing. */
 interface Look {
-  /** Once it holds the work. */
+  /** Set once the lease is acquired. */
   renewer?: LeaseRenewer;
-  /** Something happened to it meanwhile. */
+  /** Whether it was woken during the run. */
   woken: boolean;
 }
 
 /**
- * Runs promotions and tasks, step by step: takes those that nobody holds, and
- * those whose worker has gone silent, and goes on with them. Any number of
- * workers share the work through leases in the store. Which to look at, and
- * when, is told by the queue.
+ * Runs the steps of promotions and tasks. Any number of workers share the work
+ * through leases in the database: a worker claims work that is unleased or
+ * whose lease has expired. The queue decides what to run and when.
  */
 export class StepWorker {
   readonly #id = randomUUID();
-  readonly #looks = new Map<string, Look>();
+  readonly #activeRuns = new Map<string, Look>();
   #stopped = false;
   #idle: Array<() => void> = [];
 
   constructor(private readonly options: StepWorkerOptions) {}
 
-  /** Removes what was left behind. */
+  /** Removes leftover working directories. */
   start() {
     void this.#sweep();
   }
 
   /**
-   * Leaves off: the steps under way get a few seconds to end, then they are
-   * told to stop, and the work is given back for others to go on with.
+   * Shuts down. Running steps get `drainMs` to finish, then they are halted and
+   * their leases are released.
    */
   async stop() {
     const { drainMs = 5_000 } = this.options;
     this.#stopped = true;
-    if (this.#looks.size === 0) {
+    if (this.#activeRuns.size === 0) {
       return;
     }
     const idle = new Promise<void>(resolve => this.#idle.push(resolve));
     const drained = setTimeout(() => {
-      this.#looks.forEach(({ renewer }) => renewer?.halt('stop'));
+      this.#activeRuns.forEach(({ renewer }) => renewer?.halt('stop'));
     }, drainMs);
     await idle;
     clearTimeout(drained);
   }
 
-  /** Something happened to work that is looked at here, such as an abort. */
+  /**
+   * Signals a change, such as an abort, to work that this worker is running.
+   */
   woken({ id }: Pick<WorkRef, 'id'>) {
-    const look = this.#looks.get(id);
+    const look = this.#activeRuns.get(id);
     if (look) {
       look.woken = true;
       void look.renewer?.check();
@@ -83,39 +84,44 @@ export class StepWorker {
   }
 
   /**
-   * Looks at work: goes on with it, unless somebody holds it, it has ended, or
-   * it is looked at here already. What fails without an answer keeps its lease
-   * until that is over, which is the time to wait.
+   * Advances the work, unless it is leased, finished or already running here.
+   * After an unexpected error the lease is left to expire, which delays the
+   * retry.
    *
-   * @returns when it is to be looked at again; undefined when there is nothing
-   * more to do here
+   * @returns when to run it again, or undefined if this worker has nothing more
+   * to do
    */
   async run(work: WorkRef): Promise<string | undefined> {
     const { logger, now } = this.options;
-    if (this.#stopped || this.#looks.has(work.id)) {
+    if (this.#stopped || this.#activeRuns.has(work.id)) {
       return undefined;
     }
     const look: Look = { woken: false };
-    this.#looks.set(work.id, look);
+    this.#activeRuns.set(work.id, look);
     try {
-      const wakeAt = await this.#look(work, look);
+      const wakeAt = await this.#claimAndAdvance(work, look);
       return wakeAt && look.woken ? now().toISOString() : wakeAt;
     } catch (error) {
       if (!(error instanceof LeaseLostError)) {
         throw error;
       }
-      logger.info(`The ${work.kind} ${work.id} is left to another worker`);
+      logger.info(
+        `Lost the lease on ${work.kind} ${work.id}; another worker will continue`,
+      );
       await this.#cleanUp(work, look);
       return undefined;
     } finally {
-      this.#looks.delete(work.id);
-      if (this.#looks.size === 0) {
+      this.#activeRuns.delete(work.id);
+      if (this.#activeRuns.size === 0) {
         this.#idle.splice(0).forEach(resolve => resolve());
       }
     }
   }
 
-  async #look(ref: WorkRef, look: Look): Promise<string | undefined> {
+  async #claimAndAdvance(
+    ref: WorkRef,
+    look: Look,
+  ): Promise<string | undefined> {
     const { store, now, leaseMs = LEASE_MS } = this.options;
     const reading = LeaseRenewer.read(now);
     const lease = await store.claimWork(ref, this.#id, now(), leaseMs);
@@ -123,7 +129,7 @@ export class StepWorker {
       await this.#cleanUp(ref, look);
       return undefined;
     }
-    const { work, renewer, log, host } = this.#equip(lease, look);
+    const { work, renewer, log, host } = this.#createHost(lease, look);
     renewer.start(reading);
     try {
       if (look.woken) {
@@ -141,21 +147,21 @@ export class StepWorker {
     }
   }
 
-  /** Work that cannot be held may be a task that was ended from outside. */
+  /** Work that cannot be leased may be an aborted task that needs cleanup. */
   async #cleanUp({ kind, id }: WorkRef, look: Look): Promise<void> {
     const ended =
       kind === 'task' &&
       !this.#stopped &&
       (await endedTask(this.options.store, id));
     if (ended) {
-      const { work, renewer, host } = this.#equip(ended, look);
-      // There is no lease to keep; it only tells when the worker must stop.
+      const { work, renewer, host } = this.#createHost(ended, look);
+      // There is no lease to renew; the renewer only provides the halt signal.
       renewer.stop();
       await withdrawEnded(work, host);
     }
   }
 
-  #equip(lease: WorkLease, look: Look) {
+  #createHost(lease: WorkLease, look: Look) {
     const { options } = this;
     const { store, now, leaseMs = LEASE_MS, logger } = options;
     const { fence } = lease;
@@ -193,7 +199,7 @@ export class StepWorker {
       });
     } catch (error) {
       logger.warn(
-        `What was left below ${workDirBase} could not be removed`,
+        `Failed to remove leftover working directories in ${workDirBase}`,
         error as Error,
       );
     }

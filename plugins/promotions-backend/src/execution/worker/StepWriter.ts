@@ -1,30 +1,34 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 
-/** So long people wait at most for what a step is doing. */
+/** Maximum delay before a deferred step is stored. */
 const LATEST_MS = 500;
 
-/** Where steps are stored, all of them or none. @throws LeaseLostError */
+/**
+ * Stores steps atomically.
+ *
+ * @throws LeaseLostError
+ */
 type Store = (steps: StepRecord[]) => Promise<void>;
 
 /**
- * Stores the steps of one look at work. A step that changes nothing can be done
- * again, so that it is stored together with what comes next: before anything
- * has an effect, everything before it is stored.
+ * Batches the step writes of one pass. A step without side effects can be
+ * repeated, so its write may be deferred. Everything is flushed before the next
+ * side effect.
  */
 export class StepWriter {
-  /** By their places; the last state of each. */
-  readonly #waiting = new Map<number, StepRecord>();
-  #written: Promise<void> = Promise.resolve();
+  /** The latest unwritten state of each step, by index. */
+  readonly #pending = new Map<number, StepRecord>();
+  #lastWrite: Promise<void> = Promise.resolve();
   #timer?: NodeJS.Timeout;
 
   constructor(private readonly store: Store) {}
 
-  /** @param canWait - whether it may be stored with what comes next */
+  /** @param canWait - whether the write may be deferred */
   async save(steps: StepRecord[], canWait = false): Promise<void> {
-    steps.forEach(step => this.#waiting.set(step.index, step));
+    steps.forEach(step => this.#pending.set(step.index, step));
     if (canWait) {
       this.#timer ??= setTimeout(() => {
-        // What has failed is tried again, and told, with what comes next.
+        // The next flush retries the write and reports any error.
         this.flush().catch(() => undefined);
       }, LATEST_MS);
     } else {
@@ -32,24 +36,24 @@ export class StepWriter {
     }
   }
 
-  /** Resolves when all that was saved is stored. */
+  /** Resolves when all saved steps are stored. */
   async flush(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    // One after the other, so that no earlier state comes last.
-    this.#written = this.#written
+    // Serialize writes, so that an older state cannot overwrite a newer one.
+    this.#lastWrite = this.#lastWrite
       .catch(() => undefined)
       .then(() => this.#write());
-    await this.#written;
+    await this.#lastWrite;
   }
 
   async #write(): Promise<void> {
-    const steps = [...this.#waiting.values()];
+    const steps = [...this.#pending.values()];
     if (steps.length > 0) {
       await this.store(steps);
       steps
-        .filter(step => this.#waiting.get(step.index) === step)
-        .forEach(({ index }) => this.#waiting.delete(index));
+        .filter(step => this.#pending.get(step.index) === step)
+        .forEach(({ index }) => this.#pending.delete(index));
     }
   }
 }

@@ -18,14 +18,13 @@ export { Halt } from './halt';
 export type { WorkHost } from './pass';
 
 /**
- * One look at work that is under way: performs its steps in order until it
- * ends or has to wait; where one target waits, the others go on. The start of
- * each attempt, and its end, are stored before anything else happens, so that
- * whoever looks next goes on from there; a step that has ended is never started
- * again.
+ * Runs one pass over the work: executes its steps in order until it ends or has
+ * to wait. While one target waits, the others continue. The start and end of
+ * each attempt are stored before the next side effect, so that any worker can
+ * resume. A finished step is never restarted.
  *
- * @param work - as stored; not changed
- * @throws LeaseLostError when somebody else holds the work
+ * @param work - the stored work; not modified
+ * @throws LeaseLostError if another worker owns the lease
  */
 export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
   const pass = await passOf(work, host);
@@ -38,7 +37,7 @@ export async function advance(work: Work, host: WorkHost): Promise<PassResult> {
   return rests ?? finish(pass);
 }
 
-/** Undefined when all steps have ended. */
+/** Returns undefined when all steps have ended. */
 async function perform(
   pass: WorkPass,
 ): Promise<Extract<PassResult, { phase: 'Running' }> | undefined> {

@@ -19,8 +19,8 @@ const PASSIVE = new Set([
 ]);
 
 /**
- * Works out whether the steps of a promotion that did not succeed had already
- * changed what the stage should run.
+ * Determines whether an unsuccessful promotion has already changed the stage's
+ * desired state.
  */
 export function desiredStateAfter(
   steps: StepRecord[],

@@ -5,12 +5,12 @@ import { passOf, WorkHost } from './pass';
 import { toWithdraw, withdraw } from '../pullRequests/withdraw';
 import { Work } from '../../engine/work/work';
 
-/** The store writes nothing for it. */
+/** A fencing token for which the database accepts no writes. */
 const NO_FENCE = -1;
 
 /**
- * A task that was ended from outside: by a person, a timeout, another task or
- * newer freight. Unlike a promotion it ends at once, and nobody can hold it.
+ * Loads a task that was aborted by a user, a timeout, another task or newer
+ * freight. Unlike a promotion, it ends immediately and cannot be leased.
  */
 export async function endedTask(
   store: Pick<Store, 'getTask' | 'getPromotion'>,
@@ -33,8 +33,8 @@ export async function endedTask(
 }
 
 /**
- * Has its steps take back what they have left open. That needs no lease, since
- * it may be done twice. The task has no say in the stage any more.
+ * Asks the task's steps to close what they left open. This is idempotent, so it
+ * needs no lease. The task can no longer report conditions.
  */
 export async function withdrawEnded(work: Work, host: WorkHost): Promise<void> {
   const open = toWithdraw({ ...work, host }, 'Aborted');
@@ -45,7 +45,7 @@ export async function withdrawEnded(work: Work, host: WorkHost): Promise<void> {
       beforeEffect: nothing,
       report: nothing,
     });
-    // Mostly it is the engine that ends it, which is nobody to name.
+    // The engine usually aborts the task, so do not name an actor.
     await withdraw(
       pass,
       open,

@@ -17,31 +17,31 @@ import { closeUnreplacedRequests } from '../pullRequests/staleRequests';
 import { promotionUrl, toWithdraw, withdraw } from '../pullRequests/withdraw';
 import { definitionOf, nameOf, saidBy } from '../../engine/work/work';
 
-/** Targets that failed, of which the message of the work says why. */
+/** Maximum number of failed targets that the message explains. */
 const MOST_TOLD = 3;
 
-/** How a pass ended: with the work, or with something to wait for. */
+/** The result of a pass: the work has ended, or waits until `wakeAt`. */
 export type PassResult =
   | { phase: EndPhase }
   | { phase: 'Running'; wakeAt: string };
 
 /**
- * Ends work whose steps have all ended. What they have left open for something
- * that failed is taken back before.
+ * Finishes work whose steps have all ended, after cleaning up what failed steps
+ * left open.
  */
 export async function finish(pass: WorkPass): Promise<PassResult> {
   const { host, workDirs } = pass;
   const { promotion, requiredTargets } = pass.plan.stage;
   const phase = promotionPhase(promotion.steps, pass.steps, requiredTargets);
   if (phase === 'Running') {
-    throw new Error(`Work whose steps have ended cannot be ${phase}`);
+    throw new Error(`Work cannot be ${phase} after all its steps have ended`);
   }
   const message = messageFor(pass, phase);
   const open = toWithdraw(pass, phase);
   const again = { phase: 'Running', wakeAt: host.now().toISOString() } as const;
   if (open.length > 0) {
     if (haltOf(host.halt) && !pass.abortRequestedBy) {
-      // Who asked for the abort is known to the next look.
+      // The next pass loads who requested the abort.
       return again;
     }
     await withdraw(pass, open, withdrawalOf(pass));
@@ -64,20 +64,24 @@ export async function finish(pass: WorkPass): Promise<PassResult> {
         ? undefined
         : desiredStateAfter(pass.steps, uses => host.runner(uses)),
   });
-  // Nobody waits for that. What is left by a crash goes at the next start.
+  // The work is already finished. Directories left by a crash are removed at
+  // the next startup.
   try {
     await workDirs.remove();
   } catch (error) {
     host.logger.warn(
-      `What ${pass.ref.kind} ${
+      `Failed to remove the working directory of ${pass.ref.kind} ${
         pass.ref.id
-      } worked on could not be removed: ${messageOf(error)}`,
+      }: ${messageOf(error)}`,
     );
   }
   return { phase };
 }
 
-/** What others say of a failure stays here, where its secrets are known. */
+/**
+ * The reason that is posted externally. Omits failure details, which may
+ * contain secrets.
+ */
 export function withdrawalOf(pass: WorkPass): Withdrawal {
   const { host, promotion } = pass;
   const page = supersededBy(pass) ?? promotion?.id;
@@ -87,7 +91,7 @@ export function withdrawalOf(pass: WorkPass): Withdrawal {
   };
 }
 
-/** Of several steps that watch the same condition, the last one counts. */
+/** If several steps watch the same condition, the last one wins. */
 function healthChecksOf({ steps }: WorkPass): WorkEnd['healthChecks'] {
   const byKey = new Map(
     steps
@@ -98,13 +102,16 @@ function healthChecksOf({ steps }: WorkPass): WorkEnd['healthChecks'] {
   return [...byKey.values()];
 }
 
-/** Who or what ended it early, also where a target had failed before. */
+/** Returns the abort reason, even if a target had already failed. */
 function whyAborted(pass: WorkPass): string | undefined {
   const { abortRequestedBy: by, promotion } = pass;
   return supersededBy(pass) ? promotion?.message : by && abortedBy(by);
 }
 
-/** To which steps the work owes its phase; where targets fail, to which each does. */
+/**
+ * Explains the final phase by the step that caused it, per target if there are
+ * targets.
+ */
 function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   if (phase === 'Aborted') {
     return whyAborted(pass) ?? 'It was aborted.';
@@ -127,7 +134,7 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   const more = failed.length - told.length;
   return [
     ...told,
-    ...(more > 0 ? [`${more} more targets did not succeed either.`] : []),
+    ...(more > 0 ? [`${more} more targets did not succeed.`] : []),
     ...(succeeded.length > 0
       ? [`${succeeded.map(({ target }) => target).join(', ')} succeeded.`]
       : []),
@@ -137,7 +144,7 @@ function messageFor(pass: WorkPass, phase: EndPhase): string | undefined {
   ].join(' ');
 }
 
-/** The first step that ended so, in one sentence. */
+/** Describes the first step that ended in this phase. */
 function culprit(
   pass: WorkPass,
   phase: PromotionPhase,
@@ -149,7 +156,7 @@ function culprit(
       definitionOf(pass, index).target === target &&
       !isPassedOver(definitionOf(pass, index)),
   );
-  // Whoever tells of a task names it, and with that its only step.
+  // Messages about a task already name it, so its only step needs no prefix.
   const isAll = pass.ref.kind === 'task' && pass.steps.length === 1;
   return step && ((isAll && step.message) || saidBy(step));
 }

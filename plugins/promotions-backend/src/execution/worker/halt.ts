@@ -1,11 +1,10 @@
 import { LeaseLostError } from '../../database/Store';
 
 /**
- * Why a pass has to end early, as the reason of the signal that its host
- * gives:
- * - `abort`: somebody asked for the promotion or task to be aborted;
- * - `stop`: the worker stops, and another one is to go on;
- * - `lost`: somebody else holds the work now, or may.
+ * The abort reason of the host's halt signal:
+ * - `abort`: an abort of the promotion or task was requested;
+ * - `stop`: the worker is shutting down, and another will continue;
+ * - `lost`: another worker owns the lease, or may own it.
  */
 export class Halt extends Error {
   override name = 'Halt';
@@ -15,13 +14,13 @@ export class Halt extends Error {
       {
         abort: 'It was aborted.',
         stop: 'The worker is shutting down.',
-        lost: 'Another worker has taken it over.',
+        lost: 'Another worker has taken over.',
       }[kind],
     );
   }
 }
 
-/** Why the pass has to end; undefined while it may go on. */
+/** Returns why the pass was halted, or undefined if it was not. */
 export function haltOf(signal: AbortSignal): Halt | undefined {
   if (!signal.aborted) {
     return undefined;
@@ -29,7 +28,7 @@ export function haltOf(signal: AbortSignal): Halt | undefined {
   return signal.reason instanceof Halt ? signal.reason : new Halt('stop');
 }
 
-/** @throws LeaseLostError when the work is held by somebody else */
+/** @throws LeaseLostError if the lease was lost */
 export function throwIfLost(signal: AbortSignal): void {
   const halt = haltOf(signal);
   if (halt?.kind === 'lost') {
@@ -37,7 +36,7 @@ export function throwIfLost(signal: AbortSignal): void {
   }
 }
 
-/** @throws LeaseLostError or Halt when the pass has to end */
+/** @throws LeaseLostError or Halt if the pass was halted */
 export function throwIfHalted(signal: AbortSignal): void {
   throwIfLost(signal);
   const halt = haltOf(signal);

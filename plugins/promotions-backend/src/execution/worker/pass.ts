@@ -26,39 +26,63 @@ import { StepWriter } from './StepWriter';
 import { Work } from '../../engine/work/work';
 import { WorkDirs } from '../workDirs/WorkDirs';
 
-/** How work ends. */
 export type EndPhase = Exclude<PromotionPhase, 'Pending' | 'Running'>;
 
 /**
- * What work needs from whoever runs it. Whatever it throws ends the pass; the
- * next one goes on from what was stored.
+ * The environment in which work runs. Any error that it throws ends the pass,
+ * and the next pass resumes from the stored state.
  */
 export interface WorkHost {
   now(): Date;
-  /** The kinds of steps that there are. */
   runner(uses: string): StepRunner | undefined;
-  /** What expressions and steps are told about; asked once a pass. */
+  /**
+   * Loads the data that expressions and steps can read. Cached for the pass.
+   */
   facts(): Promise<PromotionFacts>;
-  /** What the steps may reach; changes something only after `beforeEffect`. */
+  /**
+   * Creates the outbound client of a step. It calls `beforeEffect` before side
+   * effects.
+   */
   outbound(
     facts: PromotionFacts,
     beforeEffect: () => Promise<void>,
     readOnly?: string,
   ): Outbound;
   histories?: readonly CommitHistory[];
-  /** The secrets that are granted to the pipeline's entity as it is now. */
+  /**
+   * Returns the secrets that are currently granted to the pipeline's entity.
+   */
   secrets(readOnly?: string): Promise<GrantedSecrets>;
-  /** What is watched for a step. @throws TerminalError for what cannot be */
+  /**
+   * Converts a step's health checks to watches.
+   *
+   * @throws TerminalError if one is invalid
+   */
   watches(facts: PromotionFacts, checks: HealthCheck[]): ConditionWatch[];
-  /** Stores steps, all of them or none. @throws LeaseLostError */
+  /**
+   * Stores steps atomically.
+   *
+   * @throws LeaseLostError
+   */
   saveSteps(steps: StepRecord[]): Promise<void>;
-  /** Makes conditions known that a step reports. @throws LeaseLostError */
+  /**
+   * Stores the conditions that a step reports.
+   *
+   * @throws LeaseLostError
+   */
   report(step: StepRecord, conditions: StepCondition[]): Promise<void>;
-  /** Ends the work. @throws LeaseLostError */
+  /**
+   * Stores the final result.
+   *
+   * @throws LeaseLostError
+   */
   finish(end: WorkEnd): Promise<void>;
-  /** See `StepContext.beforeEffect`; also once it was aborted, if told so. */
+  /**
+   * See `StepContext.beforeEffect`. `despiteAbort` allows cleanup after an
+   * abort.
+   */
   beforeEffect(despiteAbort?: boolean): Promise<void>;
-  /** By which lease it is run; for steps that write to the pipeline itself. */
+  /** The lease owner, for steps that write to the pipeline. */
   holder?: Holder;
   /** Access to finished promotions of the stage, to close their pull requests. */
   earlierWork?: {
@@ -69,55 +93,57 @@ export interface WorkHost {
     /** A host for withdrawing their steps under this work's lease. */
     hostFor(work: Work): WorkHost;
   };
-  /** Runs an attempt within a span of its own; without it there is none. */
+  /** Runs an attempt in its own tracing span. */
   traced?<T>(
     step: StepRecord,
     run: (trace: TraceContext | undefined) => Promise<T>,
   ): Promise<T>;
-  /** Where what steps write is kept. */
   log: LogSink;
-  /** Aborted with a `Halt` when the pass has to end early. */
+  /** Aborted with a `Halt` when the pass must end early. */
   halt: AbortSignal;
-  /** Whether to leave off before the next step, for another worker. */
+  /** Whether the worker is shutting down and must not start another step. */
   draining?(): boolean;
-  /** How much is kept; what is left out is as by default. */
+  /** Optional. Defaults to the built-in limits. */
   limits?: WorkLimits;
-  /** Absolute; working directories lie below it. */
+  /** Absolute path of the parent of all working directories. */
   workDirBase: string;
   uiBaseUrl: string;
   logger: LoggerService;
-  /** Milliseconds that a runner has to stop when it is told to; default 5,000. */
+  /**
+   * Time that a runner has to stop after its signal is aborted. Defaults to
+   * 5,000.
+   */
   graceMs?: number;
   /**
-   * Milliseconds before building a working directory is tried again, doubled
-   * each time; default 1,000.
+   * Initial delay of the exponential backoff for building a working directory.
+   * Defaults to 1,000.
    */
   rebuildDelayMs?: number;
 }
 
-/** How much is kept of what steps write and answer. */
+/** Size limits for the logs and outputs of steps. */
 export interface WorkLimits extends LogLimits {
-  /** Bytes of JSON that the output of a step may have. */
+  /** Maximum size of a step's output, as JSON. */
   stepOutputBytes: number;
 }
 
-/** How work has ended. */
+/** The final result of a promotion or task. */
 export interface WorkEnd {
   phase: EndPhase;
-  /** One sentence; none for what has succeeded. */
+  /** Undefined if everything succeeded. */
   message: string | undefined;
-  /** What its steps ask to be watched from now on; counts with success. */
+  /** Health checks that the steps registered. Applied only on success. */
   healthChecks: ConditionWatch[];
   desiredState?: Promotion['desiredState'];
 }
 
-/** What the parts of one pass share. */
+/** The state of one pass: a single run of the work under one lease. */
 export interface WorkPass extends Work {
   host: WorkHost;
   facts: PromotionFacts;
   workDirs: WorkDirs;
   written: StepWriter;
-  /** Values of secrets that must not be seen, whoever grants them no more. */
+  /** Secret values to mask, even if their grant has since been revoked. */
   masked: Set<string>;
 }
 
@@ -134,13 +160,13 @@ export async function passOf(work: Work, host: WorkHost): Promise<WorkPass> {
   };
 }
 
-/** The fence of who holds work first. */
+/** The fencing token of the first lease on a piece of work. */
 const FIRST = 1;
 
 /**
- * Stores a step, and remembers it. What changes nothing is stored with what
- * comes next, unless somebody has held the work before: a step that ends the
- * process is known by its start.
+ * Stores a step and updates the pass. Writes of pure steps are deferred, but
+ * only under the first lease: after a takeover each start is stored at once, to
+ * detect a step that crashes the process.
  *
  * @throws LeaseLostError
  */
@@ -165,7 +191,11 @@ export async function saveAll(
   }
 }
 
-/** Ends a step without asking its runner. @throws LeaseLostError */
+/**
+ * Ends a step without calling its runner.
+ *
+ * @throws LeaseLostError
+ */
 export async function end(
   pass: WorkPass,
   index: number,

@@ -11,7 +11,7 @@ import { z } from 'zod';
 import { findEntity } from '../../../catalog/entities';
 import { fieldOf, isField, textOf } from './field';
 
-/** Longer values are no status. */
+/** Maximum length of a value that is used as a status. */
 const MAX_TEXT = 1_000;
 
 const schema = z.strictObject({
@@ -20,25 +20,27 @@ const schema = z.strictObject({
     .max(256)
     .refine(isField, {
       error:
-        'Write the field with dots, such as `spec.lifecycle` or `metadata.annotations.example.com/tier`.',
+        'Use a dot-separated path, such as `spec.lifecycle` or `metadata.annotations.example.com/tier`.',
     })
-    .describe('Field of the entity, such as `spec.lifecycle`'),
+    .describe(
+      'Dot-separated path of the entity field, such as `spec.lifecycle`',
+    ),
   equals: z.string().optional().describe('Required value'),
   in: z.array(z.string()).min(1).optional().describe('Allowed values'),
   matches: z
     .string()
     .max(256)
     .optional()
-    .describe('RE2 pattern for the whole value'),
+    .describe('RE2 pattern that the whole value must match'),
 });
 
 /**
- * `catalog`: a field of the entity, as it is in the catalog now. The condition
- * is its value, or with `equals`, `in` or `matches` whether it is as asked.
+ * `catalog`: reads a field of the entity from the catalog. The status is the
+ * value or, with `equals`, `in` or `matches`, whether the value matches.
  *
- * It reads with the plugin's own credentials, so that it looks at nothing but
- * the entity that declares the pipeline: others, those that it has relations to
- * among them, may be hidden from who writes the document.
+ * It uses the plugin's own credentials, so it reads only the entity that
+ * declares the pipeline. Other entities, even related ones, may be hidden from
+ * the document's author.
  */
 export function catalogConditionSource(options: {
   catalog: CatalogService;
@@ -47,14 +49,14 @@ export function catalogConditionSource(options: {
   const { catalog, auth } = options;
   return createConditionSource<z.infer<typeof schema>>({
     uses: 'catalog',
-    description: 'Checks a field of the entity of the pipeline',
+    description: "Checks a field of the pipeline's catalog entity",
     schema,
     async probe({ config, pipeline, signal }): Promise<ConditionReport> {
       signal.throwIfAborted();
       const ref = pipeline.entityRef;
       const entity = await findEntity(catalog, auth, ref);
       if (!entity) {
-        throw new Error(`The catalog has no ${ref}.`);
+        throw new Error(`Entity ${ref} not found in the catalog.`);
       }
       return report(config, ref, entity);
     },
@@ -81,7 +83,7 @@ function report(
   const text = textOf(value);
   if (text.length > MAX_TEXT) {
     throw new Error(
-      `${field} of ${ref} is longer than ${MAX_TEXT} characters, which is too long for a status.`,
+      `${field} of ${ref} is too long for a status (maximum ${MAX_TEXT} characters).`,
     );
   }
   const message = `${field} of ${ref} is ${text || 'empty'}.`;

@@ -1,15 +1,15 @@
-/** What there is of an entity to look at. */
+/** Top-level entity fields that can be read. */
 const ROOTS = new Set(['apiVersion', 'kind', 'metadata', 'spec']);
 
-/** Whether the text is a path to something within an entity. */
+/** Whether the text is a valid path into an entity. */
 export function isField(path: string): boolean {
   const keys = path.split('.');
   return ROOTS.has(keys[0]) && keys.every(key => key !== '');
 }
 
 /**
- * What lies at the path. Keys may hold dots themselves, as those of
- * annotations and labels do: of all keys that fit the longest is meant.
+ * Returns the value at the path. Keys may contain dots, as annotations and
+ * labels do; the longest matching key wins.
  */
 export function fieldOf(entity: object, path: string): unknown {
   let value: unknown = entity;
@@ -35,7 +35,7 @@ export function fieldOf(entity: object, path: string): unknown {
   return value ?? undefined;
 }
 
-/** Text as it is, and everything else as JSON. */
+/** Returns strings unchanged, and other values as JSON. */
 export function textOf(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

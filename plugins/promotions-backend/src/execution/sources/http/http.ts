@@ -25,17 +25,17 @@ import {
   wantedBy,
 } from '../../../lib/httpWords';
 
-/** The watch has a timeout of its own, which is in the signal. */
+/** Upper bound only. The watch enforces its own timeout through the signal. */
 const LONGEST_MS = 5 * 60 * 1000;
 
 /**
- * `http`: the condition is `True` while an address answers as expected, and
- * `False` while it answers otherwise. An address that does not answer says
- * nothing: the condition is `Unknown`.
+ * `http`: the condition is `True` if the URL responds as expected, `False` if
+ * it responds otherwise, and `Unknown` if it does not respond.
  */
 export const httpConditionSource = createConditionSource({
   uses: 'http',
-  description: 'Sends a request and checks the status or body of the answer',
+  description:
+    'Sends an HTTP request and checks the status or body of the response',
   schema: z.strictObject({
     url: urlField,
     method: z.enum(['GET', 'HEAD']).default('GET').describe('HTTP method'),
@@ -61,9 +61,10 @@ export const httpConditionSource = createConditionSource({
         logger.debug(`${method} ${shownUrl(url)} failed`);
         throw error;
       });
-    // Where it is, its reader may not know, and has in `url`.
+    // The URL is reported separately from the message, because some readers may
+    // not see it.
     const found = { url, response: answerToKeep(response) };
-    // Without `expect`, an expression may make sense of any status.
+    // Without `expect`, an expression decides for every status.
     const byStatus = expect !== undefined || expression === undefined;
     if (byStatus && !isExpected(response.status, expect)) {
       return {
@@ -91,7 +92,7 @@ export const httpConditionSource = createConditionSource({
     return {
       status: 'True',
       reason: 'AsExpected',
-      message: `The check answered ${response.status}.`,
+      message: `The check returned ${response.status}.`,
       ...found,
     };
   },

@@ -2,12 +2,12 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
 /**
- * `compose-output`: its configuration is its output, so that later steps find
- * under one name what was put together from several places.
+ * `compose-output`: returns its configuration as output, to collect values from
+ * several places under one name.
  */
 export const composeOutputRunner = createStepRunner({
   uses: 'compose-output',
-  description: 'Passes its configuration on to later steps as output',
+  description: 'Returns its configuration as output for later steps',
   schema: { config: z.record(z.string(), z.json()) },
   pure: true,
   preview: true,

@@ -12,8 +12,12 @@ import { dirname, relative, sep } from 'node:path';
 import { z } from 'zod';
 
 const config = z.strictObject({
-  from: z.string().describe('File or folder to copy, in the working directory'),
-  to: z.string().describe('The new file, or the folder for the contents'),
+  from: z
+    .string()
+    .describe('File or directory to copy, relative to the working directory'),
+  to: z
+    .string()
+    .describe('Destination file, or destination directory for the contents'),
 });
 
 const output = z.object({
@@ -21,12 +25,12 @@ const output = z.object({
 });
 
 /**
- * `copy`: a file, or all that is in a folder, to another place of the working
- * directory. What is there already is replaced; other files there stay.
+ * `copy`: copies a file or the contents of a directory within the working
+ * directory. Overwrites files with the same name and keeps the others.
  */
 export const copyRunner = createStepRunner({
   uses: 'copy',
-  description: 'Copies a file or a folder',
+  description: 'Copies a file or directory',
   secretFields: [],
   files: ({ from, to }) => ({ reads: [from], writes: [to] }),
   schema: { config, output },
@@ -39,13 +43,13 @@ export const copyRunner = createStepRunner({
     for (const path of found) {
       signal.throwIfAborted();
       const place = path === '' ? to : `${to}/${path}`;
-      // What was there before may be a link, or a folder.
+      // The destination may already exist as a symlink or directory.
       const file = await safePath(workDir, place);
       if ((await kindOf(file)) === 'folder') {
         throw new TerminalError(
-          `'${place}' is a folder, and '${from}${
+          `Cannot overwrite directory '${place}' with file '${from}${
             path && `/${path}`
-          }' is a file. Name another place.`,
+          }'. Choose another destination.`,
         );
       }
       await makeFolder(dirname(file), place);
@@ -71,7 +75,7 @@ async function filesOf(
     throw noSuchFile(from);
   }
   if (kind === 'other') {
-    throw new TerminalError(`'${from}' is neither a file nor a folder.`);
+    throw new TerminalError(`'${from}' is not a file or directory.`);
   }
   if (kind === 'file') {
     if (source === target) {
@@ -82,12 +86,12 @@ async function filesOf(
   const within = relative(source, target);
   if (within === '' || !within.startsWith('..')) {
     throw new TerminalError(
-      `'${to}' lies in '${from}', which cannot be copied into itself. Name another place.`,
+      `Cannot copy '${from}' into itself ('${to}'). Choose another destination.`,
     );
   }
   if ((await kindOf(target)) === 'file') {
     throw new TerminalError(
-      `'${to}' is a file, and '${from}' is a folder. Name another place.`,
+      `Cannot overwrite file '${to}' with directory '${from}'. Choose another destination.`,
     );
   }
   return filesIn(source, from);

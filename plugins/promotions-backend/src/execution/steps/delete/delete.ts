@@ -12,21 +12,21 @@ import { z } from 'zod';
 const config = z.strictObject({
   path: z
     .string()
-    .describe('File or folder to delete, in the working directory'),
+    .describe('File or directory to delete, relative to the working directory'),
   mustExist: z
     .boolean()
     .default(false)
-    .describe('Whether to fail if there is nothing to delete'),
+    .describe('Whether to fail if the path does not exist'),
 });
 
 const output = z.object({
-  deleted: z.boolean().describe('Whether the file or folder existed'),
+  deleted: z.boolean().describe('Whether the file or directory existed'),
 });
 
-/** `delete`: a file, or a folder with all that is in it. */
+/** `delete`: deletes a file, or a directory and its contents. */
 export const deleteRunner = createStepRunner({
   uses: 'delete',
-  description: 'Deletes a file or a folder',
+  description: 'Deletes a file or directory',
   secretFields: [],
   files: () => ({}),
   schema: { config, output },
@@ -36,7 +36,7 @@ export const deleteRunner = createStepRunner({
     const file = await safePath(workDir, path);
     if (resolve(file) === resolve(workDir)) {
       throw new TerminalError(
-        'The working directory itself cannot be deleted. Name a file or folder in it.',
+        'Cannot delete the working directory. Specify a file or directory inside it.',
       );
     }
     const kind = await kindOf(file);
@@ -46,15 +46,15 @@ export const deleteRunner = createStepRunner({
       }
       return {
         status: 'Succeeded',
-        message: `${path} was not there.`,
+        message: `${path} does not exist.`,
         output: { deleted: false },
       };
     }
-    // Links within a folder are removed, and never followed.
+    // Symlinks inside a directory are removed, not followed.
     await rm(file, { recursive: true, force: true });
     return {
       status: 'Succeeded',
-      message: `Deleted the ${kind === 'folder' ? 'folder' : 'file'} ${path}.`,
+      message: `Deleted ${kind === 'folder' ? 'directory' : 'file'} ${path}.`,
       output: { deleted: true },
     };
   },

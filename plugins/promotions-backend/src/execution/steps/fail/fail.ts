@@ -1,21 +1,21 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-/** `fail`: ends the promotion as Failed, usually under a condition. */
+/** `fail`: fails the promotion or task without retrying. */
 export const failRunner = createStepRunner({
   uses: 'fail',
-  description: 'Fails the promotion, usually with an `if`',
+  description: 'Fails the promotion or task, usually in combination with `if`',
   secretFields: [],
   schema: {
     config: z.strictObject({
-      message: z.string().optional().describe('Reason, in a sentence'),
+      message: z.string().optional().describe('Failure message'),
     }),
   },
   preview: true,
   async run({ config }) {
     return {
       status: 'Failed',
-      message: config.message ?? 'The pipeline requested this failure.',
+      message: config.message ?? 'Failed by a `fail` step.',
       terminal: true,
     };
   },

@@ -9,19 +9,20 @@ import { z } from 'zod';
 const config = z.strictObject({
   path: z
     .string()
-    .describe('File in the working directory. Missing folders are created'),
+    .describe(
+      'File to write, relative to the working directory. Missing directories are created',
+    ),
   content: z
     .string()
     .refine(text => Buffer.byteLength(text) <= MAX_FILE, {
-      error: `The content is longer than ${MAX_FILE} bytes. Make it shorter, or create the file with another step.`,
+      error: `The content exceeds ${MAX_FILE} bytes. Shorten it, or create the file with another step.`,
     })
-    .describe('New text of the file'),
+    .describe('Text to write'),
 });
 
-/** `file-write`: a file with a text, in place of what it had before. */
 export const fileWriteRunner = createStepRunner({
   uses: 'file-write',
-  description: 'Writes a file',
+  description: 'Creates or overwrites a text file',
   secretFields: ['content'],
   files: ({ path }) => ({ writes: [path] }),
   schema: { config, output: changeOutput },
@@ -32,13 +33,13 @@ export const fileWriteRunner = createStepRunner({
     if (before === 'same') {
       return {
         status: 'Succeeded',
-        message: `${path} has this content already.`,
+        message: `${path} is already up to date.`,
         output: { changed: false, files: [] },
       };
     }
     return {
       status: 'Succeeded',
-      message: before === 'other' ? `Wrote ${path} anew.` : `Wrote ${path}.`,
+      message: before === 'other' ? `Overwrote ${path}.` : `Wrote ${path}.`,
       output: { changed: true, files: [path] },
     };
   },

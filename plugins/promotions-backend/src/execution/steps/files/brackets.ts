@@ -1,28 +1,25 @@
-/** A part of a text. */
+/** A range of offsets in a text. */
 export interface Span {
   start: number;
   end: number;
 }
 
 export interface Bracketed extends Span {
-  /** What stands between the brackets. */
+  /** The items between the brackets. */
   items: Span[];
 }
 
-/** How something is written that is added. */
+/** Describes how to write a new item. */
 export interface Addition {
-  /**
-   * @param column - the blanks before it, where it stands on a line of its own
-   */
+  /** @param column - the indentation, if the item gets its own line */
   write(column?: string): string;
-  /** What a comment looks like. */
+  /** Matches a comment in this file format. */
   comment: RegExp;
 }
 
 /**
- * The text with something added at the end of what stands between brackets, in
- * the way in which the last one there is written: on the same line, or on a
- * line of its own, with a comma at the end or without.
+ * Appends an item to a bracketed collection in the style of its last item: on
+ * the same line or a new one, with or without a trailing comma.
  */
 export function addWithin(
   text: string,
@@ -60,7 +57,7 @@ export function addWithin(
   ].join('');
 }
 
-/** Behind the comma that follows, if there is one. */
+/** Returns the offset after the next comma, if one follows. */
 function commaAfter(
   text: string,
   position: number,
@@ -72,7 +69,7 @@ function commaAfter(
   return text[trivia.lastIndex] === ',' ? trivia.lastIndex + 1 : undefined;
 }
 
-/** What follows a comma on the same line. */
+/** Returns the whitespace that follows a comma on the same line. */
 function blankBetween(text: string, items: Span[]): string {
   const [before, last] = items.slice(-2);
   return /^,([ \t]*)$/.exec(text.slice(before.end, last.start))?.[1] ?? ' ';

@@ -2,33 +2,34 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Node, ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { placeOf } from './mistakes';
 
-/** Comments and commas at the end are read: many tools write such JSON. */
+/** Allows comments and trailing commas, which many tools write. */
 const OPTIONS = { allowTrailingComma: true, disallowComments: false };
 
 /**
- * Reads the text of a JSON file.
+ * Parses a JSON file into a syntax tree.
  *
- * @throws TerminalError with line and column of what is wrong
+ * @throws TerminalError with the line and column of a syntax error
  */
 export function readJson(text: string): Node {
   const errors: ParseError[] = [];
-  // A byte-order mark is none of its business.
+  // Replace a byte order mark with a space, to keep the offsets.
   const root = parseTree(text.replace(/^\uFEFF/, ' '), errors, OPTIONS);
   const [error] = errors;
   if (error) {
     throw new TerminalError(
-      `The file is not JSON: ${words(
-        printParseErrorCode(error.error),
-      )} ${placeOf(text, error.offset)}.`,
+      `Invalid JSON: ${words(printParseErrorCode(error.error))} ${placeOf(
+        text,
+        error.offset,
+      )}.`,
     );
   }
   if (!root) {
-    throw new TerminalError('The file is empty, which is not JSON.');
+    throw new TerminalError('Invalid JSON: the file is empty.');
   }
   return root;
 }
 
-/** Whether a YAML file is to stay JSON, which YAML is a superset of. */
+/** Whether a YAML file is also JSON, in which case edits must keep it JSON. */
 export function isJson(text: string): boolean {
   if (!/^\uFEFF?\s*(?:\{|\[[^]*\{)\s*"/.test(text)) {
     return false;
@@ -40,12 +41,12 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** `value expected` from `ValueExpected`. */
+/** Converts `ValueExpected` to `value expected`. */
 function words(code: string): string {
   return code.replace(/(?<=[a-z])([A-Z])/g, ' $1').toLowerCase();
 }
 
-/** The members of an object, in the order of the file. */
+/** Returns the members of an object in file order. */
 export function membersOf(node: Node): Array<{ key: string; value?: Node }> {
   return (node.children ?? []).map(({ children = [] }) => ({
     key: String(children[0]?.value),
@@ -54,8 +55,8 @@ export function membersOf(node: Node): Array<{ key: string; value?: Node }> {
 }
 
 /**
- * The value of a node. Whole numbers that JavaScript cannot hold are text, with
- * all their digits.
+ * Returns the value of a node. Unsafe integers become strings to keep all their
+ * digits.
  */
 export function valueOf(text: string, node: Node): unknown {
   switch (node.type) {

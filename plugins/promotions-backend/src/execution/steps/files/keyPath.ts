@@ -1,14 +1,13 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * One step on the way to a value: the key of a map, or the index of a list.
- * `index` is set where the text can only mean an index (`[0]`); a plain number
- * (`.0`) is either, as the document has it.
+ * A segment of a key path: a map key or a list index. `index` is set for `[0]`,
+ * which can only be an index; `.0` can be either, depending on the document.
  */
 export interface KeySegment {
   key: string;
   index: boolean;
-  /** Whether it stood in quotes, so that its dots are its own. */
+  /** Whether it was quoted or escaped, so that its dots are literal. */
   quoted?: boolean;
 }
 
@@ -17,11 +16,11 @@ const INDEX = /\[(\d+)\]/y;
 const QUOTED = /\[?(?:"((?:[^"\\]|\\.)*)"|'((?:[^']|'')*)')\]?/y;
 
 /**
- * Reads a dotted key: `image.tag`, `images[0].tag`, `images.0.tag`,
+ * Parses a key path: `image.tag`, `images[0].tag`, `images.0.tag`,
  * `annotations."app.kubernetes.io/name"`, `annotations['a.b']`,
  * `annotations.app\.kubernetes\.io/name`.
  *
- * @throws TerminalError when it is not one
+ * @throws TerminalError if the syntax is invalid
  */
 export function parseKey(text: string): KeySegment[] {
   const segments: KeySegment[] = [];
@@ -74,11 +73,11 @@ function segmentAt(text: string, position: number): [KeySegment, number] {
 
 function notAKey(text: string): TerminalError {
   return new TerminalError(
-    `'${text}' is not a key. Write it like image.tag, images[0].tag or annotations."example.com/name".`,
+    `Invalid key '${text}'. Use a path such as image.tag, images[0].tag or annotations."example.com/name".`,
   );
 }
 
-/** The key as it would be written. */
+/** Formats segments as a key path that `parseKey` accepts. */
 export function formatKey(segments: KeySegment[]): string {
   return segments
     .map(({ key, index }, position) => {

@@ -2,13 +2,16 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { formatKey, KeySegment } from './keyPath';
 import { Value } from './value';
 
-/** What there is where a key ends: the keys of a map, or the length of a list. */
+/**
+ * The keys of the map, or the length of the list, where a key path stops
+ * matching.
+ */
 export type Present = string[] | number | undefined;
 
 /**
- * What is said of a key that does not exist.
+ * Creates the error for a missing key.
  *
- * @param exists - how many of its segments do
+ * @param depth - number of segments that exist
  */
 export function noSuchKey(
   key: KeySegment[],
@@ -20,9 +23,9 @@ export function noSuchKey(
   const has =
     present === undefined ? '' : ` ${place} has ${alternatives(present)}.`;
   return new TerminalError(
-    `There is no '${formatKey(
+    `Key '${formatKey(
       key,
-    )}'.${has} Correct the key, or set 'create: true' to make it.`,
+    )}' not found.${has} Correct the key, or set 'create: true' to add it.`,
   );
 }
 
@@ -35,15 +38,15 @@ function alternatives(present: string[] | number): string {
     : present.join(', ') || 'nothing';
 }
 
-/** Maps in which Kubernetes has text only, so that no key has others below it. */
+/** Kubernetes maps that contain only strings, so they have no nested keys. */
 const FLAT = /(annotations|labels|nodeselector)$/i;
 
 /**
- * Refuses a key such as `annotations.example.com/name`, which would be taken for
- * keys within each other, where one key with dots is there or is meant.
+ * Rejects a path such as `annotations.example.com/name`, which would be read as
+ * nested keys although a single key with dots exists or is intended.
  *
- * @param exists - how many of its segments do
- * @throws TerminalError that shows how to write it
+ * @param depth - number of segments that exist
+ * @throws TerminalError that shows the quoted form
  */
 export function refuseBareDots(
   key: KeySegment[],
@@ -56,7 +59,7 @@ export function refuseBareDots(
   for (let length = plain; length > 1; length--) {
     const name = joined(missing.slice(0, length));
     if (Array.isArray(present) && present.includes(name)) {
-      throw dotsInside(key, exists, length, `There is a key '${name}'`);
+      throw dotsInside(key, exists, length, `The file has a key '${name}'`);
     }
   }
   const flat = key.findIndex(
@@ -69,7 +72,7 @@ export function refuseBareDots(
       key,
       first,
       rest.length,
-      `'${joined(rest)}' looks like one key`,
+      `'${joined(rest)}' looks like a single key`,
     );
   }
 }
@@ -91,26 +94,24 @@ function dotsInside(
     ...key.slice(from + length),
   ]);
   return new TerminalError(
-    `${reason}, and dots lead from one key to the next. Put it into quotes: ${written}`,
+    `${reason}, but dots separate nested keys. Quote it: ${written}`,
   );
 }
 
-/** @throws TerminalError where elements of a list would be left out */
+/** @throws TerminalError if the index would leave a gap in the list */
 export function refuseGap(length: number, index: number | undefined) {
   if (index !== undefined && index !== length) {
     throw new TerminalError(
-      `The list has ${length} elements; the next one is [${length}], not [${index}].`,
+      `The list has ${length} elements, so the next index is [${length}], not [${index}].`,
     );
   }
 }
 
-/** The value within all that has to be made around it. */
+/** Wraps the value in the maps and lists that the segments describe. */
 export function around(value: Value, segments: KeySegment[]): Value {
   return segments.reduceRight<Value>((inner, { key, index }) => {
     if (index && key !== '0') {
-      throw new TerminalError(
-        `A list that does not exist yet begins with [0], not with [${key}].`,
-      );
+      throw new TerminalError(`A new list must start at [0], not [${key}].`);
     }
     return index ? [inner] : Object.fromEntries([[key, inner]]);
   }, value);

@@ -1,6 +1,6 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
-/** What is wrong within a file, with the path of the file before it. */
+/** Prefixes a terminal error of the callback with the path of the file. */
 export async function within<T>(
   path: string,
   run: () => T | Promise<T>,
@@ -14,9 +14,9 @@ export async function within<T>(
   }
 }
 
-/** `in line 3, column 7`, as an editor counts. */
+/** Formats an offset as `at line 3, column 7`, counting from 1. */
 export function placeOf(text: string, offset: number): string {
   const before = text.slice(0, offset).replace(/^\uFEFF/, '');
   const line = before.split('\n').length;
-  return `in line ${line}, column ${before.length - before.lastIndexOf('\n')}`;
+  return `at line ${line}, column ${before.length - before.lastIndexOf('\n')}`;
 }

@@ -12,7 +12,7 @@ import {
 import { z } from 'zod';
 import { within } from './mistakes';
 
-/** Expressions see what was read. */
+/** Schema of a CEL expression over the parsed file. */
 const expression = (variables: string[]) =>
   z.string().superRefine((text, context) => {
     try {
@@ -23,26 +23,32 @@ const expression = (variables: string[]) =>
     }
   });
 
-/** The configuration of steps that read a file. */
+/** Configuration schema of the steps that parse a file. */
 export function parseConfig(variables: string[]) {
   return z.strictObject({
-    path: z.string().describe('File in the working directory'),
+    path: z
+      .string()
+      .describe('File to read, relative to the working directory'),
     outputs: z
       .record(z.string(), expression(variables))
       .refine(
         outputs => Object.keys(outputs).length > 0,
-        'There are no outputs. Add at least one.',
+        'Add at least one output.',
       )
-      .describe(`Outputs by name, each CEL over \`${variables.join('`, `')}\``),
+      .describe(
+        `Map of output names to CEL expressions over \`${variables.join(
+          '`, `',
+        )}\``,
+      ),
   });
 }
 
 export const parseOutput = z.record(z.string(), z.json());
 
 /**
- * Reads a file, and puts out what the expressions make of it.
+ * Reads a file and evaluates the output expressions against it.
  *
- * @param read - gives the variables that the expressions see
+ * @param read - parses the text into the variables of the expressions
  */
 export async function putOut(
   {

@@ -9,49 +9,50 @@ import { KeySegment, parseKey } from './keyPath';
 import { Value } from './value';
 import { within } from './mistakes';
 
-/** The configuration of steps that set values in a file. */
+/** Configuration fields of the steps that set values in a file. */
 export const updateFields = {
-  path: z.string().describe('File in the working directory'),
+  path: z
+    .string()
+    .describe('File to update, relative to the working directory'),
   set: z
     .record(z.string(), z.json())
     .optional()
-    .describe('Keys and their new values, such as `image.tag: 6.1.0`'),
+    .describe('Map of key paths to new values, such as `image.tag: 6.1.0`'),
   updates: z
     .array(
       z.strictObject({
-        key: z.string().describe('Key to set'),
+        key: z.string().describe('Key path to set, such as `images[0].tag`'),
         value: z.json().describe('New value'),
       }),
     )
     .optional()
-    .describe('The same as a list, applied in order'),
+    .describe('List of `key` and `value` pairs, applied in order after `set`'),
   create: z
     .boolean()
     .default(false)
     .describe('Whether to add missing keys instead of failing'),
 };
 
-/** For `refine`: one of the two is needed. */
+/** Arguments for `refine` that require at least one value. */
 export const NEEDS_VALUES = [
   ({ set, updates }: { set?: object; updates?: unknown[] }) =>
     Object.keys(set ?? {}).length + (updates ?? []).length > 0,
-  'There is nothing to set. Give `set`, or `updates`.',
+  'Nothing to set. Specify `set` or `updates`.',
 ] as const;
 
 export type Change = StepResult<z.output<typeof changeOutput>>;
 
-/** One value that is set. */
 export interface Setting {
   key: KeySegment[];
   value: Value;
-  /** Whether what does not exist of the key is made. */
+  /** Whether to create missing parts of the key path. */
   create: boolean;
 }
 
 /**
- * Sets all values, or none when one of them cannot be set.
+ * Sets all values, or none if any of them fails.
  *
- * @param edit - gives the text with the values set
+ * @param edit - returns the text with the values set
  */
 export async function update(
   context: {
@@ -72,11 +73,11 @@ export async function update(
         wanted.map(([key, value]) => ({ key: parseKey(key), value, create })),
       ),
     done: `Set ${wanted.map(([key]) => key).join(', ')} in ${path}.`,
-    already: `${path} has these values already.`,
+    already: `${path} already has these values.`,
   });
 }
 
-/** Writes a file where its text is to be another one. */
+/** Transforms the text of a file, and writes it only if it changed. */
 export async function change(
   workDir: string,
   path: string,

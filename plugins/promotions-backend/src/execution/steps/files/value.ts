@@ -1,4 +1,4 @@
-/** What YAML and JSON have in common. */
+/** A value that both YAML and JSON can represent. */
 export type Value =
   | string
   | number

@@ -21,8 +21,8 @@ import { answeredInstead, answeredTo, wantedBy } from '../../../lib/httpWords';
 import { secretSafeFetch } from '../../../lib/secretSafeFetch';
 
 /**
- * Shorter than a second hammers on who is asked, longer than a day is more
- * than timers can count.
+ * Duration limits. Shorter ones overload the server; much longer ones overflow
+ * timers.
  */
 const SHORTEST_MS = 1_000;
 const LONGEST_MS = 24 * 60 * 60 * 1000;
@@ -41,33 +41,40 @@ const config = z
       .default('GET')
       .describe('HTTP method'),
     headers: headersField,
-    body: z.string().optional().describe('Text to send'),
-    json: z.json().optional().describe('Value to send as JSON'),
+    body: z
+      .string()
+      .optional()
+      .describe('Request body as text. Cannot be combined with `json`'),
+    json: z
+      .json()
+      .optional()
+      .describe('Request body, sent as JSON. Cannot be combined with `body`'),
     expect: expectField,
     successExpression: responseExpression
       .optional()
       .describe(
-        'CEL expression over `response`. If it is true, the step succeeds',
+        'CEL expression over `response` that must be true for the step to succeed',
       ),
     failureExpression: responseExpression
       .optional()
       .describe(
-        'CEL expression over `response`. If it is true, the step fails',
+        'CEL expression over `response`. If true, the step fails without retrying. Evaluated first',
       ),
-    timeout: duration('Time limit for one answer.', '10s'),
+    timeout: duration('Timeout of each request.', '10s'),
     every: duration(
-      'With both expressions: interval between requests while neither is true.',
+      'Polling interval, used if both expressions are set and neither is true.',
       '10s',
     ),
     outputs: z
       .record(z.string(), responseExpression)
       .default({})
-      .describe('Outputs by name, as CEL expressions over `response`'),
+      .describe(
+        'Map of output names to CEL expressions over `response`. The output `status` is always set',
+      ),
   })
   .superRefine(({ body, json, outputs }, context) => {
     if (body !== undefined && json !== undefined) {
-      const message =
-        '`body` and `json` cannot be used together. Remove one of the two.';
+      const message = '`body` and `json` are mutually exclusive. Remove one.';
       context.addIssue({ code: 'custom', path: ['json'], message });
     }
     if (Object.hasOwn(outputs, 'status')) {
@@ -82,24 +89,25 @@ const config = z
 
 type HttpConfig = z.output<typeof config>;
 
-/** Nobody waits longer for another system, unless the document says so. */
+/** Default timeout of the step, including all polling. */
 const DEFAULT_TIMEOUT_MS = 60 * 60 * 1000;
 
 /**
- * `http`: calls another system. Every attempt carries the same
- * `Idempotency-Key`, so that a system that heeds it does once what it is asked
- * several times, and the trace that the promotion or task belongs to.
+ * `http`: sends an HTTP request. Every attempt carries the same
+ * `Idempotency-Key`, so that the server can deduplicate retries, and the trace
+ * context of the promotion or task.
  */
 export const httpRunner = createStepRunner({
   uses: 'http',
-  description: 'Sends an HTTP request and checks the answer',
+  description: 'Sends an HTTP request and checks the response',
   secretFields: ['url', 'headers', 'body', 'json'],
   schema: { config, output: z.record(z.string(), z.json()) },
   defaults: { timeout: DEFAULT_TIMEOUT_MS },
   needs: ({ url }) => ({ urls: [url] }),
   async run(context) {
     const { config: asked, logger, outbound, signal } = context;
-    // Only the log says where: what the step tells is for everybody.
+    // The URL appears only in the log, because every viewer can read the step's
+    // message.
     const url = shownUrl(context.withoutSecrets(asked.url));
     const request = `${asked.method} ${url}`;
     const send = secretSafeFetch(outbound, context.withoutSecrets);
@@ -115,7 +123,7 @@ export const httpRunner = createStepRunner({
     });
     const result = resultOf(asked, response);
     if (result.status !== 'Running') {
-      logger.info(`${request} answered ${response.status}`);
+      logger.info(`${request} returned ${response.status}`);
     }
     return result;
   },
@@ -132,7 +140,7 @@ function headersOf({
   return {
     ...unlessGiven('idempotency-key', idempotencyKey),
     ...unlessGiven('traceparent', trace?.traceparent),
-    // It belongs to the other one.
+    // `tracestate` is only valid with the matching `traceparent`.
     ...(!given.has('traceparent') &&
       unlessGiven('tracestate', trace?.tracestate)),
     ...(json !== undefined && unlessGiven('content-type', 'application/json')),
@@ -148,28 +156,28 @@ function resultOf(
   const context = answerContext(response);
   if (failureExpression && decide(failureExpression, context)) {
     const answered = answeredTo(failureExpression, response);
-    const message = `The other system reports a failure: it ${answered}.`;
+    const message = `The server reported a failure: it ${answered}.`;
     return { status: 'Failed', terminal: true, message };
   }
-  // Expressions say what is good; without any, and beside them, the status.
+  // Check the status if `expect` is set or there are no expressions.
   const byStatus =
     expect !== undefined || (!successExpression && !failureExpression);
   if (byStatus && !isExpected(response.status, expect)) {
     const answered = answeredInstead(response.status, expect);
-    const message = `The other system ${answered}.`;
+    const message = `The server ${answered}.`;
     return { status: 'Failed', message };
   }
   if (!successExpression || decide(successExpression, context)) {
     return {
       status: 'Succeeded',
-      message: `The other system answered ${response.status}.`,
+      message: `The server returned ${response.status}.`,
       output: outputOf(asked, response.status, context),
     };
   }
   const waits = failureExpression !== undefined;
   const answered = answeredTo(successExpression, response);
   const wanted = wantedBy(successExpression, { waits });
-  const message = `The other system ${answered}. ${wanted}.`;
+  const message = `The server ${answered}. ${wanted}.`;
   return waits
     ? { status: 'Running', message, retryAfterMs: asked.every }
     : { status: 'Failed', message };

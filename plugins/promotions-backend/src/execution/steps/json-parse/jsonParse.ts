@@ -2,7 +2,6 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { readJson, valueOf } from '../files/json';
 import { parseConfig, parseOutput, putOut } from '../files/parsing';
 
-/** `json-parse`: reads values from a JSON file. */
 export const jsonParseRunner = createStepRunner({
   uses: 'json-parse',
   description: 'Reads values from a JSON file',

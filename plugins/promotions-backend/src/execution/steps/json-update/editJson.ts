@@ -17,11 +17,10 @@ import { Value } from '../files/value';
 import { JsonStyle, styleOfJson, writeJson } from './writeJson';
 
 /**
- * Sets values in the text of a JSON file, one after the other. Nothing else of
- * the text changes: neither order, blanks nor comments. It is read anew only
- * where a value is about one that was set before, or was added.
+ * Sets values in a JSON text, in order, and preserves key order, whitespace and
+ * comments. Reparses only when a key is added or overlaps an earlier edit.
  *
- * @throws TerminalError when the text is not JSON, or a key does not exist
+ * @throws TerminalError if the text is not JSON or a key does not exist
  */
 export async function editJson(
   text: string,
@@ -95,9 +94,9 @@ function withAll(text: string, replaced: Replacement[]): string {
 }
 
 interface Place {
-  /** What of the key does not exist. */
+  /** The segments that do not exist. */
   rest: KeySegment[];
-  /** What the key leads to, or the last that exists on the way. */
+  /** The node at the key, or its deepest existing ancestor. */
   last: Node;
 }
 
@@ -114,7 +113,7 @@ function locate(text: string, root: Node, key: KeySegment[]): Place {
   return { rest: [], last };
 }
 
-/** Undefined when there is no such member. */
+/** Returns undefined if the member does not exist. */
 function stepInto(
   text: string,
   node: Node,
@@ -124,15 +123,13 @@ function stepInto(
   if (node.type === 'array') {
     if (!/^\d+$/.test(key)) {
       throw new TerminalError(
-        `'${here}' is a list. Name an element by its number, as in ${here}[0].`,
+        `'${here}' is a list. Select an element by index, such as ${here}[0].`,
       );
     }
     return node.children?.[Number(key)];
   }
   if (node.type !== 'object') {
-    throw new TerminalError(
-      `'${here}' is a plain value and has no key '${key}'.`,
-    );
+    throw new TerminalError(`'${here}' is a scalar and has no key '${key}'.`);
   }
   if (index) {
     throw new TerminalError(
@@ -142,7 +139,7 @@ function stepInto(
   const found = membersOf(node).filter(member => member.key === key);
   if (found.length > 1) {
     throw new TerminalError(
-      `'${here}' has the key '${key}' twice, again ${placeOf(
+      `'${here}' has a duplicate key '${key}' ${placeOf(
         text,
         found[1].value?.offset ?? node.offset,
       )}. Remove one of them.`,
@@ -167,7 +164,7 @@ function refuseMissing(
   refuseGap(length, last.type === 'array' ? Number(rest[0].key) : undefined);
 }
 
-/** The text with what does not exist of a key added to the last that does. */
+/** Adds the missing segments of a key to its deepest existing node. */
 function added(
   text: string,
   node: Node,
@@ -208,8 +205,8 @@ function added(
 }
 
 /**
- * The blanks before the line that a value stands on with nothing but its key;
- * undefined where there is more.
+ * Returns the indentation of a value's line, or undefined if anything but its
+ * key precedes it.
  */
 function columnOf(text: string, node: Node): string | undefined {
   const { offset } = node.parent?.type === 'property' ? node.parent : node;

@@ -6,10 +6,6 @@ import { z } from 'zod';
 import { NEEDS_VALUES, update, updateFields } from '../files/updates';
 import { editJson } from './editJson';
 
-/**
- * `json-update`: sets values in a JSON file, and leaves order, blanks and
- * comments as they are.
- */
 export const jsonUpdateRunner = createStepRunner({
   uses: 'json-update',
   description: 'Sets values in a JSON file and keeps its formatting',

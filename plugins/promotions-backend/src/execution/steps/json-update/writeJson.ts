@@ -1,11 +1,11 @@
 import { Value } from '../files/value';
 
-/** How a JSON file is written. */
+/** The formatting of a JSON file. */
 export interface JsonStyle {
-  /** What a line is indented by. */
+  /** One level of indentation. */
   indent: string;
   lineBreak: string;
-  /** Whether there are blanks behind colons and commas. */
+  /** Whether a space follows colons and commas. */
   isWide: boolean;
 }
 
@@ -18,8 +18,8 @@ export function styleOfJson(text: string): JsonStyle {
 }
 
 /**
- * @param column - the blanks before the line in which the value begins;
- * undefined where all of it has to stand on one line
+ * @param column - indentation of the line where the value starts, or undefined
+ * to write it on one line
  */
 export function writeJson(
   value: Value,

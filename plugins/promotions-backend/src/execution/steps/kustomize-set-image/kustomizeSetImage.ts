@@ -10,50 +10,54 @@ import { z } from 'zod';
 import { change } from '../files/updates';
 import { setImage } from './setImage';
 
-/** Those that kustomize reads. */
+/** File names that kustomize recognizes. */
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 const image = z
   .strictObject({
-    name: z.string().min(1).describe('Name of the image in the manifests'),
-    newName: z.string().min(1).optional().describe('New name of the image'),
+    name: z.string().min(1).describe('Image name, as used in the manifests'),
+    newName: z.string().min(1).optional().describe('Replacement image name'),
     tag: z
       .string()
       .regex(/^[A-Za-z0-9_][\w.-]{0,127}$/, {
-        error: 'This is not the tag of an image, such as `6.1.0`.',
+        error: 'Invalid image tag. Use a tag such as `6.1.0`.',
       })
       .optional()
-      .describe('New tag'),
+      .describe(
+        'New tag. Removes an existing digest unless `digest` is also set',
+      ),
     digest: z
       .string()
       .regex(/^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-fA-F]{32,}$/, {
-        error: 'This is not the digest of an image, such as `sha256:…`.',
+        error: 'Invalid image digest. Use a digest such as `sha256:…`.',
       })
       .optional()
-      .describe('New digest'),
+      .describe('New digest. Removes an existing tag unless `tag` is also set'),
   })
   .refine(
     ({ newName, tag, digest }) => newName ?? tag ?? digest,
-    'There is nothing to set. Give `tag`, `digest` or `newName`.',
+    'Nothing to set. Specify `tag`, `digest` or `newName`.',
   );
 
 const config = z.strictObject({
   path: z
     .string()
     .default('.')
-    .describe('Folder of the kustomization, in the working directory'),
+    .describe(
+      'Directory of the kustomization, relative to the working directory',
+    ),
   images: z
     .array(image)
     .min(1)
     .max(100)
     .describe(
-      'List of images, each with its `name` and a new `tag`, `digest` or `newName`',
+      'Images to set, each with a `name` and a new `tag`, `digest` or `newName`. Missing entries are added',
     ),
 });
 
 /**
- * `kustomize-set-image`: sets versions in the `images` of a kustomization, as
- * `kustomize edit set image` does, and keeps comments and formatting.
+ * `kustomize-set-image`: works like `kustomize edit set image`, but preserves
+ * comments and formatting.
  */
 export const kustomizeSetImageRunner = createStepRunner({
   uses: 'kustomize-set-image',
@@ -77,12 +81,15 @@ export const kustomizeSetImageRunner = createStepRunner({
         return changed;
       },
       done: `Set ${images.map(({ name }) => name).join(', ')} in ${file}.`,
-      already: `${file} has these images already.`,
+      already: `${file} already has these images.`,
     });
   },
 });
 
-/** The kustomization of a folder, from the working directory. */
+/**
+ * Returns the path of a directory's kustomization file, relative to the working
+ * directory.
+ */
 async function kustomizationIn(workDir: string, path: string): Promise<string> {
   const folder = await safePath(workDir, path);
   const kinds = await Promise.all(
@@ -91,16 +98,16 @@ async function kustomizationIn(workDir: string, path: string): Promise<string> {
   const found = NAMES.filter((_, index) => kinds[index] !== 'nothing');
   if (found.length === 0) {
     throw new TerminalError(
-      `There is no ${NAMES.slice(0, 2).join(', ')} or ${
+      `No ${NAMES.slice(0, 2).join(', ')} or ${
         NAMES[2]
-      } in '${path}'. Name the folder of the kustomization in \`path\`.`,
+      } found in '${path}'. Set \`path\` to the kustomization directory.`,
     );
   }
   if (found.length > 1) {
     throw new TerminalError(
-      `'${path}' has ${found.join(
+      `'${path}' contains ${found.join(
         ' and ',
-      )}, of which kustomize takes only one. Remove the others.`,
+      )}, but kustomize allows only one. Remove the others.`,
     );
   }
   return path === '.' ? found[0] : `${path.replace(/\/+$/, '')}/${found[0]}`;

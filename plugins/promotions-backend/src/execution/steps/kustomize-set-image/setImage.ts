@@ -3,7 +3,6 @@ import { readYamlDocuments } from '../yaml-parse/readYaml';
 import { KeySegment } from '../files/keyPath';
 import { editYaml } from '../yaml-update/editYaml';
 
-/** What is to become of one image. */
 export interface ImageChange {
   name: string;
   newName?: string;
@@ -12,10 +11,10 @@ export interface ImageChange {
 }
 
 /**
- * Sets one image in the text of a kustomization, and nothing else. A tag takes
- * the place of a digest, and the other way round, unless both are given.
+ * Sets one image in the text of a kustomization. A tag replaces a digest and
+ * vice versa, unless both are given.
  *
- * @throws TerminalError where it is no kustomization
+ * @throws TerminalError if the text is not a kustomization
  */
 export async function setImage(
   text: string,
@@ -49,7 +48,10 @@ function wantedOf({ newName, tag, digest }: ImageChange) {
   };
 }
 
-/** Where the image stands in `images`, or would be put. */
+/**
+ * Returns the index of the image in `images`, or the index at which to append
+ * it.
+ */
 async function placeOf(
   text: string,
   name: string,
@@ -57,24 +59,24 @@ async function placeOf(
   const [document, ...others] = await readYamlDocuments(text);
   if (others.length > 0) {
     throw new TerminalError(
-      'The file has several YAML documents, but a kustomization must be a single one.',
+      'Invalid kustomization: the file has multiple YAML documents.',
     );
   }
   if (document !== null && !isMap(document)) {
     throw new TerminalError(
-      'The file is not a kustomization: it is not a map.',
+      'Invalid kustomization: the document is not a map.',
     );
   }
   const images = document?.images ?? [];
   if (!Array.isArray(images)) {
-    throw new TerminalError('`images` of the file is not a list.');
+    throw new TerminalError('Invalid kustomization: `images` is not a list.');
   }
   const places = images.flatMap((image, index) =>
     isMap(image) && image.name === name ? [index] : [],
   );
   if (places.length > 1) {
     throw new TerminalError(
-      `\`images\` has '${name}' ${places.length} times. Remove all but one.`,
+      `\`images\` lists '${name}' ${places.length} times. Remove the duplicates.`,
     );
   }
   const [place = images.length] = places;

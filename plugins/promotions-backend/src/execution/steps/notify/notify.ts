@@ -27,11 +27,11 @@ const recipient = z
         return stringifyEntityRef(ref);
       }
     } catch {
-      // Told below.
+      // Reported below.
     }
     context.addIssue({
       code: 'custom',
-      message: `${text} cannot be notified. Write \`owners\`, \`requester\`, \`approvers\`, or a user or a group such as \`group:default/release\`.`,
+      message: `Invalid recipient ${text}. Use \`owners\`, \`requester\`, \`approvers\`, or a user or group such as \`group:default/release\`.`,
     });
     return z.NEVER;
   });
@@ -41,7 +41,7 @@ const config = z.strictObject({
     .string()
     .min(1)
     .max(apiLimits.reason)
-    .describe('Text of the message'),
+    .describe('Text of the notification'),
   to: z
     .union([
       recipient.transform(one => [one]),
@@ -49,7 +49,7 @@ const config = z.strictObject({
     ])
     .default(['owners'])
     .describe(
-      '`owners` of the entity, the `requester` of the promotion, `approvers` from the gates of the stage, users and groups. Default: `owners`',
+      "One or more recipients: `owners` (of the entity), `requester` (of the promotion), `approvers` (of the stage's approval gates), or user and group references. Defaults to `owners`",
     ),
   severity: z
     .enum(['low', 'normal', 'high', 'critical'])
@@ -58,13 +58,13 @@ const config = z.strictObject({
 });
 
 /**
- * `notify`: tells people, through the notifications of Backstage. It is written
- * down and sent from the outbox; sent again, it takes the place of itself.
+ * `notify`: queues a Backstage notification in the outbox. A repeated delivery
+ * replaces the earlier notification.
  */
 export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'notify',
-    description: 'Sends a Backstage notification to people',
+    description: 'Sends a Backstage notification',
     secretFields: [],
     schema: {
       config,
@@ -85,13 +85,14 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
       if (recipients.length === 0) {
         return {
           status: 'Succeeded',
-          message: 'There is nobody to notify.',
+          message: 'No recipients to notify.',
           output: { to: [] },
         };
       }
       await context.beforeEffect();
       const [freight] = movedFreight(context);
-      // A task is about one member, but speaks for all that are still there.
+      // A task refers to one member of a set, but the notification names all
+      // remaining members.
       const members = movedFreight({ freight: context.freight, promotion });
       await tellByStep(access, actingStep(context, freight?.id ?? ''), {
         kind: 'step.notified',
@@ -104,14 +105,17 @@ export function notifyRunner({ access }: Pick<StepServices, 'access'>) {
       });
       return {
         status: 'Succeeded',
-        message: `Told ${recipients.join(', ')}.`,
+        message: `Notified ${recipients.join(', ')}.`,
         output: { to: recipients },
       };
     },
   });
 }
 
-/** The notifications plugin finds the owners of an entity, and who is in a group. */
+/**
+ * Resolves a recipient to entity references. The notifications plugin expands
+ * owners and groups.
+ */
 function refsOf(
   who: string,
   about: { owners: string; stage: Stage; promotion?: Promotion },

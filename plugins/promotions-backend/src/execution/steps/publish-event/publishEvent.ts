@@ -8,28 +8,29 @@ import { TOPIC_HELP, TOPIC_PATTERN } from '../../../outbound/topics';
 import { StepServices } from '../services';
 import { actingStep, movedFreight } from '../subject';
 
-/** Bytes of JSON; others hear it as well. */
+/** Maximum size of the payload as JSON. Every subscriber receives it. */
 const MAX_PAYLOAD = 16 * 1024;
 
 const config = z.strictObject({
   topic: z
     .string()
     .regex(TOPIC_PATTERN, TOPIC_HELP)
-    .describe('Topic of the events service. A grant has to list it'),
+    .describe('Topic to publish to. Must be listed in a grant'),
   payload: z
     .record(z.string(), z.json())
     .default({})
-    .describe('Payload of the event'),
+    .describe('Event payload, at most 16 KiB as JSON'),
 });
 
 /**
- * `publish-event`: tells other plugins, through the events service. It is
- * written down and sent from the outbox, at least once, with the same id.
+ * `publish-event`: queues an event in the outbox. It is delivered at least
+ * once, always with the same ID.
  */
 export function publishEventRunner({ access, topicRefusal }: StepServices) {
   return createStepRunner({
     uses: 'publish-event',
-    description: 'Publishes to a granted topic of the events service',
+    description:
+      'Publishes an event to a granted topic of the Backstage events service',
     secretFields: [],
     schema: {
       config,
@@ -50,9 +51,7 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
       const json = JSON.stringify(payload);
       if (Buffer.byteLength(json) > MAX_PAYLOAD) {
         throw new TerminalError(
-          `The payload has more than ${
-            MAX_PAYLOAD / 1024
-          } KiB. Make it smaller.`,
+          `The payload exceeds ${MAX_PAYLOAD / 1024} KiB. Reduce its size.`,
         );
       }
       await context.beforeEffect();

@@ -21,7 +21,6 @@ const output = z.object({
   changed: z.boolean().describe('Whether the alias changed'),
 });
 
-/** `set-alias`: gives the freight that is promoted another name for people. */
 export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-alias',
@@ -31,10 +30,10 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
     changesFacts: true,
     async run(context) {
       const { alias } = context.config;
-      // Of a set the first member, which is the one of `freight.alias`.
+      // For a set, use the first member, which `freight.alias` refers to.
       const [freight] = movedFreight(context);
       if (!freight) {
-        const message = 'There is no version to give the alias to.';
+        const message = 'There is no version to set the alias on.';
         return { status: 'Failed', message, terminal: true };
       }
       await context.beforeEffect();
@@ -47,8 +46,8 @@ export function setAliasRunner({ access }: Pick<StepServices, 'access'>) {
         return {
           status: 'Succeeded',
           message: changed
-            ? `The alias of the version is ${alias} now.`
-            : `The alias of the version is ${alias} already.`,
+            ? `Set the alias to ${alias}.`
+            : `The alias is already ${alias}.`,
           output: { alias, changed },
         };
       } catch (error) {

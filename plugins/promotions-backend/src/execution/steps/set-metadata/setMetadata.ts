@@ -15,19 +15,17 @@ const config = z.strictObject({
   set: z
     .record(z.string().min(1), z.json())
     .refine(value => Object.keys(value).length > 0, {
-      message: 'There is nothing to set.',
+      message: 'Nothing to set.',
     })
-    .describe('Keys and their values. `null` removes a key'),
+    .describe(
+      'Metadata keys and values to set. `null` removes a key; other keys are kept',
+    ),
 });
 
-/**
- * `set-metadata`: writes metadata of the freight that is promoted. What is
- * there beside it stays.
- */
 export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: 'set-metadata',
-    description: 'Sets metadata of the freight',
+    description: 'Sets or removes metadata of the freight',
     secretFields: [],
     schema: {
       config,
@@ -51,16 +49,14 @@ export function setMetadataRunner({ access }: Pick<StepServices, 'access'>) {
       const keys = Object.keys(set).join(', ');
       return {
         status: 'Succeeded',
-        message: changed
-          ? `Set ${keys}.`
-          : `There was nothing to change about ${keys}.`,
+        message: changed ? `Set ${keys}.` : `Already up to date: ${keys}.`,
         output: { changed },
       };
     },
   });
 }
 
-/** @throws TerminalError where it becomes too much */
+/** @throws TerminalError if the result exceeds the size limit */
 function merged(
   { alias, metadata }: Freight,
   set: Record<string, unknown>,
@@ -71,9 +67,9 @@ function merged(
   const after = Object.fromEntries(entries);
   if (Buffer.byteLength(JSON.stringify(after)) > apiLimits.metadataBytes) {
     throw new TerminalError(
-      `The metadata of ${alias} would have more than ${
+      `The metadata of ${alias} would exceed ${
         apiLimits.metadataBytes / 1024
-      } KiB. Remove some of it.`,
+      } KiB. Remove some keys.`,
     );
   }
   return after;

@@ -33,20 +33,20 @@ const config = z.strictObject({
     .min(1)
     .max(MOST_PEOPLE)
     .default(1)
-    .describe('Number of different people who have to approve'),
+    .describe('Number of distinct approvers required'),
   from: z
     .array(approver)
     .min(1)
     .max(MOST_PEOPLE)
     .default([])
     .describe(
-      'Who may approve: users, groups with all their subgroups, and `owner`. Default: anyone with the permission',
+      'Allowed approvers: users, groups (including subgroups) and `owner`. Defaults to anyone with the permission',
     ),
   preventSelfApproval: z
     .boolean()
     .default(true)
     .describe(
-      'Whether the person who requested the promotion cannot approve it',
+      'Whether to prevent the requester of the promotion from approving it',
     ),
   expiresAfter: durationField('How long an approval is valid.', {
     shortest: 1_000,
@@ -56,7 +56,7 @@ const config = z.strictObject({
     .min(1)
     .max(apiLimits.reason)
     .optional()
-    .describe('Question for the approvers'),
+    .describe('Message shown to the approvers'),
 });
 
 const output = z.looseObject({
@@ -65,24 +65,24 @@ const output = z.looseObject({
 });
 
 /**
- * `wait-for-approval`: asks people in the middle of a promotion or task, by the
- * rule of approval gates. What it asks is kept with the step, so that everybody
- * who looks at the pipeline finds it there; once it is, the pipeline is looked
- * at, which puts it into inboxes and has people told.
+ * `wait-for-approval`: requests approval during a promotion or task, with the
+ * rules of approval gates. The request is stored in the step's output. The
+ * pipeline is then re-evaluated, which adds the request to inboxes and sends
+ * notifications.
  */
 export function waitForApprovalRunner({
   access,
 }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: APPROVAL_STEP,
-    description: 'Waits until enough people have approved',
+    description: 'Waits for the required number of approvals',
     secretFields: [],
     schema: { config, output },
     async run(context) {
       const { pipeline, promotion, task, alias } = context;
       const gate = stepApprovalId(alias, task);
       if (gate.length > apiLimits.reference) {
-        const message = `The id of the step is too long for an approval: it has ${gate.length} characters, and the limit is ${apiLimits.reference}. Nest fewer bundles, or use shorter ids.`;
+        const message = `The step ID is too long for an approval (${gate.length} characters, maximum ${apiLimits.reference}). Nest fewer bundles, or use shorter IDs.`;
         return { status: 'Errored', message, terminal: true };
       }
       const asked = askedBy(context.config, promotion);
@@ -96,7 +96,7 @@ export function waitForApprovalRunner({
       if (!known) {
         return {
           status: 'Running',
-          message: 'Waits for approval.',
+          message: 'Waiting for approval.',
           output: { asked },
           retryAfterMs: 0,
         };

@@ -10,22 +10,22 @@ import { durationField } from '../../../lib/durationField';
 
 const name = z.string().regex(NAME_PATTERN, NAME_HELP);
 
-/** As in condition gates; all that are given must hold. */
+/** The comparisons of condition gates. All that are set must match. */
 const comparisons = {
-  equals: z.string().optional().describe('The status is this text'),
+  equals: z.string().optional().describe('The status must equal this value'),
   notEquals: z
     .string()
     .optional()
-    .describe('The status is reported and is not this text'),
+    .describe('The status must be reported and differ from this value'),
   in: z
     .array(z.string())
     .min(1)
     .optional()
-    .describe('The status is one of these texts'),
+    .describe('The status must be one of these values'),
   matches: z
     .string()
     .optional()
-    .describe('The whole status matches this RE2 pattern')
+    .describe('RE2 pattern that the whole status must match')
     .superRefine((pattern, context) => {
       try {
         compares('', { matches: pattern });
@@ -44,7 +44,7 @@ function isAsked(asked: Record<string, unknown>): boolean {
 
 const NOTHING_ASKED = {
   message:
-    "It does not say what the status must be. Add one of `equals`, `notEquals`, `in` and `matches`, such as `equals: 'True'`.",
+    "No expected status. Add `equals`, `notEquals`, `in` or `matches`, such as `equals: 'True'`.",
 };
 
 export const conditionConfig = z
@@ -52,34 +52,33 @@ export const conditionConfig = z
     type: z
       .string()
       .regex(CONDITION_TYPE_PATTERN, CONDITION_TYPE_HELP)
-      .describe('Name of the condition, such as `Healthy`'),
+      .describe('Condition type, such as `Healthy`'),
     stage: name
       .optional()
-      .describe('Stage of the condition. Default: the stage of the promotion'),
+      .describe('Stage of the condition. Defaults to the current stage'),
     target: name
       .optional()
       .describe(
-        'Target of the condition. Default: the stage and all its targets',
+        'Target of the condition. Defaults to the stage and all its targets',
       ),
     ...comparisons,
-    for: durationField(
-      'How long this must have been the case without interruption.',
-      {
-        shortest: 0,
-      },
-    ).optional(),
+    for: durationField('How long the status must match without interruption.', {
+      shortest: 0,
+    }).optional(),
     fresh: z
       .boolean()
       .default(false)
-      .describe('Ignore reports from before the step started'),
+      .describe('Whether to ignore reports from before the step started'),
     sameFreight: z
       .boolean()
       .default(false)
-      .describe('Ignore reports about other freight'),
+      .describe('Whether to ignore reports about other freight'),
     failWhen: z
       .strictObject(comparisons)
       .refine(isAsked, NOTHING_ASKED)
       .optional()
-      .describe('The step fails as soon as this is true for a status'),
+      .describe(
+        'Comparisons (`equals`, `notEquals`, `in`, `matches`) that fail the step as soon as a status matches them',
+      ),
   })
   .refine(isAsked, NOTHING_ASKED);

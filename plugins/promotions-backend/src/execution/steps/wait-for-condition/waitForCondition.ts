@@ -9,15 +9,15 @@ import { movedFreight } from '../subject';
 import { conditionConfig } from './schema';
 
 /**
- * `wait-for-condition`: waits until a condition of a stage compares as asked,
- * by the rule of condition gates. Whatever writes a condition wakes it.
+ * `wait-for-condition`: waits for a condition, with the rules of condition
+ * gates. Every condition update wakes the step.
  */
 export function waitForConditionRunner({
   access,
 }: Pick<StepServices, 'access'>) {
   return createStepRunner({
     uses: WAITING_STEPS.condition,
-    description: 'Waits until a condition of a stage has a certain status',
+    description: 'Waits until a condition of a stage has the expected status',
     secretFields: [],
     schema: {
       config: conditionConfig,
@@ -33,7 +33,7 @@ export function waitForConditionRunner({
         return [
           {
             path: ['stage'],
-            message: `There is no stage ${named}. Name one of ${[
+            message: `Unknown stage ${named}. Use one of ${[
               ...place.stages.keys(),
             ].join(', ')}.`,
           },
@@ -44,7 +44,7 @@ export function waitForConditionRunner({
         : [
             {
               path: ['target'],
-              message: `${named} has no target ${target}. Name one of its targets, or leave \`target\` out.`,
+              message: `${named} has no target ${target}. Use one of its targets, or omit \`target\`.`,
             },
           ];
     },

@@ -23,21 +23,21 @@ const config = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'Names of targets. Default: all targets of the stage, or the current one if steps run for each target',
+      'Targets to wait for. Defaults to all targets of the stage, or to the current target if steps run per target',
     ),
   required: z
     .union([z.enum(['any', 'all']), z.int().min(1)])
     .optional()
     .describe(
-      'How many of them must report the freight. Default: `requiredTargets` of the stage, or all if `targets` is given',
+      "Number of targets that must report the freight, or `any` or `all`. Defaults to `all` if `targets` is set or steps run per target, otherwise to the stage's `requiredTargets`",
     ),
 });
 
 type Config = z.output<typeof config>;
 
 /**
- * `wait-for-deployment`: waits until enough targets report the freight, by the
- * rule of the deploy phase. Whatever is reported wakes it.
+ * `wait-for-deployment`: waits for deployment reports, with the rules of the
+ * deploy phase. Every report wakes the step.
  */
 export function waitForDeploymentRunner({
   access,
@@ -70,14 +70,14 @@ export function waitForDeploymentRunner({
                 path: ['targets', unknown],
                 message: `${place.stage} has no target ${
                   targets[unknown]
-                }. Name one of ${known.join(', ')}.`,
+                }. Use one of ${known.join(', ')}.`,
               },
             ]),
         ...(typeof required === 'number' && required > asked
           ? [
               {
                 path: ['required'],
-                message: `There are only ${asked} targets, so ${required} can never report. Use at most ${asked}.`,
+                message: `Cannot require ${required} of ${asked} targets. Use at most ${asked}.`,
               },
             ]
           : []),
@@ -141,7 +141,7 @@ export function waitForDeploymentRunner({
   });
 }
 
-/** The stage with the targets that are asked about. */
+/** Returns the stage, narrowed to the selected targets. */
 function askedStage({
   config: { targets, required },
   stage,
@@ -167,7 +167,7 @@ function askedStage({
   const requiredTargets = typeof count === 'number' ? count : enough[count];
   return requiredTargets > asked.length
     ? {
-        problem: `${requiredTargets} of ${asked.length} targets can never report.`,
+        problem: `Cannot require ${requiredTargets} of ${asked.length} targets.`,
       }
     : { name: stage.name, targets: asked, requiredTargets };
 }
@@ -177,8 +177,8 @@ function withoutTargets(stage: string): string {
 }
 
 /**
- * Without failures of earlier attempts at the same freight, which this
- * promotion is to mend.
+ * Drops failures of earlier attempts at the same freight, which this promotion
+ * retries.
  */
 function sinceThen(
   targets: TargetState[],

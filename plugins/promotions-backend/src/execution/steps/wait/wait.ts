@@ -5,13 +5,13 @@ import { z } from 'zod';
 import { durationField } from '../../../lib/durationField';
 
 const SHORTEST_MS = 1_000;
-/** A year: whoever waits longer has forgotten a unit. */
+/** One year. A longer wait is probably a mistake in the unit. */
 const LONGEST_MS = 365 * 24 * 60 * 60 * 1000;
 
 const config = z
   .strictObject({
     duration: durationField(
-      'How long to wait, from the first start of the step.',
+      'How long to wait, measured from the first start of the step.',
       {
         shortest: SHORTEST_MS,
         longest: LONGEST_MS,
@@ -23,20 +23,22 @@ const config = z
         message: 'must be a time such as 2026-09-01T12:00:00Z',
       })
       .optional()
-      .describe('End of the wait, in ISO 8601'),
+      .describe(
+        'Time to wait until, in ISO 8601. Use either `until` or `duration`',
+      ),
   })
   .refine(
     ({ duration, until }) => (duration === undefined) !== (until === undefined),
-    { message: 'Write either `duration` or `until`.' },
+    { message: 'Specify either `duration` or `until`.' },
   );
 
 /**
- * `wait`: lets time pass. It counts from the first start of the step, however
- * often that is looked at again, and by whom.
+ * `wait`: measures from the first start of the step, so that polls and worker
+ * changes do not extend the wait.
  */
 export const waitRunner = createStepRunner({
   uses: 'wait',
-  description: 'Waits for some time, or until a certain time',
+  description: 'Waits for a duration or until a given time',
   secretFields: [],
   schema: {
     config,
@@ -44,7 +46,7 @@ export const waitRunner = createStepRunner({
       until: z.string().describe('End of the wait, in ISO 8601'),
     }),
   },
-  // At that instant it is given up before it is asked once more.
+  // An equal duration is also invalid, because the timeout is checked first.
   problems: ({ duration }, { timeout }) =>
     duration !== undefined && timeout !== undefined && duration >= timeout
       ? [
@@ -68,7 +70,7 @@ export const waitRunner = createStepRunner({
     return left > 0
       ? {
           status: 'Running',
-          message: `Waits until ${instantName(instant)}.`,
+          message: `Waiting until ${instantName(instant)}.`,
           retryAfterMs: left,
         }
       : {

@@ -21,16 +21,16 @@ import {
 import { isOrdinary } from '../yaml-update/isOrdinary';
 import { alone, documentsIn, openItem, partsOf } from '../yaml-update/parts';
 
-/** No file has as many, unless its aliases multiply them. */
+/** Guards against files that expand exponentially through aliases. */
 const MOST_VALUES = 1_000_000;
 
-/** Characters that are read at once. */
+/** Number of characters parsed at a time. */
 const PIECE = 16 * 1024;
 
 /**
- * The values of all YAML documents of a text; one that is empty is null.
+ * Parses all YAML documents of a text. An empty document is null.
  *
- * @throws TerminalError with line and column of what is wrong
+ * @throws TerminalError with the line and column of a syntax error
  */
 export async function readYamlDocuments(text: string): Promise<unknown[]> {
   const contents = await inTurns(read(text, parsed));
@@ -42,22 +42,22 @@ export async function readYamlDocuments(text: string): Promise<unknown[]> {
 }
 
 /**
- * Makes sure that a text is YAML.
+ * Validates the syntax of a YAML text.
  *
- * @throws TerminalError with line and column of what is wrong
+ * @throws TerminalError with the line and column of a syntax error
  */
 export function* checkYaml(text: string): Generator<void, void> {
   yield* read(text, piece => (isOrdinary(piece.text) ? null : parsed(piece)));
 }
 
-/** Reads a file piece by piece, so that others get their turn in between. */
+/** Parses a file in chunks, and yields to the event loop between them. */
 function* read(
   text: string,
   parse: Parse,
 ): Generator<void, Array<Node | null>> {
   if (text.includes('\r') && !text.includes('\n')) {
     throw new TerminalError(
-      'The lines of the file end with a carriage return (CR) alone, which few tools support. Save the file with LF or CRLF line endings.',
+      'The file uses CR line endings, which few tools support. Save it with LF or CRLF line endings.',
     );
   }
   const contents: Array<Node | null> = [];
@@ -73,7 +73,7 @@ function* read(
   return contents;
 }
 
-/** A part of a file, and where it begins there. */
+/** A chunk of a file, and its offset. */
 interface Piece {
   text: string;
   offset: number;
@@ -167,20 +167,20 @@ function parsed({ text, offset }: Piece): Node | null {
 function valueOf(document: Document): unknown {
   if (sizeOf(document.contents) > MOST_VALUES) {
     throw new TerminalError(
-      `The file cannot be read: with its aliases (*name) written out, it has more than ${MOST_VALUES} values.`,
+      `Cannot read the file: it has more than ${MOST_VALUES} values after expanding aliases (*name).`,
     );
   }
   try {
     return document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     throw new TerminalError(
-      `The file cannot be read: ${(error as Error).message}`,
+      `Cannot read the file: ${(error as Error).message}`,
       { cause: error },
     );
   }
 }
 
-/** How many values there are, also by aliases. */
+/** Counts the values, with aliases expanded. */
 function sizeOf(node: unknown, anchors = new Map<string, number>()): number {
   if (isAlias(node)) {
     return anchors.get(node.source) ?? 1;
@@ -200,7 +200,10 @@ function sizeOf(node: unknown, anchors = new Map<string, number>()): number {
   return size;
 }
 
-/** What JSON can hold; whole numbers beyond that are text with all digits. */
+/**
+ * Converts to JSON values. Unsafe integers become strings to keep all their
+ * digits.
+ */
 function asJson(value: unknown): unknown {
   if (typeof value === 'bigint') {
     const number = Number(value);

@@ -1,21 +1,21 @@
 import { alone, Form, joined, openItem, Parts, partsOf } from './parts';
 import { Edit, Place } from './region';
 
-/** Up to so many characters are read as a whole. */
+/** Texts up to this length are parsed in one piece. */
 const SMALL = 16 * 1024;
 
-/** One item, with the comments after it. */
+/** An item of a collection, with its trailing comments. */
 interface Item {
   text: string;
-  /** Where its key is, or its dash. */
+  /** Offset of its key or dash. */
   head: number;
-  /** Its value, once an edit was about something in it. */
+  /** Its value, split up once an edit targets something inside it. */
   inner?: { header: string; value: PartedText };
 }
 
 /**
- * The text of a list or map, or of a whole document. Where it is long, it is
- * taken apart once, and an edit reads no more than the item that it is about.
+ * The text of a list, map or document. A long text is split into items once, so
+ * that an edit parses only the item that it affects.
  */
 export class PartedText {
   private items?: Item[];
@@ -50,7 +50,7 @@ export class PartedText {
       this.join(edit.run({ ...place, text: this.toString() }));
       return;
     }
-    // What is new stands behind the last one.
+    // New items are added after the last one.
     const index = found < 0 ? this.items.length - 1 : found;
     const [above, below] = [
       this.items.slice(0, index),
@@ -73,9 +73,12 @@ export class PartedText {
     }
   }
 
-  /** @param isWhole - whether it is about the item itself, or what follows it */
+  /**
+   * @param isWhole - whether the edit replaces the item or appends after it,
+   * rather than changing something inside it
+   */
   private editItem(item: Item, edit: Edit, isWhole: boolean, place: Place) {
-    // Without the first key of an element, another line gets its dash.
+    // Removing the first key of a list element moves the dash to the next line.
     const losesHead =
       this.hasDashes && edit.removes && place.from === edit.key.length - 2;
     if (isWhole || losesHead) {
@@ -100,7 +103,7 @@ export class PartedText {
     });
   }
 
-  /** Only where its value is long, and can be taken apart. */
+  /** Splits the item's value, if it is long and can be split. */
   private open({ text, head }: Item): Item['inner'] {
     if (text.length <= this.small) {
       return undefined;

@@ -15,8 +15,8 @@ import { placeOf } from '../files/mistakes';
 export const BYTE_ORDER_MARK = '\uFEFF';
 
 /**
- * Whole numbers keep all their digits, and `<<` merges. That keys are there
- * once is looked at here, in time that grows with the map.
+ * Keeps all digits of integers and enables `<<` merges. Duplicate keys are
+ * checked separately in linear time; the parser's check is quadratic.
  */
 const OPTIONS = {
   intAsBigInt: true,
@@ -27,16 +27,16 @@ const OPTIONS = {
   uniqueKeys: false,
 } as const;
 
-/** What is pasted from web pages and chats in the place of a blank. */
+/** No-break spaces, which are often pasted from web pages and chats. */
 const ODD_BLANK = /(?<=^[\t -]*|^[^#\n]*:[\t ]*)[\u00a0\u202f]/m;
 
-/** What is wrong with a text that is to be YAML, and where. */
+/** A YAML syntax error and its offset. */
 export class NotYaml extends Error {
   constructor(message: string, readonly offset: number) {
     super(message);
   }
 
-  /** @param text - the whole file, of which `offset` speaks */
+  /** @param text - the whole file that `offset` refers to */
   in(text: string): TerminalError {
     const odd = ODD_BLANK.exec(text)?.index;
     const hint =
@@ -47,19 +47,16 @@ export class NotYaml extends Error {
             odd,
           )}, which YAML does not treat as a space. Replace it.`;
     return new TerminalError(
-      `The file is not YAML: ${this.message}, ${placeOf(
-        text,
-        this.offset,
-      )}.${hint}`,
+      `Invalid YAML: ${this.message} ${placeOf(text, this.offset)}.${hint}`,
       { cause: this },
     );
   }
 }
 
 /**
- * Reads a text that is one YAML document, or a part of one.
+ * Parses a single YAML document, or a part of one.
  *
- * @throws NotYaml
+ * @throws YamlSyntaxError
  */
 export function parseDocument(text: string): Document {
   const documents = parseAllDocuments(text, OPTIONS);
@@ -70,7 +67,7 @@ export function parseDocument(text: string): Document {
   const [error] = document.errors;
   if (error || next) {
     throw new NotYaml(
-      error?.message ?? 'Another document begins',
+      error?.message ?? 'Unexpected start of another document',
       error?.pos[0] ?? next.range[0],
     );
   }
@@ -83,10 +80,7 @@ export function emptyDocument(): Document {
 }
 
 export function repeatedKey(key: string, offset: number): NotYaml {
-  return new NotYaml(
-    `Map keys must be unique, but '${key}' is there twice`,
-    offset,
-  );
+  return new NotYaml(`Duplicate map key '${key}'`, offset);
 }
 
 function refuseRepeatedKeys(document: Document) {
@@ -104,7 +98,7 @@ function refuseRepeatedKeys(document: Document) {
   });
 }
 
-/** A key as it is written in `set`; that of a merge is `<<`. */
+/** Returns a key as written in `set`, or `<<` for a merge key. */
 export function keyText(key: unknown): string {
   const value = isScalar(key) ? key.value : key;
   return typeof value === 'symbol' ? value.description ?? '' : String(value);
@@ -114,7 +108,7 @@ export function isMergeKey(key: unknown): boolean {
   return isScalar(key) && typeof key.value === 'symbol';
 }
 
-/** `1` and `1.0` are the same. */
+/** Normalizes numbers, so that `1` and `1.0` are equal. */
 export function comparable(value: unknown): unknown {
   return Number.isInteger(value) ? BigInt(Number(value)) : value;
 }
@@ -123,21 +117,21 @@ export function asNode(value: unknown): Node | undefined {
   return isNode(value) ? value : undefined;
 }
 
-/** Nothing, or `key:` without a value. */
+/** Whether the node is missing or null, as in `key:`. */
 export function isEmpty(node: Node | undefined): boolean {
   return node === undefined || (isScalar(node) && node.value === null);
 }
 
-/** Whether it has lines of its own below its key, or behind its dash. */
+/** Whether the node is a block collection, as opposed to a flow collection. */
 export function isBlock(node: unknown): boolean {
   return (isMap(node) || isSeq(node)) && !node.flow;
 }
 
-/** What a document calls by names. */
+/** The anchors and aliases of a document. */
 export interface Names {
-  /** What has an anchor (`&name`). */
+  /** Nodes by anchor (`&name`). */
   anchors: Map<string, Node>;
-  /** What is referred to (`*name`), and what is merged (`<<: *name`). */
+  /** Names used in aliases (`*name`) and in merges (`<<: *name`). */
   aliases: Set<string>;
   merged: Set<string>;
 }

@@ -7,27 +7,30 @@ import { WHOLE } from './region';
 import { holds } from './setValue';
 import { Value } from '../files/value';
 
-/** Which document of a file is meant: its place from 0, or what it has. */
+/**
+ * Selects a document of a file, by zero-based index or by values that it
+ * contains.
+ */
 export const documentChoice = z.union([
   z.int().min(0),
   z
     .record(z.string(), z.json())
     .refine(
       values => Object.keys(values).length > 0,
-      'Say what the document has, as in `kind: Deployment`.',
+      'Specify a value that the document contains, such as `kind: Deployment`.',
     ),
 ]);
 
 export type DocumentChoice = z.output<typeof documentChoice>;
 
 const SAY_WHICH =
-  "Say which one is meant with 'document', as in 'document: { kind: Deployment }'.";
+  "Select one with 'document', such as 'document: { kind: Deployment }'.";
 
 /**
- * Finds the document that a key is to be changed in. Where nothing is said, it
- * is the only one that has the key.
+ * Returns the index of the document to edit. Without a selector, this is the
+ * only document that has the key.
  *
- * @throws TerminalError where there is none, or more than one
+ * @throws TerminalError unless exactly one document matches
  */
 export function* placeOfDocument(
   documents: PartedText[],
@@ -38,7 +41,7 @@ export function* placeOfDocument(
   if (typeof choice === 'number') {
     if (choice >= count) {
       throw new TerminalError(
-        `The file has ${count} YAML documents, of which the last is 'document: ${
+        `The file has only ${count} YAML documents; the last is 'document: ${
           count - 1
         }'.`,
       );
@@ -55,9 +58,9 @@ export function* placeOfDocument(
     );
     if (found.length !== 1) {
       throw new TerminalError(
-        `${found.length || 'None'} of the ${count} YAML documents of the file ${
-          found.length > 0 ? 'have' : 'has'
-        } what 'document' asks for. Exactly one must have it.`,
+        `${found.length || 'None'} of the ${count} YAML documents ${
+          found.length > 0 ? 'match' : 'matches'
+        } 'document'. Exactly one must match.`,
       );
     }
     return found[0];
@@ -79,7 +82,7 @@ export function* placeOfDocument(
   return found[0];
 }
 
-/** What a document is to have: a key, with this value if one is given. */
+/** A key that a document must have, optionally with a value. */
 interface Wanted {
   key: KeySegment[];
   value?: Value;
@@ -102,10 +105,10 @@ function* placesWith(
   return places;
 }
 
-/** Text that YAML has only one way to write, unless by `\\`. */
+/** Strings that YAML can spell in only one way, apart from escape sequences. */
 const PLAIN = /^(?!(?:true|false|null)$)[A-Za-z_][\w./-]*$/;
 
-/** No is sure, without reading the document. */
+/** Fast check without parsing. False is certain; true is not. */
 function mayHave(text: string, { key, value }: Wanted): boolean {
   const names = [...key.map(segment => segment.key), value];
   return (
@@ -131,7 +134,7 @@ function has(document: PartedText, { key, value }: Wanted): boolean {
       WHOLE,
     );
   } catch (error) {
-    // The key leads elsewhere in this one.
+    // The key path does not fit the structure of this document.
     if (!(error instanceof TerminalError)) {
       throw error;
     }

@@ -11,27 +11,27 @@ import { setValue } from './setValue';
 import { Value } from '../files/value';
 import { styleOf } from './write';
 
-/** What is to become of one key. */
+/** An edit of one key. */
 export interface Change {
   key: KeySegment[];
-  /** Without it, the key is removed. */
+  /** If omitted, the key is removed. */
   value?: Value;
-  /** Whether what does not exist of the key is made. */
+  /** Whether to create missing parts of the key path. */
   create?: boolean;
 }
 
 export interface Options {
-  /** Which document is meant, of a file that has several. */
+  /** Selects the document in a multi-document file. */
   document?: DocumentChoice;
-  /** Up to so many characters are read as a whole. */
+  /** Texts up to this length are parsed in one piece. */
   small?: number;
 }
 
 /**
- * Changes values in the text of a YAML file, one after the other, and nothing
- * else of the text. Others get their turn in between.
+ * Applies changes to a YAML text in order, and preserves everything else.
+ * Yields to the event loop between changes.
  *
- * @throws TerminalError when it is not YAML, or one of them cannot be changed
+ * @throws TerminalError if the text is not YAML or a change cannot be applied
  */
 export async function editYaml(
   text: string,
@@ -77,7 +77,7 @@ function applied(document: PartedText, edit: Edit): PartedText {
     if (!(error instanceof NotYaml || error instanceof AmbiguousAnchor)) {
       throw error;
     }
-    // It has to be read as a whole after all.
+    // Fall back to parsing the whole document.
     const whole = new PartedText(document.toString(), Infinity);
     whole.edit(edit, WHOLE);
     return whole;

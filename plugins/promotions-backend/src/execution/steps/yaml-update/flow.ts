@@ -1,10 +1,10 @@
 import { Bracketed, Span } from '../files/brackets';
 
-/** A list or map in brackets. */
+/** A flow collection: a list or map in brackets. */
 export interface Flow extends Bracketed {
-  /** Where each item begins, behind blanks and comments. */
+  /** Offset of each item, after whitespace and comments. */
   heads: number[];
-  /** The keys of a map, as they are written; undefined for a list. */
+  /** The keys of a map as written. Undefined for a list. */
   names?: string[];
 }
 
@@ -13,23 +13,26 @@ const WORD = '[\\w./$()+@=-]+(?::[\\w./$()+@=-]+)*';
 const PLAIN = `(?=[\\w./$(+]|-\\w)${WORD}(?: ${WORD})*`;
 const QUOTED = `"[^"\\\\\\n]*"|'[^'\\n]*'`;
 
-/** Blanks; what begins a value, text with the colon of a key, or what ends one. */
+/**
+ * Matches whitespace, then the start of a value, a scalar with an optional
+ * colon, or a comma or closing bracket.
+ */
 const TOKEN = new RegExp(
   `(${BLANK})(?:(?:&[\\w-]+ +(?!\\*))?(?:([[{]|\\*[\\w-]+)|(${QUOTED})( *:)?|(${PLAIN})(:(?=[ \\r\\n]))?)|([,\\]}]))`,
   'y',
 );
 
 interface Level {
-  /** Of a map; undefined for a list. */
+  /** Undefined for a list. */
   keys?: Set<string>;
   next: 'item' | 'value' | 'mark';
 }
 
 /**
- * Finds the items of what stands in brackets, without reading them as YAML.
+ * Finds the items of a flow collection without the YAML parser.
  *
- * @param column - lines have to begin further to the right
- * @returns undefined where anything in it is unusual, or wrong
+ * @param column - continuation lines must be indented beyond this column
+ * @returns undefined if the syntax is unusual or invalid
  */
 export function flowAt(
   text: string,
@@ -50,7 +53,7 @@ export function flowAt(
     const level = levels[levels.length - 1];
     const isTop = levels.length === 2;
     const closes = mark === ']' || mark === '}';
-    // The last bracket may stand where the line of the first one begins.
+    // The closing bracket may align with the line of the opening one.
     if (!isIndented(blank, isTop && closes ? column - 1 : column)) {
       return undefined;
     }
@@ -65,7 +68,7 @@ export function flowAt(
         items.push({ start: itemStart, end: end - 1 });
         itemStart = end;
       } else if (isTop && items.length > 0) {
-        // There is a comma after the last one.
+        // Trailing comma.
         items[items.length - 1].end = end - 1;
       }
       if (closes) {
@@ -111,7 +114,7 @@ export function flowAt(
   };
 }
 
-/** Whether what follows a line break is far enough to the right. */
+/** Whether the text after a line break is indented beyond the column. */
 function isIndented(blank: string, column: number): boolean {
   const line = blank.lastIndexOf('\n');
   return line < 0 || blank.length - line - 1 > column;

@@ -6,13 +6,13 @@ import { endOfContent } from './replace';
 import { Value } from '../files/value';
 import { inline, lines, member, Style } from './write';
 
-/** What is put into a list, or into a map under its key. */
+/** An item to add. The key is used only for maps. */
 export interface Added {
   key: string;
   value: Value;
 }
 
-/** The text with something added at the end of a list or map. */
+/** Yields the text with an item appended to a list or map. */
 export function* insertions(
   text: string,
   node: YAMLMap | YAMLSeq,
@@ -37,8 +37,8 @@ export function* insertions(
 }
 
 /**
- * Behind the lines of comments that follow and belong to the last item, as what
- * is commented out below `tls: []` does.
+ * Skips trailing comment lines that belong to the last item, such as a
+ * commented-out example below `tls: []`.
  */
 function behindComments(text: string, position: number, column: number) {
   const comment = new RegExp(`\\r?\\n {${column},}#[^\\r\\n]*`, 'y');

@@ -3,34 +3,36 @@ import { flowAt } from './flow';
 const SCALAR =
   /(?:[\w./$(+^~=;][^\s:#]*(?::[^\s:#]+)*(?: [^\s:#]+(?::[^\s:#]+)*)*|"[^"\\\n]*"|'(?:[^'\n]|'')*')/;
 
-/** Behind a value. */
+/** Matches the rest of a line after a value. */
 const REST = '(?: *(?:(?<=^| )#.*)?)\\r?$';
 const REST_OF_LINE = new RegExp(REST, 'my');
 
-/** Indentation, dashes, key, anchor; bracket, or mark of text in lines, or value. */
+/**
+ * Captures indentation, dashes, key and anchor, then a bracket, block scalar
+ * indicator or value.
+ */
 const LINE = new RegExp(
   `( *)((?:- +)*(?:-(?= *\\r?$))?)(?:("[^"\\\\\\n]*"|[A-Za-z_][\\w./-]*|<<):(?= |\\r?$) *)?(&[\\w-]+(?= |\\r?$) *)?(?:([[{])|(?:([|>][+-]?)|(${SCALAR.source}|\\*[\\w-]+))?${REST})`,
   'my',
 );
 
-/** The mark before a document. */
+/** Matches the document start marker and any comments before it. */
 const BEGINNING = /^(?:(?:#.*)?\r?\n)*---(?: +#.*)?\r?\n/;
 
-/** What is not the end of a line to all readers. */
+/** Line breaks that parsers disagree on. */
 const ODD_BREAK = /\r(?!\n)|[\x85\u2028\u2029]/;
 
 interface Level {
   column: number;
-  /** Of a map; undefined for a list. */
+  /** Undefined for a list. */
   keys?: Set<string>;
   /** Whether its last item has no value yet. */
   isOpen: boolean;
 }
 
 /**
- * Whether a text is surely YAML, since all of its lines are of the kinds that
- * most files have. It takes a small part of the time of reading the text, and
- * says no where that is needed to be sure.
+ * Fast syntax check. Returns true if the text uses only common constructs and
+ * is certainly valid YAML; false means that it needs the full parser.
  */
 export function isOrdinary(text: string): boolean {
   if (ODD_BREAK.test(text)) {
@@ -88,7 +90,10 @@ export function isOrdinary(text: string): boolean {
   return true;
 }
 
-/** Goes to the list, or the map with a new key, that has an item there. */
+/**
+ * Moves to the list or map that has an item at the column. Returns false for
+ * bad nesting or a duplicate key.
+ */
 function enter(levels: Level[], column: number, key?: string): boolean {
   const isMap = key !== undefined;
   const isFirst = levels.length === 0;
@@ -120,7 +125,7 @@ function enter(levels: Level[], column: number, key?: string): boolean {
   return isNew;
 }
 
-/** Skips text in lines of its own; undefined where it is indented oddly. */
+/** Skips a block scalar. Returns undefined if its indentation is unusual. */
 function endOfText(
   text: string,
   start: number,

@@ -1,4 +1,4 @@
-/** Where the line ends in which a position is, before its line break. */
+/** Returns the end of the line at a position, excluding the line break. */
 export function lineEnd(text: string, position: number): number {
   const found = text.indexOf('\n', position);
   const end = found < 0 ? text.length : found;
@@ -13,14 +13,17 @@ export function columnAt(text: string, position: number): number {
   return position - lineStart(text, position);
 }
 
-/** As the line ends in which a position is, or else the one before it. */
+/**
+ * Returns the line break of the line at a position, or else of the previous
+ * line.
+ */
 export function lineBreakAt(text: string, position: number): string {
   const after = text.indexOf('\n', position);
   const found = after < 0 ? text.lastIndexOf('\n') : after;
   return found > 0 && text[found - 1] === '\r' ? '\r\n' : '\n';
 }
 
-/** The lines, all but the first of them moved to the right. */
+/** Indents all lines but the first. */
 export function indented(lines: string[], column: number): string[] {
   return lines.map((line, index) =>
     line === '' || index === 0 ? line : ' '.repeat(column) + line,

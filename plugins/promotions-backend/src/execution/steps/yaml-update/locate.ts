@@ -15,27 +15,27 @@ import { Value } from '../files/value';
 import { asNode, comparable, isEmpty, isMergeKey, keyText } from './document';
 import { anchoredAround, Region } from './region';
 
-/** A collection, and which of its items leads on. */
+/** A collection, and the index of the item on the path. */
 export interface Step {
   within: YAMLMap | YAMLSeq;
   index: number;
 }
 
-/** Where a key leads to in a document. */
+/** The result of following a key path. */
 export interface Location {
   steps: Step[];
-  /** What is there, or the last that exists on the way; undefined for nothing. */
+  /** The node at the key, or its deepest existing ancestor. */
   node: Node | undefined;
-  /** What of the key does not exist, and would have to be made. */
+  /** The segments that do not exist. */
   missing: KeySegment[];
-  /** What the missing key has by a merge (`<<`). */
+  /** The value that the missing key inherits through a merge (`<<`). */
   merged?: Node;
 }
 
 /**
- * Follows a key through a region, as far as it exists.
+ * Follows a key path through a region as far as it exists.
  *
- * @throws TerminalError when it leads through an alias or a plain value
+ * @throws TerminalError if the path passes through an alias or a scalar
  */
 export function locate(
   document: Document,
@@ -49,7 +49,7 @@ export function locate(
     const here = formatKey(key.slice(0, position)) || 'the document';
     if (isAlias(node)) {
       throw new TerminalError(
-        `'${here}' is an alias (*${node.source}). Change the value where it has its anchor (&${node.source}), or set '${here}' as a whole.`,
+        `'${here}' is an alias (*${node.source}). Change the value at its anchor (&${node.source}), or set '${here}' as a whole.`,
       );
     }
     const missing = key.slice(position);
@@ -65,7 +65,7 @@ export function locate(
       if (merged && missing.length > 1) {
         const inner = formatKey(key.slice(0, position + 1));
         throw new TerminalError(
-          `'${inner}' comes from another place of the file by a merge key (<<), so that a part of it cannot be set here. Set it there, or set '${inner}' as a whole.`,
+          `'${inner}' is inherited through a merge key (<<), so part of it cannot be set here. Set it at its source, or set '${inner}' as a whole.`,
         );
       }
       return { steps, node, missing, merged };
@@ -76,14 +76,13 @@ export function locate(
   return { steps, node, missing: [] };
 }
 
-/** What the item holds. */
 export function valueAt({ within, index }: Step): Node | undefined {
   return asNode(
     isMap(within) ? within.items[index].value : within.items[index],
   );
 }
 
-/** Undefined when there is no such member. */
+/** Returns undefined if the member does not exist. */
 function stepInto(
   node: Node | undefined,
   { key, index }: KeySegment,
@@ -93,7 +92,7 @@ function stepInto(
   if (isSeq(node)) {
     if (!/^\d+$/.test(key)) {
       throw new TerminalError(
-        `'${here}' is a list. Name an element by its number, as in ${here}[0].`,
+        `'${here}' is a list. Select an element by index, such as ${here}[0].`,
       );
     }
     const place = Number(key) - first;
@@ -102,9 +101,7 @@ function stepInto(
       : undefined;
   }
   if (!isMap(node)) {
-    throw new TerminalError(
-      `'${here}' is a plain value and has no key '${key}'.`,
-    );
+    throw new TerminalError(`'${here}' is a scalar and has no key '${key}'.`);
   }
   if (index) {
     throw new TerminalError(
@@ -115,18 +112,17 @@ function stepInto(
   return place < 0 ? undefined : { within: node, index: place };
 }
 
-/** Finds what an alias stands for. */
+/** Resolves an alias to its anchored node. */
 export type Resolve = (alias: Alias) => Node | undefined;
 
-/** Finds what aliases stand for, in the region or around it. */
+/** Creates a resolver that also finds anchors outside the region. */
 export function resolver(document: Document, region: Region): Resolve {
   return (alias: Alias) =>
     alias.resolve(document) ?? anchoredAround(region, alias.source);
 }
 
 /**
- * The members of a map by their keys, with those that it has by merge keys
- * (`<<`), as a reader of the file gets them.
+ * Returns the members of a map by key, including those from merge keys (`<<`).
  */
 export function membersOf(
   map: YAMLMap,
@@ -168,7 +164,7 @@ function sourcesOf(value: unknown, resolve: Resolve): YAMLMap[] {
   return isMap(source) ? [source] : [];
 }
 
-/** Whether a reader of the file gets this value already. */
+/** Whether the node resolves to this value. */
 export function means(
   node: Node | undefined,
   value: Value,

@@ -3,47 +3,50 @@ import { keyText } from './document';
 import { flowAt } from './flow';
 
 /**
- * The items of a list or map, found without reading it as YAML: by how far lines
- * are indented, or by brackets. Each can be read without the others.
+ * The items of a list or map, split by indentation or brackets without the YAML
+ * parser. Each can be parsed on its own.
  */
 export interface Parts extends Form {
-  /** Each with the comments after it. */
+  /** The text of each item, with its trailing comments. */
   texts: string[];
-  /** Where in its text each item has its key, or its dash. */
+  /** Offset of the key or dash within each text. */
   heads: number[];
 }
 
-/** What kind of list or map it is. */
+/** The kind of a collection. */
 export interface Form {
-  /** The keys of a map; undefined for a list. */
+  /** The keys of a map. Undefined for a list. */
   names?: string[];
-  /** Where it is in brackets: the text up to the first, and from the last on. */
+  /**
+   * For a flow collection: the text up to the opening bracket, and from the
+   * closing one.
+   */
   brackets?: [string, string];
 }
 
-/** The text of items beside each other. */
+/** Joins the texts of adjacent items. */
 export function joined({ brackets }: Form, texts: string[]): string {
   return texts.join(brackets ? ',' : '');
 }
 
-/** The text of some items, as a list or map of its own. */
+/** Formats some items as a standalone list or map. */
 export function alone(form: Form, texts: string[]): string {
   const [before, after] = form.brackets ?? ['', ''];
   return before.slice(-1) + joined(form, texts) + after.slice(0, 1);
 }
 
-/** What can be told to be a key without reading the file. */
+/** Keys that can be recognized without the parser. */
 const KEY =
   /("(?:[^"\\\n]|\\.)*"|'(?:[^'\n]|'')*'|[\w./$~<-][^\s:#]*(?:[ \t]+[^\s:#]+)*)[ \t]*:(?=\s|$)/y;
 
-/** A mark on a line of its own. */
+/** A document marker on its own line. */
 const MARK_LINE = /^(?:---|\.\.\.)[ \t]*(?:#.*)?$/my;
 
 /**
- * Takes the text of one document, or of a part of it, apart.
+ * Splits a document, or a part of one, into items.
  *
- * @returns undefined where it is no list or map in lines of its own, or where it
- * has to be read to be sure
+ * @returns undefined if it is not a collection, or cannot be split safely
+ * without the parser
  */
 export function partsOf(text: string): Parts | undefined {
   const starts: number[] = [];
@@ -77,7 +80,7 @@ export function partsOf(text: string): Parts | undefined {
     } else if (head - line < column) {
       return undefined;
     } else if (/[\]}]/.test(text[head]) || (isItem && !isList)) {
-      // It belongs to the item before it.
+      // Continues the previous item.
       continue;
     }
     const name = isList ? '' : nameAt(text, head);
@@ -99,7 +102,7 @@ export function partsOf(text: string): Parts | undefined {
       };
 }
 
-/** Blanks, comments, and the comma behind the last item. */
+/** Whitespace, comments and a trailing comma. */
 const NOTHING = /(?:[\s,]|(?<=\s)#.*)*$/y;
 
 function partsInBrackets(text: string, start: number): Parts | undefined {
@@ -116,15 +119,16 @@ function partsInBrackets(text: string, start: number): Parts | undefined {
   };
 }
 
-/** What may stand between `key:` and its value, below or in brackets. */
+/** What may appear between `key:` and a block or flow collection. */
 const BEFORE_VALUE =
   /[ \t]*(?:&[^\s,[\]{}]+[ \t]*)?(?:(?:#.*)?(?:\r?\n|$)|(?=[[{]))/y;
 
 /**
- * Takes an item apart whose value may be taken apart in turn.
+ * Separates an item's key from its value, so that the value can be split
+ * further.
  *
- * @returns its key, and the rest; an element of a list has no key, and its dash
- * is a blank
+ * @returns the key as `header`, and the rest. A list element has no header, and
+ * its dash becomes a space
  */
 export function openItem(
   text: string,
@@ -172,13 +176,12 @@ function matchAt(pattern: RegExp, text: string, position: number) {
   return pattern.exec(text);
 }
 
-/** The name of the key there. */
 function nameAt(text: string, position: number): string | undefined {
   const written = matchAt(KEY, text, position)?.[1];
   return written === undefined ? undefined : nameOf(written);
 }
 
-/** As `keyText` gives it. */
+/** Normalizes a key in the same way as `keyText`. */
 function nameOf(written: string): string {
   const isItself =
     written === '<<' ||
@@ -186,14 +189,14 @@ function nameOf(written: string): string {
   return isItself ? written : keyText(parse(written, { intAsBigInt: true }));
 }
 
-/** A line that begins a document, or ends one. */
+/** A document start or end marker. */
 const MARK = /^(?:---|\.\.\.)(?=\s|$)/gm;
 
 const END = { index: undefined, 0: '' };
 
 /**
- * Takes a file apart into its documents, each with the marks (`---`) and the
- * comments before it.
+ * Splits a file into documents, each with its leading markers (`---`) and
+ * comments.
  */
 export function documentsIn(text: string): string[] {
   const starts = [0];
@@ -225,7 +228,10 @@ export function documentsIn(text: string): string[] {
   return starts.map((start, index) => text.slice(start, starts[index + 1]));
 }
 
-/** Whether there is more than marks, comments and directives (`%YAML 1.2`). */
+/**
+ * Whether the text has more than markers, comments and directives
+ * (`%YAML 1.2`).
+ */
 export function hasContent(text: string): boolean {
   return /^(?!%|(?:---|\.\.\.)\s*(?:#|$))[ \t]*[^\s#]/m.test(text);
 }

@@ -9,14 +9,14 @@ export interface Surroundings {
   after: string;
 }
 
-/** A part of a document that an edit can be made in without the rest. */
+/** A part of a document that can be edited on its own. */
 export interface Region {
   text: string;
-  /** How many segments of the key lead to it. */
+  /** Number of key segments that lead to the region. */
   from: number;
-  /** Which element its list begins with. */
+  /** Index of its first element within the whole list. */
   first: number;
-  /** All keys of the map that it is a part of. */
+  /** All keys of the enclosing map. */
   names?: string[];
   around(): Surroundings;
 }
@@ -25,21 +25,24 @@ export interface Edit {
   key: KeySegment[];
   /** Whether the key is removed. */
   removes?: boolean;
-  /** Gives the new text of a region. */
+  /** Returns the new text of the region. */
   run(region: Region): string;
 }
 
-/** Where a region is. */
+/** The position of a region in its document. */
 export type Place = Omit<Region, 'text'>;
 
-/** For a region that is a whole document. */
+/** The position of a region that is a whole document. */
 export const WHOLE: Place = {
   from: 0,
   first: 0,
   around: () => ({ before: '', after: '' }),
 };
 
-/** A name was given twice, so that it depends on the place what it stands for. */
+/**
+ * An anchor is defined more than once, so the meaning of its aliases depends on
+ * their position.
+ */
 export class AmbiguousAnchor extends Error {}
 
 const ANCHOR = /(?<![^\s[{,])&([^\s,[\]{}]+)/g;
@@ -47,7 +50,7 @@ const ALIAS = /(?<![^\s[{,])\*([^\s,[\]{}]+)/g;
 const MERGED = /<<["']?\s*:\s*(?:\[[^\]]*|\*[^\s,[\]{}]+)/g;
 
 /**
- * What an alias stands for that has its anchor around the region.
+ * Resolves an anchor that is defined outside the region.
  *
  * @throws AmbiguousAnchor
  */
@@ -64,7 +67,7 @@ export function anchoredAround(
   return places[0] && nodeAt(before, places[0].index!, name);
 }
 
-/** Reads only the item in which the anchor is. */
+/** Parses only the item that contains the anchor. */
 function nodeAt(
   text: string,
   position: number,
@@ -88,7 +91,7 @@ function nodeAt(
   return found;
 }
 
-/** The names that the text around the region refers to, or seems to. */
+/** Returns the aliases used outside the region. May include false positives. */
 export function namesAround({
   around,
 }: Region): Pick<Names, 'aliases' | 'merged'> {

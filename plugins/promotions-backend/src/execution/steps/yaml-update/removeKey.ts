@@ -11,12 +11,11 @@ import { firstThatSays, memberName, Shape, shapeOf, shapeWith } from './shape';
 import { Style } from './write';
 
 /**
- * Removes one key of a map, and what is said of it in its own line. Nothing else
- * changes.
+ * Removes a key from a map, together with the comment on its line.
  *
  * @returns the new text of the region
- * @throws TerminalError when the key does not exist, or what it holds is
- * referred to
+ * @throws TerminalError if the key does not exist, or an alias refers to its
+ * value
  */
 export function removeKey(
   region: Region,
@@ -33,7 +32,7 @@ export function removeKey(
   );
   const step = steps[steps.length - 1];
   if (missing.length > 0 || !isMap(step?.within)) {
-    throw new TerminalError(`There is no key '${formatKey(key)}'.`);
+    throw new TerminalError(`Key '${formatKey(key)}' not found.`);
   }
   const above = steps.slice(0, -1);
   const name = memberName(step.within.items[step.index].key);
@@ -57,7 +56,7 @@ function without(shape: Shape, name: string): Shape {
   return { ...shape, members };
 }
 
-/** The text without the key, in the ways in which that may be done. */
+/** Yields candidate texts without the key. */
 function* cuts(text: string, { within, index }: Step): Generator<string> {
   if (!isMap(within)) {
     return;
@@ -75,7 +74,7 @@ function* cuts(text: string, { within, index }: Step): Generator<string> {
     const end = text.indexOf('\n', endOfContent(text, last as any));
     yield cut(line, end < 0 ? text.length : end + 1);
   }
-  // Behind a dash, or within braces
+  // The key follows a dash, or is inside braces.
   if (next) {
     yield cut(pair!.start, next.start);
   }
@@ -84,7 +83,6 @@ function* cuts(text: string, { within, index }: Step): Generator<string> {
   }
 }
 
-/** From the key to the end of the value. */
 function spanOf({ key, value }: Pair): Span | undefined {
   const keyRange = isNode(key) ? key.range : undefined;
   const valueRange = isNode(value) ? value.range : undefined;

@@ -5,16 +5,13 @@ import { Step, valueAt } from './locate';
 import { Value } from '../files/value';
 import { inline, lines, Style } from './write';
 
-/** The text around a value: its comment belongs to `after`. */
+/** The text around a value. Its comment is part of `after`. */
 interface Gap {
   before: string;
   after: string;
 }
 
-/**
- * The text with another value in the place that the last step leads to, in the
- * ways in which that may be written, the best one first. Nothing else changes.
- */
+/** Yields candidate texts with the value at the path replaced, best first. */
 export function* replacements(
   text: string,
   steps: Step[],
@@ -44,7 +41,7 @@ export function* replacements(
   );
 }
 
-/** Whether a value is to have lines of its own, in place of what is there. */
+/** Whether to write the new value in block style. */
 function takesLines(node: Node | undefined, value: Value): boolean {
   const isText =
     isScalar(node) &&
@@ -60,7 +57,10 @@ function takesLines(node: Node | undefined, value: Value): boolean {
   );
 }
 
-/** What follows `key:` or `-`: the rest of that line, and the lines below. */
+/**
+ * Formats what follows `key:` or `-`: the rest of that line, then the lines
+ * below.
+ */
 function below({ within }: Step, value: Value, style: Style): string[] {
   const [first, ...rest] = isMap(within)
     ? lines({ k: value }, style)
@@ -73,7 +73,7 @@ function columnOf(text: string, { within, index }: Step): number {
   return columnAt(text, key.range?.[0] ?? 0);
 }
 
-/** A list or map in lines of its own takes the place of another. */
+/** Replaces one block collection with another. */
 function inPlaceOf(text: string, node: Node, rest: string[]): string {
   const start = node.range?.[0] ?? 0;
   const own = rest[0].length - rest[0].trimStart().length;
@@ -147,8 +147,8 @@ function gapAt(text: string, step: Step, node: Node | undefined): Gap {
 }
 
 /**
- * Behind the `:` or `-`, the anchor and the tag of a list or map that begins on
- * a later line; undefined where it begins on the same one.
+ * Returns the offset after the `:` or `-`, anchor and tag of a collection that
+ * starts on a later line. Undefined if it starts on the same line.
  */
 function beforeLines({ within, index }: Step, node: Node): number | undefined {
   const tokens = isMap(within)
@@ -166,7 +166,7 @@ function beforeLines({ within, index }: Step, node: Node): number | undefined {
   return tokens![last].offset + tokens![last].source.length;
 }
 
-/** The end of the last line that a node has, with the comment on that line. */
+/** Returns the end of a node's last line, including its comment. */
 export function endOfContent(text: string, node: Node): number {
   if (isBlock(node) && (isMap(node) || isSeq(node))) {
     const step = { within: node, index: node.items.length - 1 };
@@ -177,7 +177,7 @@ export function endOfContent(text: string, node: Node): number {
       : lineEnd(text, key.range?.[1] ?? 0);
   }
   const end = node.range?.[1] ?? 0;
-  // That of text in lines of its own lies behind its last line break.
+  // The range of a block scalar includes its last line break.
   return node.srcToken?.type === 'block-scalar' && text[end - 1] === '\n'
     ? lineEnd(text, end - 1)
     : lineEnd(text, end);

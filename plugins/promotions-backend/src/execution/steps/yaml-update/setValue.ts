@@ -25,12 +25,12 @@ import { Value } from '../files/value';
 import { lines, Style } from './write';
 
 /**
- * Sets one value. Nothing else changes: neither comments nor blanks, quotes or
- * order. What refers to the place (`*name`) follows it.
+ * Sets one value, and preserves comments, whitespace, quotes and order. Aliases
+ * (`*name`) of the value follow the change.
  *
- * @param create - make what does not exist of the key
+ * @param create - whether to create missing parts of the key path
  * @returns the new text of the region
- * @throws TerminalError when the key does not exist, or leads elsewhere
+ * @throws TerminalError if the key does not exist or does not fit the document
  */
 export function setValue(
   region: Region,
@@ -87,7 +87,7 @@ export function setValue(
   );
 }
 
-/** Whether the key is there, with this value if one is given. */
+/** Whether the key exists and, if a value is given, has that value. */
 export function holds(
   region: Region,
   key: KeySegment[],
@@ -122,7 +122,7 @@ function shapeAnd(shape: Shape, { key, value }: Added): Shape {
     : shape;
 }
 
-/** What stays of a place when its value changes. */
+/** Returns the anchor and tag, which are kept when a value changes. */
 function marksOf(shape: Shape): { anchor?: string; tag?: string } {
   if ('alias' in shape) {
     return {};
@@ -134,7 +134,7 @@ function marksOf(shape: Shape): { anchor?: string; tag?: string } {
   };
 }
 
-/** For a document that has nothing in it, or comments only. */
+/** Appends to a document that is empty or has only comments. */
 function atTheEnd(text: string, value: Value, style: Style): string {
   const lineBreak = lineBreakAt(text, text.length);
   return [

@@ -14,9 +14,9 @@ import { Step } from './locate';
 import { namesAround, Region } from './region';
 
 /**
- * What a node says, without how it is written: to be compared. Aliases stand
- * for themselves. So where two documents have the same shape but for one place,
- * everything that refers to that place follows it, and nothing else differs.
+ * The content of a node without its formatting, for comparison. Aliases are not
+ * resolved, so two documents whose shapes differ in one node differ only in
+ * that node and its aliases.
  */
 export type Shape =
   | { alias: string }
@@ -34,7 +34,7 @@ export function shapeOf(node: unknown): Shape {
     const members = new Map<string, Shape>();
     for (const { key, value } of node.items) {
       const name = memberName(key);
-      // There may be several merges.
+      // A map may have several merge keys.
       const times = members.has(name) ? ` ${members.size}` : '';
       members.set(name + times, shapeOf(value));
     }
@@ -49,7 +49,6 @@ export function shapeOf(node: unknown): Shape {
   return { value: null };
 }
 
-/** The shape of a value that is to be written. */
 export function shapeOfValue(value: Value): Shape {
   if (Array.isArray(value)) {
     return { items: value.map(shapeOfValue) };
@@ -84,7 +83,7 @@ function marksOf(node: { anchor?: string; tag?: string }) {
   };
 }
 
-/** The shape of a document, with another one in the place that is led to. */
+/** Returns the shape with the node at the path changed. */
 export function shapeWith(
   shape: Shape,
   [step, ...rest]: Step[],
@@ -112,10 +111,10 @@ export function shapeWith(
 }
 
 /**
- * The first of the texts that is read as intended.
+ * Returns the first candidate text that parses to the expected shape.
  *
- * @param before - the document as it was
- * @throws TerminalError where there is none
+ * @param before - the original document
+ * @throws TerminalError if none does
  */
 export function firstThatSays(
   after: Shape,
@@ -132,9 +131,9 @@ export function firstThatSays(
     }
   }
   throw new TerminalError(
-    `'${formatKey(
+    `Cannot change '${formatKey(
       key,
-    )}' cannot be changed without changing more of the file. Change the file manually.`,
+    )}' without affecting other parts of the file. Edit the file manually.`,
   );
 }
 
@@ -147,8 +146,8 @@ function parsed(text: string): Document | undefined {
 }
 
 /**
- * What others refer to has to be there still, and has to be a map where they
- * merge it.
+ * An anchor that is in use must still exist, and must still be a map if it is
+ * merged.
  */
 function refuseLostAnchors(
   before: Document,
@@ -170,9 +169,9 @@ function refuseLostAnchors(
       (isMap(old) && !isMap(node) && isIn('merged', name))
     ) {
       throw new TerminalError(
-        `'${formatKey(
+        `Cannot change '${formatKey(
           key,
-        )}' cannot be changed: other places of the file refer to what it has as &${name} (*${name}). Change those first.`,
+        )}': it contains the anchor &${name}, which is used elsewhere in the file (*${name}). Change those aliases first.`,
       );
     }
   }

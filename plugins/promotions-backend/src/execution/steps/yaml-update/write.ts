@@ -2,15 +2,15 @@ import { isDeepStrictEqual } from 'node:util';
 import { Document, parse, Scalar, visit } from 'yaml';
 import { Value } from '../files/value';
 
-/** How a file is written. */
+/** The formatting of a YAML file. */
 export interface Style {
-  /** By how many blanks it indents. */
+  /** Number of spaces per level. */
   indent: number;
-  /** Whether lists stand further to the right than their key. */
+  /** Whether lists are indented relative to their key. */
   indentSeq: boolean;
 }
 
-/** `key:` and its list at one column. */
+/** Matches a list that starts in the same column as its key. */
 const LIST_AT_KEY = /^( *)[^\s#-][^\n]*:[ \t]*\r?\n\1- /m;
 
 export function styleOf(text: string): Style {
@@ -21,8 +21,8 @@ export function styleOf(text: string): Style {
 }
 
 /**
- * Whether text without quotes means something else than itself, to a reader of
- * YAML 1.2 or, as many tools are, of YAML 1.1: `1.10`, `no`, `12:30:00`.
+ * Whether the unquoted text is not a plain string in YAML 1.2, or in YAML 1.1,
+ * which many tools use: `1.10`, `no`, `12:30:00`.
  */
 function isAmbiguous(text: string): boolean {
   return (['1.1', '1.2'] as const).some(
@@ -43,13 +43,13 @@ function readsAs(
   }
 }
 
-/** A text on one line, as the old one was quoted, where that can be. */
+/** Formats a string on one line, in the previous quoting style if possible. */
 export function writtenText(
   text: string,
   { flow, quotes }: { flow: boolean; quotes?: Scalar['type'] },
 ): string {
   const inQuotes = JSON.stringify(text).replace(
-    // Breaks of lines to some readers, and what cannot be seen.
+    // Invisible characters, and line breaks for some parsers.
     /[\x7f-\x9f\u2028\u2029\ufeff]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -64,7 +64,7 @@ export function writtenText(
   return isPlain ? text : inQuotes;
 }
 
-/** A value on one line. */
+/** Formats a value on one line. */
 export function inline(
   value: Value,
   options: { flow: boolean; quotes?: Scalar['type'] },
@@ -83,14 +83,14 @@ export function inline(
   return JSON.stringify(value);
 }
 
-/** A key and its value, as they stand within braces. */
+/** Formats a key and value for a flow map. */
 export function member(key: string, value: Value): string {
   return `${writtenText(key, { flow: true })}: ${inline(value, {
     flow: true,
   })}`;
 }
 
-/** A value in lines of its own, with quotes where they are needed. */
+/** Formats a value in block style, with quotes where needed. */
 export function lines(value: Value, { indent, indentSeq }: Style): string[] {
   const document = new Document(value);
   visit(document, {

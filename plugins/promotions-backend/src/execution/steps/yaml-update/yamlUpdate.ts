@@ -15,15 +15,11 @@ const config = z
     document: documentChoice
       .optional()
       .describe(
-        'Which YAML document of the file to change: its index, starting at 0, or values that it contains, such as `kind: Deployment`',
+        'Document to change in a multi-document file: its zero-based index, or values that it contains, such as `kind: Deployment`. Defaults to the only document that has the key',
       ),
   })
   .refine(...NEEDS_VALUES);
 
-/**
- * `yaml-update`: sets values in a YAML file, and leaves comments and formatting
- * as they are.
- */
 export const yamlUpdateRunner = createStepRunner({
   uses: 'yaml-update',
   description:
