@@ -307,7 +307,7 @@ describe('git-push', () => {
         { workDir: remote.workDir('two'), promotion: { id: 'second' } },
       ),
     ).rejects.toThrow(
-      /Branch "next" .* has conflicting changes in "dev\/values.yaml"/,
+      /branch "next" .* has conflicting changes in "dev\/values.yaml"/,
     );
     expect(await remote.subjects()).toEqual(['Begin']);
   });
