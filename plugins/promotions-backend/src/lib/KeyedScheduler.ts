@@ -1,24 +1,25 @@
 import { LONGEST_TIMER } from './inTime';
 
-/** What is to be done at about the same time is done together. */
+/** Maximum time by which a job is delayed to batch it with others. */
 const LONGEST_MOMENT = 1_024;
-/** Of the time until then. */
+/** Maximum batching delay as a fraction of the job's interval. */
 const MOMENT = 1 / 32;
 
 /**
- * Calls keyed work again and again, each key at its own interval, never twice
- * at once for a key, and never more than `places` at a time. There is one timer
- * for all of it, and what becomes due within a moment is begun together.
+ * Runs keyed jobs repeatedly, each at its own interval. A key never runs
+ * concurrently with itself, and at most `concurrency` jobs run at once. All
+ * jobs share one timer, and jobs that are due at about the same time start as a
+ * batch.
  */
 export class KeyedScheduler {
   /**
-   * Keys by what stands before their first slash, so that few are looked at, and
-   * little is kept for each.
+   * Entries grouped by the key's first path segment, for fast prefix lookups
+   * with little memory.
    */
   readonly #groups = new Map<string, Entry[]>();
-  /** In the order in which it came to be due. */
+  /** Due entries, oldest first. */
   readonly #due = new Set<Entry>();
-  /** What waits, by the instant until which it does. */
+  /** Waiting entries by due time. */
   readonly #waiting = new Map<number, Set<Entry>>();
   #timer?: NodeJS.Timeout;
   #timerAt = Infinity;
@@ -26,15 +27,15 @@ export class KeyedScheduler {
   #stopped = false;
   #idle: Array<() => void> = [];
 
-  /** So much is begun together, where it is due. */
+  /** Minimum number of free slots before a backlog is started. */
   atOnce = 1;
 
-  /** @param places - may be changed, as `atOnce` */
+  /** @param concurrency - can be changed later, like `minBatchSize` */
   constructor(public places: number) {}
 
   /**
-   * Puts work in, or replaces that of the same key; it is due at once. Work
-   * that does not say when it is next is done once.
+   * Adds or replaces a job, which is due immediately. A job that returns no
+   * `nextInMs` runs once.
    */
   set(key: string, run: Work) {
     const group = this.#groups.get(groupOf(key)) ?? [];
@@ -51,9 +52,9 @@ export class KeyedScheduler {
   }
 
   /**
-   * Drops all work whose key starts with `prefix` and is not kept.
+   * Removes the jobs whose key starts with `prefix` and is not in `keep`.
    *
-   * @param prefix - up to a slash
+   * @param prefix - must include the key's whole first segment
    */
   keepOnly(prefix: string, keep: Set<string>) {
     for (const entry of this.#startingWith(prefix)) {
@@ -63,7 +64,10 @@ export class KeyedScheduler {
     }
   }
 
-  /** Whether there is work whose key starts with `prefix`, up to a slash. */
+  /**
+   * Whether any key starts with `prefix`, which must include the whole first
+   * segment.
+   */
   has(prefix: string): boolean {
     return this.#startingWith(prefix).length > 0;
   }
@@ -80,9 +84,9 @@ export class KeyedScheduler {
   }
 
   /**
-   * Makes the work of all keys that start with `prefix` due at once.
+   * Makes all jobs whose key starts with `prefix` due immediately.
    *
-   * @param prefix - up to a slash
+   * @param prefix - must include the key's whole first segment
    */
   kick(prefix: string) {
     this.#startingWith(prefix).forEach(entry => this.#makeDue(entry));
@@ -119,7 +123,7 @@ export class KeyedScheduler {
     if (entry.state === 'idle') {
       this.#stopWaiting(entry);
       this.#enqueue(entry);
-      this.#begin();
+      this.#startDue();
     } else {
       entry.state = 'again';
     }
@@ -131,7 +135,7 @@ export class KeyedScheduler {
     }
   }
 
-  #begin() {
+  #startDue() {
     const room = this.places - this.#running;
     if (room < Math.min(this.atOnce, this.#due.size)) {
       return;
@@ -157,7 +161,7 @@ export class KeyedScheduler {
       return;
     }
     this.#ended(entry, next?.nextInMs);
-    this.#begin();
+    this.#startDue();
   }
 
   #ended(entry: Entry, nextInMs: number | undefined) {
@@ -216,7 +220,7 @@ export class KeyedScheduler {
     }
     this.#timerAt = Infinity;
     this.#setTimer(next);
-    this.#begin();
+    this.#startDue();
   }
 }
 
@@ -231,8 +235,8 @@ type Work = () => Promise<{ nextInMs: number } | undefined>;
 interface Entry {
   readonly key: string;
   run: Work;
-  /** `again`: it runs, and became due meanwhile. */
+  /** `again`: became due while running. */
   state: 'idle' | 'running' | 'again' | 'dropped';
-  /** Until when it waits; milliseconds of this process. */
+  /** Due time on the `performance.now()` clock. */
   at: number;
 }

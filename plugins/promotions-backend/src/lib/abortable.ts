@@ -1,4 +1,7 @@
-/** Waits for the work only until the signal, which is not aborted yet, is. */
+/**
+ * Rejects when the signal is aborted; the work itself continues. The signal
+ * must not be aborted already.
+ */
 export function abortable<T>(
   work: Promise<T>,
   signal: AbortSignal,

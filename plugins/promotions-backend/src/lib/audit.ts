@@ -5,10 +5,9 @@ import {
 import { JsonObject } from '@backstage/types';
 
 /**
- * Does the work between the audit events of its beginning and of how it ended,
- * refusals included.
+ * Runs the work inside an audit event, and records its success or failure.
  *
- * @param outcome - what is worth finding again of what came of it
+ * @param outcome - returns metadata for the success event
  */
 export async function audited<T>(
   auditor: AuditorService,

@@ -2,9 +2,9 @@ import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { InputError } from '@backstage/errors';
 
 /**
- * The reference as the store has it.
+ * Normalizes an entity reference to its stored form.
  *
- * @param field - what to call it where it is wrong
+ * @param field - field name for the error message
  * @throws InputError
  */
 export function canonicalRef(entityRef: string, field: string): string {
@@ -12,7 +12,7 @@ export function canonicalRef(entityRef: string, field: string): string {
     return stringifyEntityRef(parseEntityRef(entityRef));
   } catch {
     throw new InputError(
-      `The request is not valid: ${field}: must be an entity reference, as in component:default/podinfo`,
+      `Invalid request: ${field}: must be an entity reference, such as component:default/podinfo`,
     );
   }
 }

@@ -6,14 +6,14 @@ import {
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 
-/** What steps and sources that call over HTTP have in common. */
+/** Shared by the steps and condition sources that send HTTP requests. */
 
 export const urlField = z
   .string()
   .regex(/^https?:\/\/./i, {
-    error: 'Write an address that begins with https:// or http://.',
+    error: 'Use a URL that starts with https:// or http://.',
   })
-  .describe('Address');
+  .describe('Request URL');
 
 export const headersField = z
   .record(z.string(), z.string())
@@ -25,9 +25,9 @@ const status = z.int().min(100).max(599);
 export const expectField = z
   .union([status, z.array(status).min(1)])
   .optional()
-  .describe('Expected status, or a list of them. Default: 200 to 299');
+  .describe('Expected status code, or a list of them. Defaults to 200–299');
 
-/** A CEL expression that is valid in the scope. */
+/** Schema of a CEL expression, validated against the scope. */
 export function expressionField(scope: ExpressionScope) {
   return z.string().superRefine((value, context) => {
     try {
@@ -42,18 +42,21 @@ export function expressionField(scope: ExpressionScope) {
 /** An expression over `response`: `status`, `headers` and `body`. */
 export const responseExpression = expressionField({ variables: ['response'] });
 
-/** An answer as expressions see it: a body of JSON is read. */
+/** Returns the `response` variable for expressions, with a JSON body parsed. */
 export function answerContext(
   response: OutboundResponse,
 ): Record<string, unknown> {
   return { response: { ...response, body: bodyOf(response) } };
 }
 
-/** Headers and fields by such names hold, or may hold, what lets somebody in. */
+/** Names of headers and fields that may contain credentials. */
 export const SECRET_NAME =
   /auth|cookie|credential|csrf|xsrf|key|nonce|pass(code|phrase|wd|word)|pwd|secret|session|signature|token|(?<![a-z])(pin|t?otp)(?![a-z])/i;
 
-/** An answer that is kept and shown: without headers that may hold secrets. */
+/**
+ * Returns the response to store and display, without headers that may contain
+ * secrets.
+ */
 export function answerToKeep(
   response: OutboundResponse,
 ): Record<string, unknown> {
@@ -68,7 +71,7 @@ export function answerToKeep(
   };
 }
 
-/** @throws ExpressionError, or Error when the answer is neither yes nor no */
+/** @throws ExpressionError, or Error if the result is not a boolean */
 export function decide(
   expression: string,
   context: Record<string, unknown>,
@@ -76,7 +79,7 @@ export function decide(
   const result = evaluateExpression(expression, context);
   if (typeof result !== 'boolean') {
     throw new Error(
-      `The expression \`${expression}\` must be true or false, but is ${
+      `The expression \`${expression}\` must return a boolean, but returned ${
         JSON.stringify(result)?.slice(0, 100) ?? 'nothing'
       }.`,
     );
@@ -93,7 +96,10 @@ export function isExpected(
     : [expected].flat().includes(actual);
 }
 
-/** Many servers answer JSON and do not say so; text that is none stays text. */
+/**
+ * Also parses JSON without a JSON content type, which many servers omit.
+ * Invalid JSON stays text.
+ */
 function bodyOf({ headers, body }: OutboundResponse): unknown {
   const isJson = /[/+]json\b/i.test(headers['content-type'] ?? '');
   if (!isJson && !/^\s*[[{]/.test(body)) {

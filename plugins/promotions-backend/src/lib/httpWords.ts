@@ -8,11 +8,14 @@ import {
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { answerContext, SECRET_NAME } from './httpAnswer';
 
-/* What was asked over HTTP and what came back, for everybody who sees the stage. */
+/*
+ * Maximum number of fields in a message. Every viewer of the stage can read
+ * these messages.
+ */
 
 const MOST_FIELDS = 3;
 
-/** A few short words, or a version. Other text may be an address or a secret. */
+/** A few short words, or a version. Other text may be a URL or a secret. */
 const HARMLESS =
   /^([a-z]{1,15}([ _-][a-z]{1,15}){0,2}|v?\d{1,4}(\.\d{1,4}){0,2})$/i;
 
@@ -22,25 +25,28 @@ const VERSION = /^(?=.*\d)[\w.+:@-]{1,128}$/;
 const VERBS: Record<Comparison['operator'], string> = {
   '==': 'is',
   '!=': 'is not',
-  '<': 'is below',
+  '<': 'is less than',
   '<=': 'is at most',
-  '>': 'is above',
+  '>': 'is greater than',
   '>=': 'is at least',
 };
 
-/** `answered 503 (Service Unavailable) instead of a success`. */
+/** Example: `returned 503 (Service Unavailable) instead of 2xx`. */
 export function answeredInstead(
   status: number,
   expected: number | number[] | undefined,
 ): string {
   const wanted =
     expected === undefined
-      ? 'a success'
+      ? '2xx'
       : listed([expected].flat().map(statusText), 'or');
-  return `answered ${statusText(status)} instead of ${wanted}`;
+  return `returned ${statusText(status)} instead of ${wanted}`;
 }
 
-/** `answered that "state" is "broken"`: what the expression reads of the answer. */
+/**
+ * Describes the response fields that the expression reads. Example:
+ * `responded that "state" is "broken"`.
+ */
 export function answeredTo(
   expression: string,
   response: OutboundResponse,
@@ -53,12 +59,17 @@ export function answeredTo(
         fact(path, 'is', path.reduce(memberOf, answer), showsVersions) ?? [],
     ),
   );
-  return `answered ${
-    facts.length > 0 ? `that ${listed(facts)}` : statusText(response.status)
+  return `responded ${
+    facts.length > 0
+      ? `that ${listed(facts)}`
+      : `with ${statusText(response.status)}`
   }`;
 }
 
-/** `Expected: "state" is "done"`; of an intricate expression, only what it reads. */
+/**
+ * Example: `Expected: "state" is "done"`. For a complex expression, only names
+ * the fields that it reads.
+ */
 export function wantedBy(expression: string, { waits = false } = {}): string {
   const facts = comparisonsOf(expression, 'response')?.map(
     ({ path, operator, value }) => fact(path, VERBS[operator], value),
@@ -70,7 +81,7 @@ export function wantedBy(expression: string, { waits = false } = {}): string {
     pathsOf(expression, 'response').flatMap(path => nameOf(path) ?? []),
   );
   return `${waits ? 'Waiting for' : 'Expected:'} another ${
-    names.length > 0 ? `value of ${listed(names, 'or')}` : 'answer'
+    names.length > 0 ? `value of ${listed(names, 'or')}` : 'response'
   }`;
 }
 
@@ -118,7 +129,7 @@ function fact(
     : undefined;
 }
 
-function nameOf([part = 'answer', ...within]: string[]): string | undefined {
+function nameOf([part = 'response', ...within]: string[]): string | undefined {
   if (![part, ...within].every(name => /^[\w-]{1,40}$/.test(name))) {
     return undefined;
   }

@@ -1,17 +1,17 @@
 import { abortable } from './abortable';
 
-/** Milliseconds; of longer ones, Node's timers make one. */
+/** Maximum timer delay. Node.js replaces longer delays with 1 ms. */
 export const LONGEST_TIMER = 2 ** 31 - 1;
 
 /**
- * Tells the work when its time is over or it is `stopped`, and waits no longer
- * for work that does not listen.
+ * Aborts the work's signal on timeout or when `stopped` is aborted, and rejects
+ * even if the work ignores it.
  *
- * @throws Error with the sentence `late`, or the reason of `stopped`
+ * @throws Error with `timeoutMessage`, or the reason of `stopped`
  */
 export async function inTime<T>(
   ms: number,
-  late: string,
+  timeoutMessage: string,
   work: (signal: AbortSignal) => Promise<T>,
   stopped?: AbortSignal,
 ): Promise<T> {
@@ -21,7 +21,7 @@ export async function inTime<T>(
     ? AbortSignal.any([stopped, over.signal])
     : over.signal;
   const timer = setTimeout(
-    () => over.abort(new Error(late)),
+    () => over.abort(new Error(timeoutMessage)),
     Math.min(ms, LONGEST_TIMER),
   );
   try {
@@ -31,31 +31,28 @@ export async function inTime<T>(
   }
 }
 
-/** {@link inTime}, for those who have no sentence of their own. */
+/** {@link withTimeoutMessage} with a default message. */
 export function within<T>(
   ms: number,
   work: (signal: AbortSignal) => Promise<T>,
   stopped?: AbortSignal,
 ): Promise<T> {
-  return inTime(
-    ms,
-    `There was no answer within ${ms / 1000} s.`,
-    work,
-    stopped,
-  );
+  return inTime(ms, `No response within ${ms / 1000} s.`, work, stopped);
 }
 
-/** The result, if there is one in time. The work goes on either way. */
+/**
+ * Returns the result, or undefined on timeout. The work continues either way.
+ */
 export async function ifInTime<T>(
   ms: number,
   work: Promise<T>,
 ): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>(resolve => {
+  const timeout = new Promise<undefined>(resolve => {
     timer = setTimeout(() => resolve(undefined), ms);
   });
   try {
-    return await Promise.race([work, late]);
+    return await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
   }

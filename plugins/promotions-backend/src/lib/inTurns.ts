@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 
-/** Milliseconds for which nobody else is answered, at the most. */
+/** How long work may block the event loop before it yields. */
 const TURN = 10;
 
-/** Of much, one after the other, for {@link inTurns}. */
+/** Maps items and yields after each, for use with {@link runInSlices}. */
 export function* eachInTurn<T, U>(
   items: Iterable<T>,
   make: (item: T) => U,
@@ -16,7 +16,7 @@ export function* eachInTurn<T, U>(
   return made;
 }
 
-/** Like {@link eachInTurn}, for items whose work is itself interruptible. */
+/** Like {@link mapInSlices}, for items whose work is itself interruptible. */
 export function* eachInSlices<T, U>(
   items: Iterable<T>,
   make: (item: T) => Generator<void, U>,
@@ -30,9 +30,10 @@ export function* eachInSlices<T, U>(
 }
 
 /**
- * Does long work in short turns, between which the process does other things.
+ * Runs CPU-heavy work in time slices, and yields to the event loop between
+ * them.
  *
- * @param work - gives way wherever it may be interrupted
+ * @param work - yields wherever it can be interrupted
  */
 export async function inTurns<T>(work: Generator<void, T>): Promise<T> {
   let end = performance.now() + TURN;

@@ -1,4 +1,4 @@
-/** Whoever was asked has closed the connection, or never opened one. */
+/** Error codes of a connection that the server closed. */
 const LOST = ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET'];
 const UNREACHABLE = [
   ...LOST,
@@ -9,13 +9,12 @@ const UNREACHABLE = [
   'UND_ERR_CONNECT_TIMEOUT',
 ];
 
-/** Errors that are looked at, however many are wrapped in each other. */
+/** Maximum depth of the cause chain to inspect. */
 const MAX_CAUSES = 10;
 
 /**
- * Asks once more where the connection was lost: Node.js closes one that has
- * been idle for some seconds, perhaps just as the next question is sent. Only
- * for what changes nothing.
+ * Retries once if the connection was lost: Node.js may close an idle connection
+ * just as a request is sent. Use only for requests without side effects.
  */
 export async function askAgain<T>(ask: () => Promise<T>): Promise<T> {
   try {
@@ -28,7 +27,7 @@ export async function askAgain<T>(ask: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Whether somebody could not be reached, or did not answer. */
+/** Whether the host could not be reached or did not respond. */
 export function isUnreachable(error: unknown): boolean {
   return hasCode(error, UNREACHABLE);
 }

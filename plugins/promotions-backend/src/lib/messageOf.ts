@@ -1,11 +1,10 @@
 import { ExpressionError } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Characters of a message that are kept. */
 const MAX_MESSAGE = 2_000;
-/** Errors that are looked at, however many are wrapped in each other. */
+/** Maximum number of nested errors to inspect. */
 const MAX_ERRORS = 10;
 
-/** Causes that only say that somebody stopped waiting. */
+/** Causes that add no information. */
 const SAY_NOTHING: readonly unknown[] = ['AbortError', 'TimeoutError'];
 
 type ErrorLike = Partial<
@@ -13,11 +12,10 @@ type ErrorLike = Partial<
 >;
 
 /**
- * What people are told of anything that was thrown: its message, then those of
- * its causes that add something. Never a stack, nor credentials in an address.
+ * Returns a user-facing message for any thrown value, including causes that add
+ * information. Omits stacks and URL credentials.
  *
- * @param clean - takes out what else must not be shown, before anything is cut
- * off within it
+ * @param clean - masks other sensitive text before truncation
  */
 export function messageOf(
   error: unknown,
@@ -27,7 +25,7 @@ export function messageOf(
   return shorten(withoutCredentials(clean(told || withoutMessage(error))));
 }
 
-/** Text as it is kept and shown. No database keeps a NUL character. */
+/** Truncates a message and removes NUL characters, which databases reject. */
 export function shorten(message: string): string {
   const text = message.replaceAll('\0', '');
   return text.length > MAX_MESSAGE ? `${text.slice(0, MAX_MESSAGE)}…` : text;
@@ -38,7 +36,7 @@ interface Walk {
   told: string[];
 }
 
-/** @param around - what was said by the errors that this one has caused */
+/** @param outer - messages of the errors that wrap this one */
 function tell(error: unknown, around: readonly string[], walk: Walk): string {
   if (typeof error === 'string') {
     return addition({ message: error }, around, walk);
@@ -53,7 +51,7 @@ function tell(error: unknown, around: readonly string[], walk: Walk): string {
   walk.seen.add(error);
   const own = addition(error, around, walk);
   if (error instanceof ExpressionError) {
-    // It says in plain words what its cause says in those of a library.
+    // Its cause only repeats the message in a library's terms.
     return own;
   }
   const { cause, code, errors } = error;
@@ -71,7 +69,7 @@ function tell(error: unknown, around: readonly string[], walk: Walk): string {
   return /[.!?]$/.test(own) ? `${own} Cause: ${inner}` : `${own}: ${inner}`;
 }
 
-/** What an error says itself, where nothing before it has said so. */
+/** Returns the error's own message, unless an earlier one already covers it. */
 function addition(
   { message, name, code }: ErrorLike,
   around: readonly string[],
@@ -89,7 +87,7 @@ function addition(
   return text;
 }
 
-/** Of another realm, an error is no instance of this realm's class. */
+/** Avoids `instanceof`, which fails for errors from another realm. */
 function isErrorLike(error: unknown): error is ErrorLike {
   return (
     typeof error === 'object' &&
@@ -100,14 +98,12 @@ function isErrorLike(error: unknown): error is ErrorLike {
 
 function withoutMessage(error: unknown): string {
   if (isErrorLike(error)) {
-    return 'An error without a message was thrown.';
+    return 'Unknown error without a message.';
   }
   try {
-    return `Something was thrown that is not an error: ${JSON.stringify(
-      error,
-    )}`;
+    return `A non-error value was thrown: ${JSON.stringify(error)}`;
   } catch {
-    return 'Something was thrown that is not an error.';
+    return 'A non-error value was thrown.';
   }
 }
 

@@ -2,8 +2,8 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { messageOf } from './messageOf';
 
 /**
- * A logger that writes the causes of an error into its message. Backstage's
- * own writes them as JSON, which an error does not have.
+ * Returns a logger that appends an error's causes to its message. Backstage's
+ * logger serializes causes as JSON, which loses their messages.
  */
 export function withCauses(logger: LoggerService): LoggerService {
   const write =
@@ -19,7 +19,7 @@ export function withCauses(logger: LoggerService): LoggerService {
   };
 }
 
-/** The error with all that it has, but for what is in its message now. */
+/** Copies the error, with its cause moved into the message. */
 function explained(error: Error): Error {
   const { cause: _cause, ...own } = Object.getOwnPropertyDescriptors(error);
   return Object.create(Object.getPrototypeOf(error), {

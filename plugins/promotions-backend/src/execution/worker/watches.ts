@@ -11,19 +11,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { formatIssues } from '../stepContext/json';
 
-/** What health checks are checked against. */
+/** The context for validating health checks. */
 export interface WatchSurroundings {
   sources: ReadonlyMap<string, ConditionSource>;
-  /** What the pipelines of the entity may reach. */
+  /** The addresses that are granted to the entity's pipelines. */
   reach: DocumentReach;
   stage: Stage;
 }
 
 /**
- * Health checks of a step as they are watched, with all defaults.
+ * Converts a step's health checks to watches, with defaults applied.
  *
- * @throws TerminalError for a source that there is not, a configuration that
- * it does not take, an address that is not granted, an unknown target
+ * @throws TerminalError for an unknown source or target, an invalid
+ * configuration, or an address that is not granted
  */
 export function watchesOf(
   checks: HealthCheck[],
@@ -32,9 +32,7 @@ export function watchesOf(
   return checks.map(check => {
     const problem = problemOf(check, surroundings);
     if (problem) {
-      throw new TerminalError(
-        `The health check ${check.type} of the step cannot be watched: ${problem}`,
-      );
+      throw new TerminalError(`Invalid health check ${check.type}: ${problem}`);
     }
     const { with: config = {}, ...watch } = check;
     return toConditionWatch({ ...watch, config });
@@ -54,7 +52,7 @@ function problemOf(
   }
   const parsed = source.schema.safeParse(config);
   if (!parsed.success) {
-    return `The condition source ${uses} cannot use this configuration: ${formatIssues(
+    return `Invalid configuration for condition source ${uses}: ${formatIssues(
       parsed.error,
     )}`;
   }

@@ -26,7 +26,7 @@ import { Work, workOf } from '../../engine/work/work';
 /** A step that waits reports the same conditions at every poll; warn only once. */
 const warned = new LRUCache<string, true>({ max: 10_000 });
 
-/** What running work needs of the rest of the backend. */
+/** The backend services that running work depends on. */
 export interface WorkSurroundings {
   store: Pick<
     Store,
@@ -36,31 +36,34 @@ export interface WorkSurroundings {
   engine: Pick<Engine, 'finishPromotion' | 'finishTask' | 'reportFromStep'>;
   registry: Pick<Registry, 'steps' | 'conditionSources'> &
     Partial<Pick<Registry, 'commitHistories'>>;
-  /** What steps may reach. */
+  /** Creates the outbound client of a step. */
   outboundFor: Outbounds['outboundFor'];
-  /** The same, for what is watched later. */
+  /** Returns the granted addresses, for validating health checks. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
   secretsFor: Outbounds['secretsFor'];
-  /** Called after something of the pipeline's work was stored. */
+  /** Called after steps of the pipeline are stored. */
   changed?(pipelineId: string): void;
-  /** Runs an attempt at a step within a span of its own. */
+  /** Runs an attempt in its own tracing span. */
   traced?<T>(
     work: Work,
     step: StepRecord,
     run: (trace: TraceContext | undefined) => Promise<T>,
   ): Promise<T>;
-  /** How much is kept; what is left out is as by default. */
+  /** Optional. Defaults to the built-in limits. */
   limits?: WorkLimits;
   now(): Date;
   logger: LoggerService;
-  /** Absolute; not shared with other processes. */
+  /** Absolute path. Must not be shared with other processes. */
   workDirBase: string;
   uiBaseUrl: string;
-  /** Milliseconds in which a step that is told to stop may clean up; default 5,000. */
+  /**
+   * Time that a step has to clean up after its signal is aborted. Defaults to
+   * 5,000.
+   */
   graceMs?: number;
 }
 
-/** How the steps of work that is held by this process reach everything else. */
+/** Creates the host for work whose lease this process owns. */
 export function workHost(
   surroundings: WorkSurroundings,
   parts: { work: Work; lease: WorkLease; renewer: LeaseRenewer; log: LogSink },
@@ -176,7 +179,7 @@ function hasWritten({ state, left, consecutiveErrors }: StepRecord): boolean {
   );
 }
 
-/** The sink for the step logs of the work. */
+/** Creates the sink for the step logs of the work. */
 export function logOf(
   { store, now, logger, limits }: WorkSurroundings,
   { ref }: Work,

@@ -6,13 +6,11 @@ import { LeaseLostError } from '../../database/Store';
 const RETRY_MS = 500;
 
 /**
- * Writes down what a step has done, again where the store is away for a
- * moment: forgotten, it would be done once more. As long as the work is held,
- * since whoever takes over does not know of it anyway.
+ * Retries a write while the database is unavailable, because a step whose
+ * result is lost would run again. Gives up when the work is halted.
  *
- * @param write - may have been written although it throws
- * @throws LeaseLostError; what the store throws, when the work is not to go on,
- * or for what it will never take
+ * @param write - may have succeeded even if it throws
+ * @throws LeaseLostError, InputError, or the last error once the work is halted
  */
 export async function writeUntilStored<T>(
   write: () => Promise<T>,
@@ -27,10 +25,7 @@ export async function writeUntilStored<T>(
       if (isFinal || halt.aborted) {
         throw error;
       }
-      logger.warn(
-        'What a step has done could not be stored; it is tried again',
-        error as Error,
-      );
+      logger.warn('Failed to store a step result; retrying', error as Error);
       await sleep(RETRY_MS, undefined, { signal: halt }).catch(() => undefined);
       if (halt.aborted) {
         throw error;

@@ -1,19 +1,18 @@
 import { InputError } from '@backstage/errors';
 
 /**
- * Reviver for `JSON.parse` that refuses what no caller sends by accident: a
- * `__proto__` key, which some code would take for the prototype, and characters
- * that databases refuse to store.
+ * `JSON.parse` reviver that rejects `__proto__` keys, which can pollute
+ * prototypes, and characters that databases cannot store.
  *
  * @throws InputError
  */
 export function refuseHostileJson(key: string, value: unknown): unknown {
   if (key === '__proto__') {
-    throw new InputError('The body must not have a key __proto__.');
+    throw new InputError('The body must not contain the key __proto__.');
   }
   if (!isStorable(key) || (typeof value === 'string' && !isStorable(value))) {
     throw new InputError(
-      'The body must not have null characters or halves of surrogate pairs.',
+      'The body must not contain null characters or unpaired surrogates.',
     );
   }
   return value;

@@ -6,21 +6,18 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 
-/** So that a hostile body cannot make the answer long. */
+/** Limits the size of the error response to a malicious body. */
 const MAX_ISSUES = 10;
 
-/** Refuses `a=1&a=2`, `a[b]=1` and the like. */
+/** Rejects repeated and nested parameters, such as `a=1&a=2` and `a[b]=1`. */
 const SINGLE_VALUES = z.object({
-  query: z.record(
-    z.string(),
-    z.string({ message: 'must be given once, as plain text' }),
-  ),
+  query: z.record(z.string(), z.string({ message: 'must be a single string' })),
 });
 
 /**
- * What the operation takes, checked and converted.
+ * Validates and converts the inputs of an operation.
  *
- * @throws InputError naming each field that is wrong
+ * @throws InputError that lists the invalid fields
  */
 export function parseRequest<O extends Operation>(
   operation: O,
@@ -36,7 +33,7 @@ export function parseRequest<O extends Operation>(
   }) as Omit<OperationTypes<O>, 'result'>;
 }
 
-/** A schema is compiled when it is first used, which takes long. */
+/** Cached, because compiling a schema on first use is slow. */
 const schemas = new WeakMap<Operation, z.ZodType>();
 
 function schemaOf(operation: Operation): z.ZodType {
@@ -49,7 +46,7 @@ function schemaOf(operation: Operation): z.ZodType {
   return schema;
 }
 
-/** @throws InputError naming each field that is wrong */
+/** @throws InputError that lists the invalid fields */
 export function parseAs<S extends z.ZodType>(
   schema: S,
   value: unknown,
@@ -62,7 +59,7 @@ export function parseAs<S extends z.ZodType>(
   const told = issues.slice(0, MAX_ISSUES).map(describe);
   const untold = issues.length - told.length;
   throw new InputError(
-    `The request is not valid: ${told.join('; ')}${
+    `Invalid request: ${told.join('; ')}${
       untold > 0 ? `; and ${untold} more` : ''
     }`,
   );
@@ -79,10 +76,7 @@ function describe(issue: z.core.$ZodIssue): string {
   return `${place}: ${message.slice(0, 200)}`;
 }
 
-/**
- * Of what may be written in several ways: what is wrong by the way in which it
- * was written most likely, which is the one that it fits best.
- */
+/** For a union, returns the issue of the alternative that fits best. */
 function likeliest(
   issue: z.core.$ZodIssue,
 ): Pick<z.core.$ZodIssue, 'path' | 'message'> {

@@ -16,16 +16,16 @@ import {
 
 type Attributes = Record<string, string>;
 
-/** Seconds: from what is over at once to steps that take half an hour. */
+/** Histogram buckets in seconds, up to steps that take half an hour. */
 const BOUNDARIES = [
   0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 1800,
 ];
-/** Both gauges of queues are collected at about the same time. */
+/** The two queue gauges share one read within this time. */
 const SAME_COLLECTION_MS = 1_000;
 
 /**
- * What the backend tells about itself: metrics and traces, through the
- * services of Backstage. Where nobody collects them, it costs next to nothing.
+ * Records metrics and traces through Backstage's services. Nearly free if no
+ * exporter is configured.
  */
 export class Telemetry {
   readonly #counters;
@@ -61,9 +61,9 @@ export class Telemetry {
   }
 
   /**
-   * Measures how long the work takes.
+   * Records the duration of the work.
    *
-   * @param outcome - what tells it apart, of what it resolves to or throws
+   * @param outcome - returns the attributes for its result or error
    */
   async timed<T>(
     histogram: keyof typeof HISTOGRAMS,
@@ -86,7 +86,7 @@ export class Telemetry {
     }
   }
 
-  /** Tells how far the engine is behind, whenever somebody collects that. */
+  /** Registers the gauges for queue age and length. */
   watchQueues(read: () => Promise<EngineHealth>): void {
     let latest: { at: number; health: Promise<EngineHealth> } | undefined;
     const current = () => {
@@ -108,7 +108,7 @@ export class Telemetry {
     watch('waiting', ({ waiting }) => waiting);
   }
 
-  /** Tells how many promotions have not ended, whenever somebody collects that. */
+  /** Registers the gauge for unfinished promotions. */
   watchPromotions(read: () => Promise<Record<string, number>>): void {
     this.watch('open', async observe => {
       for (const [phase, count] of Object.entries(await read())) {
@@ -118,10 +118,10 @@ export class Telemetry {
   }
 
   /**
-   * Tells for how long the controllers of these senders could not be asked,
-   * whenever somebody collects that.
+   * Registers the gauge for how long polling each sender's controller has been
+   * failing.
    *
-   * @param read - gives milliseconds for those that cannot
+   * @param read - returns milliseconds for each failing sender
    */
   watchSenders(
     names: string[],
@@ -135,7 +135,7 @@ export class Telemetry {
     });
   }
 
-  /** Tells a gauge whenever somebody collects it. */
+  /** Registers a callback that runs whenever the gauge is collected. */
   watch(
     gauge: keyof typeof GAUGES,
     collect: (
@@ -150,7 +150,7 @@ export class Telemetry {
       );
   }
 
-  /** A source whose probes are measured. */
+  /** Wraps a condition source to time its probes. */
   measured<S extends ConditionSource>(source: S): S {
     const probe: S['probe'] = context =>
       this.timed(
@@ -165,14 +165,15 @@ export class Telemetry {
   }
 
   /**
-   * The trace of a promotion that begins: that of who asks for it, or a new
-   * one, which has a span for its beginning.
+   * Returns the trace of a new promotion: the requester's, or a new trace with
+   * a root span.
    */
   async traceOf(
     promotion: { stage: string; trigger: string },
     pipelineId: string,
   ): Promise<TraceContext> {
-    // What a policy starts belongs to nobody's request, whoever woke the pass.
+    // An automatic promotion is not part of the request that triggered the
+    // pass.
     const asked = promotion.trigger === 'policy' ? undefined : currentTrace();
     return (
       asked ??
@@ -194,9 +195,9 @@ export class Telemetry {
   }
 
   /**
-   * Measures an attempt at a step, as a span of the trace of its work.
+   * Times a step attempt and records it as a span in the trace of its work.
    *
-   * @param run - gets what is to be handed on to what the step calls
+   * @param run - receives the trace context to propagate
    */
   async attempt<T>(
     work: {
@@ -239,7 +240,7 @@ export class Telemetry {
   }
 }
 
-/** What a step answers, or `Errored`. */
+/** Returns the step's status, or `Errored` if it threw. */
 function outcomeOf(result: { value: unknown } | { error: unknown }): string {
   if ('error' in result) {
     return 'Errored';

@@ -1,9 +1,9 @@
 /** Definition of a metric. docs/reference/metrics.md is generated from these. */
 export interface Metric {
   name: string;
-  /** As in UCUM. */
+  /** A UCUM unit. */
   unit: string;
-  /** What it is told apart by, each of few values. */
+  /** Attribute names. Each has low cardinality. */
   attributes: readonly string[];
   description: string;
 }
@@ -14,25 +14,25 @@ export const COUNTERS = {
     name: 'promotions.conflicts',
     unit: '{conflict}',
     attributes: [],
-    description: 'Changes that were decided again because of a conflict',
+    description: 'Changes that were retried because of a conflict',
   },
   decisions: {
     name: 'promotions.decisions',
     unit: '{decision}',
     attributes: ['verdict'],
-    description: 'Decisions about requested promotions',
+    description: 'Decisions on promotion requests',
   },
   ended: {
     name: 'promotions.ended',
     unit: '{promotion}',
     attributes: ['phase'],
-    description: 'Promotions that ended',
+    description: 'Finished promotions',
   },
   tasks: {
     name: 'promotions.tasks.ended',
     unit: '{task}',
     attributes: ['state'],
-    description: 'Verification and promotion tasks that ended',
+    description: 'Finished verification and promotion tasks',
   },
   events: {
     name: 'promotions.events',
@@ -50,33 +50,42 @@ export const COUNTERS = {
     name: 'promotions.history.records',
     unit: '{record}',
     attributes: ['outcome'],
-    description: 'Records that were archived or deleted from the archive',
+    description:
+      'History records that were archived or deleted from the archive',
   },
 } satisfies Record<string, Metric>;
 
-/** Of durations. @internal */
+/**
+ * Duration histograms.
+ *
+ * @internal
+ */
 export const HISTOGRAMS = {
   pass: {
     name: 'promotions.pass.duration',
     unit: 's',
     attributes: ['result'],
-    description: 'Duration of passes: ok, conflict or error',
+    description: 'Duration of engine passes, by result: ok, conflict or error',
   },
   step: {
     name: 'promotions.step.duration',
     unit: 's',
     attributes: ['uses', 'outcome'],
-    description: 'Duration of attempts of steps in promotions and tasks',
+    description: 'Duration of step attempts in promotions and tasks',
   },
   probe: {
     name: 'promotions.probe.duration',
     unit: 's',
     attributes: ['uses', 'outcome'],
-    description: 'Duration of checks of condition sources: ok or error',
+    description: 'Duration of condition source probes, by outcome: ok or error',
   },
 } satisfies Record<string, Metric>;
 
-/** Read when somebody collects them. @internal */
+/**
+ * Observable gauges, read at collection time.
+ *
+ * @internal
+ */
 export const GAUGES = {
   open: {
     name: 'promotions.open',
@@ -88,19 +97,19 @@ export const GAUGES = {
     name: 'promotions.queue.age',
     unit: 's',
     attributes: ['queue'],
-    description: 'How long the oldest item has waited',
+    description: 'Age of the oldest waiting item',
   },
   waiting: {
     name: 'promotions.queue.waiting',
     unit: '{item}',
     attributes: ['queue'],
-    description: 'Number of items that wait',
+    description: 'Number of waiting items',
   },
   unasked: {
     name: 'promotions.sender.unasked',
     unit: 's',
     attributes: ['sender'],
-    description: 'How long polling the controller of a sender has failed',
+    description: 'How long polling the controller of a sender has been failing',
   },
   frequency: {
     name: 'promotions.delivery.frequency',

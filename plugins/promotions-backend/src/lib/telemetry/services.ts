@@ -23,7 +23,7 @@ export interface Tracing {
   ): Promise<T>;
 }
 
-/** What Backstage's services call themselves. */
+/** The instrumentation scope that Backstage's services use. */
 const SCOPE = 'backstage-plugin-promotions';
 
 const ownTracing: Tracing = {
@@ -46,7 +46,7 @@ const ownTracing: Tracing = {
     }),
 };
 
-/** For a Backstage that has no such services yet. */
+/** Fallbacks for Backstage versions without these services. */
 export const openTelemetry = {
   metrics: (): MetricsService => metrics.getMeter(SCOPE),
   tracing: () => ownTracing,
@@ -67,14 +67,14 @@ function orOwn<T extends object>(
   );
 }
 
-/** Since Backstage 1.49 its own. */
+/** Backstage's service since 1.49, otherwise the fallback. */
 export const metricsRef = orOwn(
   metricsServiceRef,
   'promotions.metrics',
   openTelemetry.metrics,
 );
 
-/** Since Backstage 1.51 its own. */
+/** Backstage's service since 1.51, otherwise the fallback. */
 export const tracingRef = orOwn<Tracing>(
   tracingServiceRef,
   'promotions.tracing',

@@ -10,13 +10,13 @@ import { TraceContext } from '@promotions/backstage-plugin-promotions-common';
 import { randomBytes } from 'node:crypto';
 
 /*
- * The tracing service of Backstage makes spans, but does not tell which one is
- * active; OpenTelemetry, on which it stands, does.
+ * Backstage's tracing service does not expose the active span, so this file
+ * uses OpenTelemetry directly.
  */
 
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
-/** What is traced now, in the form in which it is handed on. */
+/** Returns the active span as W3C trace context. */
 export function currentTrace(): TraceContext | undefined {
   const span = trace.getSpanContext(context.active());
   if (!span || !isSpanContextValid(span)) {
@@ -30,7 +30,7 @@ export function currentTrace(): TraceContext | undefined {
   };
 }
 
-/** Runs the work as part of the trace; spans that it makes are below it. */
+/** Runs the work in the trace, so that its spans become children of it. */
 export function withinTrace<T>(
   { traceparent, tracestate }: TraceContext,
   work: () => T,
@@ -43,7 +43,7 @@ export function withinTrace<T>(
     isRemote: true,
     ...(tracestate && { traceState: createTraceState(tracestate) }),
   };
-  // What came from elsewhere and is no trace starts a new one.
+  // An invalid trace context starts a new trace.
   const parent =
     traceId !== undefined && isSpanContextValid(span)
       ? trace.setSpanContext(ROOT_CONTEXT, span)
@@ -51,12 +51,12 @@ export function withinTrace<T>(
   return context.with(parent, work);
 }
 
-/** Runs the work as part of no trace, whoever asked for it. */
+/** Runs the work outside the caller's trace. */
 export function withoutTrace<T>(work: () => T): T {
   return context.with(ROOT_CONTEXT, work);
 }
 
-/** A trace of which nobody records anything, for others to go by. */
+/** Creates an unsampled trace that other systems can use for correlation. */
 export function unrecordedTrace(): TraceContext {
   const traceId = randomBytes(16).toString('hex');
   const spanId = randomBytes(8).toString('hex');
