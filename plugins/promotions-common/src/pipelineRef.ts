@@ -1,34 +1,36 @@
 /**
- * Where the document of an entity's pipeline lies; several, comma separated.
+ * Annotation with the comma-separated locations of an entity's pipeline
+ * documents.
  *
  * @public
  */
 export const PIPELINE_REF_ANNOTATION = 'promotions/pipeline-ref';
 
 /**
- * The file that `dir:` stands for when it names a folder.
+ * The file name used when a `dir:` reference points to a directory.
  *
  * @public
  */
 export const DEFAULT_PIPELINE_FILE = 'promotions.yaml';
 
 /**
- * The template that an entity uses: `service`, or `service@2` for one version.
+ * Annotation with an entity's template: `service`, or `service@2` to pin a
+ * version.
  *
  * @public
  */
 export const PIPELINE_TEMPLATE_ANNOTATION = 'promotions/pipeline';
 
 /**
- * The values of the template's parameters, as a JSON object.
+ * Annotation with the template's parameter values, as a JSON object.
  *
  * @public
  */
 export const TEMPLATE_PARAMETERS_ANNOTATION = 'promotions/parameters';
 
 /**
- * What `document.ref` of a pipeline begins with if it comes from a template, as
- * in `template:service@2`.
+ * Prefix of `document.ref` for a pipeline from a template, as in
+ * `template:service@2`.
  *
  * @public
  */

@@ -10,16 +10,15 @@ import {
 } from '@bufbuild/cel';
 import { ExpressionError } from './ExpressionError';
 
-/** Characters, or bytes, that weigh as much as one number. */
+/** Number of characters or bytes per unit of weight. */
 export const CHARACTERS = 16;
 
 const weights = new WeakMap<CelList | CelMap, number>();
 const items = new WeakMap<CelList, readonly CelValue[]>();
 
 /**
- * How many values a tree has, counting text by its length. What is used in
- * several places counts in each of them: comparing it, or writing it as JSON,
- * takes that long.
+ * Returns the number of values in a tree, counting strings by length. Shared
+ * values count at every occurrence, as they do when compared or serialized.
  */
 export function weightOf(value: CelValue): number {
   if (typeof value === 'string' || value instanceof Uint8Array) {
@@ -44,7 +43,9 @@ export function weightOf(value: CelValue): number {
   return weight;
 }
 
-/** The elements of a list; the array is shared and must not be changed. */
+/**
+ * Returns the elements of a list. The array is shared and must not be modified.
+ */
 export function itemsOf(list: CelList): readonly CelValue[] {
   let known = items.get(list);
   if (known === undefined) {
@@ -55,8 +56,8 @@ export function itemsOf(list: CelList): readonly CelValue[] {
 }
 
 /**
- * Two lists as one. The library's own way nests a list in a list, so that
- * reading what a loop has built takes the square of its length.
+ * Concatenates two lists. The library nests them instead, which makes reading a
+ * list built in a loop quadratic.
  */
 export function concatenate(left: CelList, right: CelList): CelList {
   const joined = itemsOf(left).concat(itemsOf(right));
@@ -69,18 +70,15 @@ export function concatenate(left: CelList, right: CelList): CelList {
 const converted = new WeakMap<object, CelValue>();
 const unchanging = new WeakSet<object>();
 
-/**
- * Promises that the value will never be changed, so that it is converted only
- * once for all expressions that see it.
- */
+/** Marks a value as immutable, so that its conversion to CEL is cached. */
 export function markUnchanging<T extends object>(value: T): T {
   unchanging.add(value);
   return value;
 }
 
 /**
- * JSON as an expression sees it. Whole numbers become CEL integers, so that
- * `x + 1` and `list[x]` work; what JSON cannot hold is left out.
+ * Converts JSON to CEL. Whole numbers become integers, so that `x + 1` and
+ * `list[x]` work. Non-JSON values are omitted.
  */
 export function fromJson(value: unknown): CelValue | undefined {
   switch (typeof value) {
@@ -111,8 +109,8 @@ function fromJsonObject(value: object): CelValue {
 }
 
 /**
- * The map, in which a key that holds `null` is there for `in` and `has()`, as
- * the language defines it. The library's own maps deny such keys.
+ * Makes `in` and `has()` true for keys whose value is `null`, as the CEL
+ * specification requires. The library treats such keys as absent.
  */
 export function withEveryKey(map: CelMap): CelMap {
   return Object.assign(map, {
@@ -120,9 +118,9 @@ export function withEveryKey(map: CelMap): CelMap {
   });
 }
 
-/** Stands in a map for what cannot be told: looking at it is an error. */
+/** A map value that throws an error when it is read. */
 export class Untold {
-  /** @param why - one sentence or two for the author of an expression */
+  /** @param why - the error message, for the author of the expression */
   constructor(readonly why: string) {}
 }
 
@@ -157,9 +155,9 @@ function withUntold(map: CelMap, untold: ReadonlyMap<unknown, string>): CelMap {
 }
 
 /**
- * The result of an expression as JSON.
+ * Converts a CEL value to JSON.
  *
- * @throws ExpressionError when JSON has no such value.
+ * @throws ExpressionError if the value has no JSON representation.
  */
 export function toJson(value: CelValue): unknown {
   switch (typeof value) {
@@ -183,8 +181,7 @@ export function toJson(value: CelValue): unknown {
     return itemsOf(value).map(toJson);
   }
   if (isCelMap(value)) {
-    // fromEntries defines members and never calls a setter: `__proto__` is a
-    // key like any other.
+    // `fromEntries` never calls setters, so `__proto__` is an ordinary key.
     return Object.fromEntries(
       Array.from(value.entries(), ([key, member]) => [
         isCelUint(key) ? String(key.value) : String(key),
@@ -193,7 +190,7 @@ export function toJson(value: CelValue): unknown {
     );
   }
   throw new ExpressionError(
-    'The result is neither text, a number, a boolean, null, a list nor a map. Convert it, for example with string(…).',
+    'The result must be text, a number, a boolean, null, a list or a map. Convert it, for example with string(…).',
   );
 }
 
@@ -208,7 +205,7 @@ function safe(value: bigint): number {
   const result = Number(value);
   if (!Number.isSafeInteger(result)) {
     throw new ExpressionError(
-      `The whole number ${value} is too large to be exact. Convert it with string(…).`,
+      `The integer ${value} is too large to represent exactly. Convert it with string(…).`,
     );
   }
   return result;

@@ -1,7 +1,7 @@
 /*
- * The canonical form of addresses, in two strengths. What grants access or
- * caches content uses `canonicalUrl`, which never equates two resources. What
- * restricts access uses `repositoryKey`, which never tells one from itself.
+ * Two levels of URL normalization. Use `canonicalUrl` to grant access or cache
+ * content: it never equates different resources. Use `repositoryKey` to
+ * restrict access: it never distinguishes two spellings of one resource.
  */
 
 const ESCAPE = /%[0-9a-f]{2}/gi;
@@ -9,13 +9,12 @@ const UNRESERVED = /[\w.~-]/;
 const DEFAULT_PORTS = ['', '22', '80', '443'];
 
 /**
- * Returns the URL without the differences in spelling that no server sees:
- * escaped letters, digits and `-._~`, the case of the host and of escapes, the
- * default port, and a dot after the host. The scheme, the case of the path and
+ * Normalizes the parts of a URL that make no difference to a server: escaped
+ * letters, digits and `-._~`, the case of the host and of escapes, the default
+ * port, and a trailing dot in the host. The scheme, the case of the path and
  * escaped slashes are preserved.
  *
  * @public
- *
  * @public
  */
 export function canonicalUrl(address: string | URL): URL {
@@ -66,12 +65,11 @@ export function lenientPath({ pathname }: URL): string {
 }
 
 /**
- * Returns `host/path`, which is the same for every address under which a forge
- * may serve a repository: any scheme, user, case and default port, with or
- * without `.git`. Text that is no address is returned unchanged.
+ * Returns `host/path`, which is the same for every URL of a repository: any
+ * scheme, user, case and default port, with or without `.git`. Text that is not
+ * a URL is returned unchanged.
  *
  * @public
- *
  * @public
  */
 export function repositoryKey(address: string | URL): string {

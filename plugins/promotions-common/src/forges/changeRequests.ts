@@ -1,8 +1,8 @@
 const AT_END = /^[^\n]* \(#(\d+)\)(?:\n|$)/;
 
 /**
- * How forges name the change request in the message of its commit, by the types
- * of Backstage's integrations. Elsewhere a number may be that of an issue.
+ * Patterns for change request numbers in commit messages, by Backstage
+ * integration type. A number anywhere else may refer to an issue.
  */
 const FORMS: Record<string, RegExp[]> = {
   github: [/^Merge pull request #(\d+) from /, AT_END],
@@ -17,19 +17,24 @@ const FORMS: Record<string, RegExp[]> = {
   azure: [/^Merged PR (\d+): /, /^Merge pull request (\d+) from \S+ into /],
 };
 
-/** A commit, as far as it tells of change requests. @internal */
+/**
+ * The commit fields needed to find change requests.
+ *
+ * @internal
+ */
 export interface RequestedCommit {
   commit: string;
   /** Subject and body. */
   message: string;
-  /** Hashes, that of the branch which it was merged into first. */
+  /** Parent hashes, starting with the branch that was merged into. */
   parents: readonly string[];
 }
 
 /**
- * Number of the change request that the message of a commit names.
+ * Returns the number of the change request that a commit message refers to.
  *
- * @param forge - as for `repositoryLinks`; where it is not known, all forms count
+ * @param forge - as for `repositoryLinks`; if unknown, all patterns are tried
+ *
  * @internal
  */
 export function changeRequestIn(
@@ -50,11 +55,12 @@ export function changeRequestIn(
 }
 
 /**
- * The change request that each commit came with: the one that it names, or that
- * of the merge which has brought it.
+ * Finds the change request of each commit: the one in its message, or that of
+ * the merge commit that introduced it.
  *
- * @param commits - none before those that follow it
- * @returns numbers by hash
+ * @param commits - in topological order, newest first
+ * @returns change request numbers by commit hash
+ *
  * @internal
  */
 export function changeRequestsOf(
@@ -77,7 +83,8 @@ export function changeRequestsOf(
       found.set(commit, number);
     }
   }
-  // The oldest first: what it has brought, later ones have not.
+  // Oldest first, so that a commit belongs to the first merge that introduced
+  // it.
   for (const { commit, parents } of [...commits].reverse()) {
     const number = found.get(commit);
     const brought = number ? parents.slice(1) : [];

@@ -1,8 +1,12 @@
-/** Pages of a repository on its forge. @public */
+/**
+ * Links to the web pages of a repository.
+ *
+ * @public
+ */
 export interface RepositoryLinks {
   url: string;
   commit(hash: string): string;
-  /** What `to` has and `from` has not. */
+  /** Link to the commits that are in `to` but not in `from`. */
   compare(from: string, to: string): string;
   changeRequest(number: string): string;
 }
@@ -17,14 +21,14 @@ const likeGithub =
     changeRequest: number => `${url}/${changeRequests}/${number}`,
   });
 
-/** By the types of Backstage's integrations. */
+/** Link builders by Backstage integration type. */
 const FORGES: Record<string, (url: string) => Pages> = {
   github: likeGithub('pull'),
   gitea: likeGithub('pulls'),
   gitlab: url => likeGithub('merge_requests')(`${url}/-`),
   bitbucketCloud: url => ({
     commit: hash => `${url}/commits/${hash}`,
-    // What comes is named first there.
+    // Bitbucket Cloud expects the new revision first.
     compare: (from, to) => `${url}/branches/compare/${to}%0D${from}`,
     changeRequest: number => `${url}/pull-requests/${number}`,
   }),
@@ -43,12 +47,13 @@ const FORGES: Record<string, (url: string) => Pages> = {
 };
 
 /**
- * Where people find a repository, its commits and its change requests.
+ * Returns links to a repository, its commits and its change requests.
  *
- * @param forge - type of the integration that Backstage has for the address, as
- * in `scmIntegrationsApi.byUrl(repository)?.type`
- * @param repository - the address by which it is cloned
- * @returns undefined for a forge that is not known
+ * @param forge - Backstage integration type, as in
+ * `scmIntegrationsApi.byUrl(repository)?.type`
+ * @param repository - the clone URL
+ * @returns undefined for an unsupported forge
+ *
  * @public
  */
 export function repositoryLinks(
@@ -73,7 +78,7 @@ function pageOf(forge: string, repository: string): string | undefined {
   return `${origin}${forge === 'bitbucketServer' ? browsed(path) : path}`;
 }
 
-/** Bitbucket Server has its pages elsewhere than what is cloned. */
+/** Bitbucket Server uses different paths for browsing and cloning. */
 function browsed(path: string): string {
   return path.replace(
     /\/scm\/(~?)([^/]+)\/([^/]+)$/,

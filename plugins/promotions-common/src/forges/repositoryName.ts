@@ -1,7 +1,6 @@
 /**
- * What people call a git repository: `team/orders` of
- * `https://git.example.com:8443/team/orders.git`. Where it lies is in the log
- * and in the document.
+ * Returns the display name of a Git repository, such as `team/orders` for
+ * `https://git.example.com:8443/team/orders.git`.
  *
  * @public
  */

@@ -2,7 +2,7 @@ import { renderTemplate } from '../expression/template';
 import { parseTemplate } from '../expression/templateText';
 
 /**
- * How a forge shows a text. `plain` is for titles and statuses, which have no
+ * How a forge renders a text. `plain` is for titles and statuses, which have no
  * escape sequences but in which references are still resolved.
  *
  * @public
@@ -44,7 +44,7 @@ const ENTITIES: Record<string, string> = {
 };
 
 /**
- * Turns a value into one line that GitHub and GitLab show as it is: without
+ * Escapes a value as one line that GitHub and GitLab show literally: without
  * mentions, references, links, quick actions or markup. Ordinary versions and
  * names are not changed.
  *
@@ -63,11 +63,12 @@ export function escapeForgeText(text: string, format: ForgeTextFormat): string {
 }
 
 /**
- * Renders a template in which the author's text keeps its markup and the values
- * of expressions are text. A value in a URL that the author began is
- * percent-encoded instead, so that the link works and the value cannot end it.
+ * Renders a template, keeping the markup of its literal text and escaping the
+ * values of expressions. A value inside a URL is percent-encoded instead, so
+ * that the link works and the value cannot terminate it.
  *
  * @throws ExpressionError
+ *
  * @public
  */
 export function renderForgeText(

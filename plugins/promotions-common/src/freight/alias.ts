@@ -1,12 +1,13 @@
 import { ADJECTIVES, NOUNS } from './words';
 
 /**
- * Two readable words that people call freight by, such as `brisk-otter`.
- * The same id always gives the same words.
+ * Generates a readable two-word alias, such as `brisk-otter`. The same id
+ * always gives the same words.
  *
  * @param id - The id of the freight.
- * @param suffix - A number that is appended (`brisk-otter-2`), for when the
- * words are taken in the pipeline.
+ * @param suffix - A number to append (`brisk-otter-2`) if the alias is already
+ * in use.
+ *
  * @public
  */
 export function generateAlias(id: string, suffix?: number): string {
@@ -18,9 +19,10 @@ export function generateAlias(id: string, suffix?: number): string {
 }
 
 /**
- * The first generated alias of the freight that is not taken.
+ * Returns the first generated alias that is not in use.
  *
- * @param taken - aliases of the pipeline
+ * @param taken - the existing aliases of the pipeline
+ *
  * @public
  */
 export function freeAlias(id: string, taken: ReadonlySet<string>): string {
@@ -32,7 +34,7 @@ export function freeAlias(id: string, taken: ReadonlySet<string>): string {
   }
 }
 
-/** 32 bits that spread well over short lists; nothing here is a secret. */
+/** A 32-bit non-cryptographic hash that distributes well over short lists. */
 function fnv1a(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) {

@@ -1,12 +1,12 @@
 import { InputError } from '@backstage/errors';
 import { Artifact } from '../model';
 
-/** Characters of a commit or digest that people read. */
+/** Length of an abbreviated commit hash or digest. */
 const SHORT = 8;
 
 /**
- * What people call the version of an artifact: the tag or version where there
- * is one, else a short digest or commit.
+ * Returns the display version of an artifact: its tag or version, or else a
+ * short digest or commit hash.
  *
  * @public
  */
@@ -26,8 +26,8 @@ function shortDigest(digest: string | undefined): string | undefined {
 }
 
 /**
- * Every plain name by which a deployment event may mean this artifact: its
- * version, tag, digest and commit. See `revisionNames` for the longer forms
+ * Returns the plain names by which a deployment event can refer to an artifact:
+ * its version, tag, digest and commit. See `revisionNames` for the longer forms
  * that deployment tools report.
  *
  * @public
@@ -48,11 +48,12 @@ function present(...names: Array<string | undefined>): string[] {
 }
 
 /**
- * The name of an artifact that was given none: the last segment of its
- * repository's path, without `.git`.
+ * Returns the default name of an artifact: the last segment of its repository
+ * path, without `.git`.
  *
- * @throws InputError when the kind has no repository (generic artifacts), or
- * when there is nothing in it to make a name of.
+ * @throws InputError if the artifact has no repository (generic artifacts), or
+ * the repository has no path.
+ *
  * @public
  */
 export function defaultArtifactName(artifact: {
@@ -61,7 +62,7 @@ export function defaultArtifactName(artifact: {
 }): string {
   if (artifact.repository === undefined) {
     throw new InputError(
-      `An artifact of kind '${artifact.kind}' has no repository to be named after. Give it a name.`,
+      `An artifact of kind '${artifact.kind}' has no repository to derive a name from. Set its name.`,
     );
   }
   const path = artifact.repository
@@ -71,7 +72,7 @@ export function defaultArtifactName(artifact: {
   const name = path.split(/[/:]/).pop();
   if (!name) {
     throw new InputError(
-      `The repository '${artifact.repository}' has no path to name the artifact after. Give it a name.`,
+      `Repository '${artifact.repository}' has no path to derive the artifact name from. Set its name.`,
     );
   }
   return name;

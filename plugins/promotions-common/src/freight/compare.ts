@@ -2,13 +2,17 @@ import { Artifact, Freight } from '../model';
 import { compareText, toInstant, toMillis } from '../time/instant';
 import { readVersion, Version } from './version';
 
-/** What the order of freight follows from. @public */
+/**
+ * The fields that determine the order of freight.
+ *
+ * @public
+ */
 export type OrderedFreight = Pick<Freight, 'id' | 'createdAt'> &
   Partial<Pick<Freight, 'artifacts' | 'madeAt'>>;
 
 /**
- * Orders freight newest first: by when it was made, then by its versions, then
- * by when it came, then by the greater id. For `Array.sort`.
+ * Comparator that sorts freight newest first: by build time, then by version,
+ * then by creation time, then by descending id.
  *
  * @public
  */
@@ -21,9 +25,8 @@ export function compareFreight(a: OrderedFreight, b: OrderedFreight): number {
 const orders = new WeakMap<OrderedFreight, string>();
 
 /**
- * The place of freight among others, as a text of ASCII characters: newer
- * freight has the greater one. What is in it separates by blanks, which sort
- * before anything else.
+ * Returns an ASCII sort key that is greater for newer freight. Its parts are
+ * separated by spaces, which sort before all other characters.
  *
  * @public
  */
@@ -40,12 +43,13 @@ export function freightOrder(freight: OrderedFreight): string {
 }
 
 /**
- * Freight that is new, with its place among what there is. Where no artifact
- * says when it was made, versions decide: it was not made after a higher
- * version of the same names that says nothing either. What was deployed
- * already, and became known by that, counts from then.
+ * Sets `madeAt` on new freight so that it sorts correctly. If no artifact has a
+ * build time, versions decide: the freight sorts before any higher version of
+ * the same artifacts that has no build time either. Freight created from a
+ * deployment event is ordered by its creation time.
  *
- * @param others - of the pipeline
+ * @param others - the existing freight of the pipeline
+ *
  * @public
  */
 export function placeFreight<T extends Freight>(
@@ -73,10 +77,12 @@ export function placeFreight<T extends Freight>(
     : freight;
 }
 
-/** New freight is compared with all that there is, time and again. */
+/** Cached, because each new freight is compared with all existing freight. */
 const deciding = new WeakMap<Freight, Versions | undefined>();
 
-/** Undefined where it is a time that says how new the freight is. */
+/**
+ * Returns undefined if the freight is ordered by time rather than by version.
+ */
 function decidingVersions(freight: Freight): Versions | undefined {
   if (!deciding.has(freight)) {
     const { artifacts, createdBy } = freight;
@@ -91,10 +97,11 @@ function decidingVersions(freight: Freight): Versions | undefined {
 }
 
 /**
- * When the newest artifact was made, as far as they say. Nothing was made after
- * it came, whatever the clock of a builder says.
+ * Returns the build time of the newest artifact, capped at the creation time of
+ * the freight in case the builder's clock is wrong.
  *
  * @returns ISO 8601 UTC, with milliseconds
+ *
  * @public
  */
 export function freightMadeAt(freight: OrderedFreight): string {
@@ -103,10 +110,14 @@ export function freightMadeAt(freight: OrderedFreight): string {
   return said !== undefined && said < cameAt ? said : cameAt;
 }
 
-/** Reproducible builds date images back to 1970 or 1980, which says nothing. */
+/** Reproducible builds date images to 1970 or 1980; such times are ignored. */
 const SAYS_NOTHING = '1981';
 
-/** When the newest of them was made, where any says so. @public */
+/**
+ * Returns the latest build time of the artifacts, if any has one.
+ *
+ * @public
+ */
 export function latestTime(artifacts: readonly Artifact[]): string | undefined {
   let latest: string | undefined;
   for (const { createdAt } of artifacts) {
@@ -118,10 +129,12 @@ export function latestTime(artifacts: readonly Artifact[]): string | undefined {
   return latest;
 }
 
-/** The length of `2026-09-01T12:00:00.000Z`: all of it sort as text. */
+/**
+ * Length of `2026-09-01T12:00:00.000Z`. Timestamps in this format sort as text.
+ */
 const LENGTH = 24;
 
-/** An instant in the one format; undefined where it is none. */
+/** Normalizes a timestamp, or returns undefined if it is invalid. */
 function written(instant: string): string | undefined {
   if (instant.length === LENGTH && instant.endsWith('Z')) {
     return instant;
@@ -131,12 +144,11 @@ function written(instant: string): string | undefined {
   return text.length === LENGTH ? text : undefined;
 }
 
-/** Of several artifacts, together. */
+/** The combined version of several artifacts. */
 type Versions = Pick<Version, 'key' | 'line'>;
 
 /**
- * What versions freight has, artifact by artifact in the order of their names.
- * Hashes are none.
+ * Combines the versions of the artifacts, sorted by name. Hashes are ignored.
  */
 function versionsOf(artifacts: readonly Artifact[]): Versions | undefined {
   const found = artifacts
@@ -156,7 +168,7 @@ function versionsOf(artifacts: readonly Artifact[]): Versions | undefined {
       };
 }
 
-/** Hashes and digests, which may be of digits alone, were given by nobody. */
+/** Excludes hashes and digests, which can consist of digits only. */
 function givenVersion(artifact: Artifact): string | undefined {
   return artifact.kind === 'image' || artifact.kind === 'commit'
     ? artifact.tag

@@ -3,7 +3,7 @@ import { freightVersion } from './name';
 import { originName } from './origin';
 
 /**
- * What the timeline says of freight that is new, whoever made it.
+ * Builds the timeline entry for new freight.
  *
  * @public
  */

@@ -3,14 +3,14 @@ import { bytesToHex } from '@noble/hashes/utils';
 import { Artifact } from '../model';
 
 /**
- * The identity of freight: the hash of its origin and of the versions in it.
+ * Computes the id of freight: a hash of its origin and artifact versions.
  *
- * The same versions of the same origin are the same freight, whoever brings
- * them and in whatever order. What only describes an artifact (a commit's
- * subject, author and branch, a link, when it was built) does not count, so
- * that a source and a pipeline that report one build mean one freight.
+ * The order of the artifacts and descriptive fields (a commit's subject, author
+ * and branch, links, build times) are ignored, so that a subscription and a CI
+ * job that report the same build produce the same freight.
  *
  * @returns SHA-256 in hex, 64 characters.
+ *
  * @public
  */
 export function freightId(
@@ -22,7 +22,7 @@ export function freightId(
   return bytesToHex(sha256(new TextEncoder().encode(form)));
 }
 
-/** JSON keeps the fields apart whatever they hold; null stands for absent. */
+/** JSON keeps the fields unambiguous. Absent fields are null. */
 function canonicalForm(artifact: Artifact): string {
   const identity: Array<string | null> = [artifact.kind, artifact.name];
   switch (artifact.kind) {
@@ -50,5 +50,5 @@ function canonicalForm(artifact: Artifact): string {
 
 function unknownKind(artifact: never): Error {
   const { kind } = artifact as { kind: unknown };
-  return new Error(`There is no kind of artifact called '${kind}'.`);
+  return new Error(`Unknown artifact kind '${kind}'.`);
 }

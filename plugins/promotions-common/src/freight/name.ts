@@ -3,8 +3,8 @@ import { listed } from '../support/sentences';
 import { artifactVersion } from './artifact';
 
 /**
- * What people call freight: the version of its first artifact, and its alias
- * where it has none.
+ * Returns the display version of freight: the version of its first artifact, or
+ * its alias if it has no artifacts.
  *
  * @public
  */
@@ -16,9 +16,8 @@ export function freightVersion(
 }
 
 /**
- * What people call each freight that one message names: its version, and its
- * alias as well where other freight of the message has the same version, as
- * after a tag was built again.
+ * Returns display versions for several freight. Adds the alias where two share
+ * a version, such as after a tag was rebuilt.
  *
  * @public
  */
@@ -35,7 +34,7 @@ export function freightVersions(
 }
 
 /**
- * Freight as people tell it from other freight: `1.2.0 (calm-otter)`.
+ * Returns the version and alias of freight, such as `1.2.0 (calm-otter)`.
  *
  * @public
  */
@@ -47,8 +46,8 @@ export function freightName(
 }
 
 /**
- * As {@link freightVersions}, by id; the beginning of the id of what is too old
- * to be in the snapshot.
+ * Like {@link freightVersions}, but by id. Freight that is no longer in the
+ * snapshot is shown as a short id.
  *
  * @public
  */
@@ -63,7 +62,11 @@ export function versionsIn(
   );
 }
 
-/** As {@link versionsIn}, of one. @public */
+/**
+ * Like {@link versionsIn}, for one id.
+ *
+ * @public
+ */
 export function versionIn(
   snapshot: { freight: readonly Freight[] },
   id: string,
@@ -71,19 +74,31 @@ export function versionIn(
   return versionsIn(snapshot, [id])[0];
 }
 
-/** What a sentence calls a member of a set: `chart 2.0.1`. @public */
+/**
+ * Returns the display name of a member of a set, such as `chart 2.0.1`.
+ *
+ * @public
+ */
 export function memberName(freight: Freight): string {
   return `${freight.origin} ${freightVersion(freight)}`;
 }
 
-/** What a promotion carries: `1.2.0`, or `app 1.2.0 and chart 2.0.1`. @public */
+/**
+ * Returns the display name of a set: `1.2.0`, or `app 1.2.0 and chart 2.0.1`.
+ *
+ * @public
+ */
 export function setName(members: readonly Freight[]): string {
   return members.length === 1
     ? freightVersion(members[0])
     : listed(members.map(memberName));
 }
 
-/** As {@link setName}, by id. @public */
+/**
+ * Like {@link setName}, but by id.
+ *
+ * @public
+ */
 export function setNameIn(
   snapshot: { freight: readonly Freight[] },
   ids: readonly string[],
@@ -96,7 +111,11 @@ export function setNameIn(
     : listed(versionsIn(snapshot, ids));
 }
 
-/** Names for what is replaced and what replaces it, which tell them apart. @internal */
+/**
+ * Returns distinct display names for the replaced freight and its replacement.
+ *
+ * @internal
+ */
 export function namesOfChange(
   snapshot: { freight: readonly Freight[] },
   from: readonly string[],

@@ -1,8 +1,12 @@
-/** The origin of pipelines that declare none. @public */
+/**
+ * The origin of pipelines that do not declare one.
+ *
+ * @public
+ */
 export const DEFAULT_ORIGIN = 'default';
 
 /**
- * What versions are said to be of, as in `versions of app`.
+ * Returns the display name of an origin, as in `versions of app`.
  *
  * @public
  */

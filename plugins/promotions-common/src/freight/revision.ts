@@ -2,14 +2,16 @@ import { Artifact, Freight } from '../model';
 import { artifactRevisions } from './artifact';
 
 /*
- * The forms in which versions are reported:
+ * Formats of reported revisions:
  *
- *   6.1.0  v6.1.0  1.8.0+1  1.8.0_1      people, Helm, Flux HelmRelease
- *   ghcr.io/org/podinfo:6.1.0            people
- *   1234567890ab…  12345678              Argo CD, people
- *   main@sha1:1234…  refs/tags/v1@sha1:… Flux, of a git repository
- *   6.1.0@sha256:cccc…  sha256:cccc…     Flux, of a registry or a bucket
- *   main/1234567890ab…                   Flux before version 2
+ * ```
+ * 6.1.0  v6.1.0  1.8.0+1  1.8.0_1      users, Helm, Flux HelmRelease
+ * ghcr.io/org/podinfo:6.1.0            users
+ * 1234567890ab…  12345678              Argo CD, users
+ * main@sha1:1234…  refs/tags/v1@sha1:… Flux, Git repositories
+ * 6.1.0@sha256:cccc…  sha256:cccc…     Flux, registries and buckets
+ * main/1234567890ab…                   Flux before version 2
+ * ```
  */
 const WITH_HASH =
   /^(?:(?<pointer>.+)@)?(?<algorithm>sha1|sha256|sha384|sha512|blake3):(?<hash>[0-9a-f]{7,128})$/i;
@@ -17,23 +19,30 @@ const BEFORE_HASH = /^(?<pointer>.+)\/(?<hash>[0-9a-f]{40}|[0-9a-f]{64})$/i;
 const HASH = /^[0-9a-f]{7,64}$/i;
 const IMAGE = /^(?:[^@\s]*\/)?[^/:@\s]+:(?<tag>[\w][\w.-]{0,127})$/;
 const VERSION = /^v?\d/i;
-/** Charts in registries have an underscore where their version has a plus. */
+/**
+ * Chart tags in registries use an underscore in place of the version's plus.
+ */
 const TAG_WITH_BUILD = /^(v?\d+\.\d+\.\d+[^_+]*)_/i;
 
-/** A hash, no date: Flux puts that of its source in the place of the build that a chart had. */
+/**
+ * Flux replaces a chart's build metadata with its source hash. Does not match
+ * dates.
+ */
 const BUILD_OF_SOURCE = /\+(?=\d*[a-f])[0-9a-f]{12}(?:\.\d+)?$/i;
 
-/** Whole hashes of commits, by SHA-1 and by SHA-256. */
+/** Lengths of full SHA-1 and SHA-256 commit hashes. */
 const WHOLE = [40, 64];
 
 interface ParsedRevision {
-  /** Plain names that it may stand for, as they are written. */
+  /** Plain names that the revision can refer to, as written. */
   names: string[];
-  /** Versions among them, without `v`, with their build and without. */
+  /**
+   * The versions among `names`, without `v`, with and without build metadata.
+   */
   versions: string[];
-  /** Of what was deployed, or its beginning: lower-case hexadecimal digits. */
+  /** The full or abbreviated hash, in lowercase hex. */
   hash?: string;
-  /** That the hash is of a commit, or of what lies in a registry; unknown if absent. */
+  /** Whether the hash is a commit or a registry digest. Absent if unknown. */
   of?: 'commit' | 'digest';
 }
 
@@ -60,7 +69,7 @@ function parseForm(text: string): Omit<ParsedRevision, 'versions'> {
     return {
       names: unique([own, ...named.filter(name => name !== undefined)]),
       hash: hex,
-      // A git repository may be hashed by SHA-256 too.
+      // A Git repository can also use SHA-256.
       of: of === 'digest' && isReference(pointer) ? undefined : of,
     };
   }
@@ -71,7 +80,7 @@ function parseForm(text: string): Omit<ParsedRevision, 'versions'> {
   };
 }
 
-/** A branch names no version. */
+/** Returns the tag of a reference. Branch names are ignored. */
 function nameOfPointer(pointer: string): string | undefined {
   const name = IMAGE.exec(pointer)?.groups?.tag ?? pointer;
   const tag = name.replace(/^refs\/tags\//, '');
@@ -83,8 +92,9 @@ function isReference(pointer: string | undefined): boolean {
 }
 
 /**
- * The plain names (see `artifactRevisions`) that a reported revision may
- * stand for, to look freight up by; `revisionLikeness` then decides.
+ * Returns the plain names (see `artifactRevisions`) that a reported revision
+ * can refer to. Use them to find candidates, then compare with
+ * `revisionLikeness`.
  *
  * @public
  */
@@ -97,8 +107,8 @@ export function revisionNames(revision: string): string[] {
 }
 
 /**
- * With what the hash of a commit begins that the revision may be short for;
- * undefined where it is none, or whole.
+ * Returns the abbreviated hash in a revision, or undefined if there is no hash
+ * or it is complete.
  *
  * @public
  */
@@ -108,7 +118,7 @@ export function shortHash(revision: string): string | undefined {
 }
 
 /**
- * The whole hash of the commit that was deployed, where the revision may be one.
+ * Returns the full commit hash in a revision, if it may contain one.
  *
  * @public
  */
@@ -120,20 +130,20 @@ export function commitOf(revision: string): string | undefined {
 }
 
 /**
- * How sure it is that a revision names something: 2 as it is called, 1 in
- * other words (`1.4.2` for `v1.4.2`, `1.8.0+1` for `1.8.0`, a short hash), 0
- * not at all.
+ * How well a revision matches: 2 for an exact match, 1 for an equivalent
+ * spelling (`1.4.2` for `v1.4.2`, `1.8.0+1` for `1.8.0`, a short hash), 0 for
+ * no match.
  *
  * @public
  */
 export type Likeness = 0 | 1 | 2;
 
 /**
- * How well a reported revision names this freight by the version, tag, digest
- * or commit of one of its artifacts.
+ * Scores how well a reported revision matches the version, tag, digest or
+ * commit of any artifact in the freight.
  *
- * A tag may be moved to other content. Where the revision states a digest or
- * commit and the artifact knows its own, that decides and the tag does not count.
+ * Tags can move, so if both the revision and the artifact have a digest or
+ * commit, the tag is ignored.
  *
  * @public
  */
@@ -145,7 +155,7 @@ export function revisionLikeness(
 }
 
 /**
- * As `revisionLikeness`, for one revision and much freight.
+ * Like `revisionLikeness`, but parses the revision once for many freight.
  *
  * @internal
  */
@@ -158,7 +168,7 @@ export function likenessTo(
 }
 
 /**
- * Whether a reported revision names this freight; see `revisionLikeness`.
+ * Whether a reported revision matches the freight; see `revisionLikeness`.
  *
  * @public
  */
@@ -170,8 +180,8 @@ export function freightMatchesRevision(
 }
 
 /**
- * How well a reported revision names what a step has left outside: the hash of
- * a commit, a tag, a digest or a version.
+ * Scores how well a reported revision matches one that a step published: a
+ * commit hash, tag, digest or version.
  *
  * @public
  */
@@ -202,7 +212,7 @@ function hashOf(artifact: Artifact): string | undefined {
     case 'commit':
       return artifact.commit.toLowerCase();
     case 'generic':
-      // Made of what was reported.
+      // The version may have been copied from a reported revision.
       return commitOf(artifact.version);
     default:
       return undefined;
@@ -216,7 +226,7 @@ function likenessOfHash(own: string, reported: string): Likeness {
   return own.startsWith(reported) ? 1 : 0;
 }
 
-/** What was deployed may have got a build of its own on the way. */
+/** The deployed version may have gained build metadata. */
 function likenessOfNames(
   own: string[],
   { names, versions }: ParsedRevision,

@@ -21,9 +21,9 @@ export function artifactKeys(freight: Freight): string[][] {
 }
 
 /**
- * Whether the freight ships everything that the other one does, under any
- * origin, name or spelling. Leaving out the commit of a build does not make it
- * another release, but a different commit does.
+ * Whether the freight contains everything that the other does, under any
+ * origin, name or spelling. Omitting the commit of a build does not make it a
+ * different release, but a different commit does.
  */
 export function shipsAllOf(freight: Freight, other: Freight): boolean {
   const own = new Set(artifactKeys(freight).flat());
@@ -46,7 +46,8 @@ function keysOf(artifact: Artifact, { origin, artifacts }: Freight): string[] {
   switch (artifact.kind) {
     case 'image': {
       const { repository, tag, digest } = artifact;
-      // A tag such as `main` or `v1` moves, so it names a build only without a digest.
+      // Tags such as `main` or `v1` move, so they identify a build only if
+      // there is no digest.
       const namesBuild = tag && (!digest || FULL_VERSION.test(tag));
       return [
         ...(digest ? [key(digest.toLowerCase())] : []),

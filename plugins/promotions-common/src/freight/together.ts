@@ -1,8 +1,8 @@
 import type { CurrentFreight, Stage } from '../model';
 
 /**
- * The members of a set as the stage lists their origins, so that steps see the
- * same whoever named them.
+ * Sorts the members of a set in the stage's origin order, so that steps do not
+ * depend on the order in the request.
  *
  * @public
  */
@@ -16,8 +16,7 @@ export function inStageOrder<T extends { origin: string }>(
 }
 
 /**
- * What a stage runs, in sets: what one promotion brought, as far as it is still
- * there. Most have one member.
+ * Groups the current freight of a stage by the promotion that deployed it.
  *
  * @internal
  */
@@ -33,7 +32,11 @@ export function currentSets(
   return [...sets.values()].map(set => inStageOrder(stage, set));
 }
 
-/** Whether the stage runs all of the freight, by one promotion. @internal */
+/**
+ * Whether all of the freight is current in the stage from a single promotion.
+ *
+ * @internal
+ */
 export function cameTogether(
   current: readonly CurrentFreight[],
   stage: string,
@@ -47,7 +50,11 @@ export function cameTogether(
   return first !== undefined && rest.every(other => other === first);
 }
 
-/** For the data of an entry of the timeline that is about a member of a set. @internal */
+/**
+ * Returns the `members` field for a timeline entry about a member of a set.
+ *
+ * @internal
+ */
 export function toldMembers(set: ReadonlyArray<{ freight: string }>): {
   members?: string[];
 } {

@@ -2,27 +2,29 @@ import { Range, satisfies, validRange } from 'semver';
 import { keptByText } from '../support/kept';
 
 /**
- * A version as it is read from the name of a tag, an image or a chart.
+ * A version parsed from a tag, image or chart.
  *
  * @public
  */
 export interface Version {
   /**
-   * Sorts versions of one line as text, the lowest first: numbers by their
-   * value, a pre-release before its release, a build after it.
+   * Ascending sort key within one `line`: numbers sort by value, a pre-release
+   * before its release, and a build after it.
    */
   key: string;
-  /** Versions of different lines have no order: other names, or dates. */
+  /**
+   * Versions are comparable only within one line, which is their prefix and
+   * whether they are dates.
+   */
   line: string;
-  /** As a semantic version. */
+  /** The equivalent semantic version. */
   semver: string;
   isPrerelease: boolean;
 }
 
 /**
- * Three numbers or more, wherever they are; a date; two numbers that begin a
- * word; numbers with `_` between them; one number that is all. The first that is
- * found counts.
+ * In order of precedence: three or more numbers anywhere; a date; two numbers
+ * at the start of a word; numbers separated by `_`; a single number.
  */
 const FORMS = [
   /^(|.*?[^0-9.]\.?)(\d+(?:\.\d+){2,})(.*)$/s,
@@ -32,22 +34,22 @@ const FORMS = [
   /^((?:v|ver|version|r|rev|rel|release|b|build)?[-_.]?)(\d+)((?:[-+_.].*|T\d+Z?)?)$/is,
 ];
 
-/** Seven digits alone are rather a short hash. */
+/** Seven digits are more likely a short hash than a version. */
 const HASH = /^(?:\d{7}|g?(?=.*[a-f])[0-9a-f]{7,64})$/;
 
-/** As `git describe` names a commit that comes after a tag. */
+/** The suffix that `git describe` adds for a commit after a tag. */
 const DESCRIBED = /^-(\d+)-g[0-9a-f]{4,64}$/;
 
-/** Words for what is as good as the release, or mends it. */
+/** Suffixes that denote the release itself or a patch, not a pre-release. */
 const AFTER_RELEASE = /^[-._]?(?:final|ga|release|sp|post)(?![a-z])/i;
 
-/** What follows a date and only counts on: a number, a week, a time, a hash. */
+/** A counter after a date: a number, week, time or hash. */
 const COUNTER = /^(?:[-._]w?|T)[0-9a-f]+(?:[-._][0-9a-f]+)*Z?$/i;
 
-/** A date begins with its year. */
+/** Dates start with the year. */
 const DATE = /^(?:19|20)\d\d(?:\d{4}|\d{8}|\d{10})?(?:\D|$)/;
 
-/** Versions that are kept: those of the freight that is looked at over and over. */
+/** The same freight versions are parsed repeatedly. */
 const KEPT = 10_000;
 
 const read = keptByText(KEPT, (text): Readonly<Version> | null => {
@@ -82,17 +84,20 @@ const read = keptByText(KEPT, (text): Readonly<Version> | null => {
 });
 
 /**
- * Reads a version as its owners write it: `1.2.3`, `v1.2`, `app-v1.2.3-rc.1`,
+ * Parses common version formats: `1.2.3`, `v1.2`, `app-v1.2.3-rc.1`,
  * `1.1.0+p2`, `1.0rc1`, `2026.09.30`, `2026-09-30-2`, `build-17`.
  *
- * @returns undefined where there is none, as in `latest` or a hash
+ * @returns undefined if the text has no version, such as `latest` or a hash
+ *
  * @public
  */
 export function readVersion(text: string): Version | undefined {
   return read(text) ?? undefined;
 }
 
-/** What comes after the numbers: words before the release, and after it. */
+/**
+ * Splits the suffix after the numbers into pre-release and build identifiers.
+ */
 function readRest(
   rest: string,
   isDate: boolean,
@@ -124,7 +129,7 @@ function withoutZeros(word: string): string {
 }
 
 /**
- * A number with its length before it, so that 9 comes before 10. Lengths and
+ * Prefixes a number with its length, so that 9 sorts before 10. Lengths and
  * digits sort before letters.
  */
 function sortable(digits: string): string {
@@ -132,7 +137,7 @@ function sortable(digits: string): string {
   return String.fromCharCode(0x30 + Math.min(number.length, 16)) + number;
 }
 
-/** Hashes have no order, so that they do not count. */
+/** Hashes have no order, so they are dropped. */
 function sortableWords(words: string[]): string {
   return words
     .filter(word => !HASH.test(word))
@@ -141,11 +146,12 @@ function sortableWords(words: string[]): string {
 }
 
 /**
- * A range of versions in the syntax of npm. Commas between its parts are fine,
- * two numbers before a pre-release, as in `>=1.0-0, <2.0`, and dates as they are
- * written, as in `>=2026.09.01`.
+ * Parses a version range in npm syntax. Also accepts commas between parts,
+ * short pre-release versions such as `>=1.0-0, <2.0`, and dates such as
+ * `>=2026.09.01`.
  *
- * @returns the range as npm writes it; null where it is none
+ * @returns the range in strict npm syntax, or null if it is invalid
+ *
  * @public
  */
 export function readVersionRange(text: string): string | null {
@@ -159,10 +165,12 @@ export function readVersionRange(text: string): string | null {
 }
 
 /**
- * Whether a version lies in a range. Pre-releases do only where the range names
- * one, as `>=1.0.0-0` does; then all between its ends do.
+ * Whether a version is in a range. Pre-releases match only if the range
+ * contains one, such as `>=1.0.0-0`; then all pre-releases within its bounds
+ * match.
  *
  * @param range - see {@link readVersionRange}
+ *
  * @public
  */
 export function isInVersionRange(

@@ -1,4 +1,4 @@
-/** Friendly words of one to three syllables; 64 of each, so 4,096 pairs. */
+/** 64 adjectives and 64 nouns, for 4,096 aliases. */
 export const ADJECTIVES: readonly string[] = (
   'agile amber azure bold brave bright brisk calm candid cheery clever coral ' +
   'cosmic crisp curious dapper daring deft eager early epic fair fancy fleet ' +

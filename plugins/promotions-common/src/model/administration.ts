@@ -7,29 +7,29 @@ import { Gate, TimeWindow } from './gates';
 export const ruleScopeFields = {
   entities: json
     .optional()
-    .describe('Filter predicate of the catalog; all entities if absent.'),
+    .describe('Catalog filter predicate. If absent, all entities match.'),
   stages: z
     .array(text)
-    .describe(
-      'Names of stages, in which `*` and `?` are wildcards; at least one.',
-    ),
+    .describe('One or more stage names, with `*` and `?` as wildcards.'),
   labels: texts.describe('Labels that the stage must have, with their values.'),
   environments: z
     .array(text)
     .optional()
     .describe(
-      'Names of environments that the stage may belong to. Default: any or none.',
+      'The stage must belong to one of these environments. By default, the environment is ignored.',
     ),
 };
 
 /**
- * Which stages of which entities an administrator's rule is about.
+ * The entities and stages that a policy or freeze applies to.
  *
  * @public
  */
 export type RuleScope = Fields<typeof ruleScopeFields>;
 
-const id = text.describe('ULID; of one in the configuration `config:<name>`.');
+const id = text.describe(
+  'A ULID, or `config:<name>` if defined in the configuration.',
+);
 
 const origin = {
   source: z.enum(['configuration', 'database']),
@@ -37,7 +37,7 @@ const origin = {
   createdAt: timestamp.optional(),
   updatedBy: text
     .optional()
-    .describe('Who changed it last; who made it, where nobody has.'),
+    .describe('Who last updated it, or its creator if it was never updated.'),
   updatedAt: timestamp.optional(),
 };
 
@@ -45,7 +45,7 @@ const warnings = z
   .array(text)
   .optional()
   .describe(
-    'Possible mistakes, such as a name that matches nothing. Only returned by the calls that list, create and replace rules.',
+    'Possible mistakes, such as a name that matches nothing. Only returned by the operations that list, create and replace rules.',
   );
 
 /** @public */
@@ -59,10 +59,10 @@ export const policyFields = {
   ...ruleScopeFields,
   autoPromotion: flag
     .optional()
-    .describe('Left out: it says nothing about automatic promotion.'),
+    .describe('If absent, the policy does not affect automatic promotion.'),
   autoRollback: flag
     .optional()
-    .describe('Left out: it says nothing about automatic rollback.'),
+    .describe('If absent, the policy does not affect automatic rollback.'),
   rollbackGracePeriod: z
     .number()
     .optional()
@@ -72,17 +72,19 @@ export const policyFields = {
   gates: z.array(gateSchema),
   position: z
     .number()
-    .describe('Order among those of the database: lower first, then by age.'),
+    .describe(
+      'Order among the policies in the database: lowest first, then oldest first.',
+    ),
   warnings,
   ...origin,
 };
 
 /**
- * An administrator's rule: what may promote or go back on its own, and which
- * gates every matching stage has, whatever its document says. Of several that
- * say something about automatic promotion, the first that matches decides; so
- * it is for rollback. Gates of all that match are mandatory. Those of the
- * configuration come first, in its order.
+ * An administrator's rule that enables automatic promotion or rollback, or adds
+ * mandatory gates to matching stages. For automatic promotion and for rollback,
+ * the first matching policy that sets the option wins. The gates of all
+ * matching policies apply. Configured policies come first, in configuration
+ * order.
  *
  * @public
  */
@@ -99,19 +101,27 @@ export const freezeSelectionFields = {
   owners: z
     .array(text)
     .optional()
-    .describe('What they own is meant in addition to `entityRefs`.'),
+    .describe('Their entities are included in addition to `entityRefs`.'),
   environments: z
     .array(text)
     .optional()
-    .describe('A stage without an environment counts under its own name.'),
+    .describe('A stage without an environment is matched by its own name.'),
 };
 
-/** What a freeze is narrowed to, in the terms of the fleet. @public */
+/**
+ * Limits a freeze to specific entities, owners and fleet environments.
+ *
+ * @public
+ */
 export type FreezeSelection = Fields<typeof freezeSelectionFields>;
 
 const selection: Schema<FreezeSelection> = z.object(freezeSelectionFields);
 
-/** Which stages of which entities a freeze is about. @public */
+/**
+ * The entities and stages that a freeze applies to.
+ *
+ * @public
+ */
 export type FreezeScope = RuleScope & { selection?: FreezeSelection };
 
 /** @public */
@@ -127,7 +137,7 @@ export const freezeFields = {
 };
 
 /**
- * Keeps freight out of all matching stages while one of its windows is open.
+ * Blocks promotions into all matching stages while one of its windows is open.
  *
  * @public
  */

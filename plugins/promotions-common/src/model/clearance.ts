@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { Fields, flag, Schema, text, timestamp } from './fields';
 
-/**
- * What people and other systems have said that gates ask about.
- */
+/** Approvals, overrides and external state that gates evaluate. */
 
 /** @public */
 export const planChangeFields = {
@@ -12,10 +10,10 @@ export const planChangeFields = {
   ),
   before: text
     .optional()
-    .describe('The earlier value as JSON, shortened. Absent if it was added.'),
+    .describe('The previous value as JSON, truncated. Absent if it was added.'),
   after: text
     .optional()
-    .describe('The later value as JSON, shortened. Absent if it was removed.'),
+    .describe('The new value as JSON, truncated. Absent if it was removed.'),
 };
 
 /**
@@ -47,7 +45,7 @@ export const approvalFields = {
   environment: text
     .optional()
     .describe(
-      'Of a rejection at a mandatory gate: the environment of the stage at the time. The rejection applies to every stage in it.',
+      "For a rejection at a mandatory gate, the stage's environment at the time. The rejection applies to every stage in it.",
     ),
   stale: flag
     .optional()
@@ -55,8 +53,8 @@ export const approvalFields = {
 };
 
 /**
- * One person's latest decision about one approval gate, for one freight and
- * one stage. Not a clearing, which passes upstream and soak.
+ * A user's latest decision at one approval gate, for one freight and one stage.
+ * Unlike a clearing, it does not skip the upstream and soak requirements.
  *
  * @public
  */
@@ -72,23 +70,27 @@ export const overrideFields = {
   freight: text,
   gate: text.describe('Id of the requirement.'),
   fingerprint: text.describe(
-    'Of the gate as it was; it does not count for one that has changed.',
+    'Fingerprint of the gate. The override no longer applies if the gate changes.',
   ),
   by: text,
   reason: text,
   at: timestamp,
-  expiresAt: timestamp.describe('From then on it does not count.'),
+  expiresAt: timestamp.describe('When the override expires.'),
   promotionId: text
     .optional()
-    .describe('The promotion that it came with, and ends with.'),
+    .describe(
+      'The promotion that the override was created with. The override ends with it.',
+    ),
   plan: text
     .optional()
-    .describe('Digest of the plan. It does not count for another one.'),
+    .describe(
+      'Digest of the plan. The override does not apply to another plan.',
+    ),
 };
 
 /**
- * Passes over one gate, or one freeze, for one freight and one stage: break
- * glass. Availability cannot be passed over.
+ * Bypasses one gate or freeze for one freight and one stage. Availability
+ * cannot be overridden.
  *
  * @public
  */
@@ -98,7 +100,7 @@ export type Override = Fields<typeof overrideFields>;
 export const overrideSchema: Schema<Override> = z.object(overrideFields);
 
 /**
- * One half of a plan that an approval or override refers to.
+ * One of the two parts of a plan that an approval or override refers to.
  *
  * @public
  */
@@ -109,7 +111,7 @@ export interface StoredPlanPart {
 }
 
 /**
- * A step of a promotion or task that is under way and asks people; see
+ * A running step of a promotion or task that requests approval; see
  * `stepApprovals`.
  *
  * @public
@@ -118,9 +120,9 @@ export interface AskingStep {
   work: { kind: 'promotion' | 'task'; id: string };
   /** Id of the step. */
   step: string;
-  /** ISO 8601: its first start. What was said before was about something else. */
+  /** ISO 8601 time of its first start. Earlier approvals do not count. */
   since: string;
-  /** As its runner has written it. */
+  /** The output written by its runner. */
   output?: Record<string, unknown>;
 }
 
@@ -140,7 +142,7 @@ export interface HeldLock {
 }
 
 /**
- * What an external system has answered to a `check` gate about one freight.
+ * The result of a `check` gate for one freight.
  *
  * @public
  */
@@ -149,11 +151,13 @@ export interface CheckAnswer {
   freight: string;
   /** Id of the requirement. */
   gate: string;
-  /** Of the gate that was asked for; of another one it says nothing. */
+  /** Fingerprint of the gate. The result does not apply if the gate changes. */
   fingerprint: string;
-  /** The latest answer; absent: there has been none. */
+  /** The latest response. Absent if there has been none. */
   answer?: {
-    /** ISO 8601: counts for the `ttl` of the gate from then on. */
+    /**
+     * ISO 8601 time of the response, from which the gate's `ttl` is measured.
+     */
     at: string;
     status: string;
     reason?: string;
@@ -161,24 +165,24 @@ export interface CheckAnswer {
     url?: string;
     /** The source is still working towards a result. */
     pending?: boolean;
-    /** What `response` is in the expression of the gate. */
+    /** The value of `response` in the gate's expression. */
     response?: unknown;
   };
   /**
-   * ISO 8601: the first question since the last answer; `giveUpAfter` counts
-   * from there. Absent where the last question was answered.
+   * ISO 8601 time of the first request since the last response, from which
+   * `giveUpAfter` is measured. Absent if the last request succeeded.
    */
   unansweredSince?: string;
-  /** Why the last question was not answered. */
+  /** Why the last request failed. */
   error?: string;
-  /** Questions in a row without an answer. */
+  /** Number of consecutive failed requests. */
   failures: number;
-  /** ISO 8601: not to be asked again before. */
+  /** ISO 8601 time of the earliest next request. */
   askAgainAt: string;
 }
 
 /**
- * A stage of another entity's pipeline that a `dependency` gate looks at.
+ * The state of a stage in another entity's pipeline, for a `dependency` gate.
  *
  * @public
  */
@@ -189,9 +193,9 @@ export interface DependencyState {
   pipelineId: string;
   pipelineName: string;
   stage: string;
-  /** A promotion into the stage runs. */
+  /** Whether a promotion into the stage is running. */
   running: boolean;
-  /** The newest promotion that has ended; absent: there was none. */
+  /** The most recent finished promotion, if any. */
   last?: {
     promotionId: string;
     phase: 'Succeeded' | 'Failed' | 'Errored' | 'Aborted';
@@ -204,8 +208,8 @@ export interface DependencyState {
 }
 
 /**
- * Who owns the entity and who belongs to the groups that gates name, as the
- * catalog has it. Entity refs are full and in lower case.
+ * The entity's owners and the members of the groups that gates refer to, from
+ * the catalog. Entity refs are full and lowercase.
  *
  * @public
  */
@@ -213,28 +217,31 @@ export interface PeopleDirectory {
   /** Users and groups that own the entity. */
   owners: string[];
   /**
-   * Group to its members: users, and groups below it, whose members count as
-   * well. A group that the catalog does not know is absent.
+   * Members by group: users, and child groups whose members also count. Groups
+   * that are not in the catalog are absent.
    */
   members: Record<string, string[]>;
-  /** Users that the catalog does not know, of those that gates name. */
+  /** Users that gates refer to but that are not in the catalog. */
   unknownUsers: string[];
   /**
-   * A sentence: why it is not known now who belongs to what. Then nobody meets
-   * a gate that names people, and what else is here says nothing.
+   * Why the directory could not be loaded. If set, the other fields are
+   * meaningless, and no gate with a list of approvers can be met.
    */
   unavailable?: string;
 }
 
 /**
- * What a pipeline waits for that lies outside of it, so that whoever changes
- * that can wake it, and an inbox can list it.
+ * Something outside a pipeline that it is waiting for. Used to wake the
+ * pipeline on changes and to build the inbox.
  *
  * @public
  */
 export interface Wait {
   kind: 'approval' | 'lock' | 'dependency';
-  /** Of a lock its name, of a dependency `<entityRef>/<stage>`, of stale approvals the plan's digest; else empty. */
+  /**
+   * The lock name, `<entityRef>/<stage>` for a dependency, or the plan digest
+   * for stale approvals. Otherwise empty.
+   */
   key: string;
   stage: string;
   freight: string;

@@ -7,28 +7,32 @@ export const conditionFields = {
   stage: text,
   target: text
     .optional()
-    .describe('The target it is about; the whole stage if absent.'),
+    .describe(
+      'The target that the condition applies to. Absent for the whole stage.',
+    ),
   status: text.describe(
     'Free text; `True`, `False` and `Unknown` by convention.',
   ),
   reason: text.optional(),
   message: text.optional(),
   source: text.describe(
-    'Who reported it: `promotions`, `probe:http`, `sender:<name>` …',
+    'The reporter, such as `promotions`, `probe:http` or `sender:<name>`.',
   ),
   url: text.optional(),
-  freight: text.optional().describe('Id of the freight that it is about.'),
-  observedAt: timestamp.describe('The last report.'),
-  lastTransitionAt: timestamp.describe('The last change of `status`.'),
+  freight: text
+    .optional()
+    .describe('Id of the freight that the condition applies to.'),
+  observedAt: timestamp.describe('Time of the last report.'),
+  lastTransitionAt: timestamp.describe('Time of the last change of `status`.'),
   expiresAt: timestamp
     .optional()
     .describe(
-      'From then on it is `Unknown`, unless it is reported again. Absent: it counts until somebody says otherwise.',
+      'When the condition becomes `Unknown` unless it is reported again. If absent, it does not expire.',
     ),
 };
 
 /**
- * What is known about a stage, or one of its targets, now.
+ * An observed state of a stage or one of its targets.
  *
  * @public
  */
@@ -39,9 +43,11 @@ export const conditionSchema: Schema<Condition> = z.object(conditionFields);
 
 /** @public */
 export const conditionTransitionFields = {
-  id: text.describe('ULID: sorts by time.'),
+  id: text.describe('A ULID, which sorts by time.'),
   at: timestamp,
-  from: text.optional().describe('Absent: it had not been reported before.'),
+  from: text
+    .optional()
+    .describe('The previous status. Absent for the first report.'),
   to: text,
   reason: text.optional(),
   message: text.optional(),

@@ -20,7 +20,11 @@ export const requirementStatusSchema = z.enum([
 /** @public */
 export type RequirementStatus = z.infer<typeof requirementStatusSchema>;
 
-/** Those of gates are their kinds. @public */
+/**
+ * The requirement of a gate has the kind of that gate.
+ *
+ * @public
+ */
 export const requirementKindSchema = z.enum([
   'origin',
   'rejected',
@@ -46,15 +50,19 @@ const planChanges = z.array(planChangeSchema);
 
 /** @public */
 export const approvalProgressFields = {
-  count: z.number().describe('How many people are needed.'),
-  missing: z.number().describe('How many are still missing.'),
+  count: z.number().describe('Number of required approvals.'),
+  missing: z.number().describe('Number of approvals still missing.'),
   from: z
     .array(text)
-    .describe('As in the gate; empty: whoever has the permission.'),
+    .describe(
+      "The gate's approvers. If empty, anyone with the permission can approve.",
+    ),
   approvals: z.array(approvalSchema).describe('Approvals that count.'),
   rejections: z
     .array(approvalSchema)
-    .describe('Latest decisions of people that count and are rejections.'),
+    .describe(
+      "Rejections that count, which are each approver's latest decision.",
+    ),
   ignored: z
     .array(
       z.object({
@@ -65,14 +73,14 @@ export const approvalProgressFields = {
           .describe('For a stale approval: how the plan has changed since.'),
       }),
     )
-    .describe('Approvals that do not count, with a sentence that says why.'),
+    .describe('Approvals that do not count, each with the reason.'),
   unknown: z
     .array(text)
-    .describe('Groups and users of `from` that the catalog does not know.'),
+    .describe('Groups and users in `from` that are not in the catalog.'),
 };
 
 /**
- * How far an `approval` gate is.
+ * The progress of an `approval` gate.
  *
  * @public
  */
@@ -85,17 +93,17 @@ const approvalProgress: Schema<ApprovalProgress> = z.object(
 /** @public */
 export const requirementFields = {
   id: text.describe(
-    '`origin rejected upstream soak`, the name of the gate, or for what an administrator adds `<policy>/<gate>` and `freeze/<name>`. Unique in its decision; overrides refer to it.',
+    '`origin`, `rejected`, `upstream`, `soak`, the name of a gate, `<policy>/<gate>` or `freeze/<name>`. Unique within a decision; overrides refer to it.',
   ),
   kind: requirementKindSchema,
   status: requirementStatusSchema,
-  message: text.describe('One sentence that says why, for a person.'),
+  message: text.describe('Human-readable reason for the status.'),
   since: timestamp
     .optional()
-    .describe('Since when the status holds, where it is known.'),
+    .describe('When the requirement entered this status, if known.'),
   until: timestamp
     .optional()
-    .describe('When the status changes by the passing of time alone.'),
+    .describe('When the status will change through time alone.'),
   who: z
     .array(text)
     .optional()
@@ -105,7 +113,9 @@ export const requirementFields = {
     .describe('Name of the policy that makes it mandatory.'),
   override: overrideSchema
     .optional()
-    .describe('What passes it over; present where it is Overridden.'),
+    .describe(
+      'The override that applies. Present if the status is Overridden.',
+    ),
   staleOverrides: z
     .array(z.object({ ...overrideFields, changes: planChanges }))
     .optional()
@@ -117,13 +127,13 @@ export const requirementFields = {
     ),
   approval: approvalProgress
     .optional()
-    .describe('What there is to know of an approval.'),
+    .describe('Progress of an approval gate.'),
   details: jsonObject.optional(),
   url: text.optional(),
 };
 
 /**
- * One thing that must hold before freight may enter a stage.
+ * A requirement that must be met before freight can enter a stage.
  *
  * @public
  */
@@ -141,21 +151,23 @@ export type Verdict = z.infer<typeof verdictSchema>;
 export const memberDecisionFields = {
   stage: text,
   freight: text,
-  at: timestamp.describe('The instant that it was taken for.'),
+  at: timestamp.describe('The time at which the decision was evaluated.'),
   plan: text
     .optional()
     .describe(
-      'Digest of the plan, to send with an approval or override. Present where a decision is about one freight and has approvals, or a gate or freeze that is not met.',
+      'Digest of the plan, to send with an approval or override. Present if the decision is for one freight and has approvals, or a gate or freeze that is not met.',
     ),
   verdict: verdictSchema,
   requirements: z
     .array(requirement)
-    .describe('All of them, in the order in which they were asked.'),
+    .describe('All requirements, in evaluation order.'),
   warnings: z
     .array(
       z.object({
         kind: z.enum(['rolledBack']),
-        stage: text.optional().describe('Absent if you may not see it.'),
+        stage: text
+          .optional()
+          .describe('Absent if you lack permission to read the stage.'),
         message: text,
       }),
     )
@@ -166,14 +178,20 @@ export const memberDecisionFields = {
   nextChangeAt: timestamp
     .nullable()
     .describe(
-      'Earliest time at which a requirement changes without anybody doing something.',
+      'Earliest time at which a requirement changes through time alone.',
     ),
   eligibleAt: timestamp
     .nullable()
-    .describe('Earliest instant at which time alone makes it Eligible.'),
+    .describe(
+      'Earliest time at which the freight becomes Eligible through time alone.',
+    ),
 };
 
-/** The answer for one freight of a set. @public */
+/**
+ * The decision for one freight of a set.
+ *
+ * @public
+ */
 export type MemberDecision = Fields<typeof memberDecisionFields>;
 
 const memberDecision: Schema<MemberDecision> = z.object(memberDecisionFields);
@@ -185,12 +203,12 @@ export const decisionFields = {
     .array(memberDecision)
     .optional()
     .describe(
-      'Of a set of freight: the decisions for its other members. None of them is further from entering than this one, so `verdict` holds for the set.',
+      'For a set of freight, the decisions for its other members. This decision is the most restrictive, so `verdict` applies to the whole set.',
     ),
 };
 
 /**
- * The answer for one freight and one stage at one instant.
+ * Whether one freight can enter one stage at a given time, and why.
  *
  * @public
  */

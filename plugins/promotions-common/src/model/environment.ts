@@ -6,13 +6,13 @@ const list = (what: string) => z.array(text).describe(what);
 /** @public */
 export const ownedRepositoryFields = {
   url: text.describe(
-    'Address of a repository; with `/*` at the end, everything below.',
+    'Repository URL. A trailing `/*` matches all repositories under it.',
   ),
   branches: list(
     'Branches and tags, with the wildcards `*` and `?`. Default: all.',
   ).optional(),
   paths: list(
-    'Files and folders, with the wildcards `*` and `**`. Default: the whole repository.',
+    'Files and directories, with the wildcards `*` and `**`. Default: the whole repository.',
   ).optional(),
 };
 
@@ -23,11 +23,15 @@ export type OwnedRepository = Fields<typeof ownedRepositoryFields>;
 export const ownedHostFields = {
   host: text.describe('`host`, `host:port` or `*.host`.'),
   paths: list(
-    'Paths of addresses, with the wildcards `*` and `**`, such as those of a namespace. Default: all.',
+    'URL paths, such as those of a namespace, with the wildcards `*` and `**`. Default: all.',
   ).optional(),
 };
 
-/** A host, or a part of what it offers, that belongs to an environment. @public */
+/**
+ * A host, or some of its paths, that belongs to an environment.
+ *
+ * @public
+ */
 export type OwnedHost = Fields<typeof ownedHostFields>;
 
 /** @public */
@@ -35,22 +39,35 @@ export const clusterPartFields = {
   cluster: text.describe(
     'Name of a Kubernetes cluster, with the wildcards `*` and `?`.',
   ),
-  namespaces: list('With the wildcards `*` and `?`. Default: all.').optional(),
+  namespaces: list(
+    'Namespaces, with the wildcards `*` and `?`. Default: all.',
+  ).optional(),
   names: list(
     'Names of objects, with the wildcards `*` and `?`. Default: all.',
   ).optional(),
 };
 
-/** Kubernetes clusters, or a part of them, as granted or owned. @public */
+/**
+ * Kubernetes clusters, or a subset of their objects, in a grant or environment.
+ *
+ * @public
+ */
 export type ClusterPart = Fields<typeof clusterPartFields>;
 
-/** What a step or source reaches in a Kubernetes cluster. @public */
+/**
+ * The Kubernetes objects that a step or source accesses.
+ *
+ * @public
+ */
 export interface ClusterPlace {
   cluster: string;
   namespace: string;
-  /** Of the one object; absent: anything in the namespace. */
+  /** Name of one object. If absent, any object in the namespace. */
   name?: string;
-  /** Instead of `name`: objects are listed by label, then reached by name. */
+  /**
+   * Label selector, instead of `name`. Objects are listed by label, then
+   * accessed by name.
+   */
   selector?: string;
 }
 
@@ -69,34 +86,40 @@ export const ownedPlacesFields = {
   topics: list('Topics of the events service.'),
   targets: list('Names of targets, with the wildcards `*` and `?`.'),
   senders: list(
-    'Senders of deployment events. If there are any, only they report for its stages.',
+    "Senders of deployment events. If any are listed, only they can report for the environment's stages.",
   ),
 };
 
-/** What only the stages of an environment reach. @public */
+/**
+ * The resources that only the stages of an environment can access.
+ *
+ * @public
+ */
 export type OwnedPlaces = Fields<typeof ownedPlacesFields>;
 
 const ownedPlaces: Schema<OwnedPlaces> = z.object(ownedPlacesFields);
 
 /** @public */
 export const environmentFields = {
-  id: text.describe('`config:<name>` of one in the configuration.'),
+  id: text.describe(
+    'Id, which is `config:<name>` if defined in the configuration.',
+  ),
   name: text,
   formerNames: list(
-    'Names that it had before, oldest first. They still refer to it.',
+    'Previous names, oldest first. They still refer to the environment.',
   ).optional(),
   title: text.optional(),
   description: text.optional(),
-  color: text.optional().describe('As in `#c62828`.'),
+  color: text.optional().describe('Hex color, such as `#c62828`.'),
   entityRef: text
     .optional()
-    .describe('Entity of the catalog that stands for it.'),
-  owners: list('Groups and users who release there.'),
+    .describe('Catalog entity that represents the environment.'),
+  owners: list('Groups and users who release to the environment.'),
   owns: ownedPlaces,
   position: z
     .number()
     .describe(
-      'Those that come later are stricter, and those of the configuration are stricter than all others.',
+      'Later environments are stricter, and configured environments are stricter than all others.',
     ),
   source: z.enum(['configuration', 'database']),
   warnings: list('Possible mistakes in the declaration.').optional(),
@@ -107,9 +130,8 @@ export const environmentFields = {
 };
 
 /**
- * A part of the world outside, such as production, that belongs to
- * administrators. Only stages that belong to it reach what it owns, and they
- * are under its rules.
+ * A set of external resources that administrators manage, such as production.
+ * Only its stages can access those resources, and its rules apply to them.
  *
  * @public
  */

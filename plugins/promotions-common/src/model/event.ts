@@ -1,17 +1,17 @@
 import { TargetPhase } from './stage';
 
 /**
- * A deployment event that was taken in, and is looked at by the next pass.
+ * An accepted deployment event that the next pass will process.
  *
  * @public
  */
 export interface PendingEvent {
-  /** Of the sender. */
+  /** Id assigned by the sender. */
   id: string;
   sender: string;
-  /** ISO 8601, by the clock of the sender: orders events. */
+  /** ISO 8601 time from the sender's clock, used to order events. */
   at: string;
-  /** ISO 8601, by this side's clock. */
+  /** ISO 8601 time from the backend's clock. */
   receivedAt: string;
   stage: string;
   target: string;

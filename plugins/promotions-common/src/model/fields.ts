@@ -2,8 +2,8 @@ import { JsonValue } from '@backstage/types';
 import { z } from 'zod';
 
 /**
- * The type of an object whose fields have these schemas. What is sent over the
- * API is written down once, as its fields; type and schema are made of them.
+ * The object type described by a map of field schemas. Each API model declares
+ * its fields once, and derives both its type and its schema from them.
  *
  * @public
  */
@@ -18,7 +18,7 @@ export type Fields<S extends z.core.$ZodShape> = {
  */
 export interface Schema<T> extends z.ZodType<T> {}
 
-/** Any text. @internal */
+/** @internal */
 export const text = z.string();
 
 /** ISO 8601. @internal */
@@ -27,11 +27,23 @@ export const timestamp = z.string().meta({ format: 'date-time' });
 /** @internal */
 export const flag = z.boolean();
 
-/** Names to texts, such as labels. @internal */
+/**
+ * A string map, such as labels.
+ *
+ * @internal
+ */
 export const texts = z.record(z.string(), z.string());
 
-/** A JSON object that is not looked into. @internal */
+/**
+ * An opaque JSON object.
+ *
+ * @internal
+ */
 export const jsonObject = z.record(z.string(), z.unknown());
 
-/** JSON that is not looked into. @internal */
+/**
+ * An opaque JSON value.
+ *
+ * @internal
+ */
 export const json = z.unknown() as Schema<JsonValue>;

@@ -11,15 +11,13 @@ import {
 } from './fields';
 import { rollbackMarkSchema } from './rollback';
 
-/**
- * What is promoted. See `freightId` for how a freight gets its identity.
- */
+/** Freight and its artifacts. See `freightId` for how freight is identified. */
 
 const artifactName = text.describe(
   'Key within the freight, as in `freight.images.<name>`.',
 );
 
-const builtAt = timestamp.optional().describe('When it was built.');
+const builtAt = timestamp.optional().describe('Build time.');
 
 /** @public */
 export const imageArtifactFields = {
@@ -28,7 +26,7 @@ export const imageArtifactFields = {
   repository: text,
   tag: text.optional(),
   digest: text.optional().describe('`sha256:…`'),
-  version: text.optional().describe('What the image says of itself.'),
+  version: text.optional().describe('The version declared in the image.'),
   createdAt: builtAt,
 };
 
@@ -59,10 +57,10 @@ export const commitArtifactFields = {
   changeRequest: text
     .optional()
     .describe(
-      'Number of the change request that brought it, if its subject does not say.',
+      'Number of the change request that introduced it, if the subject does not contain it.',
     ),
   author: text.optional(),
-  createdAt: timestamp.optional().describe('When it was committed.'),
+  createdAt: timestamp.optional().describe('Commit time.'),
 };
 
 /** @public */
@@ -99,24 +97,24 @@ export const artifactSchema: Schema<Artifact> = z.discriminatedUnion('kind', [
 export const freightFields = {
   id: text.describe('SHA-256 (hex) of origin and artifacts.'),
   origin: text,
-  alias: text.describe('For people; unique within the pipeline.'),
+  alias: text.describe('Human-readable name, unique within the pipeline.'),
   artifacts: z.array(artifactSchema),
   metadata: jsonObject,
   labels: texts,
-  createdAt: timestamp.describe('When it came, in UTC.'),
+  createdAt: timestamp.describe('Creation time, in UTC.'),
   madeAt: timestamp
     .optional()
     .describe(
-      'When it counts as made, where neither its artifacts nor `createdAt` say so: a higher version was there already.',
+      'Time used to order the freight instead of `createdAt`. Set if its artifacts have no build time and a higher version already existed.',
     ),
   createdBy: text.describe(
-    'Entity ref of a person, or `origin:<name>`, `sender:<name>`.',
+    'Entity ref of a user, `origin:<name>` or `sender:<name>`.',
   ),
 };
 
 /**
  * An immutable set of artifact versions from one origin. Only the alias,
- * metadata and labels may change after it was made.
+ * metadata and labels can change after creation.
  *
  * @public
  */
@@ -129,12 +127,12 @@ export const freightSchema: Schema<Freight> = z.object(freightFields);
 export const rejectionFields = {
   stage: text
     .optional()
-    .describe('The one stage; the whole pipeline if absent.'),
+    .describe('The stage. Absent if the rejection is for the whole pipeline.'),
   environments: z
     .array(text)
     .optional()
     .describe(
-      'The environments of those stages at the time. It also applies to every other stage in them.',
+      'The environments of the rejected stages at the time. The rejection also applies to every other stage in them.',
     ),
   reason: text,
   by: text,
@@ -158,7 +156,9 @@ export type Clearing = Fields<typeof clearingFields>;
 export const freightStatusFields = {
   currentlyIn: z
     .record(z.string(), z.object({ since: timestamp }))
-    .describe('Stage to the instant at which the present stay began.'),
+    .describe(
+      'When the freight entered each stage that it is currently in, by stage name.',
+    ),
   verifiedIn: z
     .record(
       z.string(),
@@ -171,15 +171,19 @@ export const freightStatusFields = {
           .describe('The environment of the stage at its latest verification.'),
         deployed: flag
           .optional()
-          .describe('True if it was shown to have reached that environment.'),
+          .describe(
+            'Whether the deployment to that environment was confirmed.',
+          ),
       }),
     )
     .describe(
-      'Stage to when it was verified first, the longest stay that has ended, and when the latest did.',
+      'By stage name: when the freight was first verified, its longest completed stay, and when it last left.',
     ),
   clearedFor: z
     .record(z.string(), z.object(clearingFields))
-    .describe('Stages that somebody let it into past upstream and soak.'),
+    .describe(
+      'Stages that the freight is cleared for, skipping the upstream and soak requirements.',
+    ),
   rejections: z.array(z.object(rejectionFields)),
   rolledBackFrom: z
     .record(z.string(), rollbackMarkSchema)
@@ -191,19 +195,19 @@ export const freightStatusFields = {
     .array(approvalSchema)
     .optional()
     .describe(
-      "Each person's latest decision about the gates of its stages, on boards and in lists of freight.",
+      "Each approver's latest decision at each gate. Included on boards and in freight lists.",
     ),
   liftedRejections: z
     .array(z.object({ stage: text.optional(), by: text, at: timestamp }))
     .optional()
     .describe(
-      'Rejections that were taken back; the latest of a stage, and of all.',
+      'Withdrawn rejections: the latest for each stage and for the whole pipeline.',
     ),
 };
 
 /**
- * What has happened to one freight in the stages of its pipeline. Rules read
- * the approvals of the snapshot.
+ * The status of one freight in the stages of its pipeline. Decisions read
+ * approvals from the snapshot instead.
  *
  * @public
  */

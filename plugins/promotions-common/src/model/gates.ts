@@ -1,6 +1,6 @@
 /**
- * A requirement that the author of a pipeline, or a policy, adds to a stage.
- * Durations are milliseconds.
+ * A requirement that a pipeline document or a policy adds to a stage. Durations
+ * are in milliseconds.
  *
  * @public
  */
@@ -32,7 +32,7 @@ export interface ConditionGate {
   matches?: string;
   /** Milliseconds for which the comparison must have held. */
   for: number;
-  /** A condition about other freight counts as not reported. */
+  /** If true, a condition about other freight is treated as not reported. */
   sameFreight: boolean;
 }
 
@@ -44,45 +44,48 @@ export interface ExpressionGate {
 }
 
 /**
- * Enough different people have approved the freight for the stage.
+ * Requires a number of distinct users to approve the freight for the stage.
  *
  * @public
  */
 export interface ApprovalGate {
   kind: 'approval';
   name: string;
-  /** How many different people are enough. */
+  /** Number of distinct approvers required. */
   count: number;
   /**
-   * Full entity refs of users and groups in lower case, or `owner`: the owner
-   * of the entity. Empty: whoever has the permission.
+   * Full, lowercase entity refs of users and groups, or `owner` for the
+   * entity's owner. If empty, anyone with the permission can approve.
    */
   from: string[];
-  /** Who asks for the promotion does not count. */
+  /** If true, the requester's own approval does not count. */
   preventSelfApproval: boolean;
-  /** Approvals that are as old as this do not count any more. */
+  /** Milliseconds after which an approval expires. */
   expiresAfter?: number;
 }
 
 /**
- * A span of time: one that recurs, or one with a beginning and an end. The
- * start is inside, the end is not.
+ * A recurring or one-off time window. The start is inclusive and the end is
+ * exclusive.
  *
  * @public
  */
 export type TimeWindow =
   | {
-      /** Cron, five fields: when it opens, by the wall clock of the zone. */
+      /**
+       * Five-field cron expression for the start, in the local time of
+       * `timeZone`.
+       */
       schedule: string;
-      /** Milliseconds that pass until it shuts. */
+      /** Length of the window in milliseconds. */
       duration: number;
       /** IANA name. */
       timeZone: string;
     }
   | {
-      /** ISO 8601; open since ever if absent. */
+      /** ISO 8601 start time. Unbounded if absent. */
       from?: string;
-      /** ISO 8601; open for ever if absent. */
+      /** ISO 8601 end time. Unbounded if absent. */
       to?: string;
     };
 
@@ -90,7 +93,7 @@ export type TimeWindow =
 export interface WindowGate {
   kind: 'window';
   name: string;
-  /** One of them must be open; empty: always allowed. */
+  /** At least one must be open. If empty, any time is allowed. */
   allow: TimeWindow[];
   /** None of them may be open. */
   deny: TimeWindow[];
@@ -108,7 +111,10 @@ export interface WaitGate {
 export interface LockGate {
   kind: 'lock';
   name: string;
-  /** Name of the lock: one promotion at a time holds it, of all pipelines. */
+  /**
+   * Name of the lock. Across all pipelines, only one promotion can hold it at a
+   * time.
+   */
   lock: string;
 }
 
@@ -116,11 +122,11 @@ export interface LockGate {
 export interface DependencyGate {
   kind: 'dependency';
   name: string;
-  /** Type of the relation of the entity, such as `dependsOn`. */
+  /** Catalog relation type, such as `dependsOn`. */
   relation: string;
-  /** Name of the stage in the pipelines of those entities. */
+  /** Name of the stage in the pipelines of the related entities. */
   stage: string;
-  /** Range of semantic versions that what runs there must satisfy. */
+  /** Semantic version range that the version in that stage must satisfy. */
   constraint?: string;
 }
 
@@ -128,20 +134,23 @@ export interface DependencyGate {
 export interface CheckGate {
   kind: 'check';
   name: string;
-  /** Name of the condition source that is asked. */
+  /** Name of the condition source to query. */
   uses: string;
-  /** Its configuration; may hold `${{ }}` over what a gate sees. */
+  /**
+   * Configuration of the source. Can contain `${{ }}` with the gate's
+   * variables.
+   */
   config: Record<string, unknown>;
   /**
-   * CEL over `response` and `status` of the answer, and what a gate sees; met
-   * when true. Without it the status has to be `True`.
+   * CEL expression over `response`, `status` and the gate's variables that must
+   * be true. If absent, the status must be `True`.
    */
   expect?: string;
-  /** Milliseconds for which an answer counts. */
+  /** Milliseconds for which a response is valid. */
   ttl: number;
-  /** Milliseconds that one question may take. */
+  /** Timeout of one request, in milliseconds. */
   timeout: number;
-  /** Milliseconds without any answer after which it is Unmet. */
+  /** Milliseconds without a response after which the gate is Unmet. */
   giveUpAfter: number;
 }
 
@@ -152,7 +161,7 @@ export interface NoUpstreamFailureGate {
 }
 
 /**
- * Requires a route through an environment.
+ * Requires that the freight was verified in an environment.
  *
  * @public
  */
@@ -160,6 +169,6 @@ export interface VerifiedInGate {
   kind: 'verifiedIn';
   name: string;
   environment: string;
-  /** Milliseconds that the freight must have been there. */
+  /** Milliseconds that the freight must have spent there. */
   soak: number;
 }

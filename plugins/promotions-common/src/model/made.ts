@@ -6,10 +6,14 @@ export const stepCommitFields = {
   commit: text,
   repository: text.optional(),
   branch: text.optional(),
-  url: text.optional().describe('Its page.'),
+  url: text.optional().describe('Web URL of the commit.'),
 };
 
-/** A commit that a step says it made. @public */
+/**
+ * A commit reported by a step.
+ *
+ * @public
+ */
 export type StepCommit = Fields<typeof stepCommitFields>;
 
 /** @public */
@@ -18,7 +22,11 @@ export const stepChangeRequestFields = { number: text, url: text };
 /** A pull or merge request that a step opened or waited for. @public */
 export type StepChangeRequest = Fields<typeof stepChangeRequestFields>;
 
-/** What the steps of a promotion made in repositories. @public */
+/**
+ * The commits and change requests created by the steps of a promotion.
+ *
+ * @public
+ */
 export interface MadeBySteps {
   commits: StepCommit[];
   changeRequests: StepChangeRequest[];

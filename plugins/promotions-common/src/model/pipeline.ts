@@ -3,10 +3,10 @@ import { Fields, flag, jsonObject, Schema, text, texts } from './fields';
 import { Gate } from './gates';
 
 /**
- * The pipeline as the engine sees it: a document with every default filled in.
+ * The engine's pipeline model: a document with all defaults applied.
  *
- * It is plain JSON, so that it can be stored beside a promotion and read again
- * years later. Durations are milliseconds.
+ * It is plain JSON, because it is stored with promotions and must stay readable
+ * by later versions. Durations are in milliseconds.
  */
 
 /** @public */
@@ -31,16 +31,16 @@ export const freightSelectionSchema = z.enum([
 ]);
 
 /**
- * Which freight automatic promotion picks: the newest eligible one, or the
- * one that the single upstream runs now.
+ * Which freight automatic promotion picks: the newest eligible freight, or the
+ * current freight of the only upstream stage.
  *
  * @public
  */
 export type FreightSelection = z.infer<typeof freightSelectionSchema>;
 
 /**
- * A watch on one place that artifacts come from. `uses` names a freight
- * source, `config` has been checked against that source's schema.
+ * A subscription to a source of artifacts. `uses` names a freight source, and
+ * `config` has been validated against its schema.
  *
  * @public
  */
@@ -57,7 +57,9 @@ export interface Subscription {
 export interface Origin {
   name: string;
   subscriptions: Subscription[];
-  /** `Manual`: discovered artifacts never become freight on their own. */
+  /**
+   * With `Manual`, discovered artifacts do not become freight automatically.
+   */
   creation: 'Automatic' | 'Manual';
 }
 
@@ -66,23 +68,21 @@ export const freightRequestFields = {
   origin: text,
   sources: z.object({
     direct: flag.describe(
-      'Freight is available without having been anywhere else.',
+      'Whether freight is available directly from its origin.',
     ),
-    stages: z
-      .array(text)
-      .describe('Upstream stages, in the order of the document.'),
+    stages: z.array(text).describe('Upstream stages, in document order.'),
     availabilityStrategy: availabilityStrategySchema,
     requiredSoakTime: z
       .number()
       .describe(
-        'Milliseconds that freight must have stayed in an upstream; 0: none.',
+        'Milliseconds that freight must have stayed in an upstream stage, or 0 for none.',
       ),
     selection: freightSelectionSchema,
   }),
 };
 
 /**
- * What one stage asks for from one origin.
+ * A stage's request for freight from one origin.
  *
  * @public
  */
@@ -96,7 +96,7 @@ export const freightRequestSchema: Schema<FreightRequest> =
 export const targetFields = { name: text, labels: texts };
 
 /**
- * One place that a stage deploys to.
+ * A destination that a stage deploys to.
  *
  * @public
  */
@@ -110,14 +110,10 @@ export const conditionWatchFields = {
   target: text
     .optional()
     .describe(
-      'The one target that the condition is about; the whole stage if absent.',
+      'The target that the condition applies to. Absent for the whole stage.',
     ),
-  every: z.number().describe('Milliseconds between two probes.'),
-  timeout: z
-    .number()
-    .describe(
-      'Milliseconds after which a probe that has not answered is an error.',
-    ),
+  every: z.number().describe('Probe interval in milliseconds.'),
+  timeout: z.number().describe('Probe timeout in milliseconds.'),
   ttl: z
     .number()
     .describe('Milliseconds after which the last observation expires.'),
@@ -128,11 +124,11 @@ export const conditionWatchFields = {
     ),
   until: text
     .optional()
-    .describe('The status that ends it. Then nobody is asked again.'),
+    .describe('A final status. Probing stops once it is reached.'),
   about: text
     .optional()
     .describe(
-      'Address of the one thing that is asked about. Once the condition tells of another one, this is over.',
+      'URL of the watched object. The watch ends once the condition refers to another object.',
     ),
 };
 
@@ -148,53 +144,68 @@ export const conditionWatchSchema: Schema<ConditionWatch> =
   z.object(conditionWatchFields);
 
 /**
- * The bundle that a step came out of (`uses: task:<name>`).
+ * The bundle that a step was expanded from (`uses: task:<name>`).
  *
  * @public
  */
 export interface StepBundle {
-  /** Id of the step that named the bundle; its steps are `<id>/<step>`. What runs for a target has the same. */
+  /**
+   * Id of the step that uses the bundle, without a target suffix. Its steps
+   * have the ids `<id>/<step>`.
+   */
   id: string;
   /** Name of the bundle. */
   name: string;
-  /** Untemplated; the steps of the bundle see them as `parameters.<name>`. */
+  /** Unrendered values, which the steps read as `parameters.<name>`. */
   parameters: Record<string, unknown>;
-  /** The `if` of the step that named it, asked once, before its first step. */
+  /**
+   * The `if` of the step that uses the bundle, evaluated once before its first
+   * step.
+   */
   if?: string;
-  /** Whether the promotion may pass over a failure of the bundle. */
+  /** Whether the promotion continues if the bundle fails. */
   continueOnError: boolean;
-  /** The bundle that it is used in. */
+  /** The enclosing bundle. */
   parent?: StepBundle;
 }
 
 /**
- * One action of a promotion, with bundles written out.
+ * One step of a promotion, after expanding bundles.
  *
  * @public
  */
 export interface StepDefinition {
-  /** Unique in its promotion: `<id>`, `<bundle>/<id>`, each with `@<target>`. */
+  /**
+   * Unique in its promotion: `<id>` or `<bundle>/<id>`, followed by `@<target>`
+   * if it runs per target.
+   */
   id: string;
   uses: string;
   name?: string;
-  /** Untemplated configuration. */
+  /** Unrendered configuration. */
   with: Record<string, unknown>;
-  /** CEL; empty means: skip after a failure that may not be passed over. */
+  /**
+   * CEL expression. By default, the step is skipped after a failure without
+   * `continueOnError`.
+   */
   if?: string;
   continueOnError: boolean;
   retry: {
-    /** Consecutive failures after which the step is given up. */
+    /** Number of consecutive errors after which the step fails. */
     errorThreshold?: number;
     /** Milliseconds since the first start after which the step is Errored. */
     timeout?: number;
   };
   bundle?: StepBundle;
-  /** The target that it is run for, in the plan of a promotion that runs its steps once for each. */
+  /**
+   * The target that the step runs for. Set in the plan of a promotion with
+   * `forEachTarget`.
+   */
   target?: string;
 }
 
 /**
- * One task of verification or of the promotion phase, as declared.
+ * The definition of a verification task or promotion task.
  *
  * @public
  */
@@ -204,12 +215,12 @@ export interface TaskDefinition {
   name?: string;
   /** One step, or those of the bundle that it uses. */
   steps: StepDefinition[];
-  /** A failure of one that does not block is a warning. */
+  /** If false, a failure is only a warning. */
   blocking: boolean;
 }
 
 /**
- * A place that freight is promoted to.
+ * A stage that freight is promoted to.
  *
  * @public
  */
@@ -218,15 +229,21 @@ export interface Stage {
   description?: string;
   labels: Record<string, string>;
   /**
-   * Name of the environment that it belongs to. In a document, the one that it
-   * asks for; in a snapshot, the strictest of that and those that it reaches.
+   * Name of the stage's environment. In a document, the declared one; in a
+   * snapshot, the strictest of that and the environments whose resources it
+   * accesses.
    */
   environment?: string;
-  /** First name of a renamed environment. Plans use it, so approvals survive. */
+  /**
+   * Original name of a renamed environment. Plans use it, so that approvals
+   * stay valid.
+   */
   originalEnvironment?: string;
   freight: FreightRequest[];
   targets: Target[];
-  /** How many targets must report success; already counted out (any is 1). */
+  /**
+   * Number of targets that must report success, with `any` and `all` resolved.
+   */
   requiredTargets: number;
   /** Types of conditions that the deploy phase waits for. */
   healthy: string[];
@@ -237,24 +254,24 @@ export interface Stage {
     steps: StepDefinition[];
     /** Policies never start a promotion into this stage. */
     manual: boolean;
-    /** The steps are run once for each target, one after the other. */
+    /** Whether the steps run once per target, in order. */
     forEachTarget?: boolean;
-    /** Policies promote what is new of all origins as one set. */
+    /** Whether policies promote the new freight of all origins as one set. */
     together?: boolean;
   };
-  /** What has to succeed, in parallel, before freight is verified. */
+  /** Parallel tasks that must succeed before freight is verified. */
   verification?: {
-    /** Milliseconds that the phase may take. */
+    /** Timeout of the phase in milliseconds. */
     timeout?: number;
-    /** Absent: as the stage says. */
+    /** Defaults to the stage's `failFast`. */
     failFast?: boolean;
     tasks: TaskDefinition[];
   };
-  /** What is run, in parallel, once freight is verified. */
+  /** Parallel tasks that run once freight is verified. */
   promotionTasks?: TaskDefinition[];
   /**
-   * The first task of a phase that blocks and fails ends those beside it.
-   * Absent: they go on to their end.
+   * Whether the first failure of a blocking task stops the other tasks of its
+   * phase. Defaults to false.
    */
   failFast?: boolean;
 }
@@ -273,7 +290,8 @@ export interface Pipeline {
 }
 
 /**
- * A stage with neither steps nor targets passes on what may enter it.
+ * Whether a stage has neither steps nor targets, so that freight only passes
+ * through it.
  *
  * @public
  */

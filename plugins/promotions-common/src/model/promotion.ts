@@ -35,21 +35,22 @@ export type StepState = z.infer<typeof stepStateSchema>;
 
 /** @public */
 export const outsideRevisionFields = {
-  revision: text.describe(
-    'Whole hash of a commit, a tag, a digest or a version.',
-  ),
+  revision: text.describe('A full commit hash, tag, digest or version.'),
   repository: text
     .optional()
-    .describe('Address of the repository that has it, without credentials.'),
+    .describe('URL of the repository that contains it, without credentials.'),
   branch: text.optional(),
   unchanged: flag
     .optional()
-    .describe('It was there before, so that nobody will report it anew.'),
+    .describe(
+      'Whether it already existed, so that no new deployment event is expected.',
+    ),
 };
 
 /**
- * What a step has left outside: a commit that it pushed, a tag, something that
- * it applied. Who deploys it reports this name, and means what was promoted.
+ * A revision that a step published, such as a pushed commit, a tag or an
+ * applied resource. A deployment event that reports it refers to the promoted
+ * freight.
  *
  * @public
  */
@@ -66,30 +67,32 @@ export const stepRecordFields = {
   uses: text,
   name: text.optional(),
   state: stepStateSchema,
-  attempts: z.number().describe('How often its runner has been started.'),
+  attempts: z.number().describe('Number of times its runner was started.'),
   consecutiveErrors: z
     .number()
-    .describe('Failures in a row, compared with the error threshold.'),
+    .describe(
+      'Number of consecutive errors, compared with the error threshold.',
+    ),
   unanswered: z
     .number()
     .optional()
     .describe(
-      'Starts since its runner last answered: those after which the process that ran it ended, or lost the work. Left out: none.',
+      'Number of attempts since the runner last returned, in which the worker stopped or lost its lease. Defaults to 0.',
     ),
   startedAt: timestamp
     .optional()
-    .describe('The first start. Timeouts count from here.'),
+    .describe('Time of the first start, from which timeouts are measured.'),
   finishedAt: timestamp.optional(),
   message: text.optional(),
   output: jsonObject.optional(),
-  wakeAt: timestamp.optional().describe('Not to be looked at again before.'),
-  target: text.optional().describe('The target that it is run for.'),
+  wakeAt: timestamp.optional().describe('Earliest time of the next attempt.'),
+  target: text.optional().describe('The target that the step runs for.'),
   bundle: text.optional().describe('Id of the bundle that it belongs to.'),
   healthChecks: z
     .array(conditionWatchSchema)
     .optional()
     .describe(
-      'What is watched from now on, for as long as its freight is in the stage.',
+      'Conditions to watch for as long as the freight is in the stage.',
     ),
   left: z
     .array(outsideRevision)
@@ -98,7 +101,7 @@ export const stepRecordFields = {
 };
 
 /**
- * What is stored of one step of one promotion.
+ * The stored state of one step of a promotion.
  *
  * @public
  */
@@ -108,16 +111,16 @@ export type StepRecord = Fields<typeof stepRecordFields>;
 export const stepRecordSchema: Schema<StepRecord> = z.object(stepRecordFields);
 
 /**
- * What a promotion has left outside, and for which place.
+ * A revision that a promotion published for a stage or target.
  *
  * @public
  */
 export interface PromotedRevision extends OutsideRevision {
   promotionId: string;
   stage: string;
-  /** The one target that it is for; all of the stage if absent. */
+  /** The target. Absent for the whole stage. */
   target?: string;
-  /** Id. */
+  /** Id of the freight. */
   freight: string;
 }
 
@@ -145,16 +148,18 @@ export const promotionFields = {
   freight: z
     .array(text)
     .describe(
-      'Ids of the freight, at most one of each origin. It goes together or not at all.',
+      'Ids of the freight, at most one per origin. They are promoted atomically.',
     ),
   phase: promotionPhaseSchema,
   message: text
     .optional()
-    .describe('One sentence: why it failed, or what it is waiting for.'),
+    .describe('Why it failed, or what it is waiting for.'),
   priority: z.number(),
   reason: text.optional(),
   trigger: promotionTriggerSchema,
-  requestedBy: text.describe('Entity ref of the person, or `policy:<name>`.'),
+  requestedBy: text.describe(
+    'Entity ref of the requester, or `policy:<name>`.',
+  ),
   createdAt: timestamp,
   startedAt: timestamp.optional(),
   finishedAt: timestamp.optional(),
@@ -164,36 +169,36 @@ export const promotionFields = {
     .describe('The environment of the stage when it was requested.'),
   planDigest: text
     .optional()
-    .describe('Identifies the steps and tasks that it stores.'),
+    .describe('Digest of the steps and tasks stored with the promotion.'),
   rollbackOf: text
     .optional()
     .describe(
-      'Of an automatic rollback: id of the freight that failed. `rollback` has the details.',
+      'For an automatic rollback, the id of the freight that failed. See `rollback` for details.',
     ),
   rollback: rollbackSchema
     .optional()
-    .describe('Present if the promotion is meant to take the stage back.'),
+    .describe('Present if the promotion is a rollback.'),
   wroteToEnvironment: flag
     .optional()
-    .describe('True if a step changed a place that the environment owns.'),
+    .describe('Whether a step changed a resource that the environment owns.'),
   desiredState: z
     .enum(['Changed', 'Unknown'])
     .optional()
     .describe(
-      'Of a promotion that ended without success: whether its steps had already changed what the stage should run. Absent if they had not.',
+      'For an unsuccessful promotion, whether its steps had already changed the desired state of the stage. Absent if they had not.',
     ),
   decision: decisionSchema.describe(
-    'The decision that let it in; of a request, the one at its creation.',
+    'The decision that allowed the promotion. For a pending request, the decision at its creation.',
   ),
   outcome: releaseOutcomeSchema
     .optional()
     .describe(
-      'How the whole release goes or ended, in answers of the API; `phase` is about its steps alone.',
+      'The state of the whole release, set in API responses. `phase` covers only the steps.',
     ),
   made: madeByStepsSchema
     .optional()
     .describe(
-      'The commits that its steps pushed, and their change requests. Only in the list of promotions.',
+      'The commits that its steps pushed, and their change requests. Only set when listing promotions.',
     ),
 };
 
@@ -219,9 +224,9 @@ export interface PromotionWithSteps extends Promotion {
  * @public
  */
 export interface PromotionPlan {
-  /** Its `promotion.steps` are those of the promotion, one for each record. */
+  /** Its `promotion.steps` has one definition for each step record. */
   stage: Stage;
-  /** Ids of the freight that the stage ran of the same origin. */
+  /** Ids of the stage's previous freight from the same origins. */
   replaces: string[];
   trace?: TraceContext;
 }

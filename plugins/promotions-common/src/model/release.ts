@@ -21,19 +21,17 @@ export type ReleaseState = z.infer<typeof releaseStateSchema>;
 /** @public */
 export const releaseOutcomeFields = {
   state: releaseStateSchema.describe(
-    '`Finishing`: its promotion tasks run. `Superseded`: other freight came before it was through. `RolledBack`: the stage went back from it.',
+    '`Finishing`: its promotion tasks are running. `Superseded`: other freight arrived before it finished. `RolledBack`: the stage was rolled back from it.',
   ),
   message: text
     .optional()
-    .describe('Sentences: what it waits for, or why it failed.'),
-  runId: text
-    .optional()
-    .describe('The stage run that followed, where there is one.'),
+    .describe('What it is waiting for, or why it failed.'),
+  runId: text.optional().describe('Id of the stage run that followed, if any.'),
 };
 
 /**
- * How far a whole release has come: the promotion, and the deployment,
- * verification and promotion tasks that follow from it.
+ * The progress of a whole release: the promotion, and the deployment,
+ * verification and promotion tasks that follow it.
  *
  * @public
  */

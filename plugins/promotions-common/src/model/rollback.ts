@@ -13,7 +13,7 @@ const cause = z.enum([
 /** @public */
 export const rollbackEvidenceFields = {
   cause: cause.describe(
-    '`promotion` and `deployment`: a new version failed to arrive. `verification`, `tasks` and `health`: the running version failed.',
+    '`promotion` and `deployment`: a new version failed to deploy. `verification`, `tasks` and `health`: the running version failed.',
   ),
   since: timestamp.describe('When the failure began.'),
   message: text,
@@ -32,7 +32,7 @@ const evidence: Schema<RollbackEvidence> = z.object(rollbackEvidenceFields);
 /** @public */
 export const rollbackFields = {
   from: z.array(text).describe('Ids of the freight that is rolled back.'),
-  evidence: evidence.optional().describe('Present if a policy rolls back.'),
+  evidence: evidence.optional().describe('Present for an automatic rollback.'),
 };
 
 /** Marks a promotion as a rollback. @public */
@@ -47,7 +47,9 @@ export const rollbackMarkFields = {
   by: text.describe('Entity ref of the requester, or `policy:<name>`.'),
   promotionId: text.describe('The promotion that rolled the stage back.'),
   reason: text.optional(),
-  cause: cause.optional().describe('See the evidence of the promotion.'),
+  cause: cause
+    .optional()
+    .describe("The cause, from the promotion's rollback evidence."),
 };
 
 /** Records that a stage was rolled back from a freight. @public */

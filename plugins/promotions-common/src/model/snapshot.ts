@@ -26,19 +26,18 @@ import {
 import { PendingEvent } from './event';
 
 /**
- * The policy that decides about automatic promotion of one stage, already
- * matched against the entity and the stage by whoever holds configuration.
+ * The automatic promotion setting of one stage, resolved from the policies.
  *
  * @public
  */
 export interface AutoPromotion {
   enabled: boolean;
-  /** Name of the policy that decided; absent when none matched. */
+  /** Name of the deciding policy. Absent if none matched. */
   policy?: string;
 }
 
 /**
- * The policy that decides about automatic rollback of one stage.
+ * The automatic rollback setting of one stage, resolved from the policies.
  *
  * @public
  */
@@ -48,77 +47,91 @@ export interface AutoRollback extends AutoPromotion {
 }
 
 /**
- * Everything about one pipeline that a decision, a board or a pass needs.
+ * All the state of one pipeline that a decision, board or pass needs.
  *
  * @public
  */
 export interface PipelineSnapshot {
   pipelineId: string;
   entityRef: string;
-  /** Guards writes: a pass that read an older revision is made again. */
+  /** For optimistic locking: a pass that read an older revision is retried. */
   revision: number;
   pipeline: Pipeline;
-  /** The catalog entity as far as expressions may see it. */
+  /** The fields of the catalog entity that expressions can read. */
   entity: Record<string, unknown>;
   freight: FreightWithStatus[];
   current: CurrentFreight[];
-  /** Of freight that may yet be verified where it has been before. */
+  /** Earlier stays of freight that can still be verified in the same stage. */
   earlierStays?: EarlierStay[];
   runs: StageRun[];
-  /** Those of the present round of the runs that are in progress, or of what is current. */
+  /**
+   * Tasks of the current round of each run that is in progress or is for
+   * current freight.
+   */
   tasks: StageTask[];
   /** Optional. Defaults to none. */
   taskAuthorizations?: TaskAuthorization[];
-  /** Deployment events that were taken in and not looked at yet, in the order in which they came. */
+  /** Unprocessed deployment events, in order of arrival. */
   events: PendingEvent[];
   targets: TargetState[];
   conditions: Condition[];
   holds: Hold[];
-  /** It may continue another pipeline, so policies neither promote nor roll back. */
+  /**
+   * Set if the pipeline may continue another one. Policies then neither promote
+   * nor roll back.
+   */
   unconfirmed?: boolean;
-  /** It is new or changed and awaits comparison with other pipelines, so policies do not promote. */
+  /**
+   * Set until a new or changed pipeline has been compared with the others.
+   * Policies then do not promote.
+   */
   unchecked?: boolean;
-  /** All pending and running ones, and the newest of each stage and freight. */
+  /**
+   * All pending and running promotions, and the newest for each stage and
+   * freight.
+   */
   promotions: Promotion[];
   /**
-   * The newest that promotions have left outside, newest first. Left out where
-   * nothing is reported that it could explain.
+   * The latest revisions that promotions published, newest first. Omitted if no
+   * report needs them.
    */
   left?: PromotedRevision[];
   /**
-   * Whole hash of a commit that was reported, to those of the commits asked
-   * about that its history holds; see `Pass.questions`.
+   * For each reported full commit hash, the queried commits that are in its
+   * history; see `Pass.questions`.
    */
   histories?: Record<string, string[]>;
-  /** Stage name to the policy that holds for it. */
+  /** By stage name. */
   autoPromotion: Record<string, AutoPromotion>;
   autoRollback: Record<string, AutoRollback>;
-  /** Stage name to the gates that policies add to those of the document. */
+  /** Gates that policies add, by stage name. */
   mandatoryGates: Record<string, MandatoryGate[]>;
-  /** Stage name to the freezes that are meant for it. */
+  /** Applicable freezes, by stage name. */
   freezes: Record<string, Freeze[]>;
-  /** Environment name to the patterns of the senders and targets that it owns. */
+  /**
+   * Patterns of the senders and targets that each environment owns, by name.
+   */
   environmentReporters?: Record<
     string,
     { senders: string[]; targets: string[] }
   >;
-  /** Each person's latest decision about each gate. */
+  /** Each approver's latest decision at each gate. */
   approvals: Approval[];
-  /** Steps under way that ask people; left out: there are none. */
+  /** Running steps that request approval. Defaults to none. */
   asking?: AskingStep[];
-  /** All that were not revoked; they may have expired. */
+  /** All unrevoked overrides, including expired ones. */
   overrides: Override[];
   /** The plans that the approvals and overrides were given for. */
   planParts?: StoredPlanPart[];
-  /** Who holds the locks that gates of this pipeline ask for. */
+  /** The held locks among those that this pipeline's gates use. */
   locks: HeldLock[];
-  /** What external systems have answered. */
+  /** Results of `check` gates. */
   checks: CheckAnswer[];
-  /** What dependency gates of this pipeline look at. */
+  /** State of the stages that this pipeline's dependency gates refer to. */
   dependencies: DependencyState[];
   people: PeopleDirectory;
-  /** Ids of the set of freight that is being decided about. Never stored. */
+  /** Ids of the set of freight that is being evaluated. Never stored. */
   together?: string[];
-  /** What has happened since it was read, for whoever stores it. */
+  /** Records added since the snapshot was read, to be stored with it. */
   appended?: Appended;
 }

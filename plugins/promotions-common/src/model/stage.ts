@@ -15,18 +15,18 @@ export const targetReportFields = {
   phase: targetPhaseSchema,
   freight: text
     .optional()
-    .describe('The freight that the revision names, if it is known.'),
+    .describe('The freight that the revision matches, if known.'),
   running: text
     .optional()
     .describe(
-      'While the phase is not `Succeeded`: the freight that the target last deployed successfully, if it is known.',
+      'While the phase is not `Succeeded`, the freight that the target last deployed successfully, if known.',
     ),
   drift: flag.describe(
-    'The revision is unknown, or was not promoted to this stage. With several origins: so it is for anything that the target has.',
+    'Whether the revision is unknown or was not promoted to this stage. With several origins, whether this is true for any of them.',
   ),
-  at: timestamp.describe('The instant within the signed event: orders events.'),
+  at: timestamp.describe('The timestamp in the event, used to order events.'),
   receivedAt: timestamp.describe(
-    "By this side's clock: what followed from it counts from here.",
+    'When the backend received the event. Resulting changes are timed from here.',
   ),
   url: text.optional(),
   message: text.optional(),
@@ -34,7 +34,7 @@ export const targetReportFields = {
 };
 
 /**
- * What a deployment event said about a target.
+ * The state of a target as reported by a deployment event.
  *
  * @public
  */
@@ -44,7 +44,7 @@ export type TargetReport = Fields<typeof targetReportFields>;
 export const originReportFields = { origin: text, ...targetReportFields };
 
 /**
- * The newest report about freight of one origin.
+ * The latest report for one origin.
  *
  * @public
  */
@@ -61,12 +61,12 @@ export const targetStateFields = {
     .array(originReport)
     .optional()
     .describe(
-      'The newest of each origin, in a stage that requests several: such a target has freight of each of them, and hears of one at a time.',
+      'The latest report for each origin, if the stage requests several. Each event reports only one origin.',
     ),
 };
 
 /**
- * The newest that was reported about one target.
+ * The latest reported state of one target.
  *
  * @public
  */
@@ -88,7 +88,7 @@ export const taskStateSchema = z.enum([
 ]);
 
 /**
- * States of a task and of a phase, as Keptn has them.
+ * State of a task or phase, following Keptn's states.
  *
  * @public
  */
@@ -118,27 +118,28 @@ export const stageRunFields = {
   round: z
     .number()
     .describe(
-      '1, raised each time that verification or promotion tasks are run again.',
+      'Starts at 1, and increases with each rerun of the verification or promotion tasks.',
     ),
-  message: text.describe('One sentence: what it waits for or why it failed.'),
+  message: text.describe('What it is waiting for, or why it failed.'),
   startedAt: timestamp,
   finishedAt: timestamp.optional(),
   firstSucceededAt: timestamp
     .optional()
-    .describe('When it first succeeded, where it was run again after that.'),
+    .describe('When it first succeeded, if it was rerun afterwards.'),
   verifyingSince: timestamp
     .optional()
     .describe(
-      'When the verification of this round began; its timeout counts from here.',
+      'When the verification of this round started. Its timeout is measured from here.',
     ),
-  abortedBy: text.optional().describe('Who ended it before its tasks did.'),
+  abortedBy: text.optional().describe('Who aborted the run.'),
   environment: text
     .optional()
-    .describe('The environment that its tasks may reach.'),
+    .describe('The environment that its tasks can access.'),
 };
 
 /**
- * What follows once freight is current in a stage.
+ * The deployment, verification and promotion tasks that follow once freight is
+ * current in a stage.
  *
  * @public
  */
@@ -161,16 +162,16 @@ export const stageTaskFields = {
   freight: text,
   promotionId: text
     .optional()
-    .describe('The promotion that brought the freight.'),
+    .describe('The promotion that deployed the freight.'),
   phase: taskPhaseSchema,
   round: z.number().describe('See `round` of the run.'),
-  position: z.number().describe('Place in its phase, from 0.'),
+  position: z.number().describe('Zero-based index in its phase.'),
   name: text.describe('Id of its definition.'),
   title: text.optional(),
   uses: z.array(text).describe('Kinds of its steps.'),
   blocking: flag,
   state: taskStateSchema,
-  message: text.optional().describe('One sentence.'),
+  message: text.optional().describe('Human-readable status.'),
   createdAt: timestamp,
   startedAt: timestamp.optional(),
   finishedAt: timestamp.optional(),
@@ -178,7 +179,7 @@ export const stageTaskFields = {
   readOnly: text
     .optional()
     .describe(
-      'Why it may not write to the places of its environment, and how to authorize it. Absent if it may.',
+      "Why it cannot write to its environment's resources, and how to authorize it. Absent if it can.",
     ),
 };
 
@@ -193,30 +194,38 @@ export type StageTask = Fields<typeof stageTaskFields>;
 export const stageTaskSchema: Schema<StageTask> = z.object(stageTaskFields);
 
 /**
- * The part of a pipeline that a task keeps as of its creation.
+ * The part of a pipeline that a task stores at its creation.
  *
  * @public
  */
 export interface TaskPlan {
-  /** Its `promotion.steps` are those of the task, one for each record. */
+  /**
+   * Its `promotion.steps` has one definition for each step record of the task.
+   */
   stage: Stage;
-  /** Set if it is authorized, and read-only only while writes are suspended. */
+  /**
+   * Set if the task is authorized and is read-only only because writes are
+   * suspended.
+   */
   keepsSecrets?: boolean;
   trace?: TraceContext;
 }
 
 /**
  * The tasks that last passed the decision of a stage, with a promotion or a
- * rerun. Only they may write to the places of the stage's environment.
+ * rerun. Only they can write to the resources of the stage's environment.
  *
  * @public
  */
 export interface TaskAuthorization {
   stage: string;
   origin: string;
-  /** Absent from the upgrade until the backend starts; authorizes nothing then. */
+  /**
+   * Absent between an upgrade and the next backend start. Until then, nothing
+   * is authorized.
+   */
   environment?: string;
-  /** The freight whose values `inputs` fixes. */
+  /** The freight that `inputs` was computed for. */
   freight?: string;
   /** The stage at that time, without the steps of its promotion. */
   definition: Stage;
@@ -235,7 +244,7 @@ export const currentFreightFields = {
     .array(conditionWatchSchema)
     .optional()
     .describe(
-      'What the steps of its promotion ask to be watched while it is there.',
+      "Conditions that the promotion's steps added, watched while the freight is current.",
     ),
 };
 
@@ -247,8 +256,7 @@ export const currentFreightSchema: Schema<CurrentFreight> =
   z.object(currentFreightFields);
 
 /**
- * How long freight was in a stage before, at the longest, while it was not
- * verified there.
+ * The longest earlier stay of freight in a stage where it is not yet verified.
  *
  * @public
  */
@@ -256,7 +264,7 @@ export interface EarlierStay {
   stage: string;
   freight: string;
   longestMs: number;
-  /** ISO 8601: when it left last. */
+  /** ISO 8601 time at which it last left. */
   leftAt: string;
 }
 
@@ -270,7 +278,7 @@ export const holdFields = {
 };
 
 /**
- * Keeps a policy from promoting an origin's freight into a stage.
+ * Stops automatic promotion of an origin's freight into a stage.
  *
  * @public
  */

@@ -3,7 +3,7 @@ import { Fields, jsonObject, Schema, text, timestamp } from './fields';
 
 /** @public */
 export const timelineEntryFields = {
-  id: text.describe('ULID: sorts by time.'),
+  id: text.describe('A ULID, which sorts by time.'),
   at: timestamp,
   kind: text.describe(
     'Such as `freight.created`, `promotion.started`, `stage.verified`.',
@@ -14,12 +14,12 @@ export const timelineEntryFields = {
   stage: text.optional(),
   freight: text.optional(),
   promotionId: text.optional(),
-  message: text.describe('One sentence for a person.'),
+  message: text.describe('Human-readable description.'),
   data: jsonObject.optional(),
 };
 
 /**
- * One thing that changed, who changed it and why.
+ * One change in a pipeline, with its actor and reason.
  *
  * @public
  */

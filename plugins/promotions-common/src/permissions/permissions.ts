@@ -5,23 +5,23 @@ import {
 } from '@backstage/plugin-permission-common';
 
 /**
- * Type of resource of the permissions about a pipeline as a whole. Its
- * references are ids of pipelines.
+ * Resource type of pipeline permissions. Resource refs are pipeline ids.
  *
  * @public
  */
 export const RESOURCE_TYPE_PROMOTIONS_PIPELINE = 'promotions-pipeline';
 
 /**
- * Type of resource of the permissions about one stage. Its references are made
- * by {@link stageResourceRef}.
+ * Resource type of stage permissions. Use {@link stageResourceRef} to build
+ * resource refs.
  *
  * @public
  */
 export const RESOURCE_TYPE_PROMOTIONS_STAGE = 'promotions-stage';
 
 /**
- * Reference of a stage, for `usePermission` and the permissions service.
+ * Returns the resource ref of a stage, for `usePermission` and the permissions
+ * service.
  *
  * @public
  */
@@ -29,14 +29,22 @@ export function stageResourceRef(pipelineId: string, stage: string): string {
   return `${pipelineId}/${stage}`;
 }
 
-/** See a pipeline and all that belongs to it. @public */
+/**
+ * Read a pipeline and its data.
+ *
+ * @public
+ */
 export const pipelineReadPermission = createPermission({
   name: 'promotions.pipeline.read',
   attributes: { action: 'read' },
   resourceType: RESOURCE_TYPE_PROMOTIONS_PIPELINE,
 });
 
-/** Have the document of a pipeline read anew. @public */
+/**
+ * Reload the document of a pipeline.
+ *
+ * @public
+ */
 export const pipelineRefreshPermission = createPermission({
   name: 'promotions.pipeline.refresh',
   attributes: { action: 'update' },
@@ -64,7 +72,11 @@ export const promotionAbortPermission = createPermission({
   resourceType: RESOURCE_TYPE_PROMOTIONS_STAGE,
 });
 
-/** Clear freight for a stage, past upstream and soak. @public */
+/**
+ * Clear freight for a stage, skipping the upstream and soak requirements.
+ *
+ * @public
+ */
 export const freightApprovePermission = createPermission({
   name: 'promotions.freight.approve',
   attributes: { action: 'update' },
@@ -72,8 +84,8 @@ export const freightApprovePermission = createPermission({
 });
 
 /**
- * Reject freight for a stage, and take that back. For the whole pipeline it is
- * needed in every stage.
+ * Reject freight for a stage, and withdraw rejections. Rejecting for the whole
+ * pipeline requires it in every stage.
  *
  * @public
  */
@@ -84,8 +96,8 @@ export const freightRejectPermission = createPermission({
 });
 
 /**
- * See a stage: its card, what it runs, and all that is said about it. Who may
- * see the pipeline but not the stage does not learn what happens there.
+ * Read a stage, its current freight and its activity. Without it, the stage is
+ * hidden even from users who can read the pipeline.
  *
  * @public
  */
@@ -96,8 +108,8 @@ export const stageReadPermission = createPermission({
 });
 
 /**
- * Decide about approval gates of a stage, as far as the gates name one. It is
- * not clearing: that is {@link freightApprovePermission}.
+ * Approve or reject at the approval gates of a stage, subject to their list of
+ * approvers. Clearing requires {@link freightApprovePermission} instead.
  *
  * @public
  */
@@ -107,7 +119,11 @@ export const gateApprovePermission = createPermission({
   resourceType: RESOURCE_TYPE_PROMOTIONS_STAGE,
 });
 
-/** Break glass: pass over gates and freezes of a stage. @public */
+/**
+ * Override the gates and freezes of a stage.
+ *
+ * @public
+ */
 export const gateOverridePermission = createPermission({
   name: 'promotions.gate.override',
   attributes: { action: 'update' },
@@ -121,27 +137,39 @@ export const conditionReportPermission = createPermission({
   resourceType: RESOURCE_TYPE_PROMOTIONS_STAGE,
 });
 
-/** See, make, change and end freezes. @public */
+/**
+ * Read, create, update and end freezes.
+ *
+ * @public
+ */
 export const freezeManagePermission = createPermission({
   name: 'promotions.freeze.manage',
   attributes: { action: 'update' },
 });
 
-/** See, make, change and delete policies. @public */
+/**
+ * Read, create, update and delete policies.
+ *
+ * @public
+ */
 export const policyManagePermission = createPermission({
   name: 'promotions.policy.manage',
   attributes: { action: 'update' },
 });
 
-/** See, make, change and delete environments. @public */
+/**
+ * Read, create, update and delete environments.
+ *
+ * @public
+ */
 export const environmentManagePermission = createPermission({
   name: 'promotions.environment.manage',
   attributes: { action: 'update' },
 });
 
 /**
- * See, publish, assign and roll out pipeline templates. It counts only together
- * with {@link policyManagePermission}.
+ * Read, publish, assign and roll out pipeline templates. Also requires
+ * {@link policyManagePermission}.
  *
  * @public
  */
@@ -150,7 +178,11 @@ export const templateManagePermission = createPermission({
   attributes: { action: 'update' },
 });
 
-/** Set and lift what keeps a policy from promoting into a stage. @public */
+/**
+ * Set and lift holds, which stop automatic promotion into a stage.
+ *
+ * @public
+ */
 export const holdManagePermission = createPermission({
   name: 'promotions.hold.manage',
   attributes: { action: 'update' },
@@ -187,7 +219,11 @@ export const stagePermissions: StagePermission[] = [
   conditionReportPermission,
 ];
 
-/** About this Backstage as a whole. @public */
+/**
+ * Permissions that apply to the whole Backstage instance.
+ *
+ * @public
+ */
 export const administrationPermissions: BasicPermission[] = [
   freezeManagePermission,
   policyManagePermission,

@@ -23,17 +23,17 @@ const WITH_HASH = /^(?:(.+)@)?(?:sha\d+|blake3):(.*)$/;
 const IMAGE = /^(.+?)(?::([\w][\w.-]*))?$/;
 
 /**
- * What somebody has pasted to find freight in all pipelines.
+ * A parsed search query for finding freight across pipelines.
  *
  * @public
  */
 export class VersionSearch {
-  /** An artifact is found if it has one of these terms. */
+  /** An artifact matches if it has one of these terms. */
   readonly terms: string[] = [];
-  /** It is also found if one of its terms begins with one of these. */
+  /** An artifact also matches if one of its terms has one of these prefixes. */
   readonly prefixes: string[] = [];
 
-  /** @throws InputError for what cannot name a version */
+  /** @throws InputError if the text cannot identify a version */
   constructor(pasted: string) {
     const text = pasted
       .toLowerCase()
@@ -46,13 +46,13 @@ export class VersionSearch {
       );
     }
     if (/^https?:\/\//.test(text)) {
-      this.#address(text);
+      this.#parseUrl(text);
     } else {
-      this.#name(text);
+      this.#parseName(text);
     }
   }
 
-  /** The artifacts of the freight that are searched for. */
+  /** Returns the artifacts of the freight that match. */
   foundIn({ artifacts }: Pick<Freight, 'artifacts'>): Artifact[] {
     return artifacts.filter(artifact =>
       artifactTerms(artifact).some(
@@ -67,7 +67,10 @@ export class VersionSearch {
     return this.foundIn(freight).length > 0;
   }
 
-  /** Whether freight is found, or has a found image of `all` under another name. */
+  /**
+   * Returns a predicate for freight that matches, or that contains a matching
+   * image from `all` under another name.
+   */
   taints(
     all: ReadonlyArray<Pick<Freight, 'artifacts'>>,
   ): (freight: Pick<Freight, 'artifacts'>) => boolean {
@@ -81,7 +84,7 @@ export class VersionSearch {
       );
   }
 
-  #address(url: string): void {
+  #parseUrl(url: string): void {
     const hash = (COMMIT_PAGE.exec(url) ??
       /sha256[:-]([0-9a-f]{64})/.exec(url))?.[1];
     const request = REQUEST_PAGE.exec(url);
@@ -94,12 +97,12 @@ export class VersionSearch {
       this.#version(tag.replaceAll('%2f', '/').replaceAll('%2b', '+'));
     } else {
       throw new InputError(
-        'This address names no commit, change request, tag or digest. Paste the address of one of them, or an image without https://.',
+        'This URL is not for a commit, change request, tag or digest. Paste one of those, or an image name without https://.',
       );
     }
   }
 
-  #name(text: string): void {
+  #parseName(text: string): void {
     this.#version(text);
     const request = REQUEST.exec(text);
     const [, pointer, hash] = WITH_HASH.exec(text) ?? [];
@@ -109,7 +112,7 @@ export class VersionSearch {
       this.#request(request);
     } else if (hash !== undefined) {
       this.#hash(hash);
-      // The tag counts only for images whose digest is not known.
+      // The tag is used only for images without a known digest.
       if (pointer && tag) {
         this.terms.push(term('image', image, tag, NONE));
       }
@@ -136,7 +139,7 @@ export class VersionSearch {
       );
     }
     this.prefixes.push(hashTerm(hash));
-    // Tags hold commits cut short.
+    // Tags can contain abbreviated commit hashes.
     for (let end = MIN_HASH; end < Math.min(hash.length, 40); end++) {
       this.terms.push(hashTerm(hash.slice(0, end)));
     }

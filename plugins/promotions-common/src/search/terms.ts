@@ -4,20 +4,31 @@ import { plainVersion, withoutBuild } from '../freight/revision';
 import { Artifact, ImageArtifact } from '../model';
 
 /*
- * Terms are stored. Who changes their form has to set `freight.has_terms` to
- * false in a migration.
+ * Terms are stored. Changing their format requires a migration that sets
+ * `freight.has_terms` to false.
  */
 
-/** Stays below what PostgreSQL takes into an index, whatever the characters. */
+/**
+ * Stays below PostgreSQL's index entry limit, even with multibyte characters.
+ */
 const MAX_TERM = 700;
 
-/** An image is found by so many of the last parts of its name, and by all. */
+/**
+ * An image is indexed by its full name and by up to this many trailing
+ * segments.
+ */
 const MAX_PARTS = 3;
 
-/** As in `sha-1a2b3c4` and `1.2.0-4-g1a2b3c4`. Digits alone may be a date. */
+/**
+ * Matches `sha-1a2b3c4` and `1.2.0-4-g1a2b3c4`, but not digits only, which may
+ * be a date.
+ */
 const HASH_IN_TAG = /(?:^|[-_.+])g?((?=\d*[a-f])[0-9a-f]{7,40})(?=$|[-_.+])/g;
 
-/** Words with a space after each, so that fewer words are a prefix of more. */
+/**
+ * Each word is followed by a space, so that prefix matches end at word
+ * boundaries.
+ */
 export function term(
   kind: 'version' | 'image' | 'request',
   ...words: string[]
@@ -29,10 +40,14 @@ export function hashTerm(hash: string): string {
   return `hash ${hash.replace(/^.*:/, '')}`.toLowerCase();
 }
 
-/** In place of a tag or digest that an image does not have. */
+/** Placeholder for a missing tag or digest. */
 export const NONE = '-';
 
-/** All that a search over the fleet finds an artifact by. @public */
+/**
+ * Returns the search terms of an artifact.
+ *
+ * @public
+ */
 export function artifactTerms(artifact: Artifact): string[] {
   const whole = wholeHash(artifact);
   const names = artifactRevisions(artifact).filter(name => name !== whole);
@@ -78,7 +93,7 @@ function repositoryTerms(artifact: Artifact): string[] {
     : [];
 }
 
-/** Name and owner: what the addresses for cloning and for browsing share. */
+/** Returns the repository name and owner, which clone and web URLs share. */
 export function repositoryWords(address: string): string[] {
   return address
     .replace(/\.git\/?$/, '')
@@ -92,7 +107,7 @@ export function hasRegistry(image: string): boolean {
   return /^(?:localhost|[^/.:]*[.:][^/]*)\//.test(image);
 }
 
-/** `docker.io/library/nginx` for `nginx`. */
+/** Returns `docker.io/library/nginx` for `nginx`. */
 export function fullImageName(image: string): string {
   const name = image.toLowerCase().replace(/^(?:index\.)?docker\.io\//, '');
   if (hasRegistry(name)) {
@@ -101,7 +116,7 @@ export function fullImageName(image: string): string {
   return `docker.io/${name.includes('/') ? '' : 'library/'}${name}`;
 }
 
-/** Digests decide where both are known, since a tag may move. */
+/** Compares digests if both are known, because tags can move. */
 export function isSameImage(a: ImageArtifact, b: ImageArtifact): boolean {
   return a.digest && b.digest
     ? a.digest === b.digest

@@ -10,31 +10,47 @@ import {
   TimelineEntry,
 } from '../model';
 
-/** A promotion that is to be made, with all that it keeps. @public */
+/**
+ * A promotion to be created, with its plan and steps.
+ *
+ * @public
+ */
 export interface NewPromotion {
   promotion: Promotion;
   plan: PromotionPlan;
   steps: StepRecord[];
-  /** Who asks again with the same key gets this promotion. */
+  /** A repeated request with the same key returns this promotion. */
   idempotencyKey?: string;
 }
 
-/** A task that is to be run, with all that it keeps. @public */
+/**
+ * A task to be created, with its plan and steps.
+ *
+ * @public
+ */
 export interface NewTask {
   task: StageTask;
   plan: TaskPlan;
   steps: StepRecord[];
 }
 
-/** What came of a deployment event; it is not looked at again. @public */
+/**
+ * The result of processing a deployment event.
+ *
+ * @public
+ */
 export interface SettledEvent {
   sender: string;
   id: string;
-  /** One sentence. */
+  /** Human-readable result. */
   message: string;
 }
 
-/** Freight was in a stage until other freight took its place. @public */
+/**
+ * A stay of freight in a stage that ended when other freight replaced it.
+ *
+ * @public
+ */
 export interface EndedStay {
   stage: string;
   origin: string;
@@ -45,17 +61,21 @@ export interface EndedStay {
   healthChecks?: ConditionWatch[];
 }
 
-/** A condition took another status. @public */
+/**
+ * A change of a condition's status.
+ *
+ * @public
+ */
 export interface NewTransition {
-  /** The status before; absent for a condition that is new. */
+  /** The previous status. Absent for a new condition. */
   from?: string;
-  /** As it was from then on. */
+  /** The condition after the change. */
   condition: Condition;
 }
 
 /**
- * What has happened to a snapshot since it was read, as far as it is stored and
- * never read by a decision.
+ * Records added to a snapshot since it was read. They are stored, but decisions
+ * never read them.
  *
  * @public
  */
@@ -93,7 +113,11 @@ export function append<S extends PipelineSnapshot, K extends keyof Appended>(
   };
 }
 
-/** Adds to the timeline. @public */
+/**
+ * Appends timeline entries.
+ *
+ * @public
+ */
 export function tell<S extends PipelineSnapshot>(
   snapshot: S,
   ...entries: Appended['timeline']

@@ -9,7 +9,11 @@ export function conditionKey(
   return JSON.stringify([condition.stage, condition.target, condition.type]);
 }
 
-/** What is known of the same: by stage, target and type. @public */
+/**
+ * Finds a condition by stage, target and type.
+ *
+ * @public
+ */
 export function findCondition(
   { conditions }: Pick<PipelineSnapshot, 'conditions'>,
   about: Pick<Condition, 'stage' | 'target' | 'type'>,
@@ -19,8 +23,8 @@ export function findCondition(
 }
 
 /**
- * The condition as it is written once it has expired: `Unknown` since that
- * instant. Undefined where it counts as it is.
+ * Returns the `Unknown` condition to store for an expired condition, or
+ * undefined if it has not expired.
  *
  * @public
  */
@@ -37,9 +41,9 @@ export function expiredCondition(
 }
 
 /**
- * Takes in what is reported, one after the other. While the status stays what
- * it was, so does the instant of its last change; each change is kept. One that
- * had expired by then was `Unknown` in between.
+ * Applies reported conditions in order, and records each transition.
+ * `lastTransitionAt` changes only with the status. A condition that had expired
+ * first transitions to `Unknown`.
  *
  * @public
  */

@@ -9,10 +9,7 @@ import {
 import { compareInstants } from '../time/instant';
 import { put } from './lists';
 
-/*
- * What is kept of a place, by its key: a fact of the same key takes the place
- * of the one before.
- */
+/* Keyed state. A new entry replaces the previous one with the same key. */
 
 /** @internal */
 export function checkKey(
@@ -28,7 +25,11 @@ function holdKey({ stage, origin }: HoldKey): string {
   return JSON.stringify([stage, origin]);
 }
 
-/** What somebody said about one gate, for one freight and one stage. @public */
+/**
+ * Identifies one user's decision at one gate, for one freight and one stage.
+ *
+ * @public
+ */
 export type ApprovalKey = Pick<Approval, 'stage' | 'freight' | 'gate' | 'by'>;
 
 /** @public */
@@ -37,7 +38,11 @@ export function approvalKey(approval: ApprovalKey): string {
   return JSON.stringify([stage, freight, gate, by]);
 }
 
-/** Keeps policies from promoting an origin's freight into a stage. @public */
+/**
+ * Adds or replaces holds.
+ *
+ * @public
+ */
 export function withHolds<S extends PipelineSnapshot>(
   snapshot: S,
   holds: readonly Hold[],
@@ -55,7 +60,11 @@ export function withoutHold<S extends PipelineSnapshot>(
   return { ...snapshot, holds };
 }
 
-/** The latest decision of a person about a gate stands. @public */
+/**
+ * Adds an approval, replacing the user's earlier decision at the gate.
+ *
+ * @public
+ */
 export function withApproval<S extends PipelineSnapshot>(
   snapshot: S,
   approval: Approval,
@@ -78,7 +87,11 @@ export function withoutApproval<S extends PipelineSnapshot>(
   };
 }
 
-/** Passes over gates and freezes. @public */
+/**
+ * Adds overrides.
+ *
+ * @public
+ */
 export function withOverrides<S extends PipelineSnapshot>(
   snapshot: S,
   overrides: readonly Override[],
@@ -95,7 +108,11 @@ export function withoutOverride<S extends PipelineSnapshot>(
   return { ...snapshot, overrides };
 }
 
-/** What external systems are asked, or have answered. @public */
+/**
+ * Adds or replaces the results of `check` gates.
+ *
+ * @public
+ */
 export function withChecks<S extends PipelineSnapshot>(
   snapshot: S,
   checks: readonly CheckAnswer[],
@@ -104,8 +121,8 @@ export function withChecks<S extends PipelineSnapshot>(
 }
 
 /**
- * What was reported about targets: what is older than what is known changes
- * nothing. Of two reports of one instant the later one counts.
+ * Applies target reports, ignoring those older than the stored state. For equal
+ * timestamps, the later report wins.
  *
  * @public
  */

@@ -7,7 +7,11 @@ import {
   Rejection,
 } from '../model';
 
-/** One freight, and one stage. @public */
+/**
+ * Identifies one freight in one stage.
+ *
+ * @public
+ */
 export interface FreightInStage {
   stage: string;
   freight: string;
@@ -35,7 +39,11 @@ function changeStatus<S extends PipelineSnapshot>(
   }));
 }
 
-/** Artifacts never change. @public */
+/**
+ * Updates the mutable fields of freight.
+ *
+ * @public
+ */
 export function changeFreight<S extends PipelineSnapshot>(
   snapshot: S,
   id: string,
@@ -44,7 +52,11 @@ export function changeFreight<S extends PipelineSnapshot>(
   return change(snapshot, id, one => ({ ...one, ...update }));
 }
 
-/** Lets freight into a stage past upstream and soak. @public */
+/**
+ * Clears freight for a stage, skipping the upstream and soak requirements.
+ *
+ * @public
+ */
 export function withClearing<S extends PipelineSnapshot>(
   snapshot: S,
   { stage, freight }: FreightInStage,
@@ -66,7 +78,11 @@ export function withoutClearing<S extends PipelineSnapshot>(
   });
 }
 
-/** Keeps freight out of one stage, or out of all. @public */
+/**
+ * Rejects freight for one stage or the whole pipeline.
+ *
+ * @public
+ */
 export function withRejection<S extends PipelineSnapshot>(
   snapshot: S,
   freight: string,

@@ -1,7 +1,7 @@
 /*
- * What can happen to a pipeline: each function gives the snapshot as it is
- * afterwards. This is the only place that says what a change means; whoever
- * stores a pipeline writes the difference between two snapshots.
+ * State transitions of a pipeline. Each function returns the updated snapshot.
+ * All changes are defined here; the store only persists the difference between
+ * two snapshots.
  */
 export * from './appended';
 export * from './conditions';

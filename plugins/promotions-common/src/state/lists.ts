@@ -1,6 +1,5 @@
 /**
- * The list with the items in place of those that have the same key; what is new
- * comes last.
+ * Replaces list items by key, and appends new ones.
  *
  * @internal
  */
@@ -19,7 +18,11 @@ export function put<T>(
   return [...byKey.values()];
 }
 
-/** What an update leaves undefined stays as it was. @internal */
+/**
+ * Applies partial updates by id, ignoring undefined fields.
+ *
+ * @internal
+ */
 export function updateEach<T extends { id: string }>(
   items: T[],
   updates: ReadonlyArray<Partial<T> & { id: string }>,

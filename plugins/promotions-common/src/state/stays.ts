@@ -11,11 +11,15 @@ import { compareInstants } from '../time/instant';
 import { append, EndedStay } from './appended';
 import { hasReturned } from './rollbacks';
 
-/** Freight that enters a stage. @public */
+/**
+ * Freight that enters a stage.
+ *
+ * @public
+ */
 export interface Entry extends CurrentFreight {
-  /** It only passes a control-flow stage: what is there stays. */
+  /** Set for a control-flow stage, where existing freight is not replaced. */
   passing?: boolean;
-  /** What the stage shows is newer, and goes on being shown. */
+  /** Set if the stage's current freight is newer and stays current. */
   older?: boolean;
 }
 
@@ -26,11 +30,15 @@ export interface Verified {
   at: string;
   /** The environment that the freight was deployed to. */
   environment?: string;
-  /** Whether it was shown to have reached that environment. */
+  /** Whether the deployment to that environment was confirmed. */
   deployed?: boolean;
 }
 
-/** Freight that has been nowhere yet. @public */
+/**
+ * Returns the status of freight that has not entered any stage.
+ *
+ * @public
+ */
 export function emptyFreightStatus(): FreightStatus {
   return { currentlyIn: {}, verifiedIn: {}, clearedFor: {}, rejections: [] };
 }
@@ -115,7 +123,10 @@ class StaysInStages {
     });
   }
 
-  /** All that is there, since what only passed is there as well. */
+  /**
+   * Ends the stays of all freight from the origin, including freight that only
+   * passed through.
+   */
   #leave(stage: string, origin: string, at: string) {
     const current = this.#current.get(keyOf(stage, origin));
     for (const one of [...this.#freight.values()]) {
@@ -133,7 +144,7 @@ class StaysInStages {
         });
         this.#edit(one.id, status => {
           delete status.currentlyIn[stage];
-          this.#note(stage, one.id, status, {
+          this.#recordStay(stage, one.id, status, {
             stayedMs: Date.parse(leftAt) - Date.parse(since),
             leftAt,
           });
@@ -142,7 +153,7 @@ class StaysInStages {
     }
   }
 
-  #note(
+  #recordStay(
     stage: string,
     freight: string,
     status: FreightStatus,
@@ -182,9 +193,10 @@ class StaysInStages {
 }
 
 /**
- * Freight that is new, enters stages and so makes others leave, and is verified
- * in them. Freight that is there already stays as it is. Verified freight has
- * soaked as long as its longest stay, also where that was before.
+ * Adds new freight, moves freight into stages (replacing what was there), and
+ * marks freight as verified. Freight that is already present is unchanged. The
+ * soak time of verified freight is its longest stay, including stays before the
+ * verification.
  *
  * @public
  */
@@ -207,8 +219,7 @@ export function moveFreight<S extends PipelineSnapshot>(
 }
 
 /**
- * Sets what is watched while the freight is what the stage runs, in place of
- * what was.
+ * Replaces the health checks of a stage's current freight.
  *
  * @public
  */
@@ -227,7 +238,7 @@ export function withHealthChecks<S extends PipelineSnapshot>(
   };
 }
 
-/** That nothing is watched is not kept. */
+/** Omits an empty list of health checks. */
 function watched({ healthChecks, ...entry }: CurrentFreight): CurrentFreight {
   return { ...entry, ...(healthChecks?.length && { healthChecks }) };
 }

@@ -11,7 +11,11 @@ import { append, NewPromotion, NewTask, SettledEvent } from './appended';
 import { withRollbackMarks } from './rollbacks';
 import { put, updateEach } from './lists';
 
-/** What an update leaves out, or undefined, stays as it was. @public */
+/**
+ * A partial update. Omitted and undefined fields are unchanged.
+ *
+ * @public
+ */
 export type PromotionUpdate = Pick<Promotion, 'id'> &
   Partial<
     Pick<
@@ -26,7 +30,7 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
       | 'desiredState'
     >
   > & {
-    /** Names of the locks that it takes with its start. */
+    /** Names of the locks that the promotion acquires when it starts. */
     locks?: string[];
   };
 
@@ -39,7 +43,11 @@ export type TaskUpdate = Pick<StageTask, 'id'> &
     >
   >;
 
-/** Whether a promotion does not change any more. @public */
+/**
+ * Whether a promotion is in a terminal phase.
+ *
+ * @public
+ */
 export function hasPromotionEnded({ phase }: Pick<Promotion, 'phase'>) {
   return phase !== 'Pending' && phase !== 'Running';
 }
@@ -65,9 +73,9 @@ export function withNewPromotions<S extends PipelineSnapshot>(
 }
 
 /**
- * A promotion that has ended never changes. What starts takes its locks, what
- * ends releases them, and the overrides that came with it. A rollback marks the
- * freight that it leaves when it starts.
+ * Applies updates to promotions that have not ended. A starting promotion
+ * acquires its locks, and a starting rollback marks the freight that it
+ * replaces. An ending promotion releases its locks and removes its overrides.
  *
  * @public
  */
@@ -130,7 +138,11 @@ function locksAfter(
     : [...locks, ...taken].filter(({ promotionId }) => !ended.has(promotionId));
 }
 
-/** By id: made, or replaced. @public */
+/**
+ * Adds or replaces runs by id.
+ *
+ * @public
+ */
 export function withRuns<S extends PipelineSnapshot>(
   snapshot: S,
   runs: readonly StageRun[],
@@ -157,7 +169,11 @@ export function withNewTasks<S extends PipelineSnapshot>(
       );
 }
 
-/** A task that has ended never changes. @public */
+/**
+ * Applies updates to tasks that have not ended.
+ *
+ * @public
+ */
 export function withTaskUpdates<S extends PipelineSnapshot>(
   snapshot: S,
   updates: readonly TaskUpdate[],
@@ -167,7 +183,11 @@ export function withTaskUpdates<S extends PipelineSnapshot>(
     : { ...snapshot, tasks: updateEach(snapshot.tasks, updates, isUnfinished) };
 }
 
-/** A pass has looked at the events. @public */
+/**
+ * Removes processed events from the pending list, and records their results.
+ *
+ * @public
+ */
 export function withSettledEvents<S extends PipelineSnapshot>(
   snapshot: S,
   settled: SettledEvent[],

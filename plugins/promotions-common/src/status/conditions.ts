@@ -1,23 +1,35 @@
 import { Condition } from '../model';
 
-/** Where `True` is the bad news. */
+/** Condition types for which `True` is bad. */
 const ADVERSE = new Set(['Drifted']);
-/** Where neither is. */
+/** Condition types for which no status is good or bad. */
 const PLAIN = new Set(['PullRequestOpen']);
 
-/** Whether a condition tells of a policy that takes its stage back. @public */
+/**
+ * Whether a condition reports an automatic rollback.
+ *
+ * @public
+ */
 export function isRollback({ type }: Pick<Condition, 'type'>): boolean {
   return type === 'RolledBack' || type.startsWith('RolledBack:');
 }
 
-/** Whether it tells of a rollback that is not over. @public */
+/**
+ * Whether a condition reports a rollback that is still in effect.
+ *
+ * @public
+ */
 export function isPresentRollback(
   condition: Pick<Condition, 'type' | 'reason'>,
 ): boolean {
   return isRollback(condition) && condition.reason !== 'Over';
 }
 
-/** The status that is good news, if there is one. @public */
+/**
+ * Returns the healthy status of a condition type, if it has one.
+ *
+ * @public
+ */
 export function goodStatus(
   condition: Pick<Condition, 'type'>,
 ): 'True' | 'False' | undefined {
@@ -27,7 +39,11 @@ export function goodStatus(
   return ADVERSE.has(condition.type) ? 'False' : 'True';
 }
 
-/** Whether something that should hold does not. @public */
+/**
+ * Whether a condition that should be `True` is `False`.
+ *
+ * @public
+ */
 export function isFailing(
   condition: Pick<Condition, 'type' | 'status'>,
 ): boolean {

@@ -4,7 +4,11 @@ import { Condition, Promotion, StageRun } from '../model';
 import { isFailing, isPresentRollback } from './conditions';
 import { StageStatus } from './statuses';
 
-/** What the state of a stage follows from. @public */
+/**
+ * The fields that determine the state of a stage.
+ *
+ * @public
+ */
 export type StageFacts = Pick<
   BoardStage,
   | 'conditions'
@@ -32,8 +36,8 @@ const PRESENT: Record<Phase, StageStatus> = {
 };
 
 /**
- * The one state of a stage: the worst that is true. What goes on now comes before
- * what it is about to replace.
+ * Returns the most severe state of a stage, with a message. A running promotion
+ * takes precedence over the state of the freight that it replaces.
  *
  * @public
  */
@@ -61,7 +65,7 @@ export function stageState(stage: StageFacts): [StageStatus, string?] {
   return worstNews(stage) ?? [isVerified(run) ? 'verified' : 'running'];
 }
 
-/** What went wrong after the release had ended well. */
+/** Finds problems that arose after a successful release. */
 function worstNews(stage: StageFacts): [StageStatus, string?] | undefined {
   const bad = unhealthyCondition(stage);
   if (bad) {
@@ -71,7 +75,7 @@ function worstNews(stage: StageFacts): [StageStatus, string?] | undefined {
   if (drifted) {
     return ['drifted', drifted.state?.message];
   }
-  // Something else may have been promoted since.
+  // Other freight may have been promoted since.
   const [rollback] = stage.lastPromotion?.rollbackOf
     ? stage.conditions.filter(isPresentRollback)
     : [];
@@ -94,11 +98,15 @@ export function failedPromotion(stage: StageFacts): Promotion | undefined {
     : last;
 }
 
-/** The first condition by which what the stage runs is not healthy. @public */
+/**
+ * Returns the first failing health condition of the stage's current freight.
+ *
+ * @public
+ */
 export function unhealthyCondition(stage: StageFacts): Condition | undefined {
   return stage.conditions.find(
     condition =>
-      // Others are facts, as which phase a product is in.
+      // Other conditions are informational, such as a product's phase.
       (stage.healthy ?? [condition.type]).includes(condition.type) &&
       stage.current.some(
         ({ freight }) => (condition.freight ?? freight) === freight,
