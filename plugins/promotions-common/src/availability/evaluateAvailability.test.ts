@@ -158,7 +158,7 @@ describe('upstream', () => {
       { stages: ['dev'] },
       [],
       false,
-      'Not yet verified in dev.',
+      'Blocked until verified in dev.',
     ],
     [
       'any of two',
@@ -200,7 +200,7 @@ describe('upstream', () => {
       { stages: ['a'] },
       ['b', 'c'],
       false,
-      'Not yet verified in a.',
+      'Blocked until verified in a.',
     ],
     [
       'all, with one listed twice',

@@ -236,7 +236,7 @@ function upstreamMessage(
   if (count === 1) {
     return verified.length === 1
       ? `Verified in ${verified[0]}.`
-      : `Not yet verified in ${missing[0]}.`;
+      : `Blocked until verified in ${missing[0]}.`;
   }
   const share = `Verified in ${verified.length} of ${count} upstream stages`;
   if (verified.length >= required) {

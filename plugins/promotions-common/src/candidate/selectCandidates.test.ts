@@ -98,7 +98,8 @@ describe('the policy candidate', () => {
     ).toMatchObject({
       promote: null,
       reason: 'none',
-      message: 'alias-f3 is not ready for prod. Not yet verified in staging.',
+      message:
+        'alias-f3 is not ready for prod. Blocked until verified in staging.',
     });
   });
 
@@ -243,7 +244,7 @@ describe('the policy candidate', () => {
         promote: null,
         reason: 'none',
         message:
-          'alias-f2 is current in staging, but is not ready for prod. Not yet verified in staging.',
+          'alias-f2 is current in staging, but is not ready for prod. Blocked until verified in staging.',
       });
     });
 
@@ -391,7 +392,7 @@ describe('a candidate is skipped', () => {
       candidate: 'f1',
       reason: 'current',
       message:
-        'alias-f1 is already current in prod. alias-f3 is not ready for prod. Not yet verified in staging.',
+        'alias-f1 is already current in prod. alias-f3 is not ready for prod. Blocked until verified in staging.',
     });
   });
 

@@ -55,7 +55,8 @@ describe('suggestFreight', () => {
       freight: { id: 'f2' },
       decision: { freight: 'f2', verdict: 'Blocked' },
       current: false,
-      message: 'alias-f2 is not ready for prod. Not yet verified in staging.',
+      message:
+        'alias-f2 is not ready for prod. Blocked until verified in staging.',
     });
   });
 

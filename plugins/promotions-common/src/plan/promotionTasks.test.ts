@@ -13,8 +13,8 @@ import {
   withTask,
 } from './__testUtils__/tasks';
 
-describe('the promotion phase', () => {
-  it('is through when its tasks are, warnings included', () => {
+describe('the promotion tasks phase', () => {
+  it('passes when its tasks finish, even with warnings', () => {
     let { snapshot } = pass(both());
     for (const name of ['smoke', 'load', 'tag']) {
       snapshot = after(snapshot, name, 'Succeeded');
@@ -41,7 +41,7 @@ describe('the promotion phase', () => {
     ]);
   });
 
-  it('fails the run, and leaves the freight verified', () => {
+  it('fails the run but leaves the freight verified', () => {
     let { snapshot } = pass(both());
     for (const name of ['smoke', 'load']) {
       snapshot = after(snapshot, name, 'Succeeded');
@@ -68,7 +68,7 @@ describe('the promotion phase', () => {
     expect(statusOf(bad.snapshot, 'PromotionTasks')?.[0]).toBe('False');
   });
 
-  it('is the whole of it in a stage that verifies nothing', () => {
+  it('starts immediately in a stage without verification', () => {
     const { changes, snapshot } = pass(
       prodWith({ promotionTasks: [aTask('tag')] }),
     );
@@ -79,7 +79,7 @@ describe('the promotion phase', () => {
     expect(runIn(snapshot).verifyingSince).toBeUndefined();
   });
 
-  it('says nothing in a stage that has no such tasks', () => {
+  it('reports no condition in a stage without such tasks', () => {
     const { snapshot } = pass(
       prodWith({ verification: { tasks: [aTask('smoke')] } }),
     );
@@ -88,7 +88,7 @@ describe('the promotion phase', () => {
 });
 
 describe('newer freight in the stage', () => {
-  it('does not make good what had failed, though other tasks were under way', () => {
+  it('preserves a failure while other tasks were running', () => {
     const begun = after(pass(both()).snapshot, 'smoke', 'Failed');
     const onward = pass({
       ...begun,
@@ -104,7 +104,7 @@ describe('newer freight in the stage', () => {
     expect(hasRunFailed(old, begun.freight[0].status)).toBe(true);
   });
 
-  it('supersedes the run, whose tasks are needed no more', () => {
+  it('supersedes the run and cancels its tasks', () => {
     const begun = after(pass(both()).snapshot, 'smoke', 'Succeeded');
     const old = runIn(begun);
     const onward = pass({

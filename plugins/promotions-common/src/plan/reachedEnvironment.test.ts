@@ -34,13 +34,13 @@ const wrote = (environment = 'staging') => ({
 
 describe('freight has reached an environment', () => {
   it.each<[string, string[], Partial<PipelineSnapshot>, boolean]>([
-    ['by a write to its places', [], wrote(), true],
-    ['not by a write to another one', [], wrote('dev'), false],
+    ['by a write to its resources', [], wrote(), true],
+    ['not by a write to another environment', [], wrote('dev'), false],
     ['by a report for its target', [], reported('ci'), true],
     ['not by a report for another target', [], reported('ci', 'lab'), false],
     ['not because nothing changed', [], reported(undefined), false],
-    ['by a report of its sender', ['argo*'], reported('argocd', 'lab'), true],
-    ['not by one of another sender', ['argo*'], reported('ci'), false],
+    ['by a report from its sender', ['argo*'], reported('argocd', 'lab'), true],
+    ['not by a report from another sender', ['argo*'], reported('ci'), false],
     ['not by a write, if it has senders', ['argo*'], wrote(), false],
   ])('%s', (_, senders, facts, expected) => {
     const environmentReporters = { staging: { senders, targets: ['eu'] } };

@@ -30,8 +30,8 @@ import {
 } from './__testUtils__/tasks';
 import { rerunRun } from './reruns';
 
-describe('running it again', () => {
-  it('begins the verification anew, and what comes after it', () => {
+describe('rerunning', () => {
+  it('restarts verification and the later phases', () => {
     const again = rerun(failed(), 'verification');
     expect(runIn(again.snapshot)).toMatchObject({
       state: 'Progressing',
@@ -49,14 +49,14 @@ describe('running it again', () => {
     expect(changed(pass(again.snapshot, later(MINUTE)))).toEqual([]);
   });
 
-  it('verifies what had failed', () => {
+  it('can verify freight that had failed', () => {
     let { snapshot } = rerun(failed(), 'verification');
     snapshot = after(snapshot, 'smoke', 'Succeeded');
     const done = pass(withTask(snapshot, 'load', 'Succeeded'));
     expect(done.changes.verified).toHaveLength(1);
   });
 
-  it('does not verify twice: the first time stands', () => {
+  it('keeps the first verification', () => {
     let { snapshot } = rerun(through(), 'verification');
     expect(snapshot.freight[0].status.verifiedIn).toHaveProperty('prod');
     snapshot = after(snapshot, 'smoke', 'Succeeded');
@@ -70,7 +70,7 @@ describe('running it again', () => {
     ]);
   });
 
-  it('may be of the promotion tasks alone', () => {
+  it('can restart only the promotion tasks', () => {
     const again = rerun(through(), 'promotionTasks');
     expect(runIn(again.snapshot)).toMatchObject({
       state: 'Progressing',
@@ -84,7 +84,7 @@ describe('running it again', () => {
     ]);
   });
 
-  it('takes the tasks that the document declares now', () => {
+  it('uses the tasks of the current document', () => {
     const bad = failed();
     const mended = {
       ...bad,
@@ -97,7 +97,7 @@ describe('running it again', () => {
     ]);
   });
 
-  it('is told, with who did it', () => {
+  it('adds a timeline entry with the actor', () => {
     const snapshot = failed();
     expect(
       rerunRun({
@@ -123,17 +123,17 @@ describe('running it again', () => {
     run = runIn(snapshot),
   ) => canRerun({ snapshot, run, phase }).reason;
 
-  it('is possible for what has ended', () => {
+  it('is possible for a finished run', () => {
     expect(reasonAgainst(failed())).toBeUndefined();
     expect(reasonAgainst(through())).toBeUndefined();
     expect(reasonAgainst(through(), 'promotionTasks')).toBeUndefined();
   });
 
-  it('is refused while tasks are under way', () => {
+  it('is refused while tasks are running', () => {
     expect(reasonAgainst(pass(both()).snapshot)).toContain('still running');
   });
 
-  it('is refused before the deployment is through', () => {
+  it('is refused until the deployment has succeeded', () => {
     const stage = promotedStage('prod');
     const waiting = pass({
       ...both(),
@@ -147,7 +147,7 @@ describe('running it again', () => {
     expect(reasonAgainst(bad)).toContain('deployment failed');
   });
 
-  it('is refused for what the stage does not run any more', () => {
+  it('is refused for freight that is no longer current', () => {
     const bad = failed();
     const run = runIn(bad);
     const onward = pass({
@@ -160,13 +160,13 @@ describe('running it again', () => {
     );
   });
 
-  it('is refused for promotion tasks of what is not verified', () => {
+  it('is refused for promotion tasks before verification has passed', () => {
     expect(reasonAgainst(failed(), 'promotionTasks')).toContain(
-      'verification has not succeeded',
+      'Verification has not succeeded',
     );
   });
 
-  it('is refused where there is nothing to run', () => {
+  it('is refused if there are no tasks', () => {
     const { snapshot } = pass(prodWith({}));
     expect(reasonAgainst(snapshot)).toBe('prod has no verification.');
     expect(reasonAgainst(snapshot, 'promotionTasks')).toBe(
@@ -174,15 +174,15 @@ describe('running it again', () => {
     );
   });
 
-  it('is refused in a stage that is gone', () => {
+  it('is refused in a removed stage', () => {
     const bad = failed();
     const gone = { ...bad, pipeline: { ...bad.pipeline, stages: [] } };
-    expect(reasonAgainst(gone)).toContain('no longer has a stage prod');
+    expect(reasonAgainst(gone)).toContain('Stage prod no longer exists');
   });
 });
 
 describe('aborting', () => {
-  it('ends the tasks under way, the phase and the run', () => {
+  it('cancels running tasks and fails the phase and the run', () => {
     const begun = after(pass(both()).snapshot, 'smoke', 'Succeeded');
     const { changes, snapshot } = abort(begun);
     expect(tasksIn(snapshot)).toEqual({
@@ -211,7 +211,7 @@ describe('aborting', () => {
     expect(changed(pass(snapshot))).toEqual([]);
   });
 
-  it('leaves freight verified whose promotion tasks it ends', () => {
+  it('promotion tasks leaves the freight verified', () => {
     let { snapshot } = pass(both());
     for (const name of ['smoke', 'load']) {
       snapshot = after(snapshot, name, 'Succeeded');
@@ -225,17 +225,17 @@ describe('aborting', () => {
     expect(ended.freight[0].status.verifiedIn).toHaveProperty('prod');
   });
 
-  it('can be followed by running it again', () => {
+  it('can be followed by a rerun', () => {
     const again = rerun(abort(pass(both()).snapshot).snapshot, 'verification');
     expect(runIn(again.snapshot)).toMatchObject({ state: 'Progressing' });
     expect(runIn(again.snapshot).abortedBy).toBeUndefined();
   });
 
-  it('is possible only while tasks are under way', () => {
+  it('is possible only while tasks are running', () => {
     const reason = (snapshot: PipelineSnapshot) =>
       canAbort({ snapshot, run: runIn(snapshot) }).reason;
     expect(reason(pass(both()).snapshot)).toBeUndefined();
-    expect(reason(failed())).toContain('it is Failed');
+    expect(reason(failed())).toContain('ended as Failed');
     expect(
       reason(
         pass({

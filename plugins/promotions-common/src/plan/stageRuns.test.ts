@@ -32,7 +32,7 @@ const tests = {
   verification: { failFast: true, tasks: [aTask('smoke'), aTask('load')] },
 };
 
-/** qa verifies f1 and prod f2, as both began to. */
+/** qa is verifying f1, and prod is verifying f2. */
 const two = (overrides: Partial<PipelineSnapshot> = {}) =>
   pass(
     aSnapshot([stageWithTasks('qa', tests), stageWithTasks('prod', tests)], {
@@ -45,7 +45,7 @@ const two = (overrides: Partial<PipelineSnapshot> = {}) =>
 const states = ({ runs: all }: PipelineSnapshot) =>
   all.map(({ stage, freight, state }) => [stage, freight, state]);
 
-/** What has become of the tasks of a stage. */
+/** The states of a stage's tasks. */
 const tasksOf = (stage: string, { tasks }: PipelineSnapshot) =>
   tasks.filter(task => task.stage === stage).map(({ state }) => state);
 
@@ -53,7 +53,7 @@ const taskId = (stage: string, name: string, { tasks }: PipelineSnapshot) =>
   tasks.find(task => task.stage === stage && task.name === name)!.id;
 
 describe('the run of one stage', () => {
-  it('goes on beside that of another', () => {
+  it('is independent of other stages', () => {
     const { snapshot } = two();
     expect(states(snapshot)).toEqual([
       ['qa', 'f1', 'Progressing'],
@@ -62,7 +62,7 @@ describe('the run of one stage', () => {
     expect(changed(pass(snapshot))).toEqual([]);
   });
 
-  it('is superseded alone, with its tasks', () => {
+  it('is superseded without affecting other stages', () => {
     const { snapshot } = two();
     const onward = pass({
       ...snapshot,
@@ -77,7 +77,7 @@ describe('the run of one stage', () => {
     expect(tasksOf('prod', onward)).toEqual(['Pending', 'Pending']);
   });
 
-  it('fails alone, with its tasks', () => {
+  it('fails without affecting other stages', () => {
     const { snapshot } = two();
     const id = taskId('prod', 'smoke', snapshot);
     const bad = pass({
@@ -90,7 +90,7 @@ describe('the run of one stage', () => {
     expect(tasksOf('qa', bad)).toEqual(['Pending', 'Pending']);
   });
 
-  it('hears of its own targets only, though others have targets of that name', () => {
+  it('ignores targets of the same name in other stages', () => {
     const { changes } = pass(
       aSnapshot(
         ['qa', 'prod'].map(name => promotedStage(name, { targets: ['eu'] })),
@@ -108,7 +108,7 @@ describe('the run of one stage', () => {
     ).toEqual(['qa']);
   });
 
-  it('goes on beside that of another origin', () => {
+  it('is independent of other origins', () => {
     const stage = promotedStage('prod', {
       freight: [aRequest({}, 'app'), aRequest({}, 'db')],
     });
@@ -126,13 +126,13 @@ describe('the run of one stage', () => {
   });
 });
 
-describe('a run that is superseded', () => {
+describe('a superseded run', () => {
   const gone = (snapshot: PipelineSnapshot) =>
     pass({ ...snapshot, pipeline: { ...snapshot.pipeline, stages: [] } })
       .snapshot;
 
   it.each(['Progressing', 'Unknown'] as const)(
-    'keeps no phase that is %s',
+    'deprecates a phase that is %s',
     state => {
       let { snapshot } = pass(both());
       for (const name of ['smoke', 'load']) {
@@ -143,7 +143,7 @@ describe('a run that is superseded', () => {
     },
   );
 
-  it('goes on in its round where it had no tasks yet', () => {
+  it('resumes in the same round if it had no tasks', () => {
     const stage = stageWithTasks('prod', tests, { targets: ['prod'] });
     const snapshot = aSnapshot([stage], {
       freight: [someFreight('f1')],
@@ -162,7 +162,7 @@ describe('a run that is superseded', () => {
     });
   });
 
-  it('is told to have failed where it does so once it goes on', () => {
+  it('reports a failure after it resumes', () => {
     const stage = promotedStage('prod', { targets: ['eu', 'us'] });
     const snapshot = aSnapshot([stage], {
       freight: [someFreight('f1')],
@@ -179,7 +179,7 @@ describe('a run that is superseded', () => {
   });
 });
 
-describe('what is told of a run', () => {
+describe('the timeline of a run', () => {
   const about = (snapshot: PipelineSnapshot) => ({
     at: NOW.toISOString(),
     actor: 'promotions',
@@ -196,7 +196,7 @@ describe('what is told of a run', () => {
       }),
     );
 
-  it('is that its freight is verified, once', () => {
+  it('reports verification once', () => {
     const { changes, snapshot } = begun({});
     const { data: _none, ...rest } = about(snapshot);
     expect(changes.timeline).toEqual([
@@ -214,7 +214,7 @@ describe('what is told of a run', () => {
     expect(kinds(again)).toEqual([]);
   });
 
-  it('is that it failed', () => {
+  it('reports a failure', () => {
     const { snapshot } = begun({ verification: { tasks: [aTask('smoke')] } });
     const bad = pass(withTask(snapshot, 'smoke', 'Failed', 'HTTP 500.'));
     expect(bad.changes.timeline).toEqual([
@@ -227,7 +227,7 @@ describe('what is told of a run', () => {
     ]);
   });
 
-  it('is what only warns, once, though it goes on', () => {
+  it('reports a warning once', () => {
     const { snapshot } = begun({
       verification: { tasks: [aTask('load', { blocking: false })] },
       promotionTasks: [aTask('tag')],
@@ -251,7 +251,7 @@ describe('what is told of a run', () => {
     expect(kinds(onward)).toEqual([]);
   });
 
-  it('names the promotion that brought the freight, as its tasks do', () => {
+  it('links tasks to the promotion', () => {
     const { changes } = begun(tests);
     expect(changes.tasksCreated.map(({ task }) => task.promotionId)).toEqual([
       'p9',
@@ -259,7 +259,7 @@ describe('what is told of a run', () => {
     ]);
   });
 
-  it('is nothing of what had ended', () => {
+  it('reports nothing more for a finished run', () => {
     expect(kinds(pass(through()))).toEqual([]);
   });
 });

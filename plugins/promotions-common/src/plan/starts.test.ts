@@ -39,13 +39,13 @@ const approval = (by: string, freight = 'f1'): Approval => ({
 const started = ({ changes }: ReturnType<typeof pass>) =>
   changes.promotionsUpdated.filter(({ phase }) => phase === 'Running');
 
-describe('a request that waits for people', () => {
+describe('a promotion that needs approval', () => {
   const requested = gated([release], {
     freight: [someFreight('f1')],
     promotions: [aPromotion('prod', 'f1', 'Pending', { requestedBy: ADA })],
   });
 
-  it('stays pending and says what it waits for', () => {
+  it('stays pending with a reason', () => {
     const { changes } = pass(requested);
     expect(started(pass(requested))).toEqual([]);
     expect(changes.promotionsUpdated).toMatchObject([
@@ -56,7 +56,7 @@ describe('a request that waits for people', () => {
     ]);
   });
 
-  it('starts once they have approved, with the decision that let it in', () => {
+  it('starts once approved, and stores that decision', () => {
     const approved = pass({ ...requested, approvals: [approval(RITA)] });
     expect(started(approved)).toEqual([
       expect.objectContaining({
@@ -71,13 +71,13 @@ describe('a request that waits for people', () => {
     expect(entry?.data?.decision).toEqual(started(approved)[0].decision);
   });
 
-  it('is decided for who asked: their own approval does not count', () => {
+  it("ignores the requester's own approval", () => {
     expect(started(pass({ ...requested, approvals: [approval(ADA)] }))).toEqual(
       [],
     );
   });
 
-  it('is looked at when an approval expires while it waits for something else', () => {
+  it('wakes when an approval expires during another wait', () => {
     const held = {
       lock: 'db',
       pipelineId: 'p2',
@@ -100,7 +100,7 @@ describe('a request that waits for people', () => {
     expect(expired.waits).toMatchObject([{ kind: 'approval' }]);
   });
 
-  it('is looked at again soon while nobody knows who may approve', () => {
+  it('retries soon while the approvers cannot be resolved', () => {
     const unavailable = 'The catalog does not answer.';
     const people = { owners: [], members: {}, unknownUsers: [], unavailable };
     const asks = (gate: Partial<ApprovalGate>) => ({
@@ -118,7 +118,7 @@ describe('a request that waits for people', () => {
     );
   });
 
-  it('lets the next one through', () => {
+  it('does not block the next one', () => {
     const both = pass({
       ...requested,
       freight: [someFreight('f1'), someFreight('f2')],
@@ -132,7 +132,7 @@ describe('a request that waits for people', () => {
   });
 });
 
-describe('a promotion whose stage asks for a lock', () => {
+describe('a promotion with a lock gate', () => {
   const two = (locks: Parameters<typeof aSnapshot>[1] = {}) =>
     aSnapshot(
       [
@@ -149,7 +149,7 @@ describe('a promotion whose stage asks for a lock', () => {
       },
     );
 
-  it('takes it with its start, so that one of two starts', () => {
+  it('takes the lock when it starts, so only one of two starts', () => {
     const once = pass(two());
     expect(started(once)).toEqual([
       expect.objectContaining({ id: 'promotion-eu-f1', locks: ['db'] }),
@@ -173,7 +173,7 @@ describe('a promotion whose stage asks for a lock', () => {
     expect(pass(once.snapshot).changes.promotionsUpdated).toEqual([]);
   });
 
-  it('starts both where the locks have different names', () => {
+  it('starts alongside one with a different lock', () => {
     const snapshot = two();
     snapshot.pipeline.stages[1].gates = [lock('queue')];
     expect(started(pass(snapshot)).map(({ locks }) => locks)).toEqual([
@@ -182,7 +182,7 @@ describe('a promotion whose stage asks for a lock', () => {
     ]);
   });
 
-  it('waits for a promotion of another pipeline that holds it', () => {
+  it('waits for a holder in another pipeline', () => {
     const held = {
       lock: 'db',
       pipelineId: 'p2',
@@ -222,7 +222,7 @@ describe('a promotion whose stage asks for a lock', () => {
     expect(once.snapshot.locks).toEqual([held]);
   });
 
-  it('takes the locks that policies ask for as well', () => {
+  it('also takes the locks of policies', () => {
     const snapshot = gated([lock()], {
       freight: [someFreight('f1')],
       promotions: [aPromotion('prod', 'f1', 'Pending')],
@@ -234,7 +234,7 @@ describe('a promotion whose stage asks for a lock', () => {
   });
 });
 
-it('a promotion does not start once its stage belongs to another environment', () => {
+it('a promotion does not start after its stage moved to another environment', () => {
   const requested = (environment?: string) => {
     const snapshot = gated([], {
       freight: [someFreight('f1')],
@@ -251,7 +251,9 @@ it('a promotion does not start once its stage belongs to another environment', (
     expect(started(planned)).toEqual([]);
     expect(planned.changes.promotionsUpdated).toMatchObject([
       {
-        message: expect.stringMatching(/^prod belongs to another environment/),
+        message: expect.stringMatching(
+          /^prod has moved to another environment/,
+        ),
       },
     ]);
   }

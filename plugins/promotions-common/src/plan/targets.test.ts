@@ -39,10 +39,10 @@ const world = (more: Partial<PipelineSnapshot>) =>
     ...more,
   });
 
-describe('a report that nobody understood', () => {
+describe('an unresolved report', () => {
   const reported = world({ left: [pushed()], targets: [said()] });
 
-  it('is asked about in the repository, and again a minute later', () => {
+  it('triggers a history lookup and a retry after a minute', () => {
     const { questions, changes, wakeAt } = pass(reported);
     expect(questions).toEqual([
       {
@@ -54,7 +54,7 @@ describe('a report that nobody understood', () => {
     expect(wakeAt).toBe(later(60_000).toISOString());
   });
 
-  it('verifies what it means, once the history is known', () => {
+  it('verifies its freight once the history is known', () => {
     const { questions, changes, snapshot } = pass({
       ...reported,
       histories: { [other]: [commit] },
@@ -70,7 +70,7 @@ describe('a report that nobody understood', () => {
     });
   });
 
-  it('is drift, told once, where the history holds nothing of it', () => {
+  it('is reported as drift once if the history has no promoted commit', () => {
     const { changes, snapshot } = pass({
       ...reported,
       histories: { [other]: [] },
@@ -82,7 +82,7 @@ describe('a report that nobody understood', () => {
     expect(questions).toEqual([]);
   });
 
-  it('is asked about also where it came before anything had been pushed', () => {
+  it('is also looked up if it arrived before the push', () => {
     const targets = [said({ drift: true })];
     expect(pass(world({ targets })).questions).toEqual([]);
     const { snapshot, questions } = pass(world({ targets, left: [pushed()] }));
@@ -92,7 +92,7 @@ describe('a report that nobody understood', () => {
     ).toEqual([said({ freight: 'f1' })]);
   });
 
-  it('is understood once the freight is known that it names', () => {
+  it('resolves once its freight exists', () => {
     const freight = someFreight('f1', {
       artifacts: [{ kind: 'generic', name: 'app', version: '2.0.0' }],
     });
@@ -102,14 +102,14 @@ describe('a report that nobody understood', () => {
     ).toEqual([{ ...early, freight: 'f1', drift: false }]);
   });
 
-  it('never makes freight after the event', () => {
+  it('never creates freight later', () => {
     const snapshot = world({ freight: [], current: [], targets: [said()] });
     snapshot.pipeline.stages[0].promotion.steps = [];
     expect(pass(snapshot).changes.freightCreated).toEqual([]);
   });
 });
 
-describe('a report that came before the push was known', () => {
+describe('a report that arrives before the push is recorded', () => {
   const early = said({ revision: commit, freight: 'f0' });
   const before = pushed({
     promotionId: 'p0',
@@ -117,7 +117,7 @@ describe('a report that came before the push was known', () => {
     revision: 'a'.repeat(40),
   });
 
-  it('means what was pushed, once that is known', () => {
+  it('resolves to the pushed freight afterwards', () => {
     const { changes, snapshot } = pass(
       world({ left: [pushed(), before], targets: [early] }),
     );
@@ -126,16 +126,16 @@ describe('a report that came before the push was known', () => {
     expect(pass(snapshot).changes.targets).toEqual([]);
   });
 
-  it('means what it did until then', () => {
+  it('keeps its earlier meaning until then', () => {
     const { changes } = pass(world({ left: [before], targets: [early] }));
     expect(changes.targets).toEqual([]);
   });
 });
 
-describe('freight that was promoted without anything to change', () => {
+describe('freight whose promotion changed nothing', () => {
   const left = [pushed({ unchanged: true })];
 
-  it('has arrived', () => {
+  it('counts as deployed', () => {
     const { changes, snapshot } = pass(world({ left }));
     expect(snapshot.targets).toEqual([
       said({
@@ -152,7 +152,7 @@ describe('freight that was promoted without anything to change', () => {
     expect(pass(snapshot).changes.targets).toEqual([]);
   });
 
-  it('is as well there as what the target has said last', () => {
+  it("inherits the phase of the target's last report", () => {
     const targets = [
       said({ freight: 'f0', phase: 'Failed', receivedAt: minutesAgo(9) }),
     ];
@@ -161,7 +161,7 @@ describe('freight that was promoted without anything to change', () => {
     ]);
   });
 
-  it('does not hide what the target has said since', () => {
+  it('does not override a later report', () => {
     for (const more of [{ drift: true }, { freight: 'f0', drift: true }]) {
       const targets = [said(more)];
       const { changes } = pass(world({ left, targets, histories: {} }));
@@ -169,13 +169,13 @@ describe('freight that was promoted without anything to change', () => {
     }
   });
 
-  it('is waited for where one push has changed something, or nothing is known', () => {
+  it('is awaited if any push changed something, or none was recorded', () => {
     for (const some of [[], [...left, pushed()]]) {
       expect(pass(world({ left: some })).changes.targets).toEqual([]);
     }
   });
 
-  it('has arrived at the targets that it was for', () => {
+  it('counts as deployed only on the unchanged targets', () => {
     const stage = promotedStage('dev', { targets: ['eu', 'us'] });
     const { snapshot } = pass(
       aSnapshot([stage], {

@@ -138,14 +138,14 @@ const always = (check: Check) =>
     { numRuns: propertyRuns(60) },
   );
 
-describe('whatever happens to a stage that takes its origins together', () => {
-  it('a pass leaves nothing to do for a second one', () => {
+describe('in any scenario, for a stage with `together`', () => {
+  it('a second pass has nothing to do', () => {
     always(({ snapshot }, now) =>
       expect(changed(pass(snapshot, now))).toEqual([]),
     );
   });
 
-  it('nothing starts with a rejected member, or with two of one origin', () => {
+  it('no promotion starts with a rejected member or two of one origin', () => {
     always(({ snapshot }, now) => {
       for (const { freight } of snapshot.promotions.filter(
         ({ startedAt }) => startedAt === now.toISOString(),
@@ -160,7 +160,7 @@ describe('whatever happens to a stage that takes its origins together', () => {
     });
   });
 
-  it('what came together has one state, and one task until that is known', () => {
+  it('a set has one state, and one task while it is in progress', () => {
     always(({ snapshot }) => {
       for (const set of currentSets(snapshot.current, stage)) {
         const runs = snapshot.runs.filter(run =>
@@ -179,7 +179,7 @@ describe('whatever happens to a stage that takes its origins together', () => {
     });
   });
 
-  it('what came together goes back together', () => {
+  it('a set is rolled back as a whole', () => {
     always(({ snapshot, changes }) => {
       for (const { promotion } of changes.promotionsCreated.filter(
         made => made.promotion.rollbackOf,
@@ -194,7 +194,7 @@ describe('whatever happens to a stage that takes its origins together', () => {
     });
   });
 
-  it('an open pull request gives way to a set that has all its origins', () => {
+  it('an open pull request yields only to a set with all its origins', () => {
     const [first, second] = tell(['both', 'propose', 'chart']).promotions;
     expect(second.freight).toEqual(['app-0', 'chart-2']);
     expect(first.abortRequestedBy).toBe(`promotion:${second.id}`);

@@ -22,8 +22,8 @@ const tasks = [aTask('smoke'), aTask('load')];
 const canRerunIt = (snapshot: PipelineSnapshot) =>
   canRerun({ snapshot, run: runIn(snapshot), phase: 'verification' }).possible;
 
-describe('the verification of freight that is deployed', () => {
-  it('begins with all of its tasks at once, in the order of the document', () => {
+describe('verification', () => {
+  it('starts all tasks at once, in document order', () => {
     const { changes, snapshot } = pass(both());
     expect(
       changes.tasksCreated.map(({ task }) => [
@@ -63,7 +63,7 @@ describe('the verification of freight that is deployed', () => {
     expect(changed(pass(snapshot))).toEqual([]);
   });
 
-  it('does not begin before the deployment is through', () => {
+  it('does not start before the deployment has succeeded', () => {
     const stage = stageWithTasks(
       'prod',
       { verification: { tasks: [aTask('smoke')] } },
@@ -81,7 +81,7 @@ describe('the verification of freight that is deployed', () => {
     expect(tasksIn(deployed.snapshot)).toEqual({ smoke: 'Pending' });
   });
 
-  it('begins when a deployment that had failed succeeds after all', () => {
+  it('starts when a failed deployment recovers', () => {
     const stage = stageWithTasks(
       'prod',
       { verification: { tasks: [aTask('smoke')] } },
@@ -110,7 +110,7 @@ describe('the verification of freight that is deployed', () => {
     expect(tasksIn(mended)).toEqual({ smoke: 'Pending' });
   });
 
-  it('goes on with the tasks that it began with when the document changes', () => {
+  it('keeps its tasks when the document changes', () => {
     const begun = pass(both()).snapshot;
     const changedDocument = {
       ...begun,
@@ -129,7 +129,7 @@ describe('the verification of freight that is deployed', () => {
     expect(pass(removed).changes.verified).toEqual([]);
   });
 
-  it('tells how far it is', () => {
+  it('reports its progress', () => {
     const begun = after(pass(both()).snapshot, 'load', 'Progressing');
     expect(runIn(begun).verification).toBe('Progressing');
     const half = after(begun, 'load', 'Succeeded');
@@ -147,7 +147,7 @@ describe('the verification of freight that is deployed', () => {
     ]);
   });
 
-  it('makes the freight verified when the last of them is through, and goes on', () => {
+  it('verifies the freight after the last task, and starts the next phase', () => {
     const half = after(pass(both()).snapshot, 'smoke', 'Succeeded');
     const done = pass(
       withTask(half, 'load', 'Succeeded', undefined, minutesAgo(-1)),
@@ -169,7 +169,7 @@ describe('the verification of freight that is deployed', () => {
     expect(changed(pass(done.snapshot, later(2 * MINUTE)))).toEqual([]);
   });
 
-  it('lets the others go on to their end when a task that blocks has failed, and then fails with all that did', () => {
+  it('lets other tasks finish after a failure, then reports all failures', () => {
     const begun = after(pass(both()).snapshot, 'load', 'Progressing');
     const half = pass(withTask(begun, 'smoke', 'Failed', 'HTTP 500.'));
     const waiting =
@@ -204,14 +204,18 @@ describe('the verification of freight that is deployed', () => {
   });
 
   it.each<[string, Phases, boolean]>([
-    ['the stage says so', { failFast: true }, true],
-    ['it says so itself', { verification: { failFast: true, tasks } }, true],
+    ['the stage sets failFast', { failFast: true }, true],
     [
-      'only the stage says so',
+      'the verification sets failFast',
+      { verification: { failFast: true, tasks } },
+      true,
+    ],
+    [
+      'the verification overrides the stage',
       { verification: { failFast: false, tasks }, failFast: true },
       false,
     ],
-  ])('ends them with the first failure, where %s: %#', (_, phases, ends) => {
+  ])('applies failFast if %s: %#', (_, phases, ends) => {
     const { snapshot } = pass(prodWith({ verification: { tasks }, ...phases }));
     expect(tasksIn(after(snapshot, 'smoke', 'Failed'))).toEqual({
       smoke: 'Failed',
@@ -219,7 +223,7 @@ describe('the verification of freight that is deployed', () => {
     });
   });
 
-  it('that fails fast fails with the first task that blocks, and needs the others no more', () => {
+  it('with failFast cancels the other tasks at the first failure', () => {
     const bad = pass(
       withTask(
         pass(both({ failFast: true })).snapshot,
@@ -265,7 +269,7 @@ describe('the verification of freight that is deployed', () => {
     expect(changed(pass(bad.snapshot))).toEqual([]);
   });
 
-  it('ends with a warning where what failed does not block', () => {
+  it('ends with a warning if a non-blocking task fails', () => {
     const begun = pass(
       prodWith({
         verification: {
@@ -297,7 +301,7 @@ describe('the verification of freight that is deployed', () => {
   });
 });
 
-describe('a verification that takes too long', () => {
+describe('a verification with a timeout', () => {
   const limited = () =>
     prodWith({
       verification: {
@@ -306,7 +310,7 @@ describe('a verification that takes too long', () => {
       },
     });
 
-  it('is looked at again at the very instant', () => {
+  it('wakes the pipeline exactly at the timeout', () => {
     const begun = pass(limited());
     expect(begun.wakeAt).toBe(later(20 * MINUTE).toISOString());
     const early = pass(begun.snapshot, later(20 * MINUTE - 1));
@@ -314,7 +318,7 @@ describe('a verification that takes too long', () => {
     expect(early.wakeAt).toBe(later(20 * MINUTE).toISOString());
   });
 
-  it('fails with what blocks and is still under way', () => {
+  it('fails its unfinished tasks', () => {
     const begun = pass(limited()).snapshot;
     const over = pass(begun, later(20 * MINUTE));
     expect(tasksIn(over.snapshot)).toEqual({ smoke: 'Failed', load: 'Failed' });
@@ -334,7 +338,7 @@ describe('a verification that takes too long', () => {
       stage: 'prod',
       freight: 'f1',
       message:
-        'The verification task smoke of alias-f1 in prod failed. Verification timed out after 20m.',
+        'The verification task smoke failed for alias-f1 in prod. Verification timed out after 20m.',
       data: {
         run: runIn(begun).id,
         task: begun.tasks[0].id,
@@ -347,14 +351,16 @@ describe('a verification that takes too long', () => {
     expect(changed(pass(over.snapshot, later(20 * MINUTE)))).toEqual([]);
   });
 
-  it('is only a warning where all that blocks is through', () => {
+  it('only warns if all blocking tasks have succeeded', () => {
     const begun = after(pass(limited()).snapshot, 'smoke', 'Succeeded');
     const over = pass(begun, later(21 * MINUTE));
     expect(
       over.changes.timeline
         .filter(({ kind }) => kind === 'task.failed')
         .map(({ message }) => message),
-    ).toEqual([expect.stringContaining('The verification task load of')]);
+    ).toEqual([
+      expect.stringContaining('The verification task load failed for'),
+    ]);
     expect(runIn(over.snapshot)).toMatchObject({
       state: 'Succeeded',
       verification: 'Warning',
@@ -364,7 +370,7 @@ describe('a verification that takes too long', () => {
     ]);
   });
 
-  it('counts anew when it is run again', () => {
+  it('restarts the timeout on a rerun', () => {
     const over = pass(pass(limited()).snapshot, later(20 * MINUTE)).snapshot;
     const again = rerun(over, 'verification', later(30 * MINUTE));
     expect(again.wakeAt).toBe(later(50 * MINUTE).toISOString());
@@ -374,7 +380,7 @@ describe('a verification that takes too long', () => {
     });
   });
 
-  it('may take as long as the document says now', () => {
+  it('uses the timeout of the current document', () => {
     const begun = pass(limited()).snapshot;
     begun.pipeline.stages[0].verification!.timeout = 40 * MINUTE;
     expect(pass(begun, later(20 * MINUTE)).wakeAt).toBe(

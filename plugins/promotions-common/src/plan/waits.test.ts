@@ -67,8 +67,8 @@ const approvalOf = (freight: string, stage = 'prod') => ({
   gate: 'release',
 });
 
-describe('what a pipeline waits for', () => {
-  it('is nothing where nothing is to be promoted', () => {
+describe('the waits of a pipeline', () => {
+  it('are empty if nothing is to be promoted', () => {
     const snapshot = gated([release, database, others], {
       freight: [someFreight('f1')],
       locks: [held],
@@ -77,14 +77,14 @@ describe('what a pipeline waits for', () => {
     expect(pass(snapshot).waits).toEqual([]);
   });
 
-  it('are the people whom each request asks', () => {
+  it('include an approval for each pending promotion', () => {
     expect(pass(gated([release], pending('f1', 'f2'))).waits).toEqual([
       approvalOf('f1'),
       approvalOf('f2'),
     ]);
   });
 
-  it('is a lock that another pipeline holds, once for all freight', () => {
+  it('include a held lock once for all freight', () => {
     const snapshot = gated([database], {
       ...pending('f1', 'f2'),
       locks: [held],
@@ -100,7 +100,7 @@ describe('what a pipeline waits for', () => {
     ]);
   });
 
-  it('are the stages of the entities that it depends on', () => {
+  it('include the stages of dependencies', () => {
     const snapshot = gated([others], {
       ...pending('f1'),
       dependencies: [
@@ -116,7 +116,7 @@ describe('what a pipeline waits for', () => {
     ]);
   });
 
-  it('is not what is not asked yet', () => {
+  it('omit gates that are not evaluated', () => {
     const snapshot = gated([release, database], {
       ...pending('f1'),
       locks: [held],
@@ -124,7 +124,7 @@ describe('what a pipeline waits for', () => {
     expect(pass(snapshot).waits.map(({ kind }) => kind)).toEqual(['approval']);
   });
 
-  it('is not what others depend on, where it waits for time', () => {
+  it('omit dependencies without a dependency gate', () => {
     const rest: Gate = { kind: 'wait', name: 'rest', duration: 9 * HOUR };
     const snapshot = gated([rest], {
       ...pending('f1'),
@@ -133,7 +133,7 @@ describe('what a pipeline waits for', () => {
     expect(pass(snapshot).waits).toEqual([]);
   });
 
-  it('are the people whom a step asks, until they have said it', () => {
+  it("include a step's approval until it is given", () => {
     const snapshot = gated([], {
       freight: [someFreight('f1')],
       promotions: [aPromotion('prod', 'f1', 'Running')],
@@ -166,7 +166,7 @@ describe('what a pipeline waits for', () => {
     expect(pass(approved).waits).toEqual([]);
   });
 
-  it('is what a policy adds, by its whole name', () => {
+  it("use the full ID of a policy's gate", () => {
     const snapshot = gated([], {
       ...pending('f1'),
       mandatoryGates: { prod: [{ policy: 'safe', gate: release }] },
@@ -174,12 +174,12 @@ describe('what a pipeline waits for', () => {
     expect(pass(snapshot).waits).toMatchObject([{ gate: 'safe/release' }]);
   });
 
-  describe('where a policy promotes', () => {
+  describe('with automatic promotion', () => {
     const freight = ['f1', 'f2', 'f3'].map((id, n) =>
       someFreight(id, { createdAt: minutesAgo(60 - n) }),
     );
 
-    it('are the people who let in what it would promote next, and no older', () => {
+    it('include approvals only for the next freight', () => {
       const snapshot = gated([release], {
         freight,
         autoPromotion: automatic('prod'),
@@ -187,7 +187,7 @@ describe('what a pipeline waits for', () => {
       expect(pass(snapshot).waits).toEqual([approvalOf('f3')]);
     });
 
-    it('is what holds back older freight where the newest is blocked', () => {
+    it('move on to older freight if the newest is blocked', () => {
       const [f1, f2, f3] = freight;
       const rejected = {
         ...f3,
@@ -205,7 +205,7 @@ describe('what a pipeline waits for', () => {
       expect(pass(snapshot).waits).toEqual([approvalOf('f2')]);
     });
 
-    it('is a lock for older freight too, which might be let in first', () => {
+    it('include a lock for older freight that could start first', () => {
       const snapshot = gated([release, database], {
         freight,
         autoPromotion: automatic('prod'),
@@ -229,7 +229,7 @@ describe('what a pipeline waits for', () => {
       ]);
     });
 
-    it('is nothing while the stage is held', () => {
+    it('are empty while the stage is on hold', () => {
       const snapshot = gated([release], {
         freight,
         autoPromotion: automatic('prod'),
@@ -245,7 +245,7 @@ describe('what a pipeline waits for', () => {
       expect(pass(snapshot).waits).toEqual([]);
     });
 
-    it('asks about so much freight at the most, however much there is', () => {
+    it('are limited in number', () => {
       const snapshot = aSnapshot([aStage('gate', { gates: [release] })], {
         freight: Array.from({ length: 200 }, (_, n) => someFreight(`f${n}`)),
       });
@@ -256,7 +256,7 @@ describe('what a pipeline waits for', () => {
   });
 });
 
-describe('an approval of somebody whom the gate does not ask any more', () => {
+describe('an approval by a user who is no longer an approver', () => {
   const team = 'group:default/team';
   const asked = { ...release, from: [team] };
   const snapshot = (people: Partial<PeopleDirectory>, by: string) => ({
@@ -274,7 +274,7 @@ describe('an approval of somebody whom the gate does not ask any more', () => {
     people: { owners: [], members: {}, unknownUsers: [], ...people },
   });
 
-  it('is looked at again, since nobody tells when they are asked again', () => {
+  it('is polled, in case the user rejoins the group', () => {
     const gone = snapshot({ members: {} }, 'user:default/rita');
     const { wakeAt } = pass(gone);
     expect(wakeAt).toBe(minutesAgo(-5));
@@ -290,7 +290,7 @@ describe('an approval of somebody whom the gate does not ask any more', () => {
     ]);
   });
 
-  it('is not where it does not count for another reason', () => {
+  it('is not polled if it is ignored for another reason', () => {
     const requester = gated([asked], pending('f1')).promotions[0]?.requestedBy;
     const own = snapshot(
       { members: { [team]: ['user:default/uma', requester] } },

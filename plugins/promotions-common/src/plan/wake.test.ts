@@ -31,8 +31,8 @@ const release: ApprovalGate = {
   preventSelfApproval: true,
 };
 
-describe('a pipeline is looked at again', () => {
-  it('not before the promotion has ended that another one waits for', () => {
+describe('a pipeline wakes', () => {
+  it('not while a promotion only waits for the running one', () => {
     const { wakeAt } = pass(
       line({
         freight: [someFreight('f1'), someFreight('f2')],
@@ -45,7 +45,7 @@ describe('a pipeline is looked at again', () => {
     expect(wakeAt).toBeNull();
   });
 
-  it('when freight may pass a control-flow stage', () => {
+  it('when freight can pass a control-flow stage', () => {
     const snapshot = aSnapshot([aStage('gate', { gates: [rest] })], {
       freight: [someFreight('f1', { createdAt: minutesAgo(60) })],
     });
@@ -53,7 +53,7 @@ describe('a pipeline is looked at again', () => {
   });
 });
 
-describe('a pipeline that waits for a condition to expire', () => {
+describe('a pipeline with an expiring condition', () => {
   const healthy = {
     stage: 'dev',
     type: 'Healthy',
@@ -71,7 +71,7 @@ describe('a pipeline that waits for a condition to expire', () => {
       conditions,
     });
 
-  it('knows until when to rest if its time is extended', () => {
+  it('reports the wake time to use if the expiry is extended', () => {
     expect(pass({ ...aSnapshot([]), conditions: [healthy] })).toMatchObject({
       wakeAt: healthy.expiresAt,
       restsUntil: null,
@@ -83,7 +83,7 @@ describe('a pipeline that waits for a condition to expire', () => {
     expect(waiting(rest, [])).not.toHaveProperty('restsUntil');
   });
 
-  it('looks every minute where an expression asks when it was observed', () => {
+  it('polls every minute if an expression reads observedAt', () => {
     const asks = (expression: string) =>
       waiting({ kind: 'expression', name: 'fresh', expression });
     const { wakeAt } = asks(
@@ -96,13 +96,13 @@ describe('a pipeline that waits for a condition to expire', () => {
   });
 });
 
-describe('a pipeline whose freight is verified is looked at again', () => {
+describe('a pipeline with a verification wakes', () => {
   const verifying = (timeout?: number, ...names: string[]) => ({
     verification: { timeout, tasks: names.map(name => aTask(name)) },
   });
   const end = later(20 * MINUTE).toISOString();
 
-  it('when the verification of this stage has taken too long', () => {
+  it("at that stage's timeout", () => {
     const snapshot = aSnapshot(
       [
         stageWithTasks('qa', verifying(10 * MINUTE, 'smoke')),
@@ -113,13 +113,13 @@ describe('a pipeline whose freight is verified is looked at again', () => {
     expect(pass(snapshot).wakeAt).toBe(end);
   });
 
-  it('also where part of it is through', () => {
+  it('even if some tasks have finished', () => {
     const begun = pass(prodWith(verifying(20 * MINUTE, 'smoke', 'load')));
     const half = pass(withTask(begun.snapshot, 'smoke', 'Succeeded'));
     expect(half.wakeAt).toBe(end);
   });
 
-  it('not once the verification is through', () => {
+  it('not after the verification has passed', () => {
     const snapshot = prodWith({
       ...verifying(20 * MINUTE, 'smoke'),
       promotionTasks: [aTask('tag')],
@@ -128,12 +128,12 @@ describe('a pipeline whose freight is verified is looked at again', () => {
     expect(pass(verified).wakeAt).toBeNull();
   });
 
-  it('not where it may take for ever', () => {
+  it('not without a timeout', () => {
     expect(pass(prodWith(verifying(undefined, 'smoke'))).wakeAt).toBeNull();
   });
 });
 
-describe('a pipeline that waits for people is looked at again', () => {
+describe('a pipeline that waits for approval wakes', () => {
   const unavailable = 'The catalog does not answer.';
 
   const asked = (gate: Gate, people: object, approvals: Approval[] = []) =>
@@ -155,20 +155,20 @@ describe('a pipeline that waits for people is looked at again', () => {
     at: minutesAgo(1),
   });
 
-  it('soon while nobody knows who they are, unless it waits for something else', () => {
+  it('soon if the approvers cannot be resolved, but not for other gates', () => {
     const soon = later(30_000).toISOString();
     expect(asked(release, { unavailable })).toBe(soon);
     expect(asked(rest, { unavailable })).toBe(later(2 * HOUR).toISOString());
   });
 
-  it('in a while where somebody has approved who may come to be asked', () => {
+  it('in five minutes if a non-approver has approved', () => {
     const inAWhile = later(5 * MINUTE).toISOString();
     const members = { [TEAM]: [ADA] };
     expect(asked(release, { members }, [said(RITA)])).toBe(inAWhile);
     expect(asked(release, { members }, [said(ADA), said(RITA)])).toBe(inAWhile);
   });
 
-  it('not for what somebody has said against it who is not asked', () => {
+  it("not for a non-approver's rejection or a self-approval", () => {
     const members = { [TEAM]: [ADA] };
     expect(asked(release, { members }, [said(RITA, 'reject')])).toBeNull();
     expect(asked(release, { members }, [said(ADA)])).toBeNull();

@@ -32,7 +32,7 @@ const three = ['f1', 'f2', 'f3'].map((id, n) =>
   someFreight(id, { createdAt: minutesAgo(10 + n) }),
 );
 
-/** f1 has yet to soak, f2 has done so. */
+/** f1 is soaking, and f2 has finished. */
 const soaked = [
   someFreight('f1', {
     createdAt: minutesAgo(10),
@@ -73,16 +73,16 @@ function watched(
   );
 }
 
-describe('what a pipeline keeps an eye on', () => {
-  it('is the newest freight that a policy may promote, and nothing older', () => {
+describe('watchedDecisions', () => {
+  it('stops at the newest eligible freight', () => {
     expect(watched({})).toEqual(['f1 next checked']);
   });
 
-  it('is what waits, of which only the newest is next', () => {
+  it('watches all waiting freight, with only the newest next', () => {
     expect(watched({ gates: [rest] })).toEqual(['f1 next checked', 'f2', 'f3']);
   });
 
-  it('is what is blocked, which lets the older go first', () => {
+  it('lets older freight go next if newer is blocked', () => {
     expect(watched({ gates: [never] })).toEqual([
       'f1 next checked',
       'f2 next checked',
@@ -90,7 +90,7 @@ describe('what a pipeline keeps an eye on', () => {
     ]);
   });
 
-  it('is nothing older than what the stage runs', () => {
+  it('ignores freight older than the current one', () => {
     const current = [runs('prod', 'f2')];
     expect(watched({ gates: [rest] }, { current })).toEqual([
       'f1 next checked',
@@ -101,7 +101,7 @@ describe('what a pipeline keeps an eye on', () => {
     ).toHaveLength(3);
   });
 
-  it('is nothing where no policy promotes', () => {
+  it('watches nothing without automatic promotion', () => {
     expect(watched({}, { autoPromotion: {} })).toEqual([]);
     expect(watched({ manual: true })).toEqual([]);
   });
@@ -110,7 +110,7 @@ describe('what a pipeline keeps an eye on', () => {
     [{}, 0],
     [{ stage: 'dev' }, 1],
     [{ origin: 'db' }, 1],
-  ])('is nothing while somebody holds the stage: %j', (hold, count) => {
+  ])('respects a hold: %j', (hold, count) => {
     const held = {
       stage: 'prod',
       origin: 'app',
@@ -121,7 +121,7 @@ describe('what a pipeline keeps an eye on', () => {
     expect(watched({}, { holds: [held] })).toHaveLength(count);
   });
 
-  it('is what is pending, whoever asked for it, and only once', () => {
+  it('watches pending promotions once', () => {
     const promotions = [
       aPromotion('prod', 'f3', 'Pending'),
       aPromotion('prod', 'f2', 'Failed'),
@@ -137,14 +137,14 @@ describe('what a pipeline keeps an eye on', () => {
     ]);
   });
 
-  it('is older freight next while the newest only soaks', () => {
+  it('makes older freight next while the newest is soaking', () => {
     expect(watched(soaking([rest]), { freight: soaked })).toEqual([
       'f1',
       'f2 next checked',
     ]);
   });
 
-  it('is what the stages before run, where it follows them', () => {
+  it("watches the upstreams' current freight with MatchUpstream", () => {
     const at = (
       id: string,
       stages: Record<string, number>,
@@ -174,7 +174,7 @@ describe('what a pipeline keeps an eye on', () => {
     expect(watched({ freight: [request] }, { freight })).toHaveLength(3);
   });
 
-  it('is what people are offered beside what moves or is pending', () => {
+  it('also watches the suggested freight', () => {
     expect(watched(soaking([check]), { freight: soaked })).toEqual([
       'f1 checked',
       'f2 next checked',
@@ -205,7 +205,7 @@ describe('what a pipeline keeps an eye on', () => {
     ).toEqual(['f3 next checked', 'f1 checked']);
   });
 
-  it('is what people are offered, where something is asked about it', () => {
+  it('watches the suggested freight only with a check gate', () => {
     const none = { autoPromotion: {} };
     const nothing = { ...none, freight: [] };
     expect(watched({ gates: [check] }, nothing)).toEqual([]);
@@ -222,7 +222,7 @@ describe('what a pipeline keeps an eye on', () => {
     expect(watched({ gates: [check] })).toContain('f1 next checked');
   });
 
-  it('is all that passes a control-flow stage, pending or not', () => {
+  it('watches all freight that can pass a control-flow stage', () => {
     const gate = aStage('gate', { gates: [rest] });
     const snapshot = aSnapshot([gate], {
       freight: [

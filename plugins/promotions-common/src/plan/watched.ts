@@ -248,7 +248,7 @@ function withSuggested(
     ),
     ...offered.flatMap(decision => {
       const freight = snapshotIndex(snapshot).freight(decision.freight);
-      return freight && !moving.some(known => known.freight.id === freight.id)
+      return freight && !moving.some(other => other.freight.id === freight.id)
         ? { stage, freight, decision, next: false, checked: true }
         : [];
     }),

@@ -1,10 +1,10 @@
 import { abortedBy } from './abort';
 
-describe('what somebody has ended', () => {
+describe('abortedBy', () => {
   it.each([
     ['user:default/rita', 'Aborted by rita.'],
     ['promotions', 'Aborted by promotions.'],
-  ])('says who did so: %s', (actor, told) => {
+  ])('names the actor: %s', (actor, told) => {
     expect(abortedBy(actor)).toBe(told);
   });
 });

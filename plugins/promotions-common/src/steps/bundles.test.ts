@@ -7,7 +7,7 @@ import { promotionPhase } from './phase';
 import { stepSecrets } from './secrets';
 import { stepVariables } from './variables';
 
-/** What becomes of the steps when those that start end as they are told to. */
+/** Runs the steps. Those that start end in the given states. */
 function run(
   parts: WorkParts,
   does: Record<string, StepState> = {},
@@ -34,7 +34,7 @@ const two = {
 };
 
 describe('a bundle', () => {
-  it('whose condition is not met is skipped as a whole', () => {
+  it('is skipped entirely if its condition is false', () => {
     const always = {
       steps: [
         { uses: 'x', id: 'a' },
@@ -59,7 +59,7 @@ describe('a bundle', () => {
     });
   });
 
-  it('whose condition is met looks only at what fails within it', () => {
+  it('considers only its own failures if its condition is true', () => {
     const parts = {
       steps: [
         { id: 'first' },
@@ -81,7 +81,7 @@ describe('a bundle', () => {
     });
   });
 
-  it('without a condition is skipped after a failure, but for what runs always', () => {
+  it('without a condition is skipped after a failure, except for steps with their own `if`', () => {
     const bundle = {
       steps: [
         { uses: 'x', id: 'a' },
@@ -107,7 +107,7 @@ describe('a bundle', () => {
     });
   });
 
-  it('that may be passed over still skips its own steps after a failure', () => {
+  it('with continueOnError still skips its own steps after a failure', () => {
     expect(
       run(
         {
@@ -127,7 +127,7 @@ describe('a bundle', () => {
     });
   });
 
-  it('whose condition is wrong is in error, once', () => {
+  it('reports an invalid condition once', () => {
     const bundles = {
       two,
       always: {
@@ -150,7 +150,7 @@ describe('a bundle', () => {
     });
   });
 
-  it('says of each of its steps why it does not run', () => {
+  it('explains why each of its steps does not run', () => {
     const reasons = (condition: string) => {
       const work = workOf({
         steps: [{ id: 'x', uses: 'task:two', if: condition }],
@@ -161,25 +161,24 @@ describe('a bundle', () => {
     const off = {
       start: false,
       state: 'Skipped',
-      message: "The condition of the bundle 'x' is false: false",
+      message: "The condition of bundle 'x' is false: false",
     };
     expect(reasons('false')).toEqual([off, off]);
     expect(reasons('1')).toEqual([
       {
         start: false,
         state: 'Errored',
-        message:
-          "The condition of the bundle 'x' must be true or false, not 1.",
+        message: "The condition of bundle 'x' must be true or false, not 1.",
       },
       {
         start: false,
         state: 'Skipped',
-        message: "The condition of the bundle 'x' is invalid.",
+        message: "The condition of bundle 'x' is invalid.",
       },
     ]);
   });
 
-  it('is asked before the bundles within it', () => {
+  it('is evaluated before its nested bundles', () => {
     const outer = { steps: [{ uses: 'task:two', id: 'in', if: '"yes"' }] };
     expect(
       run({
@@ -198,10 +197,10 @@ describe('a bundle', () => {
     ["status('x') == 'Succeeded'", {}],
     ["status('x') == 'Failed'", { 'x/b': 'Failed' }],
     ["status('x/in') == 'Skipped'", { 'x/b': 'Failed' }],
-    // What the bundle itself passes over is no failure of it.
+    // A failure that the bundle ignores does not fail it.
     ["status('x') == 'Succeeded'", { 'x/in/a': 'Failed' }],
     ["status('x/in') == 'Failed'", { 'x/in/a': 'Failed' }],
-  ])('is %s after %j', (condition, does) => {
+  ])('satisfies %s after %j', (condition, does) => {
     const outer = {
       steps: [
         { uses: 'x', id: 'a' },
@@ -223,7 +222,7 @@ describe('a bundle', () => {
     expect(states.last).toBe('Succeeded');
   });
 
-  it('has no state for a step that it does not have', () => {
+  it('has no status for an unknown step', () => {
     const states = run({
       steps: [
         { id: 'x', uses: 'task:two' },
@@ -234,7 +233,7 @@ describe('a bundle', () => {
     expect(states.last).toBe('Errored');
   });
 
-  it('is asked once: not again when something of it was done', () => {
+  it('is not evaluated again once a step has started', () => {
     const parts = {
       steps: [{ id: 'x', uses: 'task:two', if: 'entity.on' }],
       bundles: { two },
@@ -255,7 +254,7 @@ describe('a bundle', () => {
     ).toEqual({ start: true });
   });
 
-  it('knows the states of its own steps by their short ids', () => {
+  it('resolves the status of its own steps by their short IDs', () => {
     const bundle = {
       steps: [
         { uses: 'x', id: 'a' },
@@ -283,7 +282,7 @@ describe('a bundle', () => {
       'x/a': 'Succeeded',
       'x/same': 'Succeeded',
       'x/outer': 'Succeeded',
-      // While the bundle is under way it has no state of its own.
+      // A running bundle has no status.
       'x/whole': 'Errored',
       y: 'Succeeded',
       phase: 'Errored',
@@ -291,7 +290,7 @@ describe('a bundle', () => {
   });
 });
 
-describe('what a step of a bundle sees', () => {
+describe('the variables of a step in a bundle', () => {
   const bundles = {
     inner: {
       parameters: { value: {}, other: { default: 'none' } },
@@ -341,7 +340,7 @@ describe('what a step of a bundle sees', () => {
     );
   };
 
-  it('is its own steps first, then those around it', () => {
+  it("prefer the bundle's steps to outer ones", () => {
     expect(outputsOf('x/in/b')).toEqual({
       a: { from: 'inside' },
       before: { n: 2 },
@@ -349,7 +348,7 @@ describe('what a step of a bundle sees', () => {
     expect(outputsOf('x/before')).toEqual({ a: { from: 'outside' } });
   });
 
-  it('is the innermost of those that are called the same', () => {
+  it('prefer the innermost step with an ID', () => {
     const same = (inside: string) => ({
       steps: [
         { uses: 'x', id: 'a' },
@@ -372,11 +371,11 @@ describe('what a step of a bundle sees', () => {
     expect(seenBy('x/b/b')).toEqual({ a: { n: 3 } });
   });
 
-  it('is never an outer step by the id of its own, even before that has run', () => {
+  it('shadow an outer step even before the inner one has run', () => {
     expect(outputsOf('x/in/a')).toEqual({ before: { n: 2 } });
   });
 
-  it('is seen from outside below the id of the bundle', () => {
+  it("are nested under the bundle's ID outside it", () => {
     expect(outputsOf('last')).toEqual({
       a: { from: 'outside' },
       before: { n: 1 },
@@ -384,7 +383,7 @@ describe('what a step of a bundle sees', () => {
     });
   });
 
-  it('is the parameters, worked out with what was around the bundle', () => {
+  it('include parameters evaluated outside the bundle', () => {
     const work = workOf(parts);
     const at = indexOf(work, 'x/in/a');
     expect(stepVariables(work, at).parameters).toEqual({ value: 102 });
@@ -394,7 +393,7 @@ describe('what a step of a bundle sees', () => {
     });
   });
 
-  it('keeps the types of parameters, and takes nothing in them for an expression of its own', () => {
+  it('keep parameter types and do not evaluate them twice', () => {
     const work = workOf({
       steps: [
         {
@@ -427,7 +426,7 @@ describe('what a step of a bundle sees', () => {
     ).toEqual({ it: [1, { a: true }, null], text: '${{ 1 + 1 }}' });
   });
 
-  it('names the place of a parameter that cannot be worked out, where it is used', () => {
+  it('report the path of an invalid parameter when it is used', () => {
     const work = workOf({
       steps: [
         { id: 'x', uses: 'task:inner', with: { value: '${{ vars.none }}' } },
@@ -435,7 +434,7 @@ describe('what a step of a bundle sees', () => {
       bundles,
     });
     expect(() => stepVariables(work, 0)).toThrow(
-      "At parameters.value: There is no 'none'.",
+      "At parameters.value: Field 'none' not found.",
     );
   });
 });
@@ -474,7 +473,7 @@ describe('a secret as a parameter', () => {
     ...stepSecrets(workWith(config).plan.stage.promotion.steps[0]),
   ];
 
-  it('is named by each step that it is handed to, through all bundles', () => {
+  it('is listed for each step that receives it through bundles', () => {
     expect(secretsOf({ h: '${{ parameters.headers }}' })).toEqual(['token']);
     expect(secretsOf({ h: '${{ parameters.headers.authorization }}' })).toEqual(
       ['token'],
@@ -485,7 +484,7 @@ describe('a secret as a parameter', () => {
     ).toEqual(['other']);
   });
 
-  it('is filled in only where it is handed on', () => {
+  it('is substituted only where it is used', () => {
     const work = workWith({ h: '${{ parameters.headers }}' });
     const variables = stepVariables(work, 0, { token: 'abc' });
     expect(variables.parameters).toEqual({
@@ -506,13 +505,13 @@ describe('a secret as a parameter', () => {
     '${{ has(parameters.headers) }}',
     '${{ [parameters.headers].size() }}',
   ])('is refused in %s', text => {
-    expect(() => secretsOf({ a: text })).toThrow(/holds a secret/);
+    expect(() => secretsOf({ a: text })).toThrow(/contains a secret/);
     expect(() =>
       stepVariables(workWith({ a: text }), 0, { token: 'abc' }),
-    ).toThrow(/holds a secret/);
+    ).toThrow(/contains a secret/);
   });
 
-  it('is not seen by conditions', () => {
+  it('cannot be used in conditions', () => {
     const work = workWith({}, "parameters.headers.authorization != ''");
     expect(decideStart(work, 0)).toEqual({
       start: false,
@@ -526,7 +525,7 @@ describe('a secret as a parameter', () => {
   });
 });
 
-describe('steps that are run for each target', () => {
+describe('steps that run for each target', () => {
   const parts: WorkParts = {
     steps: [
       { id: 'first' },
@@ -536,7 +535,7 @@ describe('steps that are run for each target', () => {
     targets: ['eu', 'us'],
   };
 
-  it('are each known by their target', () => {
+  it('have the target in their IDs', () => {
     expect(workOf(parts).steps.map(({ id }) => id)).toEqual([
       'first@eu',
       'x/a@eu',
@@ -547,7 +546,7 @@ describe('steps that are run for each target', () => {
     ]);
   });
 
-  it('are skipped after a failure of another target', () => {
+  it('are skipped after another target fails', () => {
     expect(run(parts, { 'x/b@eu': 'Failed' })).toEqual({
       'first@eu': 'Succeeded',
       'x/a@eu': 'Succeeded',
@@ -559,7 +558,7 @@ describe('steps that are run for each target', () => {
     });
   });
 
-  it('are asked for each target', () => {
+  it('evaluate conditions per target', () => {
     expect(
       run({
         ...parts,
@@ -574,7 +573,7 @@ describe('steps that are run for each target', () => {
     });
   });
 
-  it('see nothing of other targets', () => {
+  it('cannot see outputs of other targets', () => {
     const work = workOf({
       ...parts,
       states: ['Succeeded', 'Succeeded', 'Succeeded', 'Succeeded'],

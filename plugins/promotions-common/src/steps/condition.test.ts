@@ -10,7 +10,7 @@ describe('decideStart', () => {
     [undefined, 'a:Errored b:Succeeded', 'Skipped'],
     [undefined, 'a:Errored?', 'start'],
     [undefined, 'a:Aborted?', 'Skipped'],
-    // With one, that alone decides
+    // With a condition, which alone decides
     ['true', 'a:Failed', 'start'],
     ['false', '', 'Skipped'],
     ['always()', 'a:Failed', 'start'],
@@ -20,7 +20,7 @@ describe('decideStart', () => {
     ['failure()', 'a:Succeeded', 'Skipped'],
     ["status('a') == 'Skipped'", 'a:Skipped', 'start'],
     ["status('a') == 'Failed' && vars.cleanUp", 'a:Failed?', 'start'],
-    // Bad ones
+    // Invalid conditions
     ['nonsense(', '', 'Errored'],
     ['"yes"', '', 'Errored'],
     ['1', '', 'Errored'],
@@ -34,13 +34,13 @@ describe('decideStart', () => {
     expect(decision.start ? 'start' : decision.state).toBe(expected);
   });
 
-  it('looks only at what comes before it', () => {
+  it('considers only earlier steps', () => {
     const work = workOf({ steps: [{ id: 'a' }, { id: 'b' }] });
     work.steps[1].state = 'Failed';
     expect(decideStart(work, 0)).toEqual({ start: true });
   });
 
-  it('says why it is skipped', () => {
+  it('explains why a step is skipped', () => {
     const message = (work: ReturnType<typeof workAfter>) =>
       decideStart(work, work.steps.length - 1);
     expect(message(workAfter('a:Failed'))).toEqual({
@@ -55,7 +55,7 @@ describe('decideStart', () => {
     });
   });
 
-  it('shows only the beginning of what is long and no answer', () => {
+  it('truncates a long non-boolean result', () => {
     const text = 'x'.repeat(200);
     expect(decideStart(workAfter('', { if: `"${text}"` }), 0)).toEqual({
       start: false,
@@ -67,7 +67,7 @@ describe('decideStart', () => {
     });
   });
 
-  it('says what is wrong', () => {
+  it('explains an invalid condition', () => {
     expect(decideStart(workAfter('', { if: '"yes"' }), 0)).toMatchObject({
       message: 'The condition of the step must be true or false, not "yes".',
     });

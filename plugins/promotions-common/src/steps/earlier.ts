@@ -36,7 +36,7 @@ export function earlierSteps(
       ? []
       : {
           state: records[index].state,
-          passedOver: isPassedOverAt(step, place),
+          failureIgnored: isPassedOverAt(step, place),
         },
   );
 }
@@ -95,7 +95,7 @@ function stateOf(
     const bundle = bundlesAround(step).find(around => around.id === id);
     return {
       state: record.state,
-      passedOver: isPassedOverAt(step, {
+      failureIgnored: isPassedOverAt(step, {
         bundle,
         target: step.target,
       }),

@@ -9,14 +9,14 @@ import {
   worstOf,
 } from './phase';
 
-/** `Failed?` is a failed step that may be passed over. */
+/** `Failed?` is a failed step with `continueOnError`. */
 function outcomes(text: string): StepOutcome[] {
   return text
     .split(' ')
     .filter(Boolean)
     .map(word => ({
       state: word.replace('?', '') as StepState,
-      passedOver: word.endsWith('?'),
+      failureIgnored: word.endsWith('?'),
     }));
 }
 
@@ -35,11 +35,11 @@ describe('worstOf', () => {
     ['Failed Errored', 'Errored'],
     ['Errored Failed Aborted Succeeded', 'Errored'],
     ['Failed Skipped', 'Failed'],
-    // What may be passed over does not count
+    // Failures with continueOnError are ignored
     ['Failed? Succeeded', 'Succeeded'],
     ['Errored?', 'Succeeded'],
     ['Errored? Failed', 'Failed'],
-    // Aborting is about the promotion, not about the step
+    // An abort applies to the promotion, not the step
     ['Succeeded Aborted?', 'Aborted'],
   ])('[%s] is %s', (steps, phase) => {
     expect(worstOf(outcomes(steps))).toBe(phase);
@@ -54,7 +54,7 @@ describe('nextStep', () => {
     ['Succeeded Running Pending', 1],
     ['Failed Pending', 1],
     ['Skipped Aborted Errored Failed Succeeded', undefined],
-  ])('[%s] goes on at %s', (steps, index) => {
+  ])('[%s] continues at %s', (steps, index) => {
     expect(nextStep(outcomes(steps))).toBe(index);
   });
 });
@@ -72,7 +72,7 @@ describe('hasFailure', () => {
   });
 });
 
-/** `eu:Failed?` is a failed step of eu that may be passed over. */
+/** `eu:Failed?` is a failed step of eu with `continueOnError`. */
 function ofTargets(text: string, uses = 'git-wait-for-pr') {
   const steps = text.split(' ').map(word => {
     const [target, state] = word.split(':');
@@ -91,7 +91,7 @@ function ofTargets(text: string, uses = 'git-wait-for-pr') {
   return { steps, definitions };
 }
 
-describe('a promotion whose steps are run for each target', () => {
+describe('a promotion with forEachTarget', () => {
   const ANY = 1;
   const ALL = 3;
 
@@ -104,25 +104,25 @@ describe('a promotion whose steps are run for each target', () => {
     ['eu:Failed us:Errored ap:Failed', ANY, 'Errored'],
     ['eu:Succeeded us:Skipped ap:Failed', 2, 'Succeeded'],
     ['eu:Succeeded us:Failed? ap:Failed', 2, 'Succeeded'],
-    // All of the steps of a target have to succeed
+    // All steps of a target must succeed
     ['eu:Succeeded eu:Failed us:Failed', ANY, 'Failed'],
-    // What is enough already does not end what others wait for
+    // Reaching the required count does not end other targets
     ['eu:Succeeded us:Running ap:Failed', ANY, 'Running'],
     ['eu:Succeeded us:Pending ap:Failed', ANY, 'Running'],
-    // Who aborts it means all of it
+    // An abort applies to all targets
     ['eu:Succeeded us:Aborted ap:Succeeded', ANY, 'Aborted'],
     ['eu:Succeeded us:Aborted ap:Failed', ANY, 'Failed'],
-  ])('[%s], of which %s must succeed, is %s', (text, required, phase) => {
+  ])('[%s] with %s required is %s', (text, required, phase) => {
     const { steps, definitions } = ofTargets(text);
     expect(promotionPhase(definitions, steps, required)).toBe(phase);
   });
 
-  it('fails where something else than a request of a target fails', () => {
+  it('fails if a step other than a pull request wait fails', () => {
     const { steps, definitions } = ofTargets('eu:Succeeded us:Failed', 'http');
     expect(promotionPhase(definitions, steps, ANY)).toBe('Failed');
   });
 
-  it('needs all of them where nothing else is said', () => {
+  it('requires all targets by default', () => {
     const { steps, definitions } = ofTargets('eu:Succeeded us:Failed');
     expect(promotionPhase(definitions, steps)).toBe('Failed');
     expect(targetPhases(definitions, steps)).toEqual([
@@ -137,7 +137,7 @@ describe('nextTurn', () => {
   const at = (seconds: number) =>
     new Date(now.getTime() + seconds * 1000).toISOString();
 
-  /** `eu:Running+5` waits for five seconds; with `!` for people to merge. */
+  /** `eu:Running+5` waits for five seconds. With `!`, it waits for a merge. */
   const turn = (text: string, last?: number) =>
     nextTurn(
       text.split(' ').map(word => {
@@ -154,30 +154,35 @@ describe('nextTurn', () => {
     );
 
   it.each([
-    ['the first of all', 'eu:Pending eu:Pending us:Pending', undefined, 0],
-    ['the next of the same target', 'eu:Succeeded eu:Pending us:Pending', 0, 1],
+    ['the first step', 'eu:Pending eu:Pending us:Pending', undefined, 0],
     [
-      'another target while one waits for people',
+      'the next step of the same target',
+      'eu:Succeeded eu:Pending us:Pending',
+      0,
+      1,
+    ],
+    [
+      'another target while one waits for a merge',
       'eu:Running+5! eu:Pending us:Pending',
       0,
       2,
     ],
-    ['who need not wait any more', 'eu:Running+5! us:Running-1', 0, 1],
-    ['who waited until now', 'eu:Running+0', 0, 0],
+    ['a step that is overdue', 'eu:Running+5! us:Running-1', 0, 1],
+    ['a step that is due now', 'eu:Running+0', 0, 0],
     [
-      'the one after the last, so that none is left behind',
+      'the step after the last one, for fairness',
       'a:Running-1! b:Running+1! c:Running-1!',
       1,
       2,
     ],
-    ['and the first after the last one', 'a:Running-1! b:Running+1!', 1, 0],
-    ['who has begun beside another', 'a:Running+5 b:Running-1', 0, 1],
-    ['another target when one has failed', 'eu:Failed us:Pending', 0, 1],
-  ])('is that of %s', (_, steps, last, index) => {
+    ['the first step after wrapping around', 'a:Running-1! b:Running+1!', 1, 0],
+    ['a target that has already started', 'a:Running+5 b:Running-1', 0, 1],
+    ['another target after one has failed', 'eu:Failed us:Pending', 0, 1],
+  ])('selects %s', (_, steps, last, index) => {
     expect(turn(steps, last)).toEqual({ index });
   });
 
-  it('waits for the first that can go on', () => {
+  it('sleeps until the first step is due', () => {
     expect(turn('a:Running+9! a:Pending b:Running+3! c:Running+5')).toEqual({
       wakeAt: at(3),
     });
@@ -185,7 +190,7 @@ describe('nextTurn', () => {
     expect(turn(':Running+9 :Pending')).toEqual({ wakeAt: at(9) });
   });
 
-  it("is nobody's when all have ended", () => {
+  it('returns undefined when all steps have finished', () => {
     expect(turn('a:Succeeded b:Failed')).toBeUndefined();
   });
 });

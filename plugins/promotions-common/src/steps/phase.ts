@@ -37,7 +37,7 @@ const BAD = ['Errored', 'Failed', 'Aborted'] as const;
 export interface StepOutcome {
   state: StepState;
   /** Whether a failure is ignored because of `continueOnError`. */
-  passedOver: boolean;
+  failureIgnored: boolean;
 }
 
 /**
@@ -165,9 +165,9 @@ export function isPassedOverAt(
  */
 export function hasFailure(steps: readonly StepOutcome[]): boolean {
   return steps.some(
-    ({ state, passedOver }) =>
+    ({ state, failureIgnored }) =>
       state === 'Aborted' ||
-      (!passedOver && (state === 'Failed' || state === 'Errored')),
+      (!failureIgnored && (state === 'Failed' || state === 'Errored')),
   );
 }
 
@@ -184,7 +184,7 @@ export function worstOf(
     return 'Running';
   }
   const counting = steps
-    .filter(step => !step.passedOver || step.state === 'Aborted')
+    .filter(step => !step.failureIgnored || step.state === 'Aborted')
     .map(step => step.state);
   return BAD.find(state => counting.includes(state)) ?? 'Succeeded';
 }
@@ -324,6 +324,6 @@ function outcomesOf(
 ): StepOutcome[] {
   return definitions.map((step, index) => ({
     state: records[index].state,
-    passedOver: isPassedOver(step),
+    failureIgnored: isPassedOver(step),
   }));
 }

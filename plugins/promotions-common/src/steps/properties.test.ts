@@ -9,14 +9,14 @@ import { promotionPhase } from './phase';
 
 const ENDS: StepState[] = ['Succeeded', 'Failed', 'Errored', 'Skipped'];
 
-/** A step, and how it ends when it is started. */
+/** A step and its result. */
 const leaf = fc.record({
   end: fc.constantFrom(...ENDS),
   continueOnError: fc.boolean(),
 });
 type Leaf = { end: StepState; continueOnError: boolean };
 
-/** A list of steps, cut into bundles in any way. */
+/** A list of steps, nested arbitrarily in bundles. */
 type Tree = Leaf | { inside: Tree[] };
 
 const { trees } = fc.letrec<{ tree: Tree; trees: Tree[] }>(tie => ({
@@ -30,7 +30,7 @@ function leavesOf(list: Tree[]): Leaf[] {
   );
 }
 
-/** The list as a document has it, with a bundle for each cut. */
+/** Converts the tree to document steps and bundles. */
 function bundled(list: Tree[]): WorkParts & { ends: StepState[] } {
   const bundles: Record<string, BundleDocument> = {};
   const write = (trees_: Tree[]): StepDocument[] =>
@@ -39,7 +39,7 @@ function bundled(list: Tree[]): WorkParts & { ends: StepState[] } {
         return { uses: 'x', continueOnError: tree.continueOnError };
       }
       const name = `b${Object.keys(bundles).length}`;
-      // The place is taken before the bundles within it.
+      // Reserve the name before adding nested bundles.
       bundles[name] = { steps: [] };
       bundles[name] = { steps: write(tree.inside) };
       return { uses: `task:${name}` };
@@ -48,7 +48,7 @@ function bundled(list: Tree[]): WorkParts & { ends: StepState[] } {
   return { steps, bundles, ends: leavesOf(list).map(({ end }) => end) };
 }
 
-/** All steps in order, each ending as it is told to when it is started. */
+/** Runs all steps in order with their given results. */
 function run(parts: WorkParts & { ends: StepState[] }) {
   const work = workOf(parts);
   const steps: StepRecord[] = [...work.steps];
@@ -128,7 +128,7 @@ it('the second target runs like the first, unless that failed', () => {
   );
 });
 
-/** The steps whose outputs are in there. */
+/** The indices of the steps in the outputs. */
 function indicesIn(outputs: Record<string, unknown>): number[] {
   return Object.entries(outputs).flatMap(([key, value]) => {
     if (key === 'index' && typeof value === 'number') {

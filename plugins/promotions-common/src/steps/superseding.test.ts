@@ -62,8 +62,8 @@ const ended = (snapshot: PipelineSnapshot) =>
     ({ abortRequestedBy }) => abortRequestedBy,
   );
 
-describe('a promotion whose request waits for people', () => {
-  it('gives way to one that was asked for later, which is named', () => {
+describe('a promotion that waits for a merge', () => {
+  it('is superseded by a later one, which it names', () => {
     const [update, ...others] = ended(pipeline({}));
     expect(others).toEqual([]);
     expect(update).toEqual({
@@ -78,40 +78,40 @@ describe('a promotion whose request waits for people', () => {
   });
 
   it.each<[string, Parameters<typeof pipeline>[0]]>([
-    ['before its request is open', { conditions: [] }],
+    ['before its pull request is open', { conditions: [] }],
     [
-      'once its request is merged',
+      'once its pull request is merged',
       { conditions: [{ ...open, status: 'False', reason: 'Merged' }] },
     ],
     [
-      'while it goes on beside its request',
+      'while it continues without the merge',
       { conditions: [{ ...open, source: 'promotion:git-open-pr' }] },
     ],
     [
-      'while it is merged without people',
+      'while it merges automatically',
       { conditions: [{ ...open, reason: 'Merging' }] },
     ],
     [
-      'for a request of an earlier promotion',
+      'for the pull request of an earlier promotion',
       { conditions: [{ ...open, observedAt: minutesAgo(30) }] },
     ],
     [
-      'to one that was asked for before it',
+      'by an earlier one',
       { promotions: [running, { ...newer, createdAt: minutesAgo(30) }] },
     ],
     [
-      'to freight of another origin',
+      'by freight of another origin',
       { promotions: [running, { ...newer, freight: ['c1'] }] },
     ],
     [
       'twice',
       { promotions: [{ ...running, abortRequestedBy: 'promotion:p2' }, newer] },
     ],
-  ])('does not do so %s', (_, options) => {
+  ])('is not superseded %s', (_, options) => {
     expect(ended(pipeline(options))).toEqual([]);
   });
 
-  it('keeps back nobody by the lock that it holds', () => {
+  it('does not block its successor with its lock', () => {
     const gates: Gate[] = [{ kind: 'lock', name: 'database', lock: 'db' }];
     const locks = [
       {
@@ -130,7 +130,7 @@ describe('a promotion whose request waits for people', () => {
     ).toHaveLength(1);
   });
 
-  it('does so as soon as one target waits for people alone', () => {
+  it('is superseded if only one target still waits for a merge', () => {
     const conditions = [
       { ...open, target: 'eu', status: 'False', reason: 'Merged' },
       { ...open, target: 'us' },
@@ -150,13 +150,13 @@ describe('a policy', () => {
       now: NOW,
     })[0];
 
-  it('promotes what is newer than a request that waits for people', () => {
+  it('promotes newer freight while a promotion waits for a merge', () => {
     const promotions = [running];
     expect(candidate({ promotions }).promote).toBe('f2');
     expect(candidate({ promotions, conditions: [] }).reason).toBe('inFlight');
   });
 
-  it('does so once', () => {
+  it('does so only once', () => {
     expect(candidate({}).reason).toBe('inFlight');
     const older = [{ ...running, freight: ['f2'] }];
     const conditions = [{ ...open, freight: 'f2' }];

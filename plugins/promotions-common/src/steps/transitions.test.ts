@@ -34,7 +34,7 @@ function aStep(overrides: Partial<StepRecord> = {}): StepRecord {
 }
 
 describe('stepLimits', () => {
-  it("takes the step's own, then the runner's, then one failure and no timeout", () => {
+  it("prefers the step's limits, then the runner's, then the defaults", () => {
     expect(stepLimits({ retry: {} })).toEqual({
       errorThreshold: 1,
       timeout: undefined,
@@ -60,7 +60,7 @@ describe('retryDelay', () => {
 });
 
 describe('startAttempt', () => {
-  it('counts the attempt, and keeps the instant of the first start', () => {
+  it('counts the attempt and keeps the first start time', () => {
     const first = startAttempt(aStep(), now);
     expect(first).toMatchObject({
       state: 'Running',
@@ -75,7 +75,7 @@ describe('startAttempt', () => {
     expect(second.wakeAt).toBeUndefined();
   });
 
-  it('does not count an attempt that was interrupted as a failure', () => {
+  it('does not count an interrupted attempt as a failure', () => {
     const interrupted = startAttempt(aStep({ consecutiveErrors: 1 }), now);
     expect(startAttempt(interrupted, now)).toMatchObject({
       attempts: 2,
@@ -83,7 +83,7 @@ describe('startAttempt', () => {
     });
   });
 
-  it('counts the starts that were never answered, until one is', () => {
+  it('counts attempts without a result until one returns', () => {
     const twice = startAttempt(startAttempt(aStep(), now), now);
     expect(twice.unanswered).toBe(2);
     const answered = endAttempt(
@@ -105,11 +105,11 @@ describe('whyAbandoned', () => {
     [undefined, false],
     [9, false],
     [10, true],
-  ])('after %s starts without an answer: %s', (unanswered, abandoned) => {
+  ])('after %s attempts without a result: %s', (unanswered, abandoned) => {
     expect(whyAbandoned({ unanswered }) !== undefined).toBe(abandoned);
   });
 
-  it('says how often it was started', () => {
+  it('reports the number of attempts', () => {
     expect(whyAbandoned({ unanswered: 12 })).toMatch(/started 12 times/);
   });
 });
@@ -121,7 +121,7 @@ describe('endAttempt', () => {
 
   it.each<[string, Partial<StepRecord>, AttemptResult, Partial<StepRecord>]>([
     [
-      'a success ends the step',
+      'ends the step on success',
       {},
       { status: 'Succeeded', message: 'ok', output: { x: 1 } },
       {
@@ -132,13 +132,13 @@ describe('endAttempt', () => {
       },
     ],
     [
-      'a runner may skip its step',
+      'lets a runner skip its step',
       {},
       { status: 'Skipped', message: 'nothing to do' },
       { state: 'Skipped', finishedAt: nowIso },
     ],
     [
-      'below the threshold it is tried again',
+      'retries below the threshold',
       {},
       { status: 'Errored', message: 'no' },
       {
@@ -149,31 +149,31 @@ describe('endAttempt', () => {
       },
     ],
     [
-      'a returned failure counts like a thrown one',
+      'counts a returned failure like a thrown one',
       { consecutiveErrors: 1 },
       { status: 'Failed' },
       { state: 'Running', consecutiveErrors: 2, wakeAt: later(2) },
     ],
     [
-      'at the threshold it ends with what happened last',
+      'ends with the last result at the threshold',
       { consecutiveErrors: 2 },
       { status: 'Failed' },
       { state: 'Failed', consecutiveErrors: 3, finishedAt: nowIso },
     ],
     [
-      'a terminal failure is not tried again',
+      'does not retry a terminal failure',
       {},
       { status: 'Failed', terminal: true },
       { state: 'Failed', consecutiveErrors: 1, finishedAt: nowIso },
     ],
     [
-      'a terminal error is not tried again',
+      'does not retry a terminal error',
       {},
       { status: 'Errored', terminal: true },
       { state: 'Errored', consecutiveErrors: 1 },
     ],
     [
-      'it may ask to be looked at later, which ends a row of failures',
+      'waits and resets the error count on Running',
       { consecutiveErrors: 2 },
       { status: 'Running', retryAfterMs: 5_000, message: 'open' },
       {
@@ -184,13 +184,13 @@ describe('endAttempt', () => {
       },
     ],
     [
-      'it is left alone for a second at least',
+      'waits at least a second',
       {},
       { status: 'Running', retryAfterMs: 0 },
       { wakeAt: later(1) },
     ],
     [
-      'it is not left alone for longer than an hour',
+      'waits at most an hour',
       {},
       { status: 'Running', retryAfterMs: Infinity },
       { wakeAt: later(3600) },
@@ -201,7 +201,7 @@ describe('endAttempt', () => {
     );
   });
 
-  it('looks again when the time is over, if that comes first', () => {
+  it('wakes at the timeout if that comes first', () => {
     const short: StepLimits = { errorThreshold: 3, timeout: 500 };
     for (const result of [
       { status: 'Errored' } as const,
@@ -220,16 +220,16 @@ describe('timeOut', () => {
     ['2026-01-10T11:00:00.001Z', hour, false],
     ['2026-01-10T10:59:59.000Z', { errorThreshold: 1 }, false],
     [undefined, hour, false],
-  ])('first started at %s with %j: over is %s', (startedAt, limits, over) => {
+  ])('started at %s with %j has timed out: %s', (startedAt, limits, over) => {
     const step = aStep({ state: 'Running', startedAt });
     expect(isTimedOut(step, limits, now)).toBe(over);
   });
 
-  it('never comes for a step that has not started', () => {
+  it('does not apply to a step that has not started', () => {
     expect(timesOutAt({}, hour)).toBeUndefined();
   });
 
-  it('says what was known last, if anything', () => {
+  it('includes the last message, if any', () => {
     expect(timeOut(aStep({ state: 'Running' }), hour, now).message).toBe(
       'The step timed out after 1h.',
     );
@@ -243,7 +243,7 @@ describe('timeOut', () => {
 });
 
 describe('endStep', () => {
-  it('says why, and waits for nothing any more', () => {
+  it('sets the message and clears wakeAt', () => {
     expect(
       endStep(aStep({ wakeAt: nowIso }), 'Aborted', 'By hand.', now),
     ).toEqual(
@@ -253,7 +253,7 @@ describe('endStep', () => {
 });
 
 describe('beginAnew', () => {
-  it('forgets what a step has told, and when it started, but not how often', () => {
+  it('resets everything except the attempt count', () => {
     const place = { target: 'eu', bundle: 'deploy', name: 'Edit' };
     const started = startAttempt(aStep(place), now);
     const ended = endAttempt(

@@ -9,7 +9,7 @@ import { decideStart } from './condition';
 import { promotionVariables, stepVariables } from './variables';
 
 describe('stepVariables', () => {
-  it('renders vars, which may refer to everything but steps', () => {
+  it('renders vars, which can use everything but step outputs', () => {
     const work = workOf({
       steps: [{}],
       vars: {
@@ -25,7 +25,7 @@ describe('stepVariables', () => {
     });
   });
 
-  it('sees what the stage keeps of other origins, as a whole and by its names', () => {
+  it("exposes the stage's freight of other origins", () => {
     const [promoted] = facts.freight;
     const kept: Freight = {
       ...promoted,
@@ -64,14 +64,14 @@ describe('stepVariables', () => {
     expect(renderTemplate(template, stepVariables(task, 0))).toEqual(told);
   });
 
-  it('names the place in vars where one is wrong', () => {
+  it('reports the path of an invalid var', () => {
     const work = workOf({ steps: [{}], vars: { a: ['${{ vars.b }}'] } });
     expect(() => stepVariables(work, 0)).toThrow(
-      "At vars.a[0]: There is no variable 'vars'.",
+      "At vars.a[0]: Unknown variable 'vars'.",
     );
   });
 
-  it('has the outputs of the steps that have ended', () => {
+  it('includes the outputs of finished steps', () => {
     const work = workOf({
       steps: [{ id: 'repo' }, { id: 'none' }, { id: 'now' }],
       states: ['Succeeded', 'Skipped', 'Running'],
@@ -87,7 +87,7 @@ describe('stepVariables', () => {
     ).toBe('abc-6.1.0');
   });
 
-  it('knows the target that the steps are run for, also in vars', () => {
+  it('exposes the target, also in vars', () => {
     const work = workOf({
       steps: [{}],
       targets: ['eu', 'us'],
@@ -110,7 +110,7 @@ describe('stepVariables', () => {
     });
   });
 
-  it('knows why somebody promotes, which may be left out', () => {
+  it("exposes the promotion's optional reason", () => {
     const work = workOf({ steps: [{}] });
     const reason = (promotion: typeof work.promotion) =>
       promotionVariables({ ...work, promotion }).promotion;
@@ -120,17 +120,17 @@ describe('stepVariables', () => {
     });
   });
 
-  it('has no promotion where the freight came otherwise', () => {
+  it('has an empty promotion if there was none', () => {
     const work = { ...workOf({ steps: [{}] }), promotion: undefined };
     expect(
       renderTemplate('${{ has(promotion.id) }}', stepVariables(work, 0)),
     ).toBe(false);
     expect(() =>
       renderTemplate('${{ promotion.id }}', stepVariables(work, 0)),
-    ).toThrow("There is no 'id'.");
+    ).toThrow("Field 'id' not found.");
   });
 
-  it('has just the variables that documents are checked for', () => {
+  it('matches the variables that documents are validated against', () => {
     const work = workOf({ steps: [{}], targets: ['eu'] });
     const stepScope = stepScopeIn({ target: true });
     expect(Object.keys(stepVariables(work, 0)).sort()).toEqual(

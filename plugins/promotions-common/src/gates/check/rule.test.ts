@@ -130,7 +130,7 @@ describe('a check', () => {
   });
 
   it.each<[string, unknown, RegExp]>([
-    ['cannot be evaluated', { body: {} }, /There is no 'open'/],
+    ['cannot be evaluated', { body: {} }, /Field 'open' not found/],
     ['has no response to read', undefined, /cannot be evaluated/],
   ])('is unmet if its expression %s', (_, response, message) => {
     const answer = ask(asking, [known(asking, { answered: { response } })]);

@@ -59,7 +59,7 @@ describe('an expression gate', () => {
   it.each([
     ['cannot be evaluated', "conditions.nope.Healthy.status == 'True'", /nope/],
     ['cannot be parsed', 'freight.', /./],
-    ['reads the time', 'now > 0', /There is no variable 'now'/],
+    ['reads the time', 'now > 0', /Unknown variable 'now'/],
     ['returns a string', "'yes'", /true or false, not a string/],
     ['returns null', 'null', /true or false, not null/],
     ['returns a list', '[true]', /true or false, not a list/],

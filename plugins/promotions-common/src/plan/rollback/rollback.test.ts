@@ -29,7 +29,7 @@ const release: ApprovalGate = {
   preventSelfApproval: true,
 };
 
-/** Freight that prod verified so many minutes ago, if it ever did. */
+/** Freight that prod verified that many minutes ago, if given. */
 function freight(
   id: string,
   verifiedAgo?: number,
@@ -83,7 +83,9 @@ const evidence = {
   condition: unwell,
 };
 
-/** prod runs f3 since half an hour; f1 and then f2 were verified there before. */
+/**
+ * f3 entered prod half an hour ago. Before that, prod verified f1 and then f2.
+ */
 function prod(overrides: Partial<PipelineSnapshot> = {}): PipelineSnapshot {
   const stage = promotedStage('prod', { targets: [] });
   stage.healthy = ['Healthy'];
@@ -97,7 +99,7 @@ function prod(overrides: Partial<PipelineSnapshot> = {}): PipelineSnapshot {
   });
 }
 
-/** One that failed, rather than lost its health. */
+/** A stage whose deployment failed. */
 const broken = (overrides: Partial<PipelineSnapshot> = {}) => {
   const snapshot = prod({
     freight: [freight('f1', 600), freight('f2', 300), freight('f3')],
@@ -139,10 +141,10 @@ describe('automatic rollback', () => {
   });
 
   it.each([
-    ['lost its health', prod(), 'answered 503'],
-    ['failed', broken(), 'The deployment failed'],
+    ['became unhealthy', prod(), 'answered 503'],
+    ['failed', broken(), 'Deployment failed'],
   ])(
-    'takes a stage back from freight that %s to what was verified there last, and holds it',
+    'replaces freight that %s with the last verified one, and sets a hold',
     (_, snapshot, why) => {
       const back = pass(snapshot);
       expect(created(back)).toEqual([
@@ -182,7 +184,7 @@ describe('automatic rollback', () => {
     },
   );
 
-  it('tells what it does, and that it holds the stage', () => {
+  it('records the rollback and the hold in the timeline', () => {
     const { changes } = pass(prod());
     const [{ promotion }] = changes.promotionsCreated;
     const message = `Rolling back prod from alias-f3 to alias-f2. ${evidence.message}`;
@@ -228,7 +230,7 @@ describe('automatic rollback', () => {
     expect(hold).toEqual(changes.timeline[2].data);
   });
 
-  it('tells why it does not, once', () => {
+  it('reports a refusal once', () => {
     const manual = prod();
     manual.pipeline.stages[0].promotion.manual = true;
     const refused = pass(manual);
@@ -255,7 +257,7 @@ describe('automatic rollback', () => {
     expect(changed(pass(refused.snapshot))).toEqual([]);
   });
 
-  it('happens once for freight that was bad in the instant in which it came', () => {
+  it('happens once for freight that failed immediately', () => {
     const since = minutesAgo(0);
     const back = pass(
       prod({
@@ -283,7 +285,7 @@ describe('automatic rollback', () => {
     expect(created(pass(ended))).toEqual([]);
   });
 
-  it('is not caused by a task that was not allowed to write', () => {
+  it('is not triggered by a read-only task', () => {
     const run = {
       ...failed,
       deploy: 'Succeeded',
@@ -314,7 +316,7 @@ describe('automatic rollback', () => {
     ]);
   });
 
-  it('is for each stage by itself', () => {
+  it('handles each stage separately', () => {
     const snapshot = prod({ conditions: [] });
     snapshot.pipeline.stages.push(promotedStage('dev', { targets: [] }));
     const dev = {
@@ -339,7 +341,7 @@ describe('automatic rollback', () => {
     expect(created(pass(elsewhere))).toHaveLength(1);
   });
 
-  it('is none in a stage that only passes freight on by now', () => {
+  it('skips a stage that has become a control-flow stage', () => {
     const snapshot = prod({
       runs: [{ ...failed, deploy: 'Succeeded' }],
       conditions: [],
@@ -348,7 +350,7 @@ describe('automatic rollback', () => {
     expect(created(pass(snapshot))).toEqual([]);
   });
 
-  it('happens once for each stay, however it ends', () => {
+  it('happens once per stay, even if it fails', () => {
     const back = pass(prod());
     expect(changed(pass(back.snapshot))).toEqual([]);
     const ended = {
@@ -362,7 +364,7 @@ describe('automatic rollback', () => {
     expect(created(pass(ended))).toEqual([]);
   });
 
-  it('happens again when the same freight comes back and is bad again', () => {
+  it('happens again if the same freight returns and fails again', () => {
     const back = pass(prod()).snapshot;
     const again = prod({
       ...back,
@@ -375,15 +377,12 @@ describe('automatic rollback', () => {
   });
 
   it.each<[string, Partial<PipelineSnapshot>]>([
-    ['no policy says so', { autoRollback: {} }],
+    ['no policy enables it', { autoRollback: {} }],
     [
-      'a policy says no',
+      'a policy disables it',
       { autoRollback: { prod: { enabled: false, policy: 'safe' } } },
     ],
-    [
-      'nothing is known of its health',
-      { conditions: [{ ...unwell, status: 'Unknown' }] },
-    ],
+    ['health is Unknown', { conditions: [{ ...unwell, status: 'Unknown' }] }],
     [
       'it was never healthy',
       {
@@ -398,31 +397,31 @@ describe('automatic rollback', () => {
       },
     ],
     [
-      'what is False is not what health depends on',
+      'the False condition is not a health condition',
       { conditions: [{ ...unwell, type: 'Fast' }] },
     ],
     [
-      'a target is unwell that it has no more',
+      'a removed target is unhealthy',
       { conditions: [{ ...unwell, target: 'gone' }] },
     ],
     [
-      'other freight was unwell',
+      'other freight was unhealthy',
       { conditions: [{ ...unwell, freight: 'f2' }] },
     ],
     [
-      'a promotion runs that changes it',
+      'a promotion is running',
       {
         freight: [freight('f2', 300), freight('f3', 20), freight('f4')],
         promotions: [aPromotion('prod', 'f4', 'Running')],
       },
     ],
-  ])('does nothing where %s', (_, overrides) => {
+  ])('does nothing if %s', (_, overrides) => {
     const once = pass(prod(overrides));
     expect(created(once)).toEqual([]);
     expect(kinds(once)).toEqual([]);
   });
 
-  it('is not fought by automatic promotion, which the hold keeps out', () => {
+  it('is not undone by automatic promotion', () => {
     const both = pass(prod({ autoPromotion: automatic('prod') }));
     expect(created(both).map(p => p.freight)).toEqual([['f2']]);
     const done = {
@@ -436,7 +435,7 @@ describe('automatic rollback', () => {
     expect(created(pass(done))).toEqual([]);
   });
 
-  it('passes over what is rejected', () => {
+  it('skips rejected freight', () => {
     const rejections = [
       {
         stage: 'prod',
@@ -455,7 +454,7 @@ describe('automatic rollback', () => {
     expect(created(pass(snapshot)).map(p => p.freight)).toEqual([['f1']]);
   });
 
-  it('does not go back a second time, and notifies people instead', () => {
+  it('notifies instead of rolling back twice', () => {
     const snapshot = prod({
       promotions: [aPromotion('prod', 'f3', 'Succeeded', { rollbackOf: 'f2' })],
     });
@@ -469,7 +468,7 @@ describe('automatic rollback', () => {
     ]);
   });
 
-  it('waits for people where the stage asks them', () => {
+  it('waits for required approvals', () => {
     const snapshot = prod();
     snapshot.pipeline.stages[0].gates = [release];
     const back = pass(snapshot);
@@ -479,7 +478,7 @@ describe('automatic rollback', () => {
     expect(back.waits).toMatchObject([{ kind: 'approval', freight: 'f2' }]);
   });
 
-  it('ends before it has begun when the stage runs something else', () => {
+  it('is aborted if another version enters the stage first', () => {
     const snapshot = prod();
     snapshot.pipeline.stages[0].gates = [release];
     const over = pass({
@@ -497,12 +496,12 @@ describe('automatic rollback', () => {
 
   it.each<[string, Partial<PipelineSnapshot>, string]>([
     [
-      'nothing else was verified there',
+      'no other version was verified',
       { freight: [freight('f3', 20)] },
-      'no other version',
+      'no other verified version',
     ],
     [
-      'somebody holds it where it is',
+      'a user set a hold',
       {
         holds: [
           {
@@ -510,13 +509,13 @@ describe('automatic rollback', () => {
             origin: 'app',
             by: 'user:default/rita',
             at: minutesAgo(1),
-            reason: 'I am looking at it.',
+            reason: 'Investigating.',
           },
         ],
       },
-      'I am looking at it.',
+      'Investigating.',
     ],
-  ])('tells once why it is not made: %s', (_, overrides, why) => {
+  ])('reports once why it is refused: %s', (_, overrides, why) => {
     const first = pass(prod(overrides));
     expect(created(first)).toEqual([]);
     expect(first.changes.timeline).toEqual([
@@ -533,15 +532,15 @@ describe('automatic rollback', () => {
     expect(changed(pass(first.snapshot))).toEqual([]);
   });
 
-  it('is not made where the pipeline leaves promotions to people', () => {
+  it('is refused in a manual stage', () => {
     const snapshot = prod();
     snapshot.pipeline.stages[0].promotion.manual = true;
     const { changes } = pass(snapshot);
     expect(changes.promotionsCreated).toEqual([]);
-    expect(changes.timeline[0].message).toContain('only people');
+    expect(changes.timeline[0].message).toContain('only manual promotion');
   });
 
-  it('is made after all when what kept it out is gone', () => {
+  it('proceeds once the blocker is removed', () => {
     const gate = {
       kind: 'expression',
       name: 'no',
@@ -555,7 +554,7 @@ describe('automatic rollback', () => {
     expect(created(pass(open))).toHaveLength(1);
   });
 
-  it('speaks of it no more once nobody holds the stage', () => {
+  it('clears its condition once the hold is lifted', () => {
     const back = pass(prod()).snapshot;
     const onward = pass({
       ...back,
@@ -571,7 +570,7 @@ describe('automatic rollback', () => {
     ).not.toContain('RolledBack');
   });
 
-  it('takes each origin of a stage back on its own', () => {
+  it('handles each origin separately', () => {
     const snapshot = prod();
     snapshot.pipeline.stages[0].freight = [aRequest(), aRequest({}, 'config')];
     expect(pass(snapshot).changes.conditions.map(({ type }) => type)).toContain(

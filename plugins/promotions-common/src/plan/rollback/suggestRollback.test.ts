@@ -10,7 +10,7 @@ import { FreightWithStatus, PipelineSnapshot, StageRun } from '../../model';
 import { runs } from '../__testUtils__/line';
 import { suggestRollback } from './suggestRollback';
 
-/** v1, v2 and v3 were made, and verified in prod, one after the other. */
+/** v1, v2 and v3 were created and verified in prod, in that order. */
 const [v1, v2, v3] = [3, 2, 1].map((age, index) =>
   someFreight(`v${index + 1}`, {
     createdAt: minutesAgo(age * 100),
@@ -45,17 +45,17 @@ function back(current: string, more: Partial<PipelineSnapshot> = {}) {
   return suggestRollback({ snapshot, stage: prod, now: NOW });
 }
 
-describe('the version that a person can go back to', () => {
-  it('is the one before the current one, with its decision, also where only people promote', () => {
+describe('suggestRollback', () => {
+  it('suggests the previous version, even in a manual stage', () => {
     expect(back('v3')).toMatchObject({ freight: 'v2', verdict: 'Eligible' });
   });
 
-  it('is no way forward after one has gone back', () => {
+  it('never suggests a newer version', () => {
     expect(back('v2')?.freight).toBe('v1');
     expect(back('v1')).toBeUndefined();
   });
 
-  it('is not what was rejected, or has failed there since', () => {
+  it('skips rejected and failed versions', () => {
     expect(back('v3', { freight: [v1, rejected(v2), v3] })?.freight).toBe('v1');
     const failed: StageRun = {
       id: 'r',
@@ -106,7 +106,7 @@ describe('the version that a person can go back to', () => {
 
     it.each<[string, Partial<PipelineSnapshot>, string]>([
       [
-        'that came last, where both are well',
+        'that changed last, if both are healthy',
         { runs: [runOf(app), runOf(db)] },
         'db-v2',
       ],
@@ -122,7 +122,7 @@ describe('the version that a person can go back to', () => {
         'v2',
       ],
       [
-        'that lost its health',
+        'that became unhealthy',
         {
           runs: [runOf(app), runOf(db)],
           conditions: [
@@ -131,11 +131,11 @@ describe('the version that a person can go back to', () => {
         },
         'v2',
       ],
-    ])('is of the one %s', (_which, more, freight) => {
+    ])('rolls back the origin %s', (_which, more, freight) => {
       expect(both(more)).toBe(freight);
     });
 
-    it('is none where the one that failed has nothing to go back to', () => {
+    it('returns undefined if the failed origin has no earlier version', () => {
       expect(
         both({
           freight: [v3, ofDb(v2), ofDb(v3)],
@@ -145,7 +145,7 @@ describe('the version that a person can go back to', () => {
     });
   });
 
-  it('is none where the stage runs nothing', () => {
+  it('returns undefined for an empty stage', () => {
     expect(back('v3', { current: [] })).toBeUndefined();
   });
 });

@@ -81,7 +81,7 @@ const rejected = (stage?: string) => ({
   ],
 });
 
-describe('the way back of a stage', () => {
+describe('the rollback target', () => {
   const good = verified('good', 9);
 
   it.each<[string, FreightWithStatus[], string]>([
@@ -101,18 +101,18 @@ describe('the way back of a stage', () => {
       'x',
     ],
     [
-      'is the newer of two that were verified together',
+      'is the newer of two verified at the same time',
       [
         verified('a', 9, { createdAt: minutesAgo(30) }),
         verified('b', 9, { createdAt: minutesAgo(20) }),
       ],
       'b',
     ],
-  ])('leads to freight that %s', (_which, freight, expected) => {
+  ])('considers freight that %s', (_which, freight, expected) => {
     expect(back(freight)).toBe(expected);
   });
 
-  it('leads to what was there before, also where that was verified long ago', () => {
+  it('is the most recently deployed, not the most recently verified', () => {
     const there = (id: string, first: number, left: number) =>
       someFreight(id, {
         status: {
@@ -133,7 +133,7 @@ describe('the way back of a stage', () => {
   it.each([
     ['prod', 'old'],
     ['dev', 'alias-good was rolled back in another stage.'],
-  ])('never leads to a version that was rolled back in %s', (stage, result) => {
+  ])('is never a version that was rolled back in %s', (stage, result) => {
     const mark = { at: minutesAgo(7), by: 'policy:safe', promotionId: 'p' };
     const suspect = {
       ...good,
@@ -142,7 +142,7 @@ describe('the way back of a stage', () => {
     expect(back([suspect, verified('old', 20)])).toBe(result);
   });
 
-  it('is not taken where people promote by hand', () => {
+  it('is refused in a manual stage', () => {
     expect(back([good], {}, { manual: true })).toBe(
       'The pipeline document allows only manual promotion to prod.',
     );
@@ -150,12 +150,12 @@ describe('the way back of a stage', () => {
 
   it.each([
     [{}, 'The stage is on hold.'],
-    [{ reason: 'We look at it.' }, 'The stage is on hold: We look at it.'],
+    [{ reason: 'Investigating.' }, 'The stage is on hold: Investigating.'],
     [{ at: minutesAgo(5) }, 'The stage is on hold.'],
     [{ at: minutesAgo(6) }, 'good'],
     [{ stage: 'dev' }, 'good'],
     [{ origin: 'db' }, 'good'],
-  ])('is not taken while somebody holds it: %j', (hold, expected) => {
+  ])("respects a user's hold: %j", (hold, expected) => {
     const held = {
       stage: 'prod',
       origin: 'app',
@@ -166,7 +166,7 @@ describe('the way back of a stage', () => {
     expect(back([good], { holds: [held] })).toBe(expected);
   });
 
-  it('is not taken twice', () => {
+  it('is refused if its promotion is already pending', () => {
     const pending = (
       ...[stage, freight, phase]: Parameters<typeof aPromotion>
     ) => back([good], { promotions: [aPromotion(stage, freight, phase)] });
@@ -188,7 +188,7 @@ describe('the way back of a stage', () => {
   });
 });
 
-describe('freight is bad for the stage that runs it', () => {
+describe('an incident is detected', () => {
   const run: StageRun = {
     id: 'r1',
     stage: 'prod',
@@ -234,7 +234,7 @@ describe('freight is bad for the stage that runs it', () => {
   };
   const LOST = 'alias-bad is unhealthy in prod: Healthy is False.';
 
-  it('once its run has failed, unless a person ended it', () => {
+  it('if the run failed, unless a user aborted it', () => {
     const failed = {
       state: 'Failed',
       verification: 'Failed',
@@ -249,7 +249,7 @@ describe('freight is bad for the stage that runs it', () => {
     );
   });
 
-  it('once it has lost its health, not before it had it', () => {
+  it('if the freight becomes unhealthy after its deployment', () => {
     expect(loss([])).toBeUndefined();
     expect(loss([lost])).toBe(LOST);
     expect(loss([lost], { deploy: 'Progressing' })).toBeUndefined();
@@ -260,20 +260,20 @@ describe('freight is bad for the stage that runs it', () => {
   it.each<[string, Partial<Condition>, string | undefined]>([
     ['of another stage', { stage: 'dev' }, undefined],
     ['of another type', { type: 'Smoke' }, undefined],
-    ['that is unknown', { status: 'Unknown' }, undefined],
-    ['about it', { freight: 'bad' }, LOST],
+    ['that is Unknown', { status: 'Unknown' }, undefined],
+    ['about the freight', { freight: 'bad' }, LOST],
     ['about other freight', { freight: 'good' }, undefined],
     [
       'of a target',
       { target: 'us', message: 'HTTP 500' },
       'alias-bad is unhealthy in prod: Healthy in us is False. HTTP 500.',
     ],
-    ['of a target that is gone', { target: 'ap' }, undefined],
-  ])('by a condition %s', (_which, condition, why) => {
+    ['of a removed target', { target: 'ap' }, undefined],
+  ])('depending on a condition %s', (_which, condition, why) => {
     expect(loss([{ ...lost, ...condition }])).toBe(why);
   });
 
-  it('where something watches, by what is watched alone', () => {
+  it('only from watched conditions, if any are watched', () => {
     const us = { ...lost, target: 'us' };
     const watches = [watch('eu'), watch('ap', 'Smoke')];
     expect(loss([us], {}, { watches })).toBeUndefined();

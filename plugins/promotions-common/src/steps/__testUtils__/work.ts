@@ -59,14 +59,14 @@ export interface WorkParts {
   steps?: Array<Partial<StepDocument>>;
   bundles?: BundleDocuments;
   vars?: Record<string, unknown>;
-  /** The steps are run for each of them. */
+  /** Runs the steps for each of these targets. */
   targets?: string[];
-  /** Of the steps, in order; those that are left out are Pending. */
+  /** The states of the steps, in order. Defaults to Pending. */
   states?: StepState[];
   outputs?: Record<string, Record<string, unknown>>;
 }
 
-/** A promotion on its way, of steps as a document has them. */
+/** A running promotion with the given document steps. */
 export function workOf(parts: WorkParts): StepWork {
   const { targets = [], states = [], outputs = {} } = parts;
   const declared: Stage = {
@@ -113,7 +113,7 @@ export function workOf(parts: WorkParts): StepWork {
   };
 }
 
-/** `a:Failed?` is a failed step `a` that may be passed over. */
+/** `a:Failed?` is a failed step `a` with `continueOnError`. */
 export function workAfter(text: string, last: Partial<StepDocument> = {}) {
   const words = text.split(' ').filter(Boolean);
   return workOf({
@@ -131,11 +131,10 @@ export function workAfter(text: string, last: Partial<StepDocument> = {}) {
   });
 }
 
-/** The place of a step, by its id. */
 export function indexOf(work: StepWork, id: string): number {
   const index = work.steps.findIndex(step => step.id === id);
   if (index < 0) {
-    throw new Error(`There is no step ${id}`);
+    throw new Error(`Unknown step ${id}`);
   }
   return index;
 }
