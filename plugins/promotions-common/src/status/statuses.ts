@@ -1,4 +1,8 @@
-/** All states of a stage, the worst first. @public */
+/**
+ * All states of a stage, from most to least severe.
+ *
+ * @public
+ */
 export const STAGE_STATUSES = [
   'unhealthy',
   'deployFailed',
@@ -17,5 +21,9 @@ export const STAGE_STATUSES = [
   'passesOn',
 ] as const;
 
-/** How a stage is, in one word. @public */
+/**
+ * The overall state of a stage.
+ *
+ * @public
+ */
 export type StageStatus = (typeof STAGE_STATUSES)[number];

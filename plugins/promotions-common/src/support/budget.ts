@@ -1,7 +1,7 @@
 /**
- * Units of work that checking one file, or filling in one template, may take.
- * A unit is about a microsecond. Costs are computed from the input alone, never
- * from a clock or a cache of the process, so that all replicas agree.
+ * Maximum units of work for validating one file or rendering one template. A
+ * unit is about a microsecond. Costs depend only on the input, never on a clock
+ * or cache, so that all replicas agree.
  */
 export const MAX_WORK = 3_000_000;
 
@@ -10,7 +10,7 @@ export const MAX_SLICE = 50_000;
 
 const CHARACTERS_PER_UNIT = 200;
 
-/** What work is spent on. A refusal names the most expensive activity. */
+/** Categories of work. The budget error names the most expensive one. */
 export type Activity =
   | 'size'
   | 'steps'
@@ -21,16 +21,16 @@ export type Activity =
 /** Describes the work up to the next yield. */
 export interface Checkpoint {
   path?: ReadonlyArray<string | number>;
-  /** The text that is checked, where its path is not known. */
+  /** The text being checked, if its path is not known. */
   text?: string;
-  /** Receives the charges that name no activity. Defaults to `size`. */
+  /** Activity for charges that do not specify one. Defaults to `size`. */
   activity?: Activity;
 }
 
 /** A computation that yields wherever it may be interrupted. */
 export type Work<T = void> = Generator<Checkpoint | void, T>;
 
-/** Why a budget ended the work. */
+/** The limit that was exceeded, and where. */
 export interface Overrun extends Checkpoint {
   limit: 'total' | 'slice';
   activity: Activity;
@@ -68,7 +68,7 @@ class Tally {
  */
 let active: Budget | undefined;
 
-/** Counts the work of one file or template, and ends it at the limits. */
+/** Counts the work for one file or template, and aborts it at the limits. */
 export class Budget {
   #total = new Tally();
   #slice = new Tally();
@@ -149,7 +149,7 @@ export function charge(units: number, activity?: Activity): void {
   active?.charge(units, activity);
 }
 
-/** Counts work that the document will cause once it is in force. */
+/** Counts work that the document will cause once it is active. */
 export function chargeDeferred(units: number, activity: Activity): void {
   active?.charge(units, activity, true);
 }
@@ -205,7 +205,11 @@ export function oncePerBudget<T>(
   return outcome.value as T;
 }
 
-/** Runs interruptible work to its end without interruption. @public */
+/**
+ * Runs interruptible work to completion synchronously.
+ *
+ * @public
+ */
 export function runToEnd<T>(work: Generator<unknown, T>): T {
   for (;;) {
     const { done, value } = work.next();

@@ -1,7 +1,11 @@
-/** Rows of a sheet, the headings first. @public */
+/**
+ * CSV rows, starting with the header.
+ *
+ * @public
+ */
 export type CsvRows = Array<Array<string | number | boolean | undefined>>;
 
-/** What a spreadsheet would run as a formula. */
+/** Matches text that a spreadsheet would run as a formula. */
 const FORMULA = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 
 /**

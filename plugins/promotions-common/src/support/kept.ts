@@ -1,15 +1,15 @@
 /**
- * What follows from a text alone, made once for each of the texts that were
- * asked about lately.
+ * Memoizes a pure function of a string in a bounded cache.
  *
- * @param most - texts that are kept; the oldest is evicted first
+ * @param most - maximum number of entries; the oldest is evicted first
+ *
  * @public
  */
 export function keptByText<T extends {} | null>(
   most: number,
   make: (text: string) => T,
 ): (text: string) => T {
-  // Not `lru-cache`: a hit costs several times as much, and decisions make many.
+  // Not `lru-cache`: its hits are several times slower, and this is a hot path.
   const cache = new Map<string, T>();
   return text => {
     let found = cache.get(text);

@@ -1,7 +1,4 @@
-/**
- * The value under the key, never one that every object inherits: a stage may
- * well be called `constructor`.
- */
+/** Reads an own property only, since a stage can be named `constructor`. */
 export function own<T>(
   record: Readonly<Record<string, T>>,
   key: string,

@@ -63,13 +63,13 @@ function compileCost(pattern: string): number {
   );
 }
 
-/** The library refuses more repetitions, also in nested groups. */
+/** The library rejects higher repeat counts, including nested ones. */
 const MAX_REPEAT = 1_000;
 
 const TOKEN =
   /\\Q.*?(?:\\E|$)|\\[pPx]\{[^}]*\}|\\.|\[\^?\]?(?:\[:\^?\w+:\]|\\.|[^\]\\])*\]|\{(\d+)(?:,(\d*))?\}|./gs;
 
-/** Estimates the instructions of a pattern, with repetitions expanded. */
+/** Estimates the instruction count of a pattern, with repetitions expanded. */
 function programSize(pattern: string): number {
   const outer: number[] = [];
   let size = 0;

@@ -5,7 +5,11 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** `a`, `a and b`, `a, b and c`. @public */
+/**
+ * Joins names as `a`, `a and b`, or `a, b and c`.
+ *
+ * @public
+ */
 export function listed(
   names: readonly string[],
   word: 'and' | 'or' = 'and',
@@ -17,9 +21,10 @@ export function listed(
 }
 
 /**
- * The name of a person by which colleagues know them; others as they are.
+ * Returns the short name of a user. Other refs are returned unchanged.
  *
  * @param ref - entity ref
+ *
  * @public
  */
 export function personName(ref: string): string {
@@ -27,7 +32,7 @@ export function personName(ref: string): string {
 }
 
 /**
- * An entity as colleagues call it: without its kind and the usual namespace.
+ * Returns an entity ref without its kind and the default namespace.
  *
  * @public
  */
@@ -36,7 +41,7 @@ export function entityName(ref: string): string {
 }
 
 /**
- * `2026-01-12 21:00 UTC`: an instant to the minute, the same for everybody.
+ * Formats a timestamp in UTC to the minute, such as `2026-01-12 21:00 UTC`.
  *
  * @public
  */
@@ -44,10 +49,10 @@ export function instantName(instant: string): string {
   return `${instant.slice(0, 10)} ${instant.slice(11, 16)} UTC`;
 }
 
-/** One and the same duration is asked for again and again. */
+/** Single-entry cache: the same duration is formatted repeatedly. */
 let lastRoughly = { ms: 0, text: formatDuration(0) };
 
-/** A duration as exact as people want it, never longer than it is. */
+/** Formats a duration, rounded down to a readable precision. */
 export function roughly(ms: number): string {
   if (ms !== lastRoughly.ms) {
     lastRoughly = { ms, text: writeRoughly(ms) };
@@ -67,18 +72,18 @@ function writeRoughly(ms: number): string {
   return formatDuration(ms - (ms % grain));
 }
 
-/** `text.` from `text`, and as it is where it ends as a sentence does. */
+/** Adds a period unless the text already ends with punctuation. */
 export function sentence(text: string): string {
   return /[.!?…]$/.test(text) ? text : `${text}.`;
 }
 
-/** ` (text)`, without the full stop that the sentence around it has; nothing of nothing. */
+/** Returns ` (text)` without a final period, or an empty string. */
 export function aside(text: string | undefined): string {
   return text ? ` (${text.replace(/\.$/, '')})` : '';
 }
 
 /**
- * As it is told where nothing marks code: backticks are for documents.
+ * Removes backticks, for output that does not render Markdown.
  *
  * @public
  */

@@ -1,6 +1,6 @@
 /**
- * Runs something that makes errors by the thousand without throwing them;
- * writing down where each was made would take most of the time.
+ * Disables stack traces while running code that creates thousands of errors,
+ * where capturing them would take most of the time.
  */
 export function withoutStackTraces<T>(run: () => T): T {
   const { stackTraceLimit } = Error;

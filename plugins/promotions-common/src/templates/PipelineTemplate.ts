@@ -42,14 +42,18 @@ const templateSchema = z.strictObject({
   }),
 });
 
-/** What a template comes to for one component. @public */
+/**
+ * The result of rendering a template for one component.
+ *
+ * @public
+ */
 export type FilledTemplate =
   | { pipeline: Pipeline; source: string; errors?: undefined }
   | { errors: DocumentError[]; pipeline?: undefined; source?: undefined };
 
 /**
- * One version of a template. Its YAML is read once, and values are put into
- * what was read, so that no text of a component is ever read as YAML.
+ * One version of a template. Its YAML is parsed once and values are inserted
+ * into the result, so a component's values are never parsed as YAML.
  *
  * Each method has the budget of one file, and yields after every slice of work.
  *
@@ -64,7 +68,7 @@ export class PipelineTemplate {
     private readonly blanks: Blank[],
   ) {}
 
-  /** The template, or why the text is none. */
+  /** Parses a template, and returns it or its errors. */
   static read(
     text: string,
   ): Generator<void, PipelineTemplate | DocumentError[]> {
@@ -87,7 +91,9 @@ export class PipelineTemplate {
       return errors;
     }
     if (documents.length > 1) {
-      return about('This has several documents. Give each version by itself.');
+      return about(
+        'The text contains several documents. Provide each version separately.',
+      );
     }
     const [source] = documents;
     const report = new Report(source);
@@ -107,7 +113,7 @@ export class PipelineTemplate {
         if (String(value).includes('${{')) {
           report.add(
             ['spec', 'parameters', name, 'default'],
-            'A default is a plain value. Write the expression where the parameter is used.',
+            'A default must be a literal value. Move the expression to where the parameter is used.',
           );
         }
       }
@@ -123,7 +129,7 @@ export class PipelineTemplate {
     return template && report.errors.length === 0 ? template : report.errors;
   }
 
-  /** What is wrong with the pipeline, whatever is filled in. */
+  /** Returns the pipeline errors that do not depend on the inserted values. */
   check(registry: DocumentRegistry): Generator<void, DocumentError[]> {
     return new Budget().run(this.#check(registry), overrun => [
       overrunError(overrun, this.source),
@@ -145,7 +151,7 @@ export class PipelineTemplate {
     );
   }
 
-  /** The pipeline of an entity, checked like a document of its own. */
+  /** Renders the pipeline of an entity, and validates it like any document. */
   *fillIn(
     entity: Record<string, unknown>,
     registry: DocumentRegistry,
@@ -176,7 +182,7 @@ export class PipelineTemplate {
   ): Work<FilledTemplate> {
     const document = this.#document(pipelineNamesOf(entity));
     const filling = new Report(this.source);
-    yield* filling.collect(this.#fillBlanks(document, entity, filling));
+    yield* filling.collect(this.#renderPlaceholders(document, entity, filling));
     const { pipeline, report } =
       filling.errors.length > 0
         ? { pipeline: undefined, report: filling }
@@ -186,7 +192,7 @@ export class PipelineTemplate {
       : { errors: report.errors };
   }
 
-  *#fillBlanks(
+  *#renderPlaceholders(
     document: unknown,
     entity: Record<string, unknown>,
     report: Report,
@@ -222,7 +228,7 @@ export class PipelineTemplate {
     } catch {
       report.add(
         declared,
-        `${place} This is not JSON. Write it as \`{"name": "value"}\`.`,
+        `${place} Invalid JSON. Use the form \`{"name": "value"}\`.`,
         'key',
       );
       return undefined;

@@ -9,17 +9,20 @@ import { memberNames, variablesOf } from '../expression/uses';
 import { Work } from '../support/budget';
 import { assertStaysValue } from './expressionPlaces';
 
-/** A text of a template that is filled in for each component. */
+/** A string in a template that is rendered for each component. */
 export interface Blank {
   path: Path;
-  /** Text stays as it is, with the expressions that a promotion evaluates. */
+  /**
+   * Strings are kept as they are, including expressions evaluated at promotion
+   * time.
+   */
   parts: Array<string | { expression: string }>;
 }
 
 const OPEN = '${{';
 const VARIABLES = ['entity', PARAMETERS];
 
-/** Finds the blanks of a document, and reports those that cannot be filled. */
+/** Finds the placeholders of a document, and reports invalid ones. */
 export function* findBlanks(
   document: unknown,
   parameters: string[],
@@ -49,7 +52,7 @@ export function* findBlanks(
         if (key.includes(OPEN)) {
           report.add(
             [...path, key],
-            'Only values are filled in. Write the key without `${{ }}`.',
+            'Keys cannot contain expressions. Remove `${{ }}` from the key.',
             'key',
           );
         }
@@ -61,7 +64,7 @@ export function* findBlanks(
   return blanks;
 }
 
-/** Reports at the path what is wrong with an expression. */
+/** Runs `work`, and reports an expression error at the path. */
 export function reporting(report: Report, path: Path, work: () => void): void {
   try {
     work();
@@ -74,9 +77,10 @@ export function reporting(report: Report, path: Path, work: () => void): void {
 }
 
 /**
- * The value of a blank. One that is a single expression keeps its type.
+ * Renders a placeholder. A single expression keeps the type of its result.
  *
- * @throws ExpressionError where it would be more than a value
+ * @throws ExpressionError if a result is not a plain value or would inject an
+ * expression
  */
 export function fill(
   { parts }: Blank,
@@ -92,17 +96,18 @@ export function fill(
       throw new ExpressionError(
         `${shown(
           part.expression,
-        )} must be text, a number, \`true\` or \`false\`. A list of them is allowed if no text is around it.`,
+        )} must be text, a number, \`true\` or \`false\`. A list of these is allowed only without surrounding text.`,
       );
     }
     return value;
   });
   const text = values.join('');
-  // Of the whole text, since values may be harmless alone and not side by side.
+  // Check the whole text, because adjacent values can combine into an
+  // expression.
   const written = parts.filter(part => typeof part === 'string').join(' ');
   if (openingsOf(text) !== openingsOf(written)) {
     throw new ExpressionError(
-      'A value of the component would begin or change an expression here. Remove `${{`, or a `$` at its end, from the value.',
+      'A value from the component would start or change an expression here. Remove `${{` or the trailing `$` from the value.',
     );
   }
   return parts.length === 1 ? values[0] : text;
@@ -136,14 +141,14 @@ function partsOf(
       named.some(name => parameters.includes(name) && !ofBundle.includes(name))
     ) {
       throw new ExpressionError(
-        'This mixes parameters of the template with what only a promotion knows. Write two `${{ }}`, or put the parameter into `vars`.',
+        'This expression mixes template parameters with values that are only known at promotion time. Use two `${{ }}` expressions, or move the parameter to `vars`.',
       );
     }
     return `${OPEN} ${expression} }}`;
   });
 }
 
-/** In the steps of a bundle, its own parameters hide those of the template. */
+/** In a bundle's steps, its parameters shadow those of the template. */
 function bundleParameters(document: unknown, path: Path): string[] {
   return path[1] === 'tasks' && path[3] === 'steps'
     ? Object.keys(valueAt(document, [...path.slice(0, 3), PARAMETERS]) ?? {})

@@ -10,25 +10,30 @@ import {
 import { annotationOf, placeOf, refOf } from './entity';
 
 /**
- * What the catalog writes into `promotions/pipeline-ref` of an entity that uses
- * a template, so that one annotation finds all entities with a pipeline.
+ * The value that the catalog processor writes to `promotions/pipeline-ref` for
+ * an entity that uses a template, so that one annotation finds all entities
+ * with a pipeline.
  *
  * @public
  */
 export const FROM_TEMPLATE = 'template';
 
-/** The version of a template that an entity is to use. @public */
+/**
+ * The template version selected for an entity.
+ *
+ * @public
+ */
 export interface TemplateChoice {
   name: string;
-  /** Absent if there is no such template or version; `errors` say which. */
+  /** Absent if the template or version does not exist; see `errors`. */
   version?: number;
   errors?: DocumentError[];
 }
 
 /**
- * The template that an entity asks for or is assigned, as an annotation names
- * it. A document of its own comes first, then its annotation, then the first
- * assignment.
+ * Returns the template reference of an entity, in annotation format. The
+ * entity's own document takes precedence, then its annotation, then the first
+ * matching assignment.
  *
  * @public
  */
@@ -46,7 +51,11 @@ export function templateOf(
     : assignments.find(({ entities }) => matches(entities, entity))?.template;
 }
 
-/** Of the templates that have one, in their order. @public */
+/**
+ * Returns the assignments of the templates that have one, in order.
+ *
+ * @public
+ */
 export function assignmentsOf(
   templates: ReadonlyArray<{ name: string; rollout: TemplateRollout }>,
 ): TemplateAssignment[] {
@@ -55,7 +64,12 @@ export function assignmentsOf(
   );
 }
 
-/** Undefined for an entity that uses no template. @public */
+/**
+ * Selects the template version for an entity, or returns undefined if it uses
+ * no template.
+ *
+ * @public
+ */
 export function chooseTemplate(
   entity: Record<string, unknown>,
   templates: ReadonlyArray<{
@@ -105,7 +119,7 @@ export function chooseTemplate(
   const known = template.versions.map(each => String(each.version));
   return known.includes(version)
     ? { name, version: Number(version) }
-    : missing(`\`${name}\` of version`, version, known);
+    : missing(`\`${name}\` version`, version, known);
 }
 
 function matches(predicate: unknown, entity: Record<string, unknown>): boolean {
@@ -113,8 +127,8 @@ function matches(predicate: unknown, entity: Record<string, unknown>): boolean {
 }
 
 /**
- * From 0 to below 100, of nothing but the two names: a larger share keeps
- * everybody of a smaller one, whoever else comes or goes.
+ * Hashes the template and entity names to a stable rank in [0, 100), so that
+ * raising the share never drops an entity.
  */
 function rankOf(template: string, entity: Record<string, unknown>): number {
   const [a, b, c] = sha256(`${template} ${refOf(entity)}`);

@@ -6,8 +6,8 @@ import { formatPath, Path } from '../document/path';
 const MAX_SHOWN = 300;
 
 /**
- * Where two documents differ. Stages and other named things are compared by
- * their names, so that a new one does not change all after it.
+ * Diffs two documents. Named list items such as stages are matched by name, so
+ * that an insertion does not change all later items.
  *
  * @public
  */
@@ -30,7 +30,7 @@ function compare(
   const shared = (a: typeof was, b: typeof was) =>
     [...a.keys()].filter(key => b.has(key));
   return [
-    // The order of stages says what follows what.
+    // Order matters, because it determines the default upstream stage.
     ...(Array.isArray(after)
       ? differing(shared(was, is), shared(is, was), path)
       : []),

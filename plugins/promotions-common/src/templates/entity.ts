@@ -1,7 +1,7 @@
 import { ANNOTATION_LOCATION } from '@backstage/catalog-model';
 import { valueAt } from '../document/issues';
 
-/** An entity that uses a template, as far as it is stored. */
+/** The stored fields of an entity. */
 type StoredEntity = Record<string, unknown>;
 
 function textAt(entity: StoredEntity, ...path: string[]): string | undefined {
@@ -22,13 +22,17 @@ export function refOf(entity: StoredEntity): string {
   return `${entity.kind}:${namespace}/${name}`.toLocaleLowerCase('en-US');
 }
 
-/** The entity and the file that declares it, for a sentence. */
+/** Describes an entity and its source file for an error message. */
 export function placeOf(entity: StoredEntity): string {
   const location = annotationOf(entity, ANNOTATION_LOCATION);
   return `\`${refOf(entity)}\`${location ? ` in \`${location}\`` : ''}`;
 }
 
-/** A template's pipeline is named after its entity, as far as names allow. @public */
+/**
+ * Derives the name and title of a template's pipeline from its entity.
+ *
+ * @public
+ */
 export function pipelineNamesOf(entity: Record<string, unknown>): {
   name: string;
   title?: string;

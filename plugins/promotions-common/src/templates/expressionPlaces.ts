@@ -3,19 +3,21 @@ import { ExpressionError } from '../expression';
 import { parseTemplate } from '../expression/templateText';
 import { variablesOf } from '../expression/uses';
 
-/** Keys whose text is itself evaluated: of gates, steps and sources. */
+/**
+ * Paths in gates, steps and sources whose text is evaluated as an expression.
+ */
 const PLACES = [
   /\/(steps|tasks|promotionTasks)\/if$/,
   /\/gates\/(expression|check\/expect)$/,
   /\/with\/(expression|\w+Expression|outputs\/.*)$/,
 ];
 
-/** Nothing of the component is filled into these. */
+/** Variables that never contain values from the component. */
 const OF_A_PROMOTION = ['freight', 'promotion', 'outputs'];
 
 /**
- * @throws ExpressionError where a value of the component could become a part
- * of an expression, also by way of `vars`, a label or a bundle
+ * @throws ExpressionError if a value from the component could become part of an
+ * expression, including through `vars`, a label or a bundle
  */
 export function assertStaysValue(text: string, path: Path): void {
   const keys = path.filter(key => typeof key === 'string').join('/');
@@ -29,7 +31,7 @@ export function assertStaysValue(text: string, path: Path): void {
     );
   if (PLACES.some(place => place.test(keys)) && isFilled()) {
     throw new ExpressionError(
-      'This is an expression, so no value of the component is filled into it. Put the value into a label of the stage, and read `stage.labels` in a gate or an `if`, without `${{ }}`.',
+      'Values from the component cannot be inserted into an expression. Put the value in a stage label, and read `stage.labels` in the gate or `if`, without `${{ }}`.',
     );
   }
 }

@@ -29,7 +29,7 @@ const APPLIES_TO = [
   ['maximum', ['number', 'integer']],
 ] as const;
 
-/** How a template declares a parameter, in the words of JSON Schema. */
+/** A template parameter declaration, using JSON Schema keywords. */
 export const parameterSchema = declaration.superRefine((parameter, context) => {
   const add = (key: string, message: string) =>
     context.addIssue({ code: 'custom', path: [key], message });
@@ -42,7 +42,7 @@ export const parameterSchema = declaration.superRefine((parameter, context) => {
     }
   }
   if (!isPattern(parameter.pattern ?? '')) {
-    add('pattern', 'This is not a regular expression. Use the syntax of RE2.');
+    add('pattern', 'Invalid regular expression. Use RE2 syntax.');
   } else if (parameter.default !== undefined) {
     const { issues = [] } = checkSchema(
       valueSchema(parameter),
@@ -62,7 +62,9 @@ export function* preparePatterns(parameters: Cursor): Work {
   }
 }
 
-/** Checks what a component gives, and adds the defaults. */
+/**
+ * Builds the schema that validates a component's values and applies defaults.
+ */
 export function valuesSchema(parameters: Record<string, Parameter>): z.ZodType {
   return z.strictObject(
     Object.fromEntries(

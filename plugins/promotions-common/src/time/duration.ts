@@ -16,7 +16,7 @@ const UNITS: ReadonlyMap<string, number> = new Map(
       ms: 1,
       names: ['ms', 'msec', 'msecs', 'millisecond', 'milliseconds'],
     },
-    // With the micro sign, and with the Greek letter.
+    // The micro sign and the Greek letter mu.
     { ms: 1e-3, names: ['us', '\u00b5s', '\u03bcs'] },
     { ms: 1e-6, names: ['ns'] },
   ].flatMap(({ ms, names }) => names.map(name => [name, ms] as const)),
@@ -44,34 +44,34 @@ const ISO_PATTERN = new RegExp(
   `^P(?:(?<weeks>${NUMBER})W)?(?:(?<days>${NUMBER})D)?` +
     `(?:T(?:(?<hours>${NUMBER})H)?(?:(?<minutes>${NUMBER})M)?(?:(?<seconds>${NUMBER})S)?)?$`,
 );
-/** An amount with its unit, and what may stand between it and the next one. */
+/** An amount with its unit, and an optional separator. */
 const PART =
   /(\d+(?:\.\d*|,\d+)?|\.\d+)\s*([a-z\u00b5\u03bc]+)\s*(?:(?:,|and)\s*(?=[\d.]))?/giy;
-/** One and a half, or fifteen hundred: people mean either. */
+/** Ambiguous: `1,500` can mean 1.5 or 1500. */
 const THOUSANDS = /,\d{3}$/;
 
 /** Longer input is not a duration; the bound keeps the patterns cheap. */
 const MAX_LENGTH = 64;
 
 /**
- * The longest duration, 100 years of 365 days, in milliseconds. Any instant
- * that people work with can be moved by it and remains an instant.
+ * The maximum duration in milliseconds: 100 years of 365 days. Adding it to any
+ * realistic date gives a valid date.
  *
  * @public
  */
 export const MAX_DURATION_MS = 36_500 * DAY;
 
 /**
- * Reads a duration as people type it in documents, configuration, requests
- * and forms.
+ * Parses a duration from a document, configuration, request or form.
  *
- * Understood are amounts with their units (`1h30m`, `1h 30m`, `1 h`, `90min`,
- * `2 weeks`, `1.5h`, `500ms`, `0`) and ISO 8601 (`PT1H30M`, `P7D`, `P1W`).
- * Months and years have no fixed length and are refused, as is `M`, which
- * means months to some. A fraction of a millisecond is rounded.
+ * Accepts amounts with units (`1h30m`, `1h 30m`, `1 h`, `90min`, `2 weeks`,
+ * `1.5h`, `500ms`, `0`) and ISO 8601 (`PT1H30M`, `P7D`, `P1W`). Rejects months
+ * and years, which have no fixed length, and the ambiguous unit `M`. Fractions
+ * of a millisecond are rounded.
  *
- * @returns Milliseconds, a whole number of at least 0.
- * @throws InputError with a sentence that says what to write instead.
+ * @returns Milliseconds, as a non-negative integer.
+ * @throws InputError with a user-facing message if the text is invalid.
+ *
  * @public
  */
 export function parseDuration(text: string): number {
@@ -87,14 +87,14 @@ export function parseDuration(text: string): number {
   }
   if (ms > MAX_DURATION_MS) {
     throw new InputError(
-      `'${shorten(trimmed)}' is too long. A duration is at most 36500d.`,
+      `'${shorten(trimmed)}' is too long. The maximum duration is 36500d.`,
     );
   }
   return Math.round(ms);
 }
 
 function parseIso(text: string): number | undefined {
-  // At least one part, and none left out after the T.
+  // Require at least one part, and one after a T.
   if (!/\d/.test(text) || text.endsWith('T')) {
     return undefined;
   }
@@ -128,12 +128,12 @@ function parseAmounts(text: string): number | undefined {
 
 function howToWrite(text: string): string {
   if (/^\d{1,9}$/.test(text)) {
-    return `Write it with its unit, like ${text}s, ${text}m or ${text}h.`;
+    return `Add a unit, such as ${text}s, ${text}m or ${text}h.`;
   }
   if (/\d\s*(?:M|mo|months?|y|yrs?|years?)\b/i.test(text)) {
-    return 'Write it in days, hours or minutes, like 30d or 5m: months and years have no fixed length.';
+    return 'Use days, hours or minutes, such as 30d or 5m. Months and years have no fixed length.';
   }
-  return 'Write it like 1h30m, 45s or 7d, or as ISO 8601 like PT1H30M.';
+  return 'Use a value such as 1h30m, 45s or 7d, or ISO 8601 such as PT1H30M.';
 }
 
 function shorten(text: string): string {
@@ -141,10 +141,12 @@ function shorten(text: string): string {
 }
 
 /**
- * Writes a duration so that {@link parseDuration} reads the same back, as in
- * `7d`, `1h30m`, `1s500ms` and `0s`.
+ * Formats a duration so that it round-trips through {@link parseDuration}, such
+ * as `7d`, `1h30m`, `1s500ms` or `0s`.
  *
- * @param ms - Milliseconds; a fraction is rounded, less than 0 counts as 0.
+ * @param ms - Milliseconds. Fractions are rounded, and negative values count as
+ * 0.
+ *
  * @public
  */
 export function formatDuration(ms: number): string {

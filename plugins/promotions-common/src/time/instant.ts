@@ -1,14 +1,13 @@
 /**
- * What was read and written lately. Decisions ask for the same few instants
- * again and again, and reading or writing one takes longer than all else that
- * is done with it.
+ * Decisions parse and format the same few timestamps repeatedly, which would
+ * otherwise dominate their cost.
  */
 const KEPT = 10_000;
 const read = new Map<string, number>();
 const written = new Map<number, string>();
 
 /**
- * Milliseconds since 1970 of an ISO 8601 instant, NaN when it is none.
+ * Parses an ISO 8601 timestamp to epoch milliseconds, or NaN if it is invalid.
  */
 export function toMillis(instant: string): number {
   let ms = read.get(instant);
@@ -19,9 +18,7 @@ export function toMillis(instant: string): number {
   return ms;
 }
 
-/**
- * The instant in ISO 8601, UTC with milliseconds.
- */
+/** Formats epoch milliseconds as ISO 8601 in UTC. */
 export function toInstant(ms: number): string {
   let text = written.get(ms);
   if (text === undefined) {
@@ -43,15 +40,15 @@ function keep<TKey, TValue>(
 }
 
 /**
- * Orders instants, the earliest first. Those in one format sort as text, which
- * is ten times quicker than to read them.
+ * Sorts timestamps in ascending order. Those in the same format are compared as
+ * text, which is ten times faster than parsing.
  */
 export function compareInstants(a: string, b: string): number {
   const oneFormat = a.length === b.length && a.endsWith('Z') && b.endsWith('Z');
   return oneFormat ? compareText(a, b) : toMillis(a) - toMillis(b);
 }
 
-/** Orders texts by code unit, the same on every machine. */
+/** Compares strings by code unit, independent of the locale. */
 export function compareText(a: string, b: string): number {
   if (a === b) {
     return 0;

@@ -1,18 +1,17 @@
 import { IANAZone } from 'luxon';
 
-/** How a window is at an instant, and when it may be otherwise. */
+/** The state of a window at an instant, and when it may change next. */
 export interface WindowState {
   open: boolean;
-  /** Milliseconds since 1970; Infinity: it stays so. */
+  /** Epoch milliseconds, or Infinity if it never changes. */
   until: number;
 }
 
-/** A window made ready to be asked. Instants are milliseconds since 1970. */
+/** A window prepared for evaluation. Instants are epoch milliseconds. */
 export interface CompiledWindow {
   stateAt(instant: number): WindowState;
-  /** There is no instant at which it is open. */
   readonly neverOpens: boolean;
-  /** Its beginning and its end, where it has them. */
+  /** Its fixed start and end, if any. */
   readonly edges: readonly number[];
   /** Present if the window recurs. */
   readonly schedule?: {
@@ -22,9 +21,12 @@ export interface CompiledWindow {
     startsPerDay: number;
     /** Whether it is limited to some months or days of the month. */
     hasDates: boolean;
-    /** The months in which it starts, from 1. */
+    /** The months in which it starts, with January as 1. */
     months: readonly number[];
-    /** A day or a week, within those months. Absent if it names days of the month. */
+    /**
+     * A day or a week, within those months. Absent if it is limited to days of
+     * the month.
+     */
     period?: number;
   };
 }

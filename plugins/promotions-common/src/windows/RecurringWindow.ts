@@ -6,22 +6,27 @@ import { daysPerYear, nearestDay } from './days';
 
 /** A day on which the window opens. */
 interface OpeningDay {
-  /** From the first opening of this day to the first one of the next such day. */
+  /**
+   * Spans from the first opening of this day to that of the next opening day.
+   */
   from: number;
   to: number;
-  /** The midnight of that one. */
+  /** Midnight of the next opening day. */
   next: number;
-  /** Ascending; those that touch are one. */
+  /** Sorted, with adjacent and overlapping openings merged. */
   openings: Array<{ from: number; to: number }>;
-  /** Place of the one that was looked at last: the next is mostly beside it. */
+  /**
+   * Index of the last opening queried. The next query is usually close to it.
+   */
   reached: number;
 }
 
 /**
- * A window that opens by a schedule.
+ * A window that opens on a cron schedule.
  *
- * Days are matched in UTC, and the clock of the zone is applied afterwards. The
- * cron library is slow, and skips, repeats or moves starts where clocks change.
+ * Days are matched in UTC, and the time zone is applied afterwards. The cron
+ * library is slow, and skips, repeats or moves starts at daylight saving
+ * transitions.
  */
 export class RecurringWindow implements CompiledWindow {
   readonly neverOpens: boolean;
@@ -34,7 +39,7 @@ export class RecurringWindow implements CompiledWindow {
   readonly #times: readonly number[];
   #latest: OpeningDay | undefined;
 
-  /** @throws InputError where schedule or time zone cannot be read */
+  /** @throws InputError if the schedule or time zone is invalid */
   constructor(window: {
     schedule: string;
     duration: number;
@@ -84,15 +89,17 @@ export class RecurringWindow implements CompiledWindow {
       : { open: false, until: day.to };
   }
 
-  /** The last day that has begun to open the window until an instant. */
+  /**
+   * Returns the last opening day whose first opening is not after the instant.
+   */
   #dayOf(instant: number): OpeningDay {
     let day = this.#latest;
     if (day && day.to <= instant) {
-      // Who looks ahead asks about one day after the other.
+      // Fast path: look-ahead searches query consecutive days.
       day = this.#openingDay(day.next);
     }
     if (!day || instant < day.from || day.to <= instant) {
-      // No clock shows a later time than that.
+      // No time zone is this far ahead of UTC.
       let midnight = nearestDay(
         this.#fields,
         (Math.floor(instant / DAY) + 2) * DAY,

@@ -1,4 +1,7 @@
-/** Abbreviation to the zone that it is read as, and the one often meant. */
+/**
+ * For each abbreviation, the zone that it resolves to and the one often
+ * intended.
+ */
 const AMBIGUOUS_ZONES = new Map([
   ['ACT', ['Australia/Darwin', 'America/Rio_Branco']],
   ['ART', ['Africa/Cairo', 'America/Argentina/Buenos_Aires']],
@@ -15,11 +18,10 @@ const AMBIGUOUS_ZONES = new Map([
 ]);
 
 /**
- * Returns a warning for each ambiguous `timeZone` anywhere in a JSON value.
- * Such zones are not refused, because existing rules must keep their meaning.
+ * Returns a warning for each ambiguous `timeZone` in a JSON value. Such zones
+ * are not rejected, because existing rules must keep their meaning.
  *
  * @public
- *
  * @public
  */
 export function timeZoneWarnings(value: unknown): string[] {

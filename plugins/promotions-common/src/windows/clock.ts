@@ -7,9 +7,9 @@ export const DAY = 24 * 60 * MINUTE;
 export const WEEK = 7 * DAY;
 
 /**
- * A time zone by its IANA name.
+ * Looks up a time zone by its IANA name.
  *
- * @throws InputError where there is no such zone
+ * @throws InputError if the zone is unknown
  */
 export function readTimeZone(name: string): IANAZone {
   const zone = oncePerBudget(readTimeZone, name, () => {
@@ -18,13 +18,13 @@ export function readTimeZone(name: string): IANAZone {
   });
   if (!zone.isValid) {
     throw new InputError(
-      `There is no time zone '${name}'. Use a name of the IANA database, such as Europe/Berlin or UTC.`,
+      `Unknown time zone '${name}'. Use an IANA name, such as Europe/Berlin or UTC.`,
     );
   }
   return zone;
 }
 
-/** The offsets of a week. They are equal unless the clock is changed in it. */
+/** The UTC offsets at the start and end of a week. */
 interface Week {
   before: number;
   after: number;
@@ -34,13 +34,13 @@ interface Week {
 const MAX_CACHED_WEEKS = 2000;
 const weeksByZone = new WeakMap<IANAZone, Map<number, Week>>();
 
-/** Milliseconds that the clock of the zone is ahead of UTC at an instant. */
+/** Returns the UTC offset of the zone at an instant, in milliseconds. */
 export function offsetAt(zone: IANAZone, instant: number): number {
   const { before, after, changeAt } = weekAt(zone, instant);
   return changeAt !== undefined && instant >= changeAt ? after : before;
 }
 
-/** The first change of the clock after `from`, or `to` if there is none before. */
+/** Returns the first offset change after `from`, or `to` if that is earlier. */
 export function nextClockChange(
   zone: IANAZone,
   from: number,
@@ -89,20 +89,19 @@ function findChange(zone: IANAZone, start: number, offset: number): number {
   return to;
 }
 
-/** Takes long. */
+/** Slow; callers cache the result. */
 function lookUp(zone: IANAZone, instant: number): number {
   return Math.round(zone.offset(instant) * MINUTE);
 }
 
 /**
- * The first instant at which the clock of the zone shows a time, or a later
- * one: a time that comes twice is meant the first time, and one that the clock
- * leaves out is moved to the end of the gap.
+ * Converts a local time to an instant. A repeated time resolves to its first
+ * occurrence, and a skipped time to the end of the gap.
  *
- * @param shown - What the clock shows, as if it were in UTC.
+ * @param shown - The local time, expressed as if it were UTC.
  */
 export function instantOf(zone: IANAZone, shown: number): number {
-  // No clock is a day from UTC, so this is earlier.
+  // Offsets are less than a day, so this is before the instant.
   const before = offsetAt(zone, shown - DAY);
   const unchanged = shown - before;
   const after = offsetAt(zone, unchanged);
@@ -110,6 +109,6 @@ export function instantOf(zone: IANAZone, shown: number): number {
   if (after === before || offsetAt(zone, changed) === after) {
     return changed;
   }
-  // Left out: the clock is put forward between the two.
+  // The local time is skipped: the clocks go forward between the two.
   return nextClockChange(zone, changed, unchanged);
 }

@@ -8,12 +8,13 @@ import { CompiledWindow } from './CompiledWindow';
 import { RecurringWindow } from './RecurringWindow';
 
 /**
- * By what they say: many stages have the same. More than these are forgotten.
+ * Size of the cache, which is keyed by content because many stages share
+ * windows.
  */
 const MAX_RECURRING = 1000;
 const recurring = new LRUCache<string, RecurringWindow>({ max: MAX_RECURRING });
 
-/** @throws InputError where the window cannot be read */
+/** @throws InputError if the window is invalid */
 export function compileWindow(window: TimeWindow): CompiledWindow {
   if (!('schedule' in window)) {
     return compileSpan(window);
@@ -55,7 +56,7 @@ function readInstant(text: string | undefined): number | undefined {
   const instant = toMillis(text);
   if (Number.isNaN(instant)) {
     throw new InputError(
-      `'${text}' is not a time. Write it like 2026-12-24T18:00:00Z.`,
+      `'${text}' is not a time. Use a value such as 2026-12-24T18:00:00Z.`,
     );
   }
   return instant;

@@ -2,23 +2,23 @@ import { InputError } from '@backstage/errors';
 import { CronExpression, CronExpressionParser } from 'cron-parser';
 import { charge, oncePerBudget } from '../support/budget';
 
-/** What a cron expression says. */
+/** A parsed cron expression. */
 export interface CronFields {
-  /** Each field ascending. */
+  /** Each field is sorted in ascending order. */
   minutes: readonly number[];
   hours: readonly number[];
   daysOfMonth: readonly number[];
   months: readonly number[];
   /** Sunday is 0. */
   daysOfWeek: readonly number[];
-  /** The field says `*`: it does not choose. */
+  /** Whether the field is `*`. */
   anyDayOfMonth: boolean;
   anyDayOfWeek: boolean;
 }
 
 interface Field {
   name: string;
-  /** What may stand for a number, in lower case. */
+  /** Lowercase names that can replace a number. */
   names: readonly string[];
 }
 
@@ -43,22 +43,22 @@ const SHORTHANDS = new Map([
   ['@hourly', '0 * * * *'],
 ]);
 
-/** All values of all fields, written out, are shorter. */
+/** Longer than an expression that lists every value of every field. */
 const MAX_LENGTH = 512;
 
-/** A star that passes over nothing. */
+/** Matches a wildcard with no step, or a step of 1. */
 const ANY = /^\*(\/1)?$/;
 
 /**
- * Reads a cron expression of five fields: numbers, `*`, lists, ranges and
- * steps, the English names of months and days of the week in three letters,
- * and the shorthands `@hourly @daily @midnight @weekly @monthly @yearly
- * @annually`.
+ * Parses a five-field cron expression. Supports numbers, `*`, lists, ranges,
+ * steps, three-letter English month and weekday names, and the shorthands
+ * `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and
+ * `@annually`.
  *
- * What some programs understand beyond that (seconds, `L`, `W`, `#`, `?`,
- * `H`) is refused, since elsewhere it means something else.
+ * Rejects extensions (seconds, `L`, `W`, `#`, `?`, `H`), whose meaning differs
+ * between implementations.
  *
- * @throws InputError with a sentence that says what is wrong
+ * @throws InputError with a user-facing message if the expression is invalid
  */
 export function parseCron(text: string): CronFields {
   return oncePerBudget(parseCron, text, () => {
@@ -71,8 +71,8 @@ function parseFields(text: string): CronFields {
   const fields = split(text);
   fields.forEach((field, n) => checkWords(text, field, FIELDS[n]));
   const [minute, hour, dayOfMonth, month, dayOfWeek] = fields;
-  // Apart, for together the library looks for days that there never are,
-  // which is no mistake in writing; see `neverOpens`.
+  // Parse the day and month separately, because the library rejects dates that
+  // never occur. Those are not syntax errors; see `neverOpens`.
   const days = read(text, [minute, hour, dayOfMonth, '*', '*']);
   const rest = read(text, [minute, hour, '*', month, dayOfWeek]);
   return {
@@ -80,7 +80,7 @@ function parseFields(text: string): CronFields {
     hours: numbers(days.hour),
     daysOfMonth: numbers(days.dayOfMonth),
     months: numbers(rest.month),
-    // Sunday may be written as 7, which is there beside 0 then.
+    // The library lists Sunday as 0 in addition to 7.
     daysOfWeek: numbers(rest.dayOfWeek).filter(day => day < 7),
     anyDayOfMonth: ANY.test(dayOfMonth),
     anyDayOfWeek: ANY.test(dayOfWeek),
@@ -110,7 +110,7 @@ function checkWords(text: string, field: string, { name, names }: Field) {
   const known = (word: string) =>
     /^(\*|\d{1,2})$/.test(word) || names.includes(word.toLowerCase());
   if (!field.split(/[,/-]/).every(known)) {
-    throw refusal(text, `'${field}' is not valid as ${name}.`);
+    throw refusal(text, `'${field}' is not a valid ${name}.`);
   }
 }
 
@@ -122,7 +122,7 @@ function read(text: string, fields: string[]) {
   }
 }
 
-/** By the library, in UTC and without a look at the clock or a throw of dice. */
+/** Parses deterministically: in UTC, with a fixed date and seed. */
 function parseExpression(expression: string): CronExpression {
   return CronExpressionParser.parse(expression, {
     currentDate: new Date(0),
@@ -135,11 +135,11 @@ function refusal(text: string, why: string): InputError {
   const shown =
     text.length > MAX_LENGTH ? `${text.slice(0, 60)}…` : text.trim();
   return new InputError(
-    `'${shown}' is not a schedule. ${why} Write cron with the five fields minute, hour, day of the month, month and day of the week, such as 0 9 * * 1-5.`,
+    `'${shown}' is not a schedule. ${why} Use a cron expression with five fields (minute, hour, day of the month, month, day of the week), such as 0 9 * * 1-5.`,
   );
 }
 
-/** The library has them ascending, each once. */
+/** The library returns the values sorted and unique. */
 function numbers(field: { values: ReadonlyArray<number | string> }): number[] {
   return field.values.map(Number);
 }

@@ -4,7 +4,10 @@ import { CronFields } from './cron';
 /** Days of each month in a leap year. */
 const MONTH_LENGTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
-/** The start, in UTC, of the first month from an instant on that is not listed. */
+/**
+ * Returns the start, in UTC, of the first unlisted month at or after an
+ * instant.
+ */
 export function endOfMonths(months: readonly number[], from: number): number {
   if (months.length === MONTH_LENGTHS.length) {
     return Infinity;
@@ -17,7 +20,10 @@ export function endOfMonths(months: readonly number[], from: number): number {
   return date.getTime();
 }
 
-/** About how many days of a year match; 0 only if none does, as on 30 February. */
+/**
+ * Estimates the number of matching days per year. Returns 0 only if no day
+ * matches, such as 30 February.
+ */
 export function daysPerYear(fields: CronFields): number {
   const { anyDayOfMonth, anyDayOfWeek, daysOfMonth, daysOfWeek } = fields;
   return fields.months.reduce((sum, month) => {

@@ -2,10 +2,10 @@ import { DateTime } from 'luxon';
 import { TimeWindow } from '../model';
 import { keptByText } from '../support/kept';
 
-/** English whatever the machine speaks: messages are. */
+/** Messages are in English, regardless of the system locale. */
 const LOCALE = 'en-GB';
 
-/** Instants that are kept: windows of all stages open and close at the same. */
+/** Many stages' windows open and close at the same instants. */
 const KEPT = 1_000;
 
 const describe = keptByText(KEPT, text => {
@@ -14,10 +14,10 @@ const describe = keptByText(KEPT, text => {
 });
 
 /**
- * An instant by the clock of the zone and, where that differs, in UTC:
+ * Formats an instant in a time zone, adding UTC if it differs:
  * `Mon 12 Jan 2026 09:00 Europe/Berlin (08:00 UTC)`.
  *
- * @param instant - Milliseconds since 1970.
+ * @param instant - Epoch milliseconds.
  */
 export function describeInstant(instant: number, timeZone = 'UTC'): string {
   return describe(`${instant} ${timeZone}`);
@@ -45,7 +45,7 @@ function time(at: DateTime): string {
   return at.toFormat(whole ? 'HH:mm' : 'HH:mm:ss');
 }
 
-/** The zone that people who read about the windows think in. */
+/** Returns the display time zone: that of the first schedule, or UTC. */
 export function timeZoneOf(windows: readonly TimeWindow[]): string {
   for (const window of windows) {
     if ('schedule' in window) {

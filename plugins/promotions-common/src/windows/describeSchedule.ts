@@ -17,7 +17,7 @@ const MONTHS = [
   'December',
 ];
 
-/** Monday first, as weeks are spoken of. */
+/** Weekdays in display order, starting with Monday. */
 const WEEK = [1, 2, 3, 4, 5, 6, 0];
 const DAYS = [
   'Sundays',
@@ -29,15 +29,15 @@ const DAYS = [
   'Saturdays',
 ];
 
-/** Longer lists nobody reads. */
+/** Longer lists fall back to the cron expression. */
 const MAX_LISTED = 4;
 
-/** Schedules that are kept: most stages have the same. */
+/** Most stages share a few schedules. */
 const KEPT = 500;
 
 /**
- * When a schedule fires, as people say it: `Mondays to Fridays 09:00`. What
- * would take too many words stays cron: `cron 5-55/7 1-3 * * *`.
+ * Describes a schedule in words, such as `Mondays to Fridays 09:00`. Complex
+ * schedules stay in cron syntax: `cron 5-55/7 1-3 * * *`.
  */
 export const describeSchedule = keptByText(KEPT, schedule => {
   const fields = parseCron(schedule);
@@ -91,7 +91,10 @@ function describeWeek(daysOfWeek: readonly number[]): string | undefined {
   );
 }
 
-/** Ascending places in the names: `a to d` without a gap, else a list. */
+/**
+ * Describes sorted indexes as `a to d` if they are consecutive, or else as a
+ * list.
+ */
 function describeRun(
   places: readonly number[],
   names: readonly string[],

@@ -5,13 +5,13 @@ import { describeInstant } from './describeInstant';
 import { describeSchedule } from './describeSchedule';
 
 /**
- * When a window is open, for people:
- * `Mondays to Fridays 09:00 for 8h, Europe/Berlin`, or
- * `Thu 24 Dec 2026 18:00 UTC to Mon 4 Jan 2027 06:00 UTC`.
- * A schedule that would take too many words stays cron.
+ * Describes a window in words, such as
+ * `Mondays to Fridays 09:00 for 8h, Europe/Berlin` or `Thu 24 Dec 2026 18:00
+ * UTC to Mon 4 Jan 2027 06:00 UTC`. Complex schedules stay in cron syntax.
  *
- * @param options - The zone for windows that begin and end at an instant.
- * @throws InputError where the schedule cannot be read
+ * @param options - The time zone in which to show one-off windows.
+ * @throws InputError if the schedule is invalid
+ *
  * @public
  */
 export function describeWindow(

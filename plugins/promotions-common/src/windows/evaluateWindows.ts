@@ -6,25 +6,28 @@ import { findNextChange } from './findNextChange';
 import { chargeSearch } from './searchCost';
 
 /**
- * What time windows say at one instant.
+ * The combined state of time windows at one instant.
  *
  * @public
  */
 export interface WindowsState {
-  /** No deny window is open and, where any allow window is given, one is. */
+  /**
+   * True if no deny window is open, and an allow window is open or there are
+   * none.
+   */
   readonly open: boolean;
   /**
-   * Milliseconds since 1970: when `open` changes next. Null: never, as far as
-   * is looked ahead.
+   * When `open` changes next, in epoch milliseconds. Null if it does not change
+   * within the look-ahead period.
    */
   readonly nextChangeAt: number | null;
 }
 
-/** A year, and a month for which an answer is kept that finds no change. */
+/** A year, plus a month for which a result without a change is cached. */
 const MONTHS = 13;
 const LOOK_AHEAD = MONTHS * 31 * DAY;
 
-/** An answer for all instants of a span. */
+/** A cached result that is valid for a time span. */
 interface Answer {
   from: number;
   to: number;
@@ -32,32 +35,32 @@ interface Answer {
 }
 
 /**
- * By what the windows say: many stages have the same. More than these are
- * forgotten.
+ * Size of the cache, which is keyed by content because many stages share
+ * windows.
  */
 const MAX_KEPT = 1000;
 const MAX_ANSWERS = 16;
 const kept = new LRUCache<string, Answer[]>({ max: MAX_KEPT });
 
 /**
- * Whether one may go ahead by these windows, and when that changes.
+ * Evaluates whether the windows allow a promotion, and when that changes.
  *
- * - A window is open from its start, the start included, to its end, which is
- *   not. Windows that touch or overlap are one.
- * - A `schedule` goes by the clock on the wall of the time zone, the
- *   `duration` by elapsed time: where a clock is put forward or back while the
- *   window is open, it shuts an hour later or earlier by that clock.
- * - A start that falls into a gap of the clock moves forward to the end of
- *   the gap. A time that comes twice starts the window the first time only.
- * - A window without `from` has been open since ever, one without `to` stays
- *   open. One that ends before it begins never opens.
+ * - The start of a window is inclusive and its end is exclusive. Adjacent and
+ *   overlapping windows are merged.
+ * - A `schedule` uses local time, but `duration` is elapsed time. If the clocks
+ *   change while a window is open, it closes an hour later or earlier in local
+ *   time.
+ * - A start at a skipped local time moves to the end of the gap. A repeated
+ *   local time starts the window only once.
+ * - A window without `from` or `to` is unbounded on that side. One that ends
+ *   before it starts never opens.
  *
- * It looks ahead for a year, counted from the latest `from` or `to` if that is
- * later; of what would change only afterwards nothing may be known.
+ * The search looks ahead one year from now, or from the latest `from` or `to`
+ * if that is later. Changes after that may not be found.
  *
- * @param options - `now` in milliseconds since 1970.
- * @throws InputError where a schedule, a time zone or an instant cannot be
- * read
+ * @param options - `now` is in epoch milliseconds.
+ * @throws InputError if a schedule, time zone or timestamp is invalid
+ *
  * @public
  */
 export function evaluateWindows(options: {

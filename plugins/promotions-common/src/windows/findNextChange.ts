@@ -6,32 +6,32 @@ import { chargeSearch, MAX_SEARCH_COST, ratesOf } from './searchCost';
 /** Units of work to look up the offsets of one zone in one week. */
 const WEEK_COST = 8;
 
-/** The windows of a gate, or of a freeze, made ready to be asked. */
+/** The compiled windows of a gate or freeze. */
 export interface CompiledWindows {
   allow: readonly CompiledWindow[];
   deny: readonly CompiledWindow[];
 }
 
-/** What is found out from an instant on. */
+/** The result of a search for the next change. */
 export interface Finding {
-  /** Whether the windows let anything in. */
+  /** Whether the windows allow promotions. */
   open: boolean;
-  /** Until then `open` is the same. Milliseconds since 1970. */
+  /** `open` is unchanged until this time, in epoch milliseconds. */
   until: number;
   /**
-   * How it goes on: `open` changes, or it stays the same as far as was asked
-   * for, or the windows relieve each other too often to be followed so far.
+   * What happens next: `open` changes, it stays the same for the whole
+   * look-ahead, or the search reached its cost limit.
    */
   then: 'changes' | 'stays' | 'unknown';
 }
 
 /**
- * Goes from one instant at which a window opens or shuts to the next, until
- * all of them together say something else than now. After a whole period (a day
- * or a week) without a change, it skips ahead for as long as that period repeats.
+ * Steps through the instants at which a window opens or closes, until their
+ * combined state changes. After a whole period (a day or a week) without a
+ * change, skips ahead for as long as that period repeats.
  *
- * @param lookAhead - Milliseconds, counted from the latest beginning or end
- * that a window has.
+ * @param lookAhead - Milliseconds, measured from `now` or the latest fixed
+ * start or end.
  */
 export function findNextChange(
   windows: CompiledWindows,
@@ -76,7 +76,10 @@ function crosses(unit: number, from: number, to: number): boolean {
   return Math.floor(to / unit) > Math.floor(from / unit);
 }
 
-/** A span in which each window is constant or periodic, but for clock changes. */
+/**
+ * A span in which each window is constant or periodic, apart from clock
+ * changes.
+ */
 interface Cycle {
   from: number;
   to: number;
@@ -90,7 +93,7 @@ function startCycle(
   const changes = windows.map(window => {
     const { until } = window.stateAt(from);
     const { period, months = [], duration = 0 } = window.schedule ?? {};
-    // No clock is a day from UTC.
+    // UTC offsets are less than a day.
     return period
       ? Math.max(
           until,
@@ -106,7 +109,10 @@ function earliestStart(instant: number, duration: number): number {
   return instant - Math.min(duration, WEEK) - DAY;
 }
 
-/** Until when the first period of the cycle repeats, which a clock change ends. */
+/**
+ * Returns how long the first period of the cycle repeats. A clock change ends
+ * it.
+ */
 function repeatsUntil(
   windows: readonly CompiledWindow[],
   cycle: Cycle,
@@ -131,7 +137,10 @@ function repeatsUntil(
   return { until, cost };
 }
 
-/** What the windows say together, and until when that is sure. */
+/**
+ * Returns the combined state of the windows, and how long it is certain to
+ * last.
+ */
 export function stateAt(
   { allow, deny }: CompiledWindows,
   instant: number,
@@ -147,8 +156,7 @@ export function stateAt(
 }
 
 /**
- * Whether any of the windows is open; until all that are open have shut, or
- * until the first opens.
+ * Whether any window is open, until all open ones close or the first one opens.
  */
 function anyOpen(
   windows: readonly CompiledWindow[],

@@ -4,9 +4,10 @@ import { Span } from './spans';
 const dateOf = (shown: number) => new Date(shown).toISOString().slice(0, 10);
 
 /**
- * The date in a time zone at an instant, as in `2026-12-24`.
+ * Returns the local date at an instant, such as `2026-12-24`.
  *
- * @throws InputError where there is no such zone
+ * @throws InputError if the time zone is unknown
+ *
  * @public
  */
 export function dateIn(timeZone: string, instant: number): string {
@@ -14,9 +15,11 @@ export function dateIn(timeZone: string, instant: number): string {
 }
 
 /**
- * The days of a month such as `2026-12`, each as long as it is in the zone.
+ * Returns the days of a month such as `2026-12`, with their start and end in
+ * the time zone.
  *
- * @throws InputError where there is no such zone
+ * @throws InputError if the time zone is unknown
+ *
  * @public
  */
 export function daysOfMonth(

@@ -4,18 +4,21 @@ import { compileWindow } from './compile';
 import { parseCron } from './cron';
 import { findNextChange } from './findNextChange';
 
-/** Somewhere to begin with, where windows name no instant of their own. */
+/** Arbitrary starting point for windows without a fixed start or end. */
 const ANY_INSTANT = Date.UTC(2020, 0, 1);
 
-/** All that goes by the days of the week has happened within it. */
+/** Long enough to cover every weekly schedule. */
 const YEAR = 366 * DAY;
 
-/** With dates it takes longer: Christmas, but for weekends, or leap days. */
+/**
+ * Schedules with dates repeat less often, such as leap days or Christmas on a
+ * weekend.
+ */
 const LONG = 11 * YEAR;
 
 /**
- * What is wrong with the schedule of a window, in a sentence; undefined when
- * it can be read. That it never fires is not wrong, see {@link neverOpens}.
+ * Returns the error message for an invalid schedule, or undefined. A schedule
+ * that never fires is valid; see {@link neverOpens}.
  *
  * @public
  */
@@ -29,7 +32,7 @@ export function scheduleProblem(schedule: string): string | undefined {
 }
 
 /**
- * Whether a schedule can be read: cron with five fields.
+ * Whether a schedule is a valid five-field cron expression.
  *
  * @public
  */
@@ -38,10 +41,11 @@ export function isValidSchedule(schedule: string): boolean {
 }
 
 /**
- * Whether there is no instant at which the window is open: it ends when it
- * begins or before, or its schedule names a day that no year has.
+ * Whether a window never opens: it does not end after its start, or its
+ * schedule names a date that does not exist.
  *
- * @throws InputError where a schedule, a time zone or an instant cannot be read
+ * @throws InputError if a schedule, time zone or timestamp is invalid
+ *
  * @public
  */
 export function neverOpens(window: TimeWindow): boolean {
@@ -49,10 +53,11 @@ export function neverOpens(window: TimeWindow): boolean {
 }
 
 /**
- * Whether the windows of a gate let nobody through, ever: no allow window
- * opens, or a deny window is always open while one is.
+ * Whether the windows of a gate never allow a promotion: no allow window opens,
+ * or a deny window always covers it.
  *
- * @throws InputError where a schedule, a time zone or an instant cannot be read
+ * @throws InputError if a schedule, time zone or timestamp is invalid
+ *
  * @public
  */
 export function neverAllows(windows: {

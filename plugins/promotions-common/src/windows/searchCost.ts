@@ -16,7 +16,10 @@ export function chargeSearch(units: number): void {
   charge(units, 'windows');
 }
 
-/** Starts a search across gates, and returns a test of whether it may go on. */
+/**
+ * Starts a search across gates, and returns a function that reports whether it
+ * can continue.
+ */
 export function startJointSearch(): () => boolean {
   const end = spent + MAX_JOINT_SEARCH_COST;
   return () => spent < end;
@@ -34,7 +37,7 @@ export function ratesOf(windows: readonly CompiledWindow[]) {
 export function worstSearchCost(windows: readonly CompiledWindow[]): number {
   const { query, day } = ratesOf(windows);
   const queriesPerDay = sumOfStarts(windows, starts => 2 * starts);
-  // Periodic windows are followed only at the start and around clock changes.
+  // Periodic windows are searched only at the start and around clock changes.
   const isPeriodic = windows.every(
     ({ schedule }) => schedule?.hasDates === false,
   );

@@ -2,7 +2,11 @@ import { TimeWindow } from '../model';
 import { compileWindow } from './compile';
 import { stateAt } from './findNextChange';
 
-/** Milliseconds since 1970; `to` is not included. @public */
+/**
+ * A time span in epoch milliseconds; `to` is exclusive.
+ *
+ * @public
+ */
 export interface Span {
   from: number;
   to: number;
@@ -11,14 +15,16 @@ export interface Span {
 /** Enough for a month of a window that opens every hour. */
 const MAX_SPANS = 750;
 
-/** Enough for a month of two windows that relieve each other every minute. */
+/** Enough for a month of two windows that alternate every minute. */
 const MAX_QUESTIONS = 100_000;
 
 /**
- * When, within a range, `evaluateWindows` says that the windows are open. Where
- * they change too often, nothing is told from `cutAt` on.
+ * Returns the spans within a range in which the windows are open, as
+ * `evaluateWindows` defines it. If they change too often, the result stops at
+ * `cutAt`.
  *
- * @throws InputError where a window cannot be read
+ * @throws InputError if a window is invalid
+ *
  * @public
  */
 export function openSpans(
