@@ -293,7 +293,7 @@ it('lets the tasks of a reported deployment write from an authorizing rerun unti
 
   await observe('${{ freight.version }}');
   const first = await world.reportDeployment('1.0.0');
-  expect(first.tasks[0].readOnly).toMatch(/run the tasks again/);
+  expect(first.tasks[0].readOnly).toMatch(/rerun the tasks/);
   await world.rerun('promotionTasks');
   await world.reportDeployment('2.0.0');
   expect(bodies()).toEqual(['1.0.0', '2.0.0']);

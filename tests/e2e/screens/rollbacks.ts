@@ -87,7 +87,7 @@ const failures = simulate<Board>(/\/board$/, board => {
               status: 'Unknown',
               reason: 'GracePeriod',
               freight: bad,
-              message: 'prod is rolled back if this lasts for 1m.',
+              message: 'prod will be rolled back if this lasts for 1m.',
             }),
           ],
         };

@@ -62,7 +62,7 @@ describeEachDatabase('a request for a promotion', databases => {
     const freight = await setup.freight('1.0.0');
     await expect(
       setup.engine.createPromotion(setup.id, { stage: 'dev', freight }, ADA),
-    ).rejects.toThrow(/may not enter dev now\. release: /);
+    ).rejects.toThrow(/is not ready for dev\. release: /);
     expect(await request(setup, freight)).toMatchObject({
       phase: 'Pending',
       message: expect.stringContaining('2'),
@@ -102,7 +102,7 @@ describeEachDatabase('a request for a promotion', databases => {
     );
     const refused = await request(setup, freight).catch(error => error);
     expect(refused).toBeInstanceOf(PromotionRefusedError);
-    expect(refused.message).toMatch(/may not enter dev now\. .*CVE/);
+    expect(refused.message).toMatch(/is not ready for dev\. .*CVE/);
     expect(refused.decision.verdict).toBe('Blocked');
     expect(await setup.promotions()).toEqual([]);
   });

@@ -378,7 +378,7 @@ describeEachDatabase('a promotion that waits at a step', databases => {
     const dev = await setUp(databases, stage, { worker: { outboundFor } });
     try {
       const promotion = await dev.request();
-      await dev.waitForMessage(promotion, /Waits for the approval/);
+      await dev.waitForMessage(promotion, /Waiting for \d+ (more )?approval/);
       const entity = { kind: 'Component', metadata: { name: 'other' } };
       const pipeline = singleStagePipeline({ stage });
       await dev.store.savePipelineDocument(
@@ -400,7 +400,7 @@ describeEachDatabase('a promotion that waits at a step', databases => {
     try {
       await engine.updateFreight(id, about.freight, { alias: 'first' }, ADA);
       const promotion = await dev.request();
-      await dev.waitForMessage(promotion, /Waits for the approval/);
+      await dev.waitForMessage(promotion, /Waiting for \d+ (more )?approval/);
       const edit = { alias: 'second', metadata: { other: 'editor' } };
       await engine.updateFreight(id, about.freight, edit, ADA);
 

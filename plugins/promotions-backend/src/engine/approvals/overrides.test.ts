@@ -98,7 +98,7 @@ describeEachDatabase('an override', databases => {
       (await setup.store.readSnapshot(setup.id))?.overrides;
 
     await expect(breakGlass(['slow'], 'It burns.')).rejects.toThrow(
-      /may not enter dev now\. release: /,
+      /is not ready for dev\. release: /,
     );
     await expect(breakGlass(['slow', 'release'])).rejects.toThrow(
       'reason: say why the gates are overridden.',
@@ -172,7 +172,7 @@ describeEachDatabase('an override', databases => {
               expect.objectContaining({
                 id: 'slow',
                 message: expect.stringMatching(
-                  /^rita overrode it for this promotion: It burns\./,
+                  /^Overridden by rita for this promotion: It burns\./,
                 ),
               }),
             ]),

@@ -74,7 +74,7 @@ describeEachDatabase('going back', databases => {
       const { team } = await afterEdit();
       await team.release('1.2.0', 'dev', 'staging');
       await expect(team.request('1.2.0', 'prod')).rejects.toThrow(
-        'qa has not verified it',
+        'Blocked until verified in qa',
       );
     });
 

@@ -131,7 +131,7 @@ describeEachDatabase('freight that goes together', databases => {
       RITA,
     );
     await expect(setup.promote([app, chart])).rejects.toThrow(
-      /^chart 1.0.0 may not enter dev now/,
+      /^chart 1.0.0 is not ready for dev/,
     );
     expect(await setup.promotions()).toEqual([]);
   });

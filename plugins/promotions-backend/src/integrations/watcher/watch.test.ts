@@ -205,7 +205,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({
       status: 'Unknown',
       reason: 'NothingDeployed',
-      message: 'dev runs nothing yet.',
+      message: 'Nothing is deployed to dev yet.',
     });
 
     const one = aFreight(1);

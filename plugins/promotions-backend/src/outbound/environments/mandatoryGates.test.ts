@@ -45,7 +45,7 @@ describeEachDatabase('a mandatory gate', databases => {
       await team.wait(3_600);
       expect(await requirement('1.0.0', 'prod', 'verifiedIn')).toMatchObject({
         status: 'Unmet',
-        message: expect.stringContaining('has not deployed it'),
+        message: expect.stringContaining('not deployed to a location'),
       });
     });
 

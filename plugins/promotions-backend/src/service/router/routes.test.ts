@@ -222,7 +222,7 @@ describeEachDatabase('the REST API', databases => {
     expect(refused.body).toEqual({
       error: {
         name: 'PromotionRefusedError',
-        message: expect.stringMatching(/^1\.0\.0 may not enter prod now\./),
+        message: expect.stringMatching(/^1\.0\.0 is not ready for prod\./),
       },
       request: { method: 'POST', url: `/pipelines/${id}/promotions` },
       response: { statusCode: 409 },

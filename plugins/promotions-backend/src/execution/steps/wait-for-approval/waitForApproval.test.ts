@@ -110,7 +110,7 @@ describeEachDatabase('wait-for-approval', databases => {
     expect(ended).toMatchObject({
       phase: 'Succeeded',
       steps: [
-        { state: 'Succeeded', message: 'rita has approved it.' },
+        { state: 'Succeeded', message: 'Approved by rita.' },
         { output: { by: [RITA.ref] } },
       ],
     });
@@ -186,7 +186,7 @@ describeEachDatabase('wait-for-approval', databases => {
     const [freight] = promotion.freight;
     await inbox(here);
     await say(here, freight, RITA);
-    await here.waitForMessage(promotion, /rita has approved it/);
+    await here.waitForMessage(promotion, /Approved by rita/);
     const decision = await here.engine.withdrawApproval(
       here.id,
       { stage: 'dev', freight, gate: 'step:ask' },
@@ -194,7 +194,7 @@ describeEachDatabase('wait-for-approval', databases => {
     );
     expect(decision.requirements).toMatchObject([{ approval: { missing: 2 } }]);
     await say(here, freight, UMA);
-    await here.waitForMessage(promotion, /^uma has approved it/);
+    await here.waitForMessage(promotion, /^Approved by uma/);
     await say(here, freight, RITA);
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
@@ -214,7 +214,7 @@ describeEachDatabase('wait-for-approval', databases => {
 
     const again = await here.promote('1.0.0');
     expect(again.id).not.toBe(first.id);
-    await here.waitForMessage(again, /Waits for the approval of 1 person/);
+    await here.waitForMessage(again, /Waiting for 1 approval/);
     expect(await here.details(again)).toMatchObject({
       phase: 'Running',
       asks: [{ requirements: [{ approval: { approvals: [] } }] }],

@@ -24,13 +24,13 @@ describeEachDatabase('wait-for-condition', databases => {
   it('goes on as soon as somebody reports it, long before it would look again', async () => {
     const here = await waitingFor({ type: 'Ready', equals: 'True' });
     const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /Nobody has reported Ready of dev/);
+    await here.waitForMessage(promotion, /Ready has not been reported for dev/);
     await here.reportCondition('Ready', 'False');
-    await here.waitForMessage(promotion, /Ready of dev is False/);
+    await here.waitForMessage(promotion, /Ready is False in dev/);
     await here.reportCondition('Ready', 'True');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
-      steps: [{ message: 'Ready of dev is True.', output: { status: 'True' } }],
+      steps: [{ message: 'Ready is True in dev.', output: { status: 'True' } }],
     });
   });
 
@@ -41,7 +41,7 @@ describeEachDatabase('wait-for-condition', databases => {
       failWhen: { in: ['failed', 'cancelled'] },
     });
     const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /Nobody has reported Smoke/);
+    await here.waitForMessage(promotion, /Smoke has not been reported/);
     await here.reportCondition('Smoke', 'failed', 'us');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
@@ -70,7 +70,7 @@ describeEachDatabase('wait-for-condition', databases => {
       Date.parse(ended.finishedAt!) - Date.parse(lastTransitionAt),
     ).toBeGreaterThanOrEqual(2_000);
     expect(ended.steps[0].message).toBe(
-      'Ready of dev is True, for at least 2s.',
+      'Ready is True in dev and has been for at least 2s.',
     );
   });
 
@@ -82,7 +82,7 @@ describeEachDatabase('wait-for-condition', databases => {
     });
     await here.reportCondition('Ready', 'True');
     const promotion = await here.promote('1.0.0');
-    await here.waitForMessage(promotion, /Nobody has reported/);
+    await here.waitForMessage(promotion, /has not been reported/);
     await here.reportCondition('Ready', 'True');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Succeeded',
@@ -95,11 +95,8 @@ describe('wait-for-condition', () => {
 
   it.each<[object, RegExp]>([
     [{ equals: 'True' }, /type/],
-    [{ type: 'Ready' }, /what the status must be/],
-    [
-      { type: 'Ready', equals: 'True', failWhen: {} },
-      /what the status must be/,
-    ],
+    [{ type: 'Ready' }, /No expected status/],
+    [{ type: 'Ready', equals: 'True', failWhen: {} }, /No expected status/],
     [{ type: 'Ready', matches: '(' }, /RE2/],
     [{ type: 'Ready', equals: 'True', for: 'long' }, /for/],
     [{ type: 'Ready', equal: 'True' }, /equal/],

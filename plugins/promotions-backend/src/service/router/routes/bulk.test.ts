@@ -181,7 +181,7 @@ describeEachDatabase('many pipelines at once', databases => {
     const freight = await add('1', 'bad');
     expect(await plan('promote', dev)).toEqual(['go dev 1']);
     expect(await plan('promote', staging)).toEqual(
-      one(/^refused.*may not enter/),
+      one(/^refused.*is not ready for/),
     );
     await ship(freight);
     expect(await plan('promote', dev)).toEqual(one(/^nothing dev/));

@@ -267,7 +267,7 @@ describeSqlite('runs by API', databases => {
     const rerun = await post(`/runs/${runId}/rerun`);
     expect([rerun.status, rerun.body.error.message]).toEqual([
       409,
-      expect.stringContaining('no longer has a stage dev'),
+      expect.stringContaining('Stage dev no longer exists'),
     ]);
     state.policy = permission =>
       isPermission(permission, promotionCreatePermission) ? DENY : ALLOW;

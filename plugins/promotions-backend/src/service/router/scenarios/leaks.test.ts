@@ -579,8 +579,7 @@ describeSqlite('who may see some entities and some stages', databases => {
               requirements: [
                 {
                   status: 'Unmet',
-                  message:
-                    'It is not met, because of a stage that you may not see.',
+                  message: 'Blocked by a stage that you cannot view.',
                 },
               ],
             },
@@ -607,7 +606,7 @@ describeSqlite('who may see some entities and some stages', databases => {
           id: 'upstream',
           kind: 'upstream',
           status: 'Unmet',
-          message: 'It is not met, because of a stage that you may not see.',
+          message: 'Blocked by a stage that you cannot view.',
         },
       ]),
     });

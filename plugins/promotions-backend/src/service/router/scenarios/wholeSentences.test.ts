@@ -137,7 +137,7 @@ describeSqlite('sentences about stages that somebody may see', databases => {
       const { status, text } = await call('get', path, BEN);
       expect(status).toBe(200);
       broken.push(
-        ...(text.match(/"[^"]*a stage that you may not see[^"]*"/g) ?? []).map(
+        ...(text.match(/"[^"]*a stage that you cannot view[^"]*"/g) ?? []).map(
           sentence => `${path}: ${sentence}`,
         ),
       );
