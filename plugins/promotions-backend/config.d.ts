@@ -1,26 +1,32 @@
 import { HumanDuration } from '@backstage/types';
 
 export interface Config {
-  /** Promotions for Backstage. */
+  /** Configuration of the Promotions plugin. */
   promotions?: {
     /** Pipeline templates. */
     templates?: {
-      /** The text of each version. Include files with `$file`. */
+      /** Source of each template version. Use `$file` to include files. */
       documents?: string[];
-      /** By template. What is set here cannot be changed on the page. */
+      /**
+       * Rollouts by template name. Rollouts set here cannot be changed in the
+       * UI.
+       */
       rollouts?: {
         [template: string]: {
-          /** For all components that `next` does not select. */
+          /** Version for all components that `next` does not select. */
           version: number;
-          /** Another version for some components. */
+          /** A different version for a subset of components. */
           next?: {
             version: number;
-            /** Filter predicate of the catalog. Default: all entities. */
+            /** Catalog filter predicate. Default: all entities. */
             entities?: { [key: string]: unknown };
-            /** Percent of those entities. Default: 100. */
+            /** Percentage of the matching entities. Default: 100. */
             share?: number;
           };
-          /** Filter predicate of the components that get it without an annotation. */
+          /**
+           * Catalog filter predicate for components that get the template
+           * without an annotation.
+           */
           assign?: { [key: string]: unknown };
         };
       };
@@ -28,49 +34,52 @@ export interface Config {
     /** Pipeline documents. */
     documents?: {
       /**
-       * How often all documents are read again, at least 1 second. Default: 1
+       * How often all documents are refreshed, at least 1 second. Default: 1
        * minute.
        */
       refreshInterval?: HumanDuration | string;
-      /** Size limit of a document in bytes. Default: 1048576 (1 MiB). */
+      /** Maximum size of a document in bytes. Default: 1048576 (1 MiB). */
       maxBytes?: number;
       /**
-       * Topics of the events service that report pushes to repositories, so
-       * that their documents are read at once. Default: `github.push`,
+       * Events service topics that report repository pushes. A push refreshes
+       * the repository's documents immediately. Default: `github.push`,
        * `gitlab.push`, `bitbucketCloud.repo:push`,
        * `bitbucketServer.repo:refs_changed` and `promotions.push`.
        */
       pushTopics?: string[];
-      /** Time limit for reading a document. Default: 10 seconds. */
+      /** Timeout for reading a document. Default: 10 seconds. */
       timeout?: HumanDuration | string;
     };
-    /** The search for new freight of origins. */
+    /** Discovery of new freight from origins. */
     discovery?: {
-      /** Interval, at least 1 second. Default: 1 minute. */
+      /** Polling interval, at least 1 second. Default: 1 minute. */
       interval?: HumanDuration | string;
-      /** Time limit for one search. Default: 1 minute. */
+      /** Timeout for one discovery. Default: 1 minute. */
       timeout?: HumanDuration | string;
     };
     /**
-     * What pipelines may reach in addition to the repository of their entity.
-     * All grants that match the entity apply.
+     * Resources that pipelines may access in addition to their entity's
+     * repository. All grants that match the entity apply.
      */
     grants?: Array<{
       name: string;
-      /** Filter for catalog entities. Default: all. */
+      /** Catalog entity filter. Default: all. */
       entities?: object;
-      /** Only for stages of these environments. Default: all stages. */
+      /**
+       * Limits the grant to stages in these environments. Default: all stages.
+       */
       environments?: string[];
       repositories?: Array<{
         /**
-         * Repository, or with `/*` at the end, everything below, such as
-         * `https://git.example.com/team/*`.
+         * Repository URL. End it with `/*` to include all repositories under a
+         * path, such as `https://git.example.com/team/*`.
          */
         url: string;
         /**
-         * Show promotions of its commits as deployments on GitHub or GitLab.
-         * `true` names the environments like the stages; or give a name such as
-         * `{entity}/{stage}`. Default: false.
+         * Show promotions of the repository's commits as deployments on GitHub
+         * or GitLab. `true` uses the stage name as the environment name; a
+         * string such as `{entity}/{stage}` sets a name pattern. Default:
+         * false.
          */
         deployments?: boolean | string;
         /** Allow this repository on a loopback or link-local address. */
@@ -90,17 +99,20 @@ export interface Config {
       /** Names of secrets from `promotions.secrets`. */
       secrets?: string[];
       /**
-       * Topics of the events service that steps may publish to, such as
-       * `deployments`, or `deployments.*` for everything below it.
+       * Events service topics that steps may publish to, such as `deployments`,
+       * or `deployments.*` for all of its subtopics.
        */
       topics?: string[];
-      /** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
+      /**
+       * Kubernetes resources that pipelines may access. All names support the
+       * wildcards * and ?.
+       */
       clusters?: Array<{
-        /** Its name in Backstage's Kubernetes plugin. */
+        /** Cluster name in Backstage's Kubernetes plugin. */
         cluster: string;
-        /** Its namespaces. */
+        /** Namespaces in the cluster. */
         namespaces: string[];
-        /** Only the objects with these names. Default: all. */
+        /** Object names. Default: all. */
         names?: string[];
       }>;
     }>;
@@ -116,26 +128,28 @@ export interface Config {
     senders?: Array<{
       name: string;
       /**
-       * One secret, or two while you replace one. A sender that only uses
-       * topics or `ask` needs none.
+       * One secret, or two during rotation. Not required for a sender that only
+       * uses topics or `ask`.
        *
        * @visibility secret
        */
       secrets?: string[];
-      /** Filter for the catalog entities that it may report for. Default: all. */
+      /**
+       * Filter for the catalog entities that the sender may report on. Default:
+       * all.
+       */
       entities?: object;
       /**
        * `hmac` signs each body. `token` sends the secret itself, for senders
        * that cannot sign, such as Argo CD. Default: hmac.
        */
       auth?: 'hmac' | 'token';
-      /** Format of the events. Default: promotions. */
+      /** Event format. Default: promotions. */
       format?: 'promotions' | 'flux' | 'argocd';
       /**
-       * Which entity, stage and target an object of the controller belongs to.
-       * The first match applies. In `kind`, `namespace` and `name`, a `*`
-       * matches any characters, which the other keys can insert as `$1`, `$2`
-       * and so on.
+       * Maps the controller's objects to an entity, stage and target. The first
+       * match applies. In `kind`, `namespace` and `name`, `*` matches any
+       * characters, which the other keys can reference as `$1`, `$2` and so on.
        */
       mappings?: Array<{
         kind?: string;
@@ -153,13 +167,13 @@ export interface Config {
         revisionFrom?: string;
       }>;
       /**
-       * Polls the controller for what is deployed, so that lost events do no
-       * harm. For the formats flux and argocd.
+       * Polls the controller for the deployed state, to recover from lost
+       * events. Requires the format flux or argocd.
        */
       ask?: {
         /**
-         * Address of Argo CD, or of the Kubernetes API of the cluster where
-         * Flux runs.
+         * URL of Argo CD, or of the Kubernetes API of the cluster where Flux
+         * runs.
          */
         url: string;
         /**
@@ -168,18 +182,21 @@ export interface Config {
          * @visibility secret
          */
         token?: string;
-        /** File with the token, read for each request. Use either this or `token`. */
+        /**
+         * Path of a file that contains the token, read on each request. Cannot
+         * be combined with `token`.
+         */
         tokenFile?: string;
         /** PEM file with the certificate authorities to trust. */
         caFile?: string;
-        /** Namespaces of the objects. Default: all. */
+        /** Namespaces to poll. Default: all. */
         namespaces?: string[];
         /** Label selector, such as `team=shop,tier!=test`. Default: all. */
         selector?: string;
-        /** Interval, at least 10 seconds. Default: 1 minute. */
+        /** Polling interval, at least 10 seconds. Default: 1 minute. */
         every?: HumanDuration | string;
         /**
-         * Time limit for all answers together, at most 10 minutes. Default: 1
+         * Timeout for all requests of one poll, at most 10 minutes. Default: 1
          * minute.
          */
         timeout?: HumanDuration | string;
@@ -188,99 +205,113 @@ export interface Config {
     /** Deployment events. */
     events?: {
       /**
-       * Topics of the events service with deployment events. Everybody who can
-       * publish to a topic can report for its sender.
+       * Events service topics that carry deployment events. Anyone who can
+       * publish to a topic can report as its sender.
        */
       topics?: Array<{
         topic: string;
         sender: string;
-        /** Default: the format of the sender. */
+        /** Event format. Default: the format of the sender. */
         format?: 'promotions' | 'flux' | 'argocd';
       }>;
-      /** Size limit of a body in bytes. Default: 65536 (64 KiB). */
+      /** Maximum size of a request body in bytes. Default: 65536 (64 KiB). */
       bodyBytes?: number;
-      /** Largest difference between `at` of an event and now. Default: 5 minutes. */
+      /**
+       * Maximum difference between an event's `at` and the current time.
+       * Default: 5 minutes.
+       */
       skew?: HumanDuration | string;
-      /** Events per second from one sender, on average. Default: 1000. */
+      /** Rate limit for each sender, in events per second. Default: 1000. */
       senderPerSecond?: number;
-      /** Events at once from one sender. Default: 2000. */
+      /** Burst limit for each sender, in events. Default: 2000. */
       senderBurst?: number;
-      /** Events per second from all senders, on average. Default: 5000. */
+      /** Rate limit across all senders, in events per second. Default: 5000. */
       totalPerSecond?: number;
-      /** Events at once from all senders. Default: 10000. */
+      /** Burst limit across all senders, in events. Default: 10000. */
       totalBurst?: number;
-      /** Wrong signatures per second from one address, on average. Default: 1. */
+      /**
+       * Rate limit for invalid signatures from one address, per second.
+       * Default: 1.
+       */
       failuresPerSecond?: number;
-      /** Wrong signatures from one address at once. Default: 30. */
+      /** Burst limit for invalid signatures from one address. Default: 30. */
       failureBurst?: number;
-      /** Largest number of events in one transaction. Default: 500. */
+      /** Maximum number of events in one transaction. Default: 500. */
       batch?: number;
       /**
-       * How long an event waits for others, to be stored together. Default: 3
+       * How long to wait for more events before storing a batch. Default: 3
        * milliseconds.
        */
       batchDelay?: HumanDuration | string;
       /**
-       * Largest number of events that wait to be stored. More are answered with
-       * 503. Default: 5000.
+       * Maximum number of events waiting to be stored. Further requests get
+       * status 503. Default: 5000.
        */
       waiting?: number;
       /**
-       * Time limit for storing an event. After that, it is answered with 503.
+       * Timeout for storing an event, after which the request gets status 503.
        * Default: 10 seconds.
        */
       timeout?: HumanDuration | string;
     };
     /**
-     * Parts of the outside world, such as production. Only stages that belong
-     * to an environment reach what it owns, and its rules apply to them. Later
-     * ones are stricter.
+     * Deployment environments, such as production, from least to most strict.
+     * Only stages in an environment can access the resources that it owns, and
+     * its rules apply to them.
      */
     environments?: Array<{
       /** Lower-case letters, digits and dashes. */
       name: string;
       title?: string;
       description?: string;
-      /** Such as `#c62828`. */
+      /** Display color, such as `#c62828`. */
       color?: string;
-      /** Entity that stands for it, such as `resource:default/production`. */
+      /**
+       * Catalog entity that represents the environment, such as
+       * `resource:default/production`.
+       */
       entityRef?: string;
-      /** Groups and users who release there. */
+      /** Groups and users who release to the environment. */
       owners?: string[];
-      /** What only its stages can reach. */
+      /** Resources that only stages in this environment can access. */
       owns?: {
         repositories?: Array<{
-          /** Repository, or with `/*` at the end, everything below. */
+          /**
+           * Repository URL. End it with `/*` to include all repositories under
+           * a path.
+           */
           url: string;
           /** Branches and tags, with the wildcards * and ?. Default: all. */
           branches?: string[];
-          /** Files and folders, with the wildcards * and **. Default: all. */
+          /**
+           * Files and directories, with the wildcards * and **. Default: all.
+           */
           paths?: string[];
         }>;
         hosts?: Array<{
           /** `host` or `host:port`. `*.example.com` includes subdomains. */
           host: string;
-          /** Paths of addresses, with the wildcards * and **. Default: all. */
+          /** URL paths, with the wildcards * and **. Default: all. */
           paths?: string[];
         }>;
         /** Names of secrets from `promotions.secrets`. */
         secrets?: string[];
-        /** Parts of Kubernetes clusters. All names take the wildcards * and ?. */
+        /** Kubernetes resources. All names support the wildcards * and ?. */
         clusters?: Array<{
-          /** Its name in Backstage's Kubernetes plugin. */
+          /** Cluster name in Backstage's Kubernetes plugin. */
           cluster: string;
-          /** Default: all. */
+          /** Namespaces in the cluster. Default: all. */
           namespaces?: string[];
-          /** Only the objects with these names. Default: all. */
+          /** Object names. Default: all. */
           names?: string[];
         }>;
-        /** Topics of the events service. */
+        /** Events service topics. */
         topics?: string[];
-        /** Names of targets, with the wildcards * and ?. */
+        /** Target names, with the wildcards * and ?. */
         targets?: string[];
         /**
-         * Senders of deployment events. If there are any, only they can report
-         * for its stages.
+         * Senders of deployment events. If set, only these senders can report
+         * on the environment's stages.
          */
         senders?: string[];
       };
@@ -294,13 +325,15 @@ export interface Config {
       /** Lower-case letters, digits and dashes. */
       name: string;
       description?: string;
-      /** Filter for catalog entities. Default: all. */
+      /** Catalog entity filter. Default: all. */
       entities?: object;
-      /** Names of stages, with the wildcards * and ?. Default: all. */
+      /** Stage names, with the wildcards * and ?. Default: all. */
       stages?: string[];
       /** Labels that the stage must have. */
       labels?: { [name: string]: string };
-      /** Environments of the stages. Default: any or none. */
+      /**
+       * Limits the policy to stages in these environments. Default: all stages.
+       */
       environments?: string[];
       /** Whether to promote automatically. Default: not specified. */
       autoPromotion?: boolean;
@@ -311,140 +344,167 @@ export interface Config {
        * At most 24h. Default: 1m.
        */
       rollbackGracePeriod?: string | number;
-      /** Gates as in a pipeline document, each with a name. */
+      /**
+       * Mandatory gates, in the format of a pipeline document. Each requires a
+       * name.
+       */
       gates?: object[];
     }>;
     /**
-     * Freezes keep freight out of all matching stages while one of their
+     * Freezes block promotions to all matching stages while one of their
      * windows is open.
      */
     freezes?: Array<{
       /** Lower-case letters, digits and dashes. */
       name: string;
       reason: string;
-      /** Filter for catalog entities. Default: all. */
+      /** Catalog entity filter. Default: all. */
       entities?: object;
-      /** Names of stages, with the wildcards * and ?. Default: all. */
+      /** Stage names, with the wildcards * and ?. Default: all. */
       stages?: string[];
       /** Labels that the stage must have. */
       labels?: { [name: string]: string };
-      /** Environments of the stages. Default: any or none. */
+      /**
+       * Limits the freeze to stages in these environments. Default: all stages.
+       */
       environments?: string[];
-      /** Narrows the freeze as the dialog does. */
+      /**
+       * Narrows the scope of the freeze, like the selection in the freeze
+       * dialog.
+       */
       selection?: {
-        /** Entities, such as `component:default/podinfo`. */
+        /** Entity references, such as `component:default/podinfo`. */
         entityRefs?: string[];
-        /** What they own is meant in addition to `entityRefs`. */
+        /** Owners whose entities are selected in addition to `entityRefs`. */
         owners?: string[];
-        /** A stage without an environment counts under its own name. */
+        /**
+         * Environment names. A stage without an environment matches by its own
+         * name.
+         */
         environments?: string[];
       };
-      /** Each has a `schedule` and a `duration`, or `from` and `to`. */
+      /**
+       * Time windows, each with `schedule` and `duration`, or with `from` and
+       * `to`.
+       */
       windows: Array<{
         /** Cron expression with five fields. */
         schedule?: string;
         duration?: string;
-        /** ISO 8601. */
+        /** ISO 8601 timestamp. */
         from?: string;
         to?: string;
-        /** IANA name of the time zone. Default: UTC. */
+        /** IANA time zone name. Default: UTC. */
         timeZone?: string;
       }>;
     }>;
     /** Overrides of gates and freezes. */
     overrides?: {
-      /** Longest duration of an override. Default: 7 days. */
+      /** Maximum duration of an override. Default: 7 days. */
       maxDuration?: HumanDuration | string;
     };
-    /** Members of catalog groups in approval gates. */
+    /** Lookup of catalog group members for approval gates. */
     people?: {
       /** How long members are cached. Default: 30 seconds. */
       refreshInterval?: HumanDuration | string;
     };
     /**
-     * Folder for files of promotions. Default: `backstage-promotions` in the
-     * temporary folder.
+     * Working directory for promotions. Default: `backstage-promotions` in the
+     * temporary directory.
      */
     workingDirectory?: string;
-    /** Limits, which apply to each process. */
+    /** Limits that apply to each process. */
     limits?: {
-      /** Pipelines evaluated at the same time. Default: 4. */
+      /** Maximum number of concurrent pipeline evaluations. Default: 4. */
       passes?: number;
-      /** Promotions running at the same time. Default: 4. */
+      /** Maximum number of concurrent promotions. Default: 4. */
       promotions?: number;
-      /** Tasks running at the same time. Default: 4. */
+      /** Maximum number of concurrent tasks. Default: 4. */
       tasks?: number;
-      /** Conditions and origins checked at the same time. Default: 8. */
+      /**
+       * Maximum number of concurrent condition and origin checks. Default: 8.
+       */
       probes?: number;
-      /** Documents read at the same time. Default: 8. */
+      /** Maximum number of concurrent document reads. Default: 8. */
       documents?: number;
-      /** Requests to one host at the same time. Default: 8. */
+      /** Maximum number of concurrent requests to one host. Default: 8. */
       callsPerHost?: number;
       /**
-       * Time after which another process takes over the promotions and tasks of
-       * a silent one. Default: 20 seconds.
+       * Lease duration, after which another process takes over the promotions
+       * and tasks of an unresponsive process. Default: 20 seconds.
        */
       lease?: HumanDuration | string;
       /**
-       * How long running steps may continue when the backend stops. Default: 5
+       * How long running steps may continue during shutdown. Default: 5
        * seconds.
        */
       drain?: HumanDuration | string;
-      /** How often the database is searched for overdue work. Default: 5 seconds. */
+      /**
+       * How often the database is polled for overdue work. Default: 5 seconds.
+       */
       poll?: HumanDuration | string;
       /**
-       * Pieces of freight that decisions consider: the newest, and all that are
+       * Amount of freight that decisions consider: the newest, plus all that is
        * current or being promoted. Default: 5000.
        */
       freight?: number;
-      /** Size limit of API requests in bytes. Default: 262144 (256 KiB). */
+      /** Maximum size of an API request in bytes. Default: 262144 (256 KiB). */
       requestBytes?: number;
-      /** Size limit of step outputs in bytes. Default: 65536 (64 KiB). */
+      /** Maximum size of step outputs in bytes. Default: 65536 (64 KiB). */
       stepOutputBytes?: number;
-      /** Log lines kept for one promotion or task. Default: 10000. */
+      /**
+       * Maximum number of log lines stored for a promotion or task. Default:
+       * 10000.
+       */
       logLines?: number;
-      /** Characters kept of a log line. Default: 8000. */
+      /** Maximum length of a log line in characters. Default: 8000. */
       logLineLength?: number;
-      /** Conditions that can be reported for one stage. Default: 200. */
+      /**
+       * Maximum number of conditions that can be reported for one stage.
+       * Default: 200.
+       */
       conditionsPerStage?: number;
       /**
-       * Time limit for requests to other systems without their own. Default: 10
+       * Timeout for outbound requests that do not set their own. Default: 10
        * seconds.
        */
       callTimeout?: HumanDuration | string;
-      /** Size limit of answers to such requests in bytes. Default: 1048576 (1 MiB). */
+      /**
+       * Maximum response size in bytes for outbound requests that do not set
+       * their own. Default: 1048576 (1 MiB).
+       */
       callBytes?: number;
     };
-    /** Signals, events and notifications after a change. */
+    /** Delivery of signals, events and notifications after a change. */
     outbox?: {
-      /** Messages processed together. Default: 100. */
+      /** Number of messages per batch. Default: 100. */
       batch?: number;
       /**
-       * Pipelines whose events are sent at the same time. The same applies to
-       * notifications. Default: 4.
+       * Number of pipelines whose events are sent concurrently. The same limit
+       * applies to notifications. Default: 4.
        */
       concurrency?: number;
       /**
-       * Time after which another process sends what this one has left unsent.
+       * Lease duration, after which another process takes over unsent messages.
        * Default: 1 minute.
        */
       lease?: HumanDuration | string;
       /**
-       * How often messages that others have left are searched for. Default: 2
-       * seconds.
+       * How often to poll for messages that other processes left unsent.
+       * Default: 2 seconds.
        */
       poll?: HumanDuration | string;
       /**
-       * Time limit for sending a message, at most half of `lease`. Default: 10
+       * Timeout for sending a message, at most half of `lease`. Default: 10
        * seconds.
        */
       timeout?: HumanDuration | string;
-      /** Time after which a message is dropped. Default: 1 day. */
+      /** Time after which an undelivered message is dropped. Default: 1 day. */
       giveUpAfter?: HumanDuration | string;
     };
-    /** Backstage notifications, if they are installed. */
+    /** Backstage notifications. Requires the notifications plugin. */
     notifications?: {
-      /** Default: true. */
+      /** Whether to send notifications. Default: true. */
       enabled?: boolean;
       /** Kinds of notifications to send. Default: all except `drift`. */
       kinds?: Array<
@@ -456,55 +516,66 @@ export interface Config {
         | 'drift'
       >;
     };
-    /** Channels that get messages through a Slack-compatible incoming webhook. */
+    /**
+     * Chat channels that receive messages through a Slack-compatible incoming
+     * webhook.
+     */
     chat?: Array<{
       name: string;
       /** @visibility secret */
       url: string;
-      /** Filter for catalog entities. Default: all. */
+      /** Catalog entity filter. Default: all. */
       entities?: object;
-      /** Only for stages of these environments. Default: all stages. */
+      /**
+       * Limits messages to stages in these environments. Default: all stages.
+       */
       environments?: string[];
-      /** Kinds, as of `notifications`. Default: `approval-wanted`. */
+      /**
+       * Kinds of messages to send, as in `notifications.kinds`. Default:
+       * `approval-wanted`.
+       */
       kinds?: string[];
     }>;
     /** The work queue on PostgreSQL. */
     queue?: {
       /**
-       * Schema for the tables of pg-boss. Default: the plugin's schema with
-       * `_queue`.
+       * Schema for the pg-boss tables. Default: the plugin's schema with the
+       * suffix `_queue`.
        */
       schema?: string;
       /** Whether replicas notify each other with LISTEN. Default: true. */
       listen?: boolean;
       /**
-       * How often replicas look for work while notifications do not arrive.
-       * Default: 500 milliseconds.
+       * How often replicas poll for work when LISTEN notifications are
+       * unavailable. Default: 500 milliseconds.
        */
       poll?: HumanDuration | string;
     };
-    /** The answer of `GET /health`. */
+    /** Settings for `GET /health`. */
     health?: {
-      /** The status is `behind` if work has waited for longer. Default: 1 minute. */
+      /**
+       * The status is `behind` if work has waited longer than this. Default: 1
+       * minute.
+       */
       behindAfter?: HumanDuration | string;
     };
     /**
-     * Older records are moved to the archive, unless they are current or needed
-     * for decisions.
+     * History retention. Older records are archived unless they are current or
+     * needed for decisions.
      */
     history?: {
       /**
-       * Number of newest records that are not archived, for each stage or
-       * pipeline. Default: 100.
+       * Number of most recent records per stage or pipeline that are never
+       * archived. Default: 100.
        */
       keep?: number;
-      /** Age up to which nothing is archived. Default: 90 days. */
+      /** Minimum age of a record before it is archived. Default: 90 days. */
       for?: HumanDuration | string;
       /** Age at which records are deleted from the archive. Default: never. */
       archiveFor?: HumanDuration | string;
       /** How often records are archived. Default: 1 hour. */
       interval?: HumanDuration | string;
-      /** Records archived in one transaction. Default: 500. */
+      /** Number of records archived per transaction. Default: 500. */
       batch?: number;
     };
   };

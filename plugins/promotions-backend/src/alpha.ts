@@ -1,6 +1,6 @@
 /*
- * What Backstage ships as alpha is imported here and nowhere else, so that a
- * change there is one edit.
+ * The only module that imports Backstage's alpha APIs, so that an upstream
+ * change takes one edit.
  */
 import * as catalog from '@backstage/plugin-catalog-node';
 import * as catalogAlpha from '@backstage/plugin-catalog-node/alpha';
@@ -13,7 +13,7 @@ export {
   type MetricsService,
 } from '@backstage/backend-plugin-api/alpha';
 
-/** It is alpha before version 2 of its package. */
+/** An alpha export before version 2 of its package. */
 export const { catalogProcessingExtensionPoint } = {
   ...(catalogAlpha as object),
   ...catalog,

@@ -1,5 +1,5 @@
 /**
- * Backend of Promotions for Backstage.
+ * The Promotions backend plugin.
  *
  * @packageDocumentation
  */

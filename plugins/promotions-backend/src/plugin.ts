@@ -14,16 +14,15 @@ import { createWatching } from './service/wiring/watching';
 import { createWorkers } from './service/wiring/workers';
 
 /**
- * The backend of Promotions: stores the state of pipelines and runs their
- * promotions.
+ * The Promotions backend plugin. Stores pipeline state and runs promotions.
  *
  * @public
  */
 export const promotionsPlugin = createBackendPlugin({
   pluginId: 'promotions',
   register(reg) {
-    // Modules get the registry, and the engine its listener, before the parts
-    // that they call exist.
+    // Late binding: the registry and the engine listener are created before the
+    // components that they call.
     let parts: Parts | undefined;
     const listener = createEngineListener(() => parts);
     const registry = createRegistry(async matches =>

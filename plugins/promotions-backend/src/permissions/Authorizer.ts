@@ -35,10 +35,12 @@ import {
   promotionsStageResourceRef,
 } from './resources';
 
-/** Entities beyond which a list is quicker read whole than looked up. */
+/**
+ * Above this number of entities, scanning all pipelines is faster than
+ * filtering by entity.
+ */
 const MAX_ENTITIES = 5_000;
 
-/** What {@link createAuthorizer} needs. */
 export interface AuthorizerOptions {
   auth: Pick<AuthService, 'isPrincipal' | 'getOwnServiceCredentials'>;
   permissions: PermissionsService;
@@ -49,15 +51,15 @@ export interface AuthorizerOptions {
   logger?: LoggerService;
 }
 
-/** Knows callers by their credentials. */
+/** Creates a {@link Caller} from credentials. */
 export interface Authorizer {
-  /** For one request: what was decided for it is not asked again. */
+  /** Call once per request. The returned caller caches its decisions. */
   for(credentials: BackstageCredentials): Caller;
 }
 
 /**
- * Authorizes by the permissions of the plugin, whose conditions are applied
- * here, and by what the caller may see in the catalog.
+ * Creates an authorizer that combines the plugin's permissions, whose
+ * conditions it applies locally, with the caller's access to catalog entities.
  */
 export function createAuthorizer(options: AuthorizerOptions): Authorizer {
   const { auth, permissions, permissionsRegistry, catalog } = options;
@@ -72,8 +74,8 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
     permissionsRegistry.getPermissionRuleset(promotionsStageResourceRef),
   );
   /**
-   * Who asks the catalog. Services see all entities, but what a token is
-   * restricted to cannot be handed on to the catalog.
+   * Services can see all entities, but a restricted token cannot be forwarded
+   * to the catalog, so use the plugin's own credentials for them.
    */
   const readerOf = async (credentials: BackstageCredentials) =>
     auth.isPrincipal(credentials, 'service')

@@ -38,7 +38,7 @@ import {
 } from '../outbound/environments/Environments';
 import { StageView } from './StageView';
 
-/** What {@link Caller.permissionsIn} asks about. */
+/** The permissions that {@link Caller.permissionsIn} checks. */
 export const boardPermissions: PromotionsPermission[] = [
   freightCreatePermission,
   pipelineRefreshPermission,
@@ -52,16 +52,19 @@ export const boardPermissions: PromotionsPermission[] = [
   conditionReportPermission,
 ];
 
-/** What permissions need to know of a pipeline. */
+/** The pipeline fields that permission checks need. */
 type KnownPipeline = Pick<PipelineSummary, 'id' | 'entityRef'> & {
-  /** Of an archived pipeline. Skips the check that the caller may read the entity. */
+  /**
+   * Owners of an archived pipeline. Skips the check that the caller may read
+   * the entity.
+   */
   lastOwners?: string[];
 };
 
 /**
- * Whoever makes a request, and what they may do. Lives as long as the request:
- * each permission is decided once and each entity loaded once, and conditions
- * are applied here, so that a board of many stages costs one question.
+ * The user or service that makes a request, and their permissions. Scoped to
+ * one request: it caches decisions and entities and applies conditions locally,
+ * so a board with many stages needs only one permission request.
  */
 export class Caller {
   readonly actor: Actor;
@@ -80,7 +83,10 @@ export class Caller {
     return this.#sources.relations;
   }
 
-  /** Names permissions that will be needed, so that all are decided at once. */
+  /**
+   * Registers permissions that will be needed, so that they are authorized in
+   * one batch.
+   */
   prepare(permissions: PromotionsPermission[]): void {
     for (const permission of permissions) {
       if (!this.#decisions.has(permission.name)) {
@@ -89,7 +95,7 @@ export class Caller {
     }
   }
 
-  /** Those of the pipelines that the caller may see, in the same order. */
+  /** Filters pipelines to those that the caller may see, preserving order. */
   async readable<P extends KnownPipeline>(pipelines: P[]): Promise<P[]> {
     this.prepare([pipelineReadPermission]);
     this.#decideWanted();
@@ -103,8 +109,8 @@ export class Caller {
   }
 
   /**
-   * Refs of entities that have all pipelines which the caller may see, to look
-   * for those only; undefined: they may be any.
+   * Returns entity refs that cover all pipelines the caller may see, for
+   * narrowing a query. Undefined means no restriction.
    */
   async readableEntities(): Promise<string[] | undefined> {
     const decision = await this.#decision(pipelineReadPermission);
@@ -120,7 +126,7 @@ export class Caller {
     return (await this.#environments()).all.length > 0;
   }
 
-  /** The stages of a document, with the environments that they belong to. */
+  /** Returns the stages of a document with their environments assigned. */
   async stagesOf(
     pipeline: KnownPipeline,
     document: Pipeline | undefined,
@@ -131,7 +137,10 @@ export class Caller {
       : [];
   }
 
-  /** Which of the stages, all that the pipeline has, the caller may see. */
+  /**
+   * Returns which stages the caller may see. `stages` must be all stages of the
+   * pipeline.
+   */
   async stageView(
     pipeline: KnownPipeline,
     stages: NamedStage[],
@@ -143,7 +152,10 @@ export class Caller {
     );
   }
 
-  /** Whether the caller may see whatever stage the pipeline has, had or gets. */
+  /**
+   * Whether the caller may see every past, present and future stage of the
+   * pipeline.
+   */
   async seesEverything(pipeline: KnownPipeline): Promise<boolean> {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(stageReadPermission);
@@ -155,14 +167,17 @@ export class Caller {
     );
   }
 
-  /** @throws NotFoundError also when there is one that the caller may not see */
+  /**
+   * @throws NotFoundError if the pipeline does not exist or the caller may not
+   * see it
+   */
   async assertReadable(
     pipeline: PipelineSummary | undefined,
   ): Promise<PipelineSummary> {
     const [readable] = await this.readable(pipeline ? [pipeline] : []);
     if (!readable) {
       throw new NotFoundError(
-        'There is no such pipeline, or you may not see it.',
+        'Pipeline not found, or you do not have access to it.',
       );
     }
     return readable;
@@ -172,7 +187,7 @@ export class Caller {
   async assert(permission: BasicPermission): Promise<void> {
     if (!(await this.#sources.allows(permission))) {
       throw new NotAllowedError(
-        `You may not do this: you need the permission ${permission.name}.`,
+        `Permission denied: requires ${permission.name}.`,
       );
     }
   }
@@ -184,7 +199,7 @@ export class Caller {
   ): Promise<void> {
     if (!(await this.#mayInPipeline(permission, pipeline))) {
       throw new NotAllowedError(
-        `You may not do this in pipeline ${pipeline.name}: you need the permission ${permission.name} there.`,
+        `Permission denied: requires ${permission.name} in pipeline ${pipeline.name}.`,
       );
     }
   }
@@ -199,9 +214,9 @@ export class Caller {
       const environments = await this.#environments();
       const environment = environments.find(stage.environment);
       throw new NotAllowedError(
-        `You may not do this in stage ${stage.name}: you need the permission ${
-          permission.name
-        } there.${environment ? ` ${membershipOf(environment)}` : ''}`,
+        `Permission denied: requires ${permission.name} in stage ${
+          stage.name
+        }.${environment ? ` ${membershipOf(environment)}` : ''}`,
       );
     }
   }
@@ -215,13 +230,16 @@ export class Caller {
     return may(stage);
   }
 
-  /** Whether there may be any stage in which the caller has the permission. */
+  /** Whether the caller could have the permission in any stage. */
   async mayAnywhere(permission: StagePermission): Promise<boolean> {
     const { result } = await this.#decision(permission);
     return result !== AuthorizeResult.DENY;
   }
 
-  /** What a board tells the caller about buttons; `stages` are all there are. */
+  /**
+   * Returns the permissions that enable a board's buttons. `stages` must be all
+   * stages of the pipeline.
+   */
   async permissionsIn(
     pipeline: PipelineSummary,
     stages: NamedStage[],
@@ -311,7 +329,7 @@ export class Caller {
       const all = this.#sources.decide(wanted);
       wanted.forEach(({ name }, index) => {
         const decision = all.then(decisions => decisions[index]);
-        // Whoever waits for it sees the error; perhaps nobody does.
+        // Prevent an unhandled rejection if the decision is never awaited.
         decision.catch(() => {});
         this.#decisions.set(name, decision);
       });

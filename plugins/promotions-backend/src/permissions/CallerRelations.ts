@@ -7,7 +7,7 @@ import {
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { askAgain } from '../lib/lostConnections';
 
-/** Refs of the entities of a kind that the entity is part of. */
+/** Returns the refs of the systems or domains that the entity is part of. */
 export function wholesOf(
   { relations = [] }: Pick<Entity, 'relations'>,
   kind: 'system' | 'domain',
@@ -18,7 +18,7 @@ export function wholesOf(
     .filter(ref => ref.startsWith(`${kind}:`));
 }
 
-/** What belongs to what, as far as the catalog tells a caller. */
+/** Looks up catalog relations on behalf of a caller. */
 export class CallerRelations {
   constructor(
     private readonly catalog: Pick<
@@ -26,7 +26,7 @@ export class CallerRelations {
       'getEntities' | 'getEntitiesByRefs'
     >,
     private readonly reader: () => Promise<BackstageCredentials>,
-    /** Refs of the caller and their groups. A service has none. */
+    /** Returns the refs of the caller and their groups. Empty for a service. */
     readonly ownership: () => Promise<string[]>,
   ) {}
 

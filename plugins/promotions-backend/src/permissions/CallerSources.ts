@@ -11,25 +11,28 @@ import { Environments } from '../outbound/environments/Environments';
 import { CallerRelations } from './CallerRelations';
 import { PipelineResource, StageResource } from './resources';
 
-/** What is asked about pipelines and stages. */
+/** A permission on a pipeline or a stage. */
 export type PromotionsPermission = PipelinePermission | StagePermission;
 
-/** A stage as rules see it, of a pipeline that is known. */
+/** The stage fields that permission rules evaluate. */
 export type NamedStage = Pick<Stage, 'name' | 'labels' | 'environment'>;
 
-/** What a {@link Caller} asks of the services around it. */
+/** The dependencies of a {@link Caller}. */
 export interface CallerSources {
-  /** Decisions for the caller, in the order of the permissions; one call. */
+  /**
+   * Returns the caller's decisions in the order of the permissions, using one
+   * request.
+   */
   decide(permissions: PromotionsPermission[]): Promise<PolicyDecision[]>;
-  /** Whether the caller has a permission that is about no resource. */
+  /** Whether the caller has a basic permission. */
   allows(permission: BasicPermission): Promise<boolean>;
   /**
-   * Owners of those of the entities that the caller may see in the catalog, in
-   * the order of the refs.
+   * Returns the owners of each entity in the order of the refs, or undefined
+   * for an entity that the caller may not see.
    */
   owners(entityRefs: string[]): Promise<Array<string[] | undefined>>;
   relations: CallerRelations;
-  /** What administrators have declared. */
+  /** Returns the declared environments. */
   environments(): Promise<Environments>;
   appliesToPipeline(
     decision: PolicyDecision,
@@ -37,9 +40,9 @@ export interface CallerSources {
   ): boolean;
   appliesToStage(decision: PolicyDecision, stage: StageResource): boolean;
   /**
-   * Refs of the entities whose pipelines can meet the decision, as far as the
-   * caller may see them in the catalog. Undefined where they are too many, or
-   * the decision does not say.
+   * Returns the refs of the entities that the caller may see and whose
+   * pipelines can satisfy the decision. Undefined if there are too many, or if
+   * the decision does not restrict owners.
    */
   entitiesOf(decision: PolicyDecision): Promise<string[] | undefined>;
 }

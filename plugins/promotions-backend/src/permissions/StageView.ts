@@ -1,6 +1,6 @@
 /**
- * Which stages of one pipeline somebody may see. Those that the pipeline does
- * not have (any more, or yet) are seen by who sees whatever stage there may be.
+ * The stages of one pipeline that a caller may see. Removed and future stages
+ * are visible only to a caller who may see every possible stage.
  */
 export class StageView {
   readonly #visible: ReadonlySet<string>;
@@ -8,7 +8,7 @@ export class StageView {
 
   constructor(
     declared: Array<{ name: string; visible: boolean }>,
-    /** Also stages that nothing is known about. */
+    /** Whether every possible stage is visible, including undeclared ones. */
     readonly everything: boolean,
   ) {
     this.#declared = new Set(declared.map(({ name }) => name));
@@ -24,7 +24,7 @@ export class StageView {
     );
   }
 
-  /** Names of the stages that the pipeline has and that are seen. */
+  /** Names of the declared stages that are visible. */
   get visible(): string[] {
     return [...this.#visible];
   }

@@ -2,7 +2,7 @@ import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import { Actor } from '../engine/callers';
 
-/** @throws NotAllowedError for who is neither a user nor a service */
+/** @throws NotAllowedError if the principal is neither a user nor a service */
 export function actorOf(credentials: BackstageCredentials): Actor {
   const principal = credentials.principal as {
     type?: string;
@@ -15,5 +15,7 @@ export function actorOf(credentials: BackstageCredentials): Actor {
   if (principal.type === 'service' && principal.subject) {
     return { ref: `service:${principal.subject}`, kind: 'service' };
   }
-  throw new NotAllowedError('Only users and services may do this.');
+  throw new NotAllowedError(
+    'This action requires user or service credentials.',
+  );
 }

@@ -9,8 +9,8 @@ import { promotionsStageRules } from './rules';
 const { hasStage, isEntityOwner } = promotionsStageRules;
 
 /**
- * Whether a condition holds for whatever stage the pipeline has, had or gets:
- * of that only the pipeline is known. Undefined where it depends on more.
+ * Evaluates a condition for every possible stage of a pipeline. Returns
+ * undefined if the result depends on the stage.
  */
 export function knownOfAnyStage(
   condition: PermissionCondition,

@@ -9,8 +9,8 @@ import { unknownEnvironmentWarnings } from '../outbound/environments/unknownName
 import { promotionsStageRules } from './rules';
 
 /**
- * Returns a function that logs each unknown environment in the conditions of
- * decisions, once. Under `not`, such a name lets everybody into every stage.
+ * Returns a function that logs each unknown environment in a decision's
+ * conditions once. Under `not`, an unknown name grants access to every stage.
  */
 export function createConditionCheck(
   environments: () => Promise<Environments>,
@@ -31,7 +31,7 @@ export function createConditionCheck(
       if (!logged.has(warning)) {
         logged.add(warning);
         logger?.warn(
-          `A condition IN_ENVIRONMENT of the permission policy matches nothing. ${warning}`,
+          `An IN_ENVIRONMENT condition in the permission policy matches nothing. ${warning}`,
         );
       }
     }

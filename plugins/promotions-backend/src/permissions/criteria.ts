@@ -11,14 +11,15 @@ import {
 } from '@backstage/plugin-permission-node';
 import { PipelineFilter } from './filters';
 
-/** Whether something holds, where not everything is known. */
-type Answer = 'yes' | 'no' | 'perhaps';
+/** A truth value in three-valued logic. */
+type Answer = 'yes' | 'no' | 'unknown';
 
 /**
- * Whether a decision allows, whatever the rules are about of which nothing is
- * known: for things that there may be, or were, beside those at hand.
+ * Whether a decision allows access regardless of the rules that cannot be
+ * evaluated. Used for past and future resources.
  *
- * @param known - whether a rule holds; undefined where that is not known
+ * @param known - returns whether a rule matches, or undefined if that is
+ * unknown
  */
 export function allowsWhatever(
   decision: PolicyDecision,
@@ -50,29 +51,32 @@ function answer(
   }
   if (isNotCriteria(criteria)) {
     const opposite = answer(criteria.not, known);
-    if (opposite === 'perhaps') {
+    if (opposite === 'unknown') {
       return opposite;
     }
     return opposite === 'yes' ? 'no' : 'yes';
   }
   const holds = known(criteria as PermissionCondition);
   if (holds === undefined) {
-    return 'perhaps';
+    return 'unknown';
   }
   return holds ? 'yes' : 'no';
 }
 
-/** One decides alone, otherwise all of the other have to agree. */
+/**
+ * One dominant result decides the outcome. Otherwise, all results must agree.
+ */
 function decided(answers: Answer[], alone: Answer, together: Answer): Answer {
   if (answers.includes(alone)) {
     return alone;
   }
-  return answers.every(each => each === together) ? together : 'perhaps';
+  return answers.every(each => each === together) ? together : 'unknown';
 }
 
 /**
- * Owners of which all pipelines that meet the filters have one. Undefined where
- * the filters do not say: then every pipeline has to be looked at.
+ * Returns a set of owners such that every matching pipeline has one of them.
+ * Undefined if the criteria do not restrict owners, so all pipelines must be
+ * checked.
  */
 export function ownersIn(
   criteria: PermissionCriteria<PipelineFilter>,

@@ -2,7 +2,7 @@ import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineResource, StageResource } from './resources';
 
 /**
- * Pipelines whose entity has one of the owners.
+ * Matches pipelines whose entity has one of the owners.
  *
  * @public
  */
@@ -11,8 +11,8 @@ export interface PipelineFilter {
 }
 
 /**
- * Stages of an entity with one of the owners; stages whose name matches one of
- * the patterns; stages of an environment, by its name or who releases there; stages with a label, and one of the values where any are given.
+ * Matches stages by entity owner, name pattern, environment name, environment
+ * owner, or label. A label filter without `values` matches any value.
  *
  * @public
  */
@@ -23,7 +23,6 @@ export type StageFilter =
   | { environmentOwners: string[] }
   | { label: string; values?: string[] };
 
-/** The one place that says what a filter of pipelines means. */
 export function matchesPipeline(
   filter: PipelineFilter,
   pipeline: PipelineResource,
@@ -33,7 +32,6 @@ export function matchesPipeline(
   );
 }
 
-/** The one place that says what a filter of stages means. */
 export function matchesStage(
   filter: StageFilter,
   stage: StageResource,

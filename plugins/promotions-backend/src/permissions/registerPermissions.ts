@@ -23,8 +23,9 @@ import {
 import { promotionsPipelineRules, promotionsStageRules } from './rules';
 
 /**
- * Makes the permissions, resources and rules of the plugin known, so that
- * policies can use them and the permission backend can ask about one resource.
+ * Registers the plugin's permissions, resource types and rules, so that
+ * policies can use them and the permission backend can evaluate individual
+ * resources.
  */
 export function registerPermissions(options: {
   permissionsRegistry: PermissionsRegistryService;

@@ -7,9 +7,8 @@ import { Caller } from './Caller';
 import { VisiblePipeline } from './visibility';
 
 /**
- * A rejection for the whole pipeline keeps freight out of every stage, so
- * whoever makes or lifts one must be allowed to in each of them, also in those
- * that they may not see.
+ * A pipeline-wide rejection blocks freight in every stage, so creating or
+ * lifting one requires the permission in all stages, including hidden ones.
  */
 export async function assertMayReject(
   caller: Caller,
@@ -35,7 +34,7 @@ export async function assertMayReject(
   );
   if (!may.every(Boolean)) {
     throw new NotAllowedError(
-      `You may not do this for the whole pipeline: you need the permission ${freightRejectPermission.name} in each of its stages.`,
+      `Permission denied: a pipeline-wide rejection requires ${freightRejectPermission.name} in every stage.`,
     );
   }
 }

@@ -7,20 +7,20 @@ import {
 import { PipelineFilter, StageFilter } from './filters';
 
 /**
- * A pipeline as rules see it.
+ * A pipeline, as evaluated by permission rules.
  *
  * @public
  */
 export interface PipelineResource {
   id: string;
-  /** Entity that declares it. */
+  /** Ref of the entity that declares the pipeline. */
   entityRef: string;
   /** Entity refs of the owners of that entity, in lower case. */
   owners: string[];
 }
 
 /**
- * A stage as rules see it.
+ * A stage, as evaluated by permission rules.
  *
  * @public
  */
@@ -28,7 +28,7 @@ export interface StageResource {
   pipeline: PipelineResource;
   name: string;
   labels: Record<string, string>;
-  /** The environment that it belongs to, with who releases there. */
+  /** The stage's environment and its owners. */
   environment?: { name: string; formerNames?: string[]; owners: string[] };
 }
 
@@ -50,7 +50,7 @@ export const promotionsStageResourceRef = createPermissionResourceRef<
   resourceType: RESOURCE_TYPE_PROMOTIONS_STAGE,
 });
 
-/** Owners as the catalog has resolved them from `spec.owner`. */
+/** Returns the owner refs that the catalog resolved from `spec.owner`. */
 export function ownersOf(entity: Pick<Entity, 'relations'>): string[] {
   return (entity.relations ?? [])
     .filter(relation => relation.type === RELATION_OWNED_BY)

@@ -26,23 +26,23 @@ const stageNames = z.object({
   names: z
     .array(z.string())
     .min(1)
-    .describe('Names of stages, with the wildcards * and ?'),
+    .describe('Stage names, with the wildcards * and ?'),
 });
 
 const environmentNames = z.object({
-  names: z.array(z.string()).min(1).describe('Names of environments'),
+  names: z.array(z.string()).min(1).describe('Environment names'),
 });
 
 const stageLabel = z.object({
-  label: z.string().describe('Name of the label'),
+  label: z.string().describe('Label name'),
   values: z
     .array(z.string())
     .optional()
     .describe('Allowed values of the label. Default: any value'),
 });
 
-// Each rule applies the very filter that it gives for a query, so that a list
-// and a single answer cannot disagree.
+// Each rule uses the same filter for `apply` and `toQuery`, so that lists and
+// single checks always agree.
 
 const ownerFilter = (params: { claims: string[] }): PipelineFilter => ({
   owners: params.claims,
@@ -94,7 +94,7 @@ const hasStage = createPermissionRule({
 
 const hasStageLabel = createPermissionRule({
   name: 'HAS_STAGE_LABEL',
-  description: 'Allow stages with the label, and one of its values',
+  description: 'Allow stages that have the label with one of the values',
   resourceRef: promotionsStageResourceRef,
   paramsSchema: stageLabel,
   apply: (stage, params) => matchesStage(labelFilter(params), stage),
@@ -119,12 +119,20 @@ const isEnvironmentOwner = createPermissionRule({
   toQuery: releaserFilter,
 });
 
-/** Rules about pipelines. @public */
+/**
+ * Permission rules for pipelines.
+ *
+ * @public
+ */
 export const promotionsPipelineRules = {
   isEntityOwner: isPipelineEntityOwner,
 };
 
-/** Rules about stages. @public */
+/**
+ * Permission rules for stages.
+ *
+ * @public
+ */
 export const promotionsStageRules = {
   isEntityOwner: isStageEntityOwner,
   hasStage,
@@ -144,14 +152,14 @@ const stageExports = createConditionExports({
 });
 
 /**
- * Conditions that a permission policy may put on pipelines.
+ * Pipeline conditions for use in a permission policy.
  *
  * @public
  */
 export const promotionsPipelineConditions = pipelineExports.conditions;
 
 /**
- * Makes the answer of a permission policy out of conditions on pipelines.
+ * Creates a conditional policy decision from pipeline conditions.
  *
  * @public
  */
@@ -159,14 +167,14 @@ export const createPromotionsPipelineConditionalDecision =
   pipelineExports.createConditionalDecision;
 
 /**
- * Conditions that a permission policy may put on stages.
+ * Stage conditions for use in a permission policy.
  *
  * @public
  */
 export const promotionsStageConditions = stageExports.conditions;
 
 /**
- * Makes the answer of a permission policy out of conditions on stages.
+ * Creates a conditional policy decision from stage conditions.
  *
  * @example
  * ```ts

@@ -20,10 +20,17 @@ import { Fleet } from '../scope';
 
 const DEFAULT_PAGE = 25;
 
-/** Of freight that is nowhere now, a pipeline shows no more than its newest. */
+/**
+ * Maximum number of freight items shown per pipeline that are not currently in
+ * any stage.
+ */
 const NEWEST = 10;
 
-/** Where what is searched for runs, ran and waits. @throws InputError */
+/**
+ * Finds the stages where matching freight is running, has run or is waiting.
+ *
+ * @throws InputError
+ */
 export async function findVersions(
   { store, fleet }: { store: Store; fleet: Fleet },
   caller: Caller,
@@ -80,7 +87,10 @@ function of<T extends { pipelineId: string }>({ id }: PipelineName, all: T[]) {
   return all.filter(({ pipelineId }) => pipelineId === id);
 }
 
-/** The first that is known of each stage. Nothing runs in a control-flow stage. */
+/**
+ * Returns the first matching place in each stage. Nothing runs in a
+ * control-flow stage.
+ */
 function placesOf(
   freight: string,
   stages: Stage[],

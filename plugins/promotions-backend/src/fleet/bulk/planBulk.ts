@@ -40,8 +40,9 @@ interface Asked extends Pick<BulkQuery, 'action' | 'environment'> {
 }
 
 /**
- * What an action of the caller would do in each pipeline. Rows are carried out
- * by the calls for one pipeline, which decide and authorize again.
+ * Plans a bulk action: returns what it would do in each pipeline. Rows are
+ * executed through the single-pipeline routes, which evaluate and authorize
+ * them again.
  *
  * @throws InputError
  */
@@ -95,17 +96,20 @@ export async function planBulk(
 
 function searchOf({ action, environment, search }: BulkQuery) {
   if (search === undefined && environment === undefined) {
-    throw new InputError('query: give an environment, or a search.');
+    throw new InputError('query: environment or search is required.');
   }
   if (search !== undefined && action !== 'reject' && action !== 'rollBack') {
     throw new InputError(
-      'query.search: only reject and rollBack take a search. Leave it out.',
+      'query.search: only supported for reject and rollBack.',
     );
   }
   return search === undefined ? undefined : new VersionSearch(search);
 }
 
-/** @param freight - ids of what was found, which may be older than a snapshot reaches */
+/**
+ * @param freight - IDs of the matching freight, which may be too old to be in a
+ * snapshot by default
+ */
 async function propose(
   { access, caller, action, environment, search }: Asked,
   pipeline: VisiblePipeline,
@@ -115,7 +119,7 @@ async function propose(
     freight,
   });
   if (!snapshot || snapshot.summary.state === 'Archived') {
-    return orNothing([], 'The pipeline is archived, or has no valid document.');
+    return orNothing([], 'The pipeline is archived or has no valid document.');
   }
   const now = access.now();
   const promotes = action === 'promote' || action === 'rollBack';
@@ -126,7 +130,7 @@ async function propose(
       (environment === undefined || fleetEnvironment(stage) === environment),
   );
   if (environment !== undefined && stages.length === 0) {
-    return orNothing([], 'It has no stage for this in that environment.');
+    return orNothing([], 'No matching stage in this environment.');
   }
   const names = stages.map(({ name }) => name);
   const all = stages.map(stage => ({
@@ -139,14 +143,14 @@ async function propose(
   if (isBad && promotes) {
     return orNothing(
       all.flatMap(here => toTakeOut(here, isBad)),
-      'No stage runs it.',
+      'Not running in any stage.',
     );
   }
   if (isBad) {
     const bad = snapshot.freight.filter(isBad);
     return orNothing(
       environment ? names.flatMap(name => toReject(bad, name)) : toReject(bad),
-      'It has no such version.',
+      'No matching version.',
     );
   }
   if (promotes) {
@@ -163,7 +167,7 @@ async function propose(
     }
     return action === 'reject'
       ? toKeepOut(here)
-      : nothing(here, 'Nothing waits for your approval.');
+      : nothing(here, 'Nothing is waiting for your approval.');
   });
 }
 
@@ -171,7 +175,7 @@ function orNothing(proposals: Proposal[], message: string): Proposal[] {
   return proposals.length > 0 ? proposals : [{ offer: 'nothing', message }];
 }
 
-/** The decision must have been narrowed, or the message names hidden stages. */
+/** Pass a narrowed decision, or the message may name hidden stages. */
 function explained(proposal: Proposal): Proposal {
   const { offer, message, decision, freight } = proposal;
   return offer !== 'go' && !message && decision && freight
@@ -179,7 +183,10 @@ function explained(proposal: Proposal): Proposal {
     : proposal;
 }
 
-/** In the words of the call that would carry it out. */
+/**
+ * Returns a refusal with the same permission error that executing the row would
+ * give.
+ */
 async function refusalOf(
   { caller, action }: Asked,
   pipeline: VisiblePipeline,

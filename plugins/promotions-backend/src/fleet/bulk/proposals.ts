@@ -20,10 +20,10 @@ import {
 import { whyUnsettled } from '../../engine/commands/unseen';
 import { openPromotion } from '../../engine/commands/promotions/existingPromotion';
 
-/** A row before permissions are asked about it. */
+/** A bulk row before permissions are checked. */
 export type Proposal = Omit<BulkRow, 'pipeline'>;
 
-/** A stage as somebody finds it. */
+/** A stage, evaluated for one actor at one point in time. */
 export interface Situation {
   snapshot: PipelineSnapshot;
   stage: Stage;
@@ -37,15 +37,15 @@ const OFFERS = {
   Blocked: 'refused',
 } as const;
 
-/** What the Promote button of the stage offers. */
+/** Proposes the same freight as the stage's Promote button. */
 export function toPromote(here: Situation): Proposal {
   const next = suggestFreight(here);
   if (!next || next.current) {
-    return nothing(here, 'There is no newer version that is recommended.');
+    return nothing(here, 'No newer version is recommended.');
   }
   const proposal = promotion(here, next.decision);
   const failures = stageFailures(here.snapshot, here.stage);
-  // As for policies: one new member may be the fix for the others.
+  // Same rule as for policies: one new member may fix the others.
   const hasFailed = memberDecisions(next.decision).every(own =>
     failures.some(({ freight }) => freight === own.freight),
   );
@@ -54,12 +54,12 @@ export function toPromote(here: Situation): Proposal {
         ...proposal,
         offer: 'refused',
         message:
-          'This version has failed here. To try it again, promote it on the tab of the component.',
+          "This version failed in this stage. To retry, promote it from the component's tab.",
       }
     : proposal;
 }
 
-/** The way back that the tab offers. */
+/** Proposes the same rollback as the component's tab. */
 export function toRollBack(here: Situation): Proposal {
   const back = suggestRollback(here);
   return back
@@ -67,11 +67,11 @@ export function toRollBack(here: Situation): Proposal {
     : {
         stage: here.stage.name,
         offer: 'refused',
-        message: 'No earlier version is good in this stage.',
+        message: 'No earlier good version in this stage.',
       };
 }
 
-/** What waits in the inbox for the stage. */
+/** Proposes the stage's pending approvals from the inbox. */
 export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
   return inbox
     .filter(({ stage }) => stage === here.stage.name)
@@ -83,18 +83,26 @@ export function toDecide(here: Situation, inbox: InboxItem[]): Proposal[] {
     }));
 }
 
-/** A step asks once, so its one row stands for all members. */
+/**
+ * An approval step is answered once, so its row covers all members of the set.
+ */
 function wholeSet(item: InboxItem): Pick<Proposal, 'with' | 'message'> {
   const others = (item.with ?? []).map(({ freight }) => freight);
   return {
     with: others.map(({ id }) => id),
     ...(others.length > 0 && {
-      message: `You decide about ${setName([item.freight, ...others])}.`,
+      message: `Your decision applies to ${setName([
+        item.freight,
+        ...others,
+      ])}.`,
     }),
   };
 }
 
-/** What is requested for the stage, or else what would be promoted next. */
+/**
+ * Proposes rejecting the stage's pending freight, or else the freight that
+ * would be promoted next.
+ */
 export function toKeepOut(here: Situation): Proposal[] {
   const { snapshot, stage } = here;
   const pending = freightOfPromotions(here, 'Pending');
@@ -107,10 +115,10 @@ export function toKeepOut(here: Situation): Proposal[] {
   const next = suggestFreight(here);
   return next && !next.current
     ? toReject([next.freight], stage.name)
-    : [nothing(here, 'There is no newer version.')];
+    : [nothing(here, 'No newer version.')];
 }
 
-/** @param stage - the whole pipeline if absent */
+/** @param stage - Optional. Defaults to the whole pipeline. */
 export function toReject(
   freight: FreightWithStatus[],
   stage?: string,
@@ -120,7 +128,7 @@ export function toReject(
     stage,
     freight: { id, version: names[index] },
     ...(status.rejections.some(it => !it.stage || it.stage === stage)
-      ? { offer: 'nothing', message: 'It is already rejected.' }
+      ? { offer: 'nothing', message: 'Already rejected.' }
       : { offer: 'go' }),
   }));
 }
@@ -147,7 +155,7 @@ export function promotion(here: Situation, decision: Decision): Proposal {
   return {
     ...change(here, decision),
     ...(openPromotion(here.snapshot, decision)
-      ? nothing(here, 'Its promotion is already pending or running.')
+      ? nothing(here, 'A promotion is already pending or running.')
       : { offer: message ? 'refused' : OFFERS[decision.verdict], message }),
   };
 }

@@ -12,7 +12,10 @@ import {
   Situation,
 } from './proposals';
 
-/** The way back from all that is bad in the stage, and what no rollback takes out. */
+/**
+ * Proposes rollbacks for all bad freight in a stage, and reports bad freight
+ * that a rollback cannot remove.
+ */
 export function toTakeOut(
   here: Situation,
   isBad: (freight: Freight) => boolean,
@@ -26,14 +29,14 @@ export function toTakeOut(
       it => it.stage === stage && it.freight === id,
     );
     const message = runs
-      ? 'No earlier version is good in this stage and free of what you searched for. Promote a fixed version.'
+      ? 'No earlier good version in this stage is unaffected. Promote a fixed version.'
       : whyNotGone(here, id);
     if (!message || !isBad(freight)) {
       return [];
     }
     const back = runs && suggestRollback({ ...here, from: id, avoid: isBad });
     if (back) {
-      // A set has one way back, however many of its members are bad.
+      // A set needs only one rollback, however many of its members are bad.
       if (offered.has(back.freight)) {
         return [];
       }
@@ -45,22 +48,22 @@ export function toTakeOut(
   });
 }
 
-/** Of freight that is not current in the stage. */
+/** Explains how freight that is not current still affects the stage. */
 function whyNotGone(here: Situation, id: string): string | undefined {
   const { snapshot, stage } = here;
   if (freightOfPromotions(here, 'Running').includes(id)) {
-    return 'Its promotion is running. Abort it, or roll back when it has ended.';
+    return 'A promotion of this version is running. Abort it, or roll back after it finishes.';
   }
   const targets = snapshot.targets
     .filter(it => it.stage === stage.name && reportAbout(it, id))
     .map(it => it.target)
     .filter(target => stage.targets.some(({ name }) => name === target));
   if (targets.length > 0) {
-    return `It is not the version of this stage, but the last report of ${targets.join(
+    return `Not the current version of this stage, but last reported by ${targets.join(
       ', ',
-    )} names it. Check the deployment there.`;
+    )}. Check the deployment there.`;
   }
   return freightOfPromotions(here, 'Pending').includes(id)
-    ? 'Its promotion is pending. Abort it, or reject the version.'
+    ? 'A promotion of this version is pending. Abort it, or reject the version.'
     : undefined;
 }

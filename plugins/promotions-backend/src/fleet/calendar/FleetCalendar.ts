@@ -23,7 +23,10 @@ import { RuledPipelines } from './RuledPipelines';
 
 const PREVIEWED_PIPELINES = 100;
 
-/** When and where versions may go, and went, as far as a caller may see. */
+/**
+ * Release calendar: freezes, windows, and past and planned deployments that the
+ * caller may see.
+ */
 export class FleetCalendar {
   readonly #store: CalendarStore;
   readonly #pipelines: RuledPipelines;
@@ -65,7 +68,7 @@ export class FleetCalendar {
     return { timeZone, days: releases.result(), ...(await rules.result()) };
   }
 
-  /** @throws InputError for what a freeze would be refused for */
+  /** @throws InputError if the scope is not valid for a freeze */
   async previewFreeze(
     caller: Caller,
     request: FreezeScopeRequest,
@@ -75,7 +78,8 @@ export class FleetCalendar {
       orThrow(parseFreezeScope(request)),
     );
     const { entityRefs, owners } = freeze.selection ?? {};
-    // Only saves work. A filter cannot say "these, or what those own".
+    // The filter is only an optimization. It cannot express "these entities or
+    // those owners".
     const filter =
       entityRefs && owners ? {} : { entityRef: entityRefs, owner: owners };
     const scope = await this.fleet.scope(caller, filter);

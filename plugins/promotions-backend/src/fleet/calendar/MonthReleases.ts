@@ -15,7 +15,7 @@ const PLANNED_A_DAY = 100;
 
 type Pipelines = Map<string, ScopedPipeline>;
 
-/** Gathers what pipelines have released on each day, and what they will. */
+/** Collects past deployments and planned promotions for each day of a month. */
 export class MonthReleases {
   readonly #days: Omit<CalendarDay, 'planned'>[];
 
@@ -70,7 +70,8 @@ export class MonthReleases {
       const { id, pipelineId, stage, environment, decision } = promotion;
       const pipeline = pipelines.get(pipelineId);
       const at = waitsUntil(decision);
-      // It never starts if its stage is gone, or is in another environment.
+      // A promotion never starts if its stage was removed or moved to another
+      // environment.
       const canStart = pipeline?.stages.some(
         one =>
           one.name === stage &&

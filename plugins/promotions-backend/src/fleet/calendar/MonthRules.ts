@@ -22,14 +22,16 @@ const NAMED_PIPELINES = 20;
 
 type Times = Pick<CalendarRule, 'spans' | 'cutAt' | 'timeZones'>;
 
-/** All gates with the same windows. */
+/** Gates that have identical windows. */
 interface Group {
   gate: WindowGate;
   policies: Set<string>;
   reach: Reach;
 }
 
-/** Gathers the freezes and windows that apply to pipelines in one month. */
+/**
+ * Collects the freezes and window gates that apply to pipelines in one month.
+ */
 export class MonthRules {
   readonly #freezes: Array<{ freeze: DatedFreeze; times: Times; reach: Reach }>;
   readonly #policies: Policy[];
@@ -83,7 +85,8 @@ export class MonthRules {
     const windows = await inTurns(
       eachInTurn(groups.slice(0, MAX_RULES), group => this.#ruleOf(group)),
     );
-    // Every change of a freeze ends one; those must not crowd out what holds.
+    // Editing a freeze ends its previous version. Ended freezes must not
+    // displace active rules.
     const holding = [...freezes.filter(one => !one.endedAt), ...windows];
     const ended = freezes.filter(one => one.endedAt).reverse();
     const shown = new Set([...holding, ...ended].slice(0, MAX_RULES));
@@ -140,7 +143,10 @@ function keyOf(window: TimeWindow): string {
     : `${window.from} ${window.to}`;
 }
 
-/** Whatever its windows say, it held nothing up before it was made. */
+/**
+ * A freeze only applies from its last update until it ends, regardless of its
+ * windows.
+ */
 function inForce(freeze: DatedFreeze, { from, to }: Span): Span {
   const since = freeze.updatedAt ?? freeze.createdAt;
   return {

@@ -5,7 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ScopedPipeline } from '../scope';
 
-/** Counts all that a rule applies to, and names the first of it. */
+/**
+ * Counts the pipelines and stages that a rule applies to, and lists the first
+ * few.
+ */
 export class Reach {
   stages = 0;
   #pipelines = 0;
@@ -14,7 +17,7 @@ export class Reach {
 
   constructor(private readonly named: number) {}
 
-  /** Once for each pipeline. */
+  /** Call once per pipeline. */
   add({ id, entityRef, name }: ScopedPipeline, stages: RuledStage[]): void {
     if (stages.length === 0) {
       return;

@@ -31,7 +31,10 @@ interface Scan {
   columns: Set<string>;
 }
 
-/** Prepares policies and freezes for their authors: current names, and warnings. */
+/**
+ * Resolves renamed environments in policies and freezes, and adds warnings for
+ * their authors.
+ */
 export class RuleReviewer {
   readonly #pipelines: RuledPipelines;
 

@@ -8,11 +8,14 @@ import { FleetScope, ScopedPipeline } from '../scope';
 interface Declared {
   declared: number;
   entity: Record<string, unknown>;
-  /** Of the document, hidden stages included. */
+  /** Window gates of the document, including those of hidden stages. */
   windows: Array<{ stage: string; gate: WindowGate }>;
 }
 
-/** A pipeline with what rules select it by, and with its own windows. */
+/**
+ * A pipeline with the entity data that rules match on, and its own window
+ * gates.
+ */
 export type RuledPipeline = ScopedPipeline & Declared;
 
 const BATCH = 250;
@@ -21,13 +24,19 @@ export function isWindow(gate: Gate): gate is WindowGate {
   return gate.kind === 'window';
 }
 
-/** Documents are large, so each is only read again when it has changed. */
+/**
+ * Caches rule data per pipeline. Documents are large, so they are only reloaded
+ * when they change.
+ */
 export class RuledPipelines {
   readonly #known = new Map<string, Declared>();
 
   constructor(private readonly store: CalendarStore) {}
 
-  /** By name, in batches between which others get their turn. */
+  /**
+   * Yields pipelines in name order, in batches so that other work can run in
+   * between.
+   */
   async *within(scope: FleetScope): AsyncGenerator<RuledPipeline[]> {
     const left = await scope.all();
     while (left.length > 0) {

@@ -25,10 +25,15 @@ import { toPage } from '../../database/sql/paging';
 import { inBatches, toIso } from '../../database/sql/rows';
 import { Fleet, ScopedPipeline } from '../scope';
 
-/** For a page, so many times its size are read in the hope that enough may be shown. */
+/**
+ * Multiple of the page size that is fetched, because some rows may be hidden
+ * from the caller.
+ */
 const GUESS = 5;
 
-/** The deployments that a caller may see, and their metrics. */
+/**
+ * Lists the deployments that a caller may see and computes delivery metrics.
+ */
 export class Delivery {
   readonly #store: DeploymentStore;
 
@@ -55,7 +60,7 @@ export class Delivery {
     const total = emptyTally();
     const ofPeriod = periods.map(emptyTally);
     const ofGroup = new Map<string | undefined, DeliveryTally>();
-    // A few at a time: while SQLite counts, the process does nothing else.
+    // Use small batches, because SQLite queries block the event loop.
     for (const ids of inBatches([...pipelines.keys()])) {
       const tallies = await this.#store.tally(
         { ...query, range },
@@ -107,7 +112,8 @@ export class Delivery {
     const ids = new Set(first.map(({ pipelineId }) => pipelineId));
     let rows = shownOf(first, await scope.visible([...ids]));
     if (rows.length <= limit && first.length === limit * GUESS) {
-      // Most are hidden or elsewhere: reading on could take a query for each.
+      // Most rows are hidden or filtered out. Query the visible stages directly
+      // instead of paging through them.
       const all = byId(await scope.all());
       const places = (await this.#store.places([...all.keys()])).filter(place =>
         all.get(place.pipelineId)?.environmentOf(place.stage),

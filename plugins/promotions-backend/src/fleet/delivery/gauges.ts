@@ -4,13 +4,16 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { GAUGES, Telemetry } from '../../lib/telemetry';
 
-/** Stages without an environment count under their names, which anybody chooses. */
+/**
+ * Limits label cardinality: stages without an environment are labeled with
+ * their own, arbitrary names.
+ */
 const MOST_ENVIRONMENTS = 50;
 
 /**
- * Tells the metrics service the metrics of each environment.
+ * Registers gauges for the delivery metrics of each environment.
  *
- * @param latest - nothing until they have been counted once
+ * @param latest - returns undefined until the metrics are first computed
  */
 export function watchDelivery(
   telemetry: Telemetry,

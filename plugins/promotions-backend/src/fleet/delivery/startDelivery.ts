@@ -10,7 +10,10 @@ import { watchDelivery } from './gauges';
 
 const COUNT_EVERY_MS = 5 * 60_000;
 
-/** What delivery metrics do without a request: fill in the past, and tell gauges. */
+/**
+ * Starts the background work for delivery metrics: the deployment backfill and
+ * the gauges.
+ */
 export async function startDelivery(options: {
   fleet: Fleet;
   jobs: Pick<SharedJobs, 'schedule'>;
@@ -27,13 +30,14 @@ export async function startDelivery(options: {
     const caller = authorizer.for(await auth.getOwnServiceCredentials());
     metrics = await new Delivery(fleet, now).metrics(caller, {});
   };
-  // Only where somebody collects them, who does not wait while a fleet is counted.
+  // Refresh only when the gauges are scraped, and in the background so that the
+  // scrape does not wait.
   watchDelivery(options.telemetry, () => {
     if (now().getTime() >= dueAt) {
       dueAt = now().getTime() + COUNT_EVERY_MS;
       count().catch(error => {
         metrics = undefined;
-        logger.warn('The delivery metrics could not be counted', error);
+        logger.warn('Failed to compute delivery metrics', error);
       });
     }
     return metrics;

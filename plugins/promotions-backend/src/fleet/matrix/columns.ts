@@ -4,8 +4,8 @@ import { Environments } from '../../outbound/environments/Environments';
 import { ScopedPipeline } from '../scope';
 
 /**
- * The environments of the pipelines, by how far along the way they are on
- * average. Declared ones keep the administrators' order among themselves.
+ * Orders the pipelines' environments by their average position in a pipeline.
+ * Declared environments keep their configured relative order.
  */
 export function columnsOf(
   pipelines: ScopedPipeline[],

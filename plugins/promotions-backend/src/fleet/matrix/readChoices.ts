@@ -14,7 +14,10 @@ const OFFERED: Facet[] = [
   'environment',
 ];
 
-/** Only values of pipelines and stages that the caller sees. */
+/**
+ * Returns the filter options, taken only from pipelines and stages that the
+ * caller may see.
+ */
 export async function readChoices(
   fleet: Fleet,
   caller: Caller,
@@ -37,8 +40,9 @@ export async function readChoices(
 }
 
 /**
- * Pipelines that together have all values. One for each value is tried first.
- * Only where the caller does not see that one are the others looked through.
+ * Returns visible pipelines that together cover all facet values. Tries one
+ * example per value first, and scans further only for values whose example is
+ * hidden.
  */
 async function examplesFor(
   fleet: Fleet,

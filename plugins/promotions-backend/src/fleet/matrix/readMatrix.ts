@@ -14,10 +14,13 @@ import { toRow } from './rows';
 
 const DEFAULT_ROWS = 50;
 
-/** So long a page waits for rows that are being made anew. */
+/** How long a request waits for stale rows to be rebuilt. */
 const PATIENCE_MS = 2_000;
 
-/** No order depends on what runs, so rows keep their place while versions move. */
+/**
+ * Reads a page of the matrix. The sort order does not depend on deployed
+ * versions, so rows keep their position.
+ */
 export async function readMatrix(
   fleet: Fleet,
   caller: Caller,
@@ -42,7 +45,7 @@ export async function readMatrix(
     expected: limit + 1,
   })) {
     const row = toRow(one.pipeline);
-    // It may have been found by a stage that the caller does not see.
+    // The query may have matched a stage that is hidden from the caller.
     if (!state || hasState(row, state)) {
       found.push({ ...one, row });
     }
@@ -69,7 +72,7 @@ function keyOf(cursor: string, order: string): SortKey {
   const [madeFor, ...key] = fromCursor(cursor, ['string', 'string', 'string']);
   if (madeFor !== order) {
     throw new InputError(
-      'The cursor is of another order; ask for the first page again.',
+      'The cursor belongs to a different sort order. Request the first page again.',
     );
   }
   return key;

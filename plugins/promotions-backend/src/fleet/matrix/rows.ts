@@ -35,7 +35,10 @@ function toCell(pipeline: ScopedPipeline, environment: string): MatrixCell {
   return { environment, state: STAGE_STATUSES[worst], stages };
 }
 
-/** The distance to a hidden stage would tell what runs there. */
+/**
+ * Computes `behind` from visible stages only, to avoid revealing what runs in
+ * hidden ones.
+ */
 function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
   const { name, state, incoming, waiting } = stage;
   const running = visible.flatMap(other => other.current);

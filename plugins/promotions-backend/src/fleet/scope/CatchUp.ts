@@ -1,18 +1,18 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 
-/** Brings derived data up to date, in rounds that its readers share. */
+/** Updates derived data in rounds that concurrent readers share. */
 export class CatchUp {
   #last: Promise<void> = Promise.resolve();
   #next?: Promise<void>;
   #busySince?: number;
   #stopped = false;
 
-  /** @param round - yields where it may be stopped */
+  /** @param round - yields at each point where it can be stopped */
   constructor(private readonly round: () => AsyncIterator<void>) {}
 
   /**
-   * Ends when the data has all that was written before the call. A round that
-   * is under way may have missed that, so callers share the one after it.
+   * Resolves when the data includes all writes made before the call. A running
+   * round may have missed some, so callers share the next one.
    */
   catchUp(): Promise<void> {
     if (!this.#next) {
@@ -25,7 +25,10 @@ export class CatchUp {
     return this.#next;
   }
 
-  /** Whether it ended in time. Nobody waits for a round that is overdue already. */
+  /**
+   * Returns whether the data caught up within the timeout. Does not wait if the
+   * running round is already overdue.
+   */
   catchUpWithin(ms: number): Promise<boolean> {
     const isOverdue =
       this.#busySince !== undefined && Date.now() - this.#busySince >= ms;
@@ -49,7 +52,7 @@ export class CatchUp {
       while (!(await steps.next()).done) {
         if (this.#stopped) {
           throw new ServiceUnavailableError(
-            'The backend is stopping. Try again.',
+            'The backend is shutting down. Try again.',
           );
         }
       }

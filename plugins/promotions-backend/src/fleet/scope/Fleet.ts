@@ -17,7 +17,9 @@ import { wantedBy } from './wanted';
 
 const ROUND = { seconds: 10 };
 
-/** All pipelines that are not archived, for views of many of them. */
+/**
+ * Read model of all pipelines that are not archived, for cross-pipeline views.
+ */
 export class Fleet {
   readonly store: FleetStore;
   readonly projector: CatchUp;
@@ -30,7 +32,8 @@ export class Fleet {
   ) {
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
-    // Read anew: a replica with older ones would undo the work of the others.
+    // Bypass the cache: a replica with stale environments would undo the work
+    // of the others.
     this.projector = new CatchUp(() =>
       projectChanges(new ProjectionStore(database), async () =>
         environments.from(await database.single(listEnvironments)),
@@ -38,7 +41,7 @@ export class Fleet {
     );
   }
 
-  /** Catches up in the background, so that readers find little left to do. */
+  /** Catches up in the background, so that requests rarely have to wait. */
   keepUp(services: {
     lifecycle: LifecycleService;
     scheduler: SchedulerService;
@@ -61,19 +64,30 @@ export class Fleet {
     return this;
   }
 
-  /** Finds all freight that was written before the call. */
+  /**
+   * Returns the version index, including all freight written before the call.
+   */
   async versions(): Promise<VersionStore> {
     await this.#indexer.catchUp();
     return this.#versions;
   }
 
-  /** With all that was written before the call. @throws InputError */
+  /**
+   * Returns a scope that includes all writes made before the call.
+   *
+   * @throws InputError
+   */
   async scope(caller: Caller, filter: FleetFilter): Promise<FleetScope> {
     await this.projector.catchUp();
     return this.storedScope(caller, filter);
   }
 
-  /** Without catching up, and narrowed by `more`. @throws InputError */
+  /**
+   * Like {@link scope}, but does not catch up, and applies the additional
+   * filters in `more`.
+   *
+   * @throws InputError
+   */
   async storedScope(
     caller: Caller,
     filter: FleetFilter,

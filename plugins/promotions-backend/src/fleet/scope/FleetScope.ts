@@ -8,33 +8,46 @@ import {
 } from '../../database/fleet/types';
 import { SortKey } from '../../database/sql/paging';
 
-/** A pipeline with those `stages` that the caller sees and the filter means. */
+/**
+ * A pipeline whose `stages` are those that the caller may see and the filter
+ * selects.
+ */
 export interface ScopedPipeline extends FleetPipeline {
-  /** All that the caller sees, in whatever environment. */
+  /**
+   * All stages that the caller may see, regardless of the environment filter.
+   */
   visibleStages: FleetStage[];
   /**
-   * Where a stage counts, also one that the pipeline no longer has. Undefined
-   * where it is hidden, or the filter does not mean it.
+   * Returns the environment of a stage, including a removed stage. Undefined if
+   * the stage is hidden or filtered out.
    */
   environmentOf(stage: string): string | undefined;
 }
 
-/** So many pipelines are read, and asked of the catalog, together. */
+/** Number of pipelines per database query and catalog request. */
 const BATCH = 1_000;
 
-/** A part of the fleet as one caller sees it, for one request. */
+/**
+ * The filtered part of the fleet that a caller may see. Scoped to one request.
+ */
 export class FleetScope {
   constructor(
     private readonly store: FleetStore,
     private readonly caller: Caller,
-    /** By the filter only: what is found has to pass {@link visible}. */
+    /**
+     * Applies only the filter, not permissions. Pass results through
+     * {@link visible}.
+     */
     readonly restrict: Restriction,
     private readonly environments: string[] | undefined,
-    /** Given where stored rows may be out of date. */
+    /** Set when the stored rows may be stale. */
     private readonly remake?: (ids: string[]) => Promise<FleetPipeline[]>,
   ) {}
 
-  /** Those that meet the filter and may be seen. Not within a transaction. */
+  /**
+   * Returns the pipelines that match the filter and that the caller may see. Do
+   * not call inside a transaction.
+   */
   async visible(ids: Iterable<string>): Promise<Map<string, ScopedPipeline>> {
     const left = [...new Set(ids)];
     const found = new Map<string, ScopedPipeline>();
@@ -45,7 +58,7 @@ export class FleetScope {
     return found;
   }
 
-  /** By name. */
+  /** Returns all visible pipelines in name order. */
   async all(): Promise<ScopedPipeline[]> {
     const all: ScopedPipeline[] = [];
     for await (const { pipeline } of this.walk({})) {
@@ -54,7 +67,10 @@ export class FleetScope {
     return all;
   }
 
-  /** One after the other; `expected` says how many are likely to be taken. */
+  /**
+   * Iterates over visible pipelines. `expected` is a hint for the size of the
+   * first batch.
+   */
   async *walk(query: {
     order?: FleetOrder;
     name?: string;
@@ -87,7 +103,10 @@ export class FleetScope {
     }
   }
 
-  /** An old row has old environments and labels, which must not decide what is seen. */
+  /**
+   * Rebuilds stale rows where needed, so that outdated environments and labels
+   * never decide visibility.
+   */
   async #readable(pipelines: FleetPipeline[]): Promise<FleetPipeline[]> {
     const { caller, remake } = this;
     const readable = await caller.readable(pipelines);

@@ -7,7 +7,10 @@ import {
   FleetStage,
 } from '../../database/fleet/types';
 
-/** Text of the catalog as it is compared, and as any database takes it. */
+/**
+ * Normalizes catalog text for comparison, and for storage in any supported
+ * database.
+ */
 export function comparable(text: string): string {
   return text
     .toLocaleLowerCase('en-US')
@@ -15,12 +18,11 @@ export function comparable(text: string): string {
     .replace(/[\p{Cc}\p{Cs}]/gu, ' ');
 }
 
-/** The value of the facet `cell`. */
 export function cellValue(environment: string, state: string): string {
   return `${environment} ${state}`;
 }
 
-/** What the filter by state finds a stage by. */
+/** Returns the values of the state filter that match a stage. */
 export function statesOf(
   { state, waiting }: Pick<FleetStage, 'state' | 'waiting'>,
   isBehind: boolean,
@@ -32,7 +34,7 @@ export function statesOf(
   ];
 }
 
-/** All that a pipeline is found by; some of it more than once. */
+/** Returns all facet values of a pipeline. May contain duplicates. */
 export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
   const { stages, type } = pipeline;
   const running = stages.flatMap(stage => stage.current);
@@ -45,7 +47,8 @@ export function facetsOf(pipeline: FleetPipeline): FacetValue[] {
     ...each('tag', pipeline.tags),
     ...stages.flatMap(stage => {
       const environment = fleetEnvironment(stage);
-      // Any other stage may be the first that somebody sees.
+      // Compare with every other stage, because any of them may be the first
+      // that a caller can see.
       const mayBeBehind = stage.current.some(({ origin, newer }) =>
         running.some(other => other.origin === origin && other.newer < newer),
       );

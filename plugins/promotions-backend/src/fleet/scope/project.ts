@@ -19,13 +19,13 @@ import {
 } from '../../database/fleet/types';
 import { comparable, facetsOf } from './facets';
 
-/** Raise it when rows, facets or `stageState` change: all are then made anew. */
+/** Increment when rows, facets or `stageState` change, to rebuild all rows. */
 export const PROJECTION_VERSION = 2;
 
 /** Sorts after every entity reference. */
 const NONE = '~';
 
-/** What lists show of a pipeline, and what they find it by. */
+/** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
   source: RowSource,
   environments: Environments,
@@ -42,7 +42,8 @@ export function project(
   const pipeline: FleetPipeline = {
     id,
     entityRef,
-    // Not where the document lies, which not everybody may know.
+    // Do not fall back to the document's location, which not every user may
+    // see.
     name: document?.name ?? entityName,
     title: document?.title,
     entityTitle: entity.metadata?.title,
@@ -54,7 +55,7 @@ export function project(
     broken: source.state === 'Broken',
     stages: upstreamFirst(stages).map(stage => projectStage(source, stage)),
   };
-  // A System or Domain with a pipeline of its own counts in itself.
+  // A System or Domain that has its own pipeline counts as part of itself.
   if (entityRef.startsWith('system:')) {
     pipeline.systems.unshift(entityRef);
   } else if (entityRef.startsWith('domain:')) {
@@ -127,7 +128,9 @@ function projectStage(source: RowSource, stage: Stage): FleetStage {
   };
 }
 
-/** Each after those that it takes freight from; otherwise as they are. */
+/**
+ * Sorts stages after their upstream stages, and otherwise keeps their order.
+ */
 function upstreamFirst(stages: Stage[]): Stage[] {
   const left = new Map(stages.map(stage => [stage.name, stage]));
   const take = (name: string): Stage[] => {

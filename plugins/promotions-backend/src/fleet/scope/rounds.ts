@@ -6,7 +6,10 @@ import { VersionStore } from '../../database/versions/VersionStore';
 import { eachInTurn, inTurns } from '../../lib/inTurns';
 import { project, PROJECTION_VERSION } from './project';
 
-/** Nobody has to tell of a change: each raises the revision of its pipeline. */
+/**
+ * Rebuilds stale rows. Needs no change notifications, because every change
+ * increments the pipeline's revision.
+ */
 export async function* projectChanges(
   store: ProjectionStore,
   readEnvironments: () => Promise<Environments>,
@@ -22,7 +25,7 @@ export async function* projectChanges(
   }
 }
 
-/** Of the pipelines as they are now. Stores nothing. */
+/** Builds rows from the current state of the pipelines without storing them. */
 export async function makeRows(
   store: ProjectionStore,
   ids: string[],
@@ -32,7 +35,10 @@ export async function makeRows(
   return inTurns(eachInTurn(sources, source => project(source, environments)));
 }
 
-/** During an upgrade, replicas of the earlier release go on adding freight. */
+/**
+ * Indexes freight that replicas of the previous release keep adding during an
+ * upgrade.
+ */
 export async function* indexOldFreight(
   store: VersionStore,
 ): AsyncGenerator<void> {

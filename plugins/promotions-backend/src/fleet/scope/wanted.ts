@@ -5,8 +5,8 @@ import { Wanted } from '../../database/fleet/FleetStore';
 import { comparable } from './facets';
 
 /**
- * What a filter asks of the facets. As far as the policy tells which entities
- * the caller may see, no others are looked for.
+ * Converts a fleet filter to facet filters. If the permission policy limits the
+ * caller to known entities, only those are queried.
  *
  * @throws InputError
  */

@@ -24,17 +24,16 @@ import { narrowFreight } from './freight';
 import { narrowSummary } from './summary';
 
 /**
- * The one place that says what somebody is told who may not see all stages of
- * a pipeline, or not all of what its decisions name in other pipelines. What
- * may be seen is given back as it is.
+ * Redacts responses for a caller who may not see all stages of a pipeline, or
+ * all stages that its decisions reference in other pipelines.
  *
- * Data about hidden stages is left out, and sentences are made of what is left.
- * What people and steps write is never changed.
+ * Data about hidden stages is removed, and generated messages are rebuilt from
+ * the rest. Text written by users and steps is never changed.
  */
 export class Narrowing {
   constructor(
     private readonly view: StageView,
-    /** Left out: nothing is. */
+    /** Undefined if nothing is hidden. */
     private readonly isHidden: IsHidden | undefined,
   ) {}
 
@@ -67,7 +66,7 @@ export class Narrowing {
     if (decision === promotion.decision) {
       return promotion;
     }
-    // What a pending one says is what its decision says.
+    // The message of a pending promotion is derived from its decision.
     const message = waitingFor(decision);
     const { outcome } = promotion;
     return promotion.phase === 'Pending'
@@ -88,7 +87,7 @@ export class Narrowing {
     };
   }
 
-  /** Something of the history, as it was, of whatever kind. */
+  /** Narrows an archived record of any kind. */
   archived(archived: ArchivedRecord): ArchivedRecord {
     return { ...archived, record: this.#within(archived.record) };
   }

@@ -18,29 +18,32 @@ import { Narrowing } from './Narrowing';
 
 type StageElsewhere = Required<NamedStage>;
 
-/** What is read to know what a caller may see. */
+/** The store methods that visibility checks need. */
 export type VisibilityStore = Pick<
   Store,
   'getPipeline' | 'getPipelineDocument' | 'listStageNames' | 'openPipeline'
 >;
 
 /**
- * A pipeline that a caller may see, with those of its stages that they may.
- * For the rest there are no such stages: routes ask here, and nowhere else,
- * which stages there are.
+ * A pipeline and the stages of it that a caller may see. Hidden stages are
+ * treated as nonexistent, so routes must resolve stages only through this
+ * class.
  */
 export class VisiblePipeline {
   private constructor(
     private readonly store: VisibilityStore,
     private readonly caller: Caller,
-    /** As it is: not to be answered without being narrowed. */
+    /** Not redacted. Narrow it before including it in a response. */
     readonly summary: PipelineSummary,
-    /** All that it has, for questions about the pipeline as a whole. */
+    /** All stages, including hidden ones, for pipeline-wide checks. */
     readonly allStages: Stage[],
     readonly view: StageView,
   ) {}
 
-  /** @throws NotFoundError also when there is one that the caller may not see */
+  /**
+   * @throws NotFoundError if the pipeline does not exist or the caller may not
+   * see it
+   */
   static async open(
     store: VisibilityStore,
     caller: Caller,
@@ -51,7 +54,7 @@ export class VisiblePipeline {
     return VisiblePipeline.#of(store, caller, summary, opened?.pipeline);
   }
 
-  /** Of a pipeline that the caller is known to see. */
+  /** Wraps a pipeline that the caller is already known to have access to. */
   static async of(
     store: VisibilityStore,
     caller: Caller,
@@ -76,18 +79,18 @@ export class VisiblePipeline {
     return this.summary.id;
   }
 
-  /** The stages of the document in force that the caller may see. */
+  /** The stages of the active document that the caller may see. */
   get stages(): Stage[] {
     return this.allStages.filter(({ name }) => this.view.sees(name));
   }
 
-  /** @throws InputError that names the stages which the caller may see */
+  /** @throws InputError listing the stages that the caller may see */
   stage(name: string): Stage {
     const stage = this.#find(name);
     if (!stage) {
       const names = this.stages.map(candidate => candidate.name);
       throw new InputError(
-        `stage: the pipeline has no stage ${name}; it has ${
+        `stage: unknown stage ${name}. Available stages: ${
           names.join(', ') || 'none'
         }.${this.#permissionHint()}`,
       );
@@ -95,29 +98,33 @@ export class VisiblePipeline {
     return stage;
   }
 
-  /** As {@link stage}, where the stage is part of the address. @throws NotFoundError */
+  /**
+   * Like {@link stage}, for a stage name in the URL path.
+   *
+   * @throws NotFoundError
+   */
   addressedStage(name: string): Stage {
     const stage = this.#find(name);
     if (!stage) {
       throw new NotFoundError(
-        `The pipeline has no stage ${name}.${this.#permissionHint()}`,
+        `Stage ${name} not found.${this.#permissionHint()}`,
       );
     }
     return stage;
   }
 
   /**
-   * Names of stages to look for in lists, so that they have nothing of others;
-   * undefined where the caller may see all that there are and were.
+   * Stage names to restrict list queries to. Undefined if the caller may see
+   * all past and present stages.
    */
   get listed(): string[] | undefined {
     return this.view.everything ? undefined : this.view.visible;
   }
 
   /**
-   * Narrows what is to be answered to what the caller may see.
+   * Returns a {@link Narrowing} that redacts a response for the caller.
    *
-   * @param answer - in which all decisions lie that will be narrowed
+   * @param answer - must contain every decision that will be narrowed
    */
   async narrowing(answer: unknown): Promise<Narrowing> {
     const [hidden, hiddenElsewhere] = await Promise.all([
@@ -135,7 +142,10 @@ export class VisiblePipeline {
     );
   }
 
-  /** Stages that the caller may not see, now or before. */
+  /**
+   * Returns the names of current and removed stages that the caller may not
+   * see.
+   */
   async hiddenNames(): Promise<ReadonlySet<string>> {
     if (this.view.everything) {
       return new Set();
@@ -174,7 +184,7 @@ export class VisiblePipeline {
     return new Set([...named.keys()].filter((_, index) => !seen[index]));
   }
 
-  /** Another pipeline; undefined where the caller may not see it. */
+  /** Returns another pipeline, or undefined if the caller may not see it. */
   async #other(id: string): Promise<VisiblePipeline | undefined> {
     const summary = await this.store.getPipeline(id);
     const [readable] = await this.caller.readable(summary ? [summary] : []);
@@ -182,7 +192,7 @@ export class VisiblePipeline {
   }
 }
 
-/** All that decisions name in other pipelines, each once. */
+/** Collects the distinct stages of other pipelines that decisions reference. */
 function* stagesElsewhere(
   answer: unknown,
 ): Generator<void, Map<string, StageElsewhere>> {

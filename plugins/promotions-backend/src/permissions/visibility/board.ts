@@ -20,7 +20,10 @@ interface NarrowBoardOptions {
   decision: (decision: Decision) => Decision;
 }
 
-/** What of a board has decisions in it: they are looked for in nothing else. */
+/**
+ * Returns the parts of a board that can contain decisions, to avoid traversing
+ * the rest.
+ */
 export function toldOnBoard({ stages }: Board) {
   return stages.map(
     ({ suggestion, rollback, asks, promotion, queue, lastPromotion }) => [
@@ -32,12 +35,12 @@ export function toldOnBoard({ stages }: Board) {
   );
 }
 
-/** A board with those stages that somebody may see. */
+/** Removes hidden stages from a board. */
 export function narrowBoard(board: Board, options: NarrowBoardOptions): Board {
   const stages = board.stages
     .filter(stage => options.sees(stage.name))
     .map(stage => narrowStage(stage, options));
-  // What only hidden stages name would tell what happens there.
+  // Freight that only hidden stages reference would reveal their activity.
   const named =
     board.namedFreight &&
     namedFreight(stages, board.freight, board.namedFreight);
@@ -65,7 +68,8 @@ function narrowStage(
       },
     })),
     upstreams: stage.upstreams.filter(sees),
-    // Without the gate itself, what asks about a hidden stage is a requirement.
+    // Hide gates that reference a hidden stage. They still appear as redacted
+    // requirements.
     gates: stage.gates.filter(({ gate }) => !stagesOfGate(gate).some(isHidden)),
     freezes: stage.freezes.map(freeze => narrowFreeze(freeze, stage.name)),
     promotion: stage.promotion && promotion(stage.promotion),
@@ -78,8 +82,8 @@ function narrowStage(
 }
 
 /**
- * What of a freeze matters to one stage. Its scope names entities and stages
- * that have nothing to do with this one.
+ * Reduces a freeze's scope to one stage, because the full scope names unrelated
+ * entities and stages.
  */
 function narrowFreeze(freeze: Freeze, stage: string): Freeze {
   const { entities: _entities, selection: _selection, ...rest } = freeze;

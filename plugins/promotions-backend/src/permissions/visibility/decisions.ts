@@ -1,6 +1,6 @@
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 
-/** All decisions that lie anywhere within a value, one after the other. */
+/** Yields every decision nested in a value. */
 export function* decisionsIn(value: unknown): Generator<Decision> {
   if (typeof value !== 'object' || value === null) {
     return;
@@ -15,7 +15,7 @@ export function* decisionsIn(value: unknown): Generator<Decision> {
   }
 }
 
-/** The value with other decisions wherever one lies in it. */
+/** Returns a copy of a value with every nested decision mapped. */
 export function mapDecisions<T>(
   value: T,
   map: (decision: Decision) => Decision,

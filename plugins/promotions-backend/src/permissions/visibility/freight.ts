@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 
-/** What has happened to freight in those stages that somebody may see. */
+/** Removes hidden stages from the status of freight. */
 export function narrowFreight<F extends FreightWithStatus>(
   freight: F,
   sees: (stage: string) => boolean,

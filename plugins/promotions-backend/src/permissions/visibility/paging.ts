@@ -1,18 +1,18 @@
 import { Page } from '@promotions/backstage-plugin-promotions-common';
 
-/** How many are looked at together where some must be left out. */
+/** Page size of follow-up queries after hidden items were filtered out. */
 const CHUNK = 100;
 
 /**
- * A page of those that may be shown: reads on until it is full, or there are
- * no more. A cursor names the item that it comes after, so it always comes
- * after one that is shown: that tells nothing of those that are not.
+ * Returns a page of visible items, reading until the page is full or no items
+ * remain. The cursor always points to a visible item, so it reveals nothing
+ * about hidden ones.
  */
 export async function pageOfVisible<T>(options: {
   limit: number;
   cursor?: string;
   list(query: { limit: number; cursor?: string }): Promise<Page<T>>;
-  /** Those that may be shown, in the same order. */
+  /** Filters items to the visible ones, preserving order. */
   visible(items: T[]): Promise<T[]>;
 }): Promise<Page<T>> {
   const { list, visible } = options;

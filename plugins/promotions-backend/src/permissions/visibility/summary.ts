@@ -5,20 +5,20 @@ const UNTOLD = {
   line: 0,
   column: 0,
   message:
-    'The document has errors. Only people who may see all stages of the pipeline can see them.',
+    'The document has errors. Viewing them requires access to all stages of the pipeline.',
 };
 
 /**
- * A pipeline for somebody who may not see every stage that it has, or that a
- * document which is not in force yet gives it: errors name stages, and whoever
- * knows where the document lies may look there.
+ * Redacts a pipeline summary for a caller who may not see every possible stage.
+ * Document errors name stages, and the document's location would let the caller
+ * read it.
  */
 export function narrowSummary(pipeline: PipelineSummary): PipelineSummary {
   const { document, name } = pipeline;
   const { url: _url, ref, errors, ...rest } = document;
   return {
     ...pipeline,
-    // A document that has never been good has the name of where it lies.
+    // A pipeline that never had a valid document is named after its location.
     name: name === ref ? pipeline.entityRef : name,
     document: {
       ...rest,

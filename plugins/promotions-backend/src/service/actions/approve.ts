@@ -13,9 +13,9 @@ export function registerApprove(
     name: 'approve',
     title: 'Approve or reject freight at a gate',
     description:
-      'Approves or rejects freight at an approval gate, in your name. You have to be an approver for the gate. A waiting promotion can start immediately after an approval. Only your latest decision counts.',
-    // A promotion may start, which replaces what runs; the same again changes
-    // nothing.
+      'Approves or rejects freight at an approval gate on your behalf. You must be an approver for the gate. A waiting promotion can start immediately after an approval. Only your latest decision counts.',
+    // Destructive, because an approval can start a promotion. Repeating it
+    // changes nothing.
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
       input: z =>
@@ -23,15 +23,15 @@ export function registerApprove(
           pipeline: pipelineId(z),
           stage: stageName(z),
           freight: freightName(z),
-          gate: z
-            .string()
-            .describe('Id of the requirement, from explain-decision'),
+          gate: z.string().describe('Requirement ID from explain-decision'),
           decision: z.enum(['approve', 'reject']),
           comment: z.string().optional(),
           plan: z
             .string()
             .optional()
-            .describe('From explain-decision; refuses if the plan has changed'),
+            .describe(
+              'Plan digest from explain-decision. The action fails if the plan has changed',
+            ),
         }),
       output: z => z.object({ decision: decisionSchema(z) }),
     },

@@ -15,7 +15,7 @@ export function registerCreateFreight(
     name: 'create-freight',
     title: 'Create freight',
     description:
-      'Creates freight, a fixed set of artifact versions, which can then be promoted. The same artifacts again return the freight that exists.',
+      'Creates freight, an immutable set of artifact versions that can be promoted. Returns the existing freight if it has the same artifacts.',
     attributes: { readOnly: false, destructive: false, idempotent: true },
     schema: {
       input: z =>
@@ -24,21 +24,21 @@ export function registerCreateFreight(
           artifacts: z
             .array(artifactSchema(z))
             .min(1)
-            .describe('What has been built'),
+            .describe('The built artifacts'),
           origin: z
             .string()
             .optional()
-            .describe('Needed if the pipeline has several origins'),
+            .describe('Required if the pipeline has multiple origins'),
           alias: z
             .string()
             .optional()
-            .describe('A readable name. Without it, one is made up'),
+            .describe('A human-readable name. Generated if omitted'),
           metadata: z.record(z.unknown()).optional(),
           labels: z.record(z.string()).optional(),
         }),
       output: z =>
         z.object({
-          created: z.boolean().describe('false if it existed before'),
+          created: z.boolean().describe('False if the freight already existed'),
           freight: z.object({
             id: z.string(),
             alias: z.string(),
@@ -65,7 +65,10 @@ export function registerCreateFreight(
   });
 }
 
-/** As of requests: artifacts and metadata may be long, and secret. */
+/**
+ * As in the REST API, artifacts and metadata are not audited: they may be large
+ * or contain secrets.
+ */
 function auditedOf(request: CreateFreightRequest): JsonObject {
   const { origin, alias, labels } = request;
   return {
@@ -75,24 +78,26 @@ function auditedOf(request: CreateFreightRequest): JsonObject {
   };
 }
 
-/** What each kind needs is checked as in requests. */
+/** The REST request schema validates the required fields of each kind. */
 function artifactSchema(z: ActionsZod) {
   const text = () => z.string().optional();
   return z
     .object({
       kind: z.enum(['image', 'chart', 'commit', 'generic']),
-      name: text().describe('Its key in expressions'),
-      repository: text().describe('Of an image, a chart or a commit'),
-      tag: text().describe('Of an image or a commit'),
-      digest: text().describe('Of an image'),
-      version: text().describe('Of a chart, or of something generic'),
-      commit: text().describe('Full hash'),
+      name: text().describe('Key of the artifact in expressions'),
+      repository: text().describe('Repository of an image, chart or commit'),
+      tag: text().describe('Tag of an image or commit'),
+      digest: text().describe('Digest of an image'),
+      version: text().describe('Version of a chart or generic artifact'),
+      commit: text().describe('Full commit hash'),
       branch: text(),
       subject: text(),
-      changeRequest: text().describe('Number of the one that brought a commit'),
+      changeRequest: text().describe(
+        'Number of the change request that introduced the commit',
+      ),
       author: text(),
-      url: text().describe('Of something generic'),
-      createdAt: text().describe('When it was built or committed'),
+      url: text().describe('URL of a generic artifact'),
+      createdAt: text().describe('When the artifact was built or committed'),
     })
     .strict();
 }

@@ -13,7 +13,7 @@ export function registerExplainDecision(
     name: 'explain-decision',
     title: 'Explain whether freight may be promoted',
     description:
-      'Explains whether you can promote freight into a stage now, with every requirement, the reason why it is met or not, who or what can meet it, and when that changes by itself. Give a stage, freight or both: with only one, the answer covers all freight of the stage, or all stages for the freight. Changes nothing and calls no external system.',
+      'Explains whether you can promote freight to a stage now. Returns each requirement with its status, the reason, who or what can satisfy it, and when its status changes automatically. Specify a stage, freight or both: with only one, the result covers all freight for the stage, or all stages for the freight. Read-only, and calls no external system.',
     attributes: { readOnly: true, destructive: false, idempotent: true },
     schema: {
       input: z =>

@@ -12,7 +12,7 @@ export function registerListPipelines(
     name: 'list-pipelines',
     title: 'List promotion pipelines',
     description:
-      'Lists the promotion pipelines that you may see, with the catalog entity of each and the state of its document. The other actions of this plugin need the ids.',
+      'Lists the promotion pipelines that you can access, with their catalog entity and document state. The other actions of this plugin require the pipeline ID.',
     attributes: { readOnly: true, destructive: false, idempotent: true },
     schema: {
       input: z =>
@@ -20,15 +20,13 @@ export function registerListPipelines(
           entityRef: z
             .string()
             .optional()
-            .describe(
-              'Only pipelines of this entity, such as component:default/shop',
-            ),
+            .describe('Filter by entity, such as component:default/shop'),
           state: z.enum(['Active', 'Broken', 'Archived']).optional(),
           limit: z.number().int().min(1).max(100).optional(),
           cursor: z
             .string()
             .optional()
-            .describe('nextCursor of the previous answer, for more items'),
+            .describe('nextCursor from the previous response'),
         }),
       output: z =>
         z.object({
@@ -45,7 +43,7 @@ export function registerListPipelines(
           nextCursor: z
             .string()
             .optional()
-            .describe('If present, there are more items'),
+            .describe('Present if there are more items'),
         }),
     },
     action: async ({ input, credentials }) => ({

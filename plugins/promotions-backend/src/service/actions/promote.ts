@@ -13,11 +13,11 @@ export function registerPromote(
 ): void {
   registry.register({
     name: 'promote',
-    title: 'Promote freight into a stage',
+    title: 'Promote freight to a stage',
     description:
-      'Promotes freight into a stage, where it replaces the current freight. Refused with the decision if the freight may not enter now, so use explain-decision first. With dryRun, nothing is created. With request, a promotion that only needs approvals or time is created and waits until it can start.',
-    // It changes what runs somewhere, and once it has ended the same again
-    // makes another promotion.
+      'Promotes freight to a stage, replacing the current freight. Fails with the decision if the freight is not eligible, so call explain-decision first. With dryRun, nothing is created. With request, a promotion that only needs approvals or time is created and waits until it can start.',
+    // Changes what is deployed. Repeating it after the promotion ends creates
+    // another one.
     attributes: { readOnly: false, destructive: true, idempotent: false },
     schema: {
       input: z =>
@@ -29,9 +29,12 @@ export function registerPromote(
             .array(freightName(z))
             .optional()
             .describe(
-              'Freight of other origins that goes with it, or none goes',
+              'Freight from other origins to promote with it, all or nothing',
             ),
-          reason: z.string().optional().describe('Reason, for the timeline'),
+          reason: z
+            .string()
+            .optional()
+            .describe('Reason to show in the timeline'),
           rollback: z
             .boolean()
             .optional()
@@ -44,7 +47,7 @@ export function registerPromote(
             .string()
             .optional()
             .describe(
-              'A repeated key returns the promotion that was created with it',
+              'Repeating a key returns the promotion that was created with it',
             ),
         }),
       output: z =>

@@ -14,17 +14,20 @@ import { registerExplainDecision } from './explainDecision';
 import { registerListPipelines } from './listPipelines';
 import { registerPromote } from './promote';
 
-/** What the actions need. */
+/** Dependencies of the actions. */
 export interface ActionSources extends CallSources {
   authorizer: Authorizer;
   auditor: AuditorService;
 }
 
-/** What an action works with. */
+/** Context that is passed to each action. */
 export interface ActionContext extends CallSources {
-  /** The caller, whose permissions are asked again for each call. */
+  /**
+   * Returns a new caller, so that permissions are evaluated for each
+   * invocation.
+   */
   callerOf(credentials: BackstageCredentials): Caller;
-  /** Does what changes something between audit events, as routes do. */
+  /** Wraps a mutation in audit events, as the routes do. */
   audited<T>(
     eventId: string,
     caller: Caller,
@@ -34,9 +37,8 @@ export interface ActionContext extends CallSources {
 }
 
 /**
- * Makes what agents and templates may do known to the actions registry. Each
- * action is the very call that the REST API makes, with the permissions of who
- * invokes it.
+ * Registers the actions for agents and templates. Each action runs the same
+ * code as its REST route, with the permissions of the invoker.
  */
 export function registerActions(
   registry: ActionsRegistryService,
@@ -53,7 +55,8 @@ export function registerActions(
         {
           eventId,
           severityLevel: 'medium',
-          // There is no request that would tell who it was.
+          // There is no HTTP request from which the auditor could derive the
+          // actor.
           meta: { ...meta, actor: caller.actor.ref, via: 'action' },
         },
         work,

@@ -1,21 +1,18 @@
 import { ActionsRegistryService } from '../../alpha';
 
-/** The zod of the actions registry, which is not that of this package. */
+/** The actions registry's zod, which differs from this package's version. */
 export type ActionsZod = Parameters<
   Parameters<ActionsRegistryService['register']>[0]['schema']['input']
 >[0];
 
-/** Names a pipeline. */
 export const pipelineId = (z: ActionsZod) =>
-  z.string().describe('Id of the pipeline, from list-pipelines');
+  z.string().describe('Pipeline ID from list-pipelines');
 
-/** Names a stage. */
 export const stageName = (z: ActionsZod) =>
-  z.string().describe('Name of the stage, such as prod');
+  z.string().describe('Stage name, such as prod');
 
-/** Names freight. */
 export const freightName = (z: ActionsZod) =>
-  z.string().describe('Id or alias of the freight');
+  z.string().describe('Freight ID or alias');
 
 function overrideSchema(z: ActionsZod) {
   return z
@@ -31,7 +28,7 @@ function overrideSchema(z: ActionsZod) {
       expiresAt: z.string(),
       plan: z.string().optional(),
     })
-    .describe('The override or clearing');
+    .describe('The override or manual clearance');
 }
 
 function planChangesSchema(z: ActionsZod) {
@@ -43,7 +40,7 @@ function planChangesSchema(z: ActionsZod) {
         after: z.string().optional(),
       }),
     )
-    .describe('How the plan has changed');
+    .describe('Changes to the plan');
 }
 
 function approvalProgressSchema(z: ActionsZod) {
@@ -61,7 +58,7 @@ function approvalProgressSchema(z: ActionsZod) {
   });
   return z
     .object({
-      count: z.number().describe('Number of approvals that are needed'),
+      count: z.number().describe('Number of required approvals'),
       missing: z.number(),
       from: z.array(z.string()),
       approvals: z.array(approval),
@@ -77,18 +74,18 @@ function approvalProgressSchema(z: ActionsZod) {
     .describe('Progress of an approval gate');
 }
 
-/** A decision, as the API gives it. */
+/** Schema of a decision, as returned by the API. */
 export function decisionSchema(z: ActionsZod) {
   const optionalText = () => z.string().optional();
   return z.object({
     stage: z.string(),
-    freight: z.string().describe('Id of the freight'),
+    freight: z.string().describe('Freight ID'),
     at: z.string().describe('Time of the decision'),
     plan: optionalText().describe('Digest to pass to approve'),
     verdict: z
       .enum(['Eligible', 'Waiting', 'Blocked'])
       .describe(
-        'Eligible: the freight may enter now. Waiting: only time, an external system or an approval is missing. Blocked: something has to change first',
+        'Eligible: the freight can be promoted now. Waiting: it only needs time, an external system or an approval. Blocked: action is required',
       ),
     requirements: z.array(
       z.object({
@@ -104,7 +101,10 @@ export function decisionSchema(z: ActionsZod) {
         message: z.string().describe('The reason, in one sentence'),
         since: optionalText(),
         until: optionalText(),
-        who: z.array(z.string()).optional().describe('Who or what can meet it'),
+        who: z
+          .array(z.string())
+          .optional()
+          .describe('Who or what can satisfy the requirement'),
         policy: optionalText(),
         override: overrideSchema(z).optional(),
         staleOverrides: z
@@ -125,14 +125,14 @@ export function decisionSchema(z: ActionsZod) {
         }),
       )
       .optional()
-      .describe('Reasons for caution. Show them to a person before promoting'),
+      .describe('Warnings to show to the user before promoting'),
     nextChangeAt: z
       .string()
       .nullable()
-      .describe('When any requirement changes by itself'),
+      .describe('When the next requirement changes automatically'),
     eligibleAt: z
       .string()
       .nullable()
-      .describe('When the freight becomes Eligible if only time is missing'),
+      .describe('When the freight becomes Eligible, if it only needs time'),
   });
 }

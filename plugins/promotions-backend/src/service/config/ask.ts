@@ -7,14 +7,14 @@ import { AskConfig } from '../../integrations/events/Sender';
 
 const file = z
   .string()
-  .startsWith('/', 'must be the absolute path of a file')
+  .startsWith('/', 'must be an absolute file path')
   .optional();
 
 const secret = z
   .string()
   .regex(
     /^[\x21-\x7e]+$/,
-    'must contain only letters, digits and symbols, without white space',
+    'must contain only letters, digits and symbols, without whitespace',
   );
 
 export const ask = z
@@ -46,7 +46,10 @@ export const ask = z
     message: 'cannot be used together with token',
   });
 
-/** As all times of the configuration: a text, or an object as `{ minutes: 5 }`. */
+/**
+ * A duration in any format that the configuration supports: a string, or an
+ * object such as `{ minutes: 5 }`.
+ */
 function duration(shortest: number, longest: number) {
   return z
     .unknown()

@@ -10,7 +10,10 @@ const channel = z
     name,
     url: z
       .url({ protocol: /^https?$/ })
-      .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user or password'),
+      .regex(
+        /^\w+:\/\/[^/@]+(\/|$)/,
+        'must not contain a user name or password',
+      ),
     entities,
     environments: z.array(name).min(1).optional(),
     kinds: z

@@ -23,7 +23,7 @@ const MIB = 1024 * KIB;
 
 const atATime = (standard: number) => number(standard, 1, 1_000);
 
-/** `promotions.limits`: all hold for one process. */
+/** Settings of `promotions.limits`. Each applies per process. */
 export const LIMITS = {
   passes: atATime(4),
   promotions: atATime(4),
@@ -44,7 +44,10 @@ export const LIMITS = {
   callBytes: number(MIB, KIB, 100 * MIB),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.outbox`: how signals, events and notifications are sent. */
+/**
+ * Settings of `promotions.outbox`, which delivers signals, events and
+ * notifications.
+ */
 export const OUTBOX = {
   batch: number(100, 1, 1_000),
   concurrency: atATime(4),
@@ -54,7 +57,7 @@ export const OUTBOX = {
   giveUpAfter: time(DAY, MINUTE, 30 * DAY),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.history`: what is kept at hand, and for how long. */
+/** Retention settings of `promotions.history`. */
 export const HISTORY = {
   keep: number(100, 1, 100_000),
   for: time(90 * DAY, DAY, 3650 * DAY),
@@ -62,10 +65,10 @@ export const HISTORY = {
   batch: number(500, 1, 10_000),
 } satisfies Record<string, NumberSetting>;
 
-/** Deleted from the archive after it, where it is given. */
+/** Optional. If it is not set, archived records are never deleted. */
 const ARCHIVE_FOR = { archiveFor: time(365 * DAY, DAY, 3650 * DAY) };
 
-/** What administrators may change of how the backend works; times in milliseconds. */
+/** Configurable limits. Durations are in milliseconds. */
 export interface LimitsConfig {
   limits: Record<keyof typeof LIMITS, number>;
   outbox: OutboxLimits;
@@ -74,8 +77,8 @@ export interface LimitsConfig {
 }
 
 /**
- * @param config - `promotions` of the configuration
- * @throws InputError that names the key which is wrong
+ * @param config - the `promotions` configuration
+ * @throws InputError naming the invalid key
  */
 export function readLimits(config: Config | undefined): LimitsConfig {
   const outbox = readNumbers(config, 'outbox', OUTBOX);

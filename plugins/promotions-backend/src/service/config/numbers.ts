@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 
-/** A number that administrators may change, or a time in milliseconds. */
+/** A configurable number, or a duration in milliseconds. */
 export interface NumberSetting {
   kind: 'number' | 'time';
   standard: number;
@@ -32,11 +32,11 @@ export function time(
 }
 
 /**
- * Reads settings of one section by their keys, with defaults.
+ * Reads the numeric settings of one section and applies their defaults.
  *
- * @param config - `promotions` of the configuration
- * @param others - keys that somebody else reads
- * @throws InputError that names the key which is wrong, or which there is not
+ * @param config - the `promotions` configuration
+ * @param others - valid keys of the section that are read elsewhere
+ * @throws InputError naming the invalid or unknown key
  */
 export function readNumbers<Key extends string>(
   config: Config | undefined,
@@ -65,7 +65,7 @@ export function readNumbers<Key extends string>(
   ) as Record<Key, number>;
 }
 
-/** What is below the key, which has to be an object. */
+/** Returns a section of the configuration. Throws if it is not an object. */
 export function sectionOf(
   config: Config | undefined,
   section: string,
@@ -89,7 +89,7 @@ function readOne(
   const value =
     kind === 'time' ? readTime(section, path, key) : readNumber(section, key);
   if (typeof value !== 'number' || !Number.isInteger(value)) {
-    throw wrong(path, 'must be a whole number');
+    throw wrong(path, 'must be an integer');
   }
   if (value < min || value > max) {
     const told = kind === 'time' ? tellTime : String;
@@ -98,7 +98,9 @@ function readOne(
   return value;
 }
 
-/** Variables of the environment are text. */
+/**
+ * Accepts numeric strings, because environment variables are always strings.
+ */
 function readNumber(section: Config, key: string): unknown {
   const value = section.getOptional(key);
   return typeof value === 'string' && /^\s*\d+\s*$/.test(value)
@@ -130,5 +132,5 @@ function tellTime(ms: number): string {
 }
 
 export function wrong(path: string, why: string): InputError {
-  return new InputError(`The configuration is wrong: ${path}: ${why}`);
+  return new InputError(`Invalid configuration: ${path}: ${why}`);
 }

@@ -13,42 +13,38 @@ import {
 const KIB = 1024;
 const MIB = 1024 * KIB;
 
-/** `promotions.documents`, beside what is no number. */
+/** Numeric settings of `promotions.documents`. */
 const DOCUMENTS = {
   refreshInterval: time(MINUTE, SECOND, DAY),
   maxBytes: number(MIB, KIB, 100 * MIB),
   timeout: time(10 * SECOND, 100, 10 * MINUTE),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.discovery`. */
 const DISCOVERY = {
   interval: time(MINUTE, SECOND, DAY),
   timeout: time(MINUTE, 100, HOUR),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.overrides`. */
 const OVERRIDES = {
   maxDuration: time(7 * DAY, MINUTE, 3650 * DAY),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.people`. */
 const PEOPLE = {
   refreshInterval: time(30 * SECOND, 0, DAY),
 } satisfies Record<string, NumberSetting>;
 
-/** How often what lies outside is read, and how long things hold; times in milliseconds. */
+/** Refresh intervals, timeouts and durations, in milliseconds. */
 export interface PacesConfig {
   documents: { refreshIntervalMs: number; maxBytes: number; timeoutMs: number };
   discovery: { intervalMs: number; timeoutMs: number };
-  /** How long an override may hold at the most. */
   overrides: { maxDurationMs: number };
-  /** How long it is known who belongs to which group. */
+  /** How long group memberships are cached. */
   people: { refreshIntervalMs: number };
 }
 
 /**
- * @param config - `promotions` of the configuration
- * @throws InputError that names the key which is wrong
+ * @param config - the `promotions` configuration
+ * @throws InputError naming the invalid key
  */
 export function readPaces(config: Config | undefined): PacesConfig {
   const documents = readNumbers(config, 'documents', DOCUMENTS, ['pushTopics']);

@@ -10,25 +10,26 @@ import {
   wrong,
 } from './numbers';
 
-/** `promotions.queue`, beside what is no number. */
+/** Numeric settings of `promotions.queue`. */
 const QUEUE = {
   poll: time(500, 100, MINUTE),
 } satisfies Record<string, NumberSetting>;
 
-/** `promotions.health`. */
 const HEALTH = {
   behindAfter: time(MINUTE, SECOND, DAY),
 } satisfies Record<string, NumberSetting>;
 
-/** How work is shared between replicas; times in milliseconds. */
+/**
+ * Settings for sharing work between replicas. Durations are in milliseconds.
+ */
 export interface QueueConfig {
   queue: { schema?: string; listen: boolean; pollMs: number };
   health: { behindAfterMs: number };
 }
 
 /**
- * @param config - `promotions` of the configuration
- * @throws InputError that names the key which is wrong
+ * @param config - the `promotions` configuration
+ * @throws InputError naming the invalid key
  */
 export function readQueue(config: Config | undefined): QueueConfig {
   const { poll } = readNumbers(config, 'queue', QUEUE, ['schema', 'listen']);

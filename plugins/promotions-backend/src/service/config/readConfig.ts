@@ -44,20 +44,23 @@ import { SenderConfig } from '../../integrations/events/configuredSenders';
 import { GrantOptions } from '../../outbound/grants';
 import { builtInConditionSources } from '../../execution/sources';
 
-/** The configuration of the backend with all defaults; times in milliseconds. */
+/**
+ * The backend configuration with defaults applied. Durations are in
+ * milliseconds.
+ */
 export interface PromotionsConfig
   extends GrantOptions,
     LimitsConfig,
     QueueConfig,
     PacesConfig {
   documents: PacesConfig['documents'] & {
-    /** Topics of the events service that tell of pushes to repositories. */
+    /** Events service topics that report repository pushes. */
     pushTopics: string[];
   };
   senders: SenderConfig[];
   events: EventsConfig;
   chat: ChatChannelConfig[];
-  /** The strictest last. */
+  /** Ordered from least to most strict. */
   environments: Environment[];
   policies: Policy[];
   freezes: Freeze[];
@@ -119,11 +122,11 @@ const grants = z.array(
           .string()
           .regex(
             GRANTED_TOPIC_PATTERN,
-            'must be a topic such as `deployments`, or `deployments.*` for all below it',
+            'must be a topic such as `deployments`, or `deployments.*` for all of its subtopics',
           )
           .refine(topic => !isOwnTopic(topic), {
             message:
-              'must not be `promotions` or begin with `promotions.`, which this plugin uses itself',
+              'must not be `promotions` or start with `promotions.`, which are reserved for this plugin',
           }),
       )
       .optional(),
@@ -132,7 +135,7 @@ const grants = z.array(
 
 const pushTopics = z.array(z.string().min(1).max(255));
 
-/** Read one by one, further down. */
+/** Each entry is validated separately below. */
 const rules = z.array(z.unknown());
 
 const builtIn: ParseGatesOptions['registry'] = {
@@ -142,10 +145,11 @@ const builtIn: ParseGatesOptions['registry'] = {
 };
 
 /**
- * Reads `promotions` of the configuration.
+ * Reads and validates the `promotions` configuration.
  *
- * @param registry - what `check` gates of policies may ask
- * @throws InputError that names the key which is wrong
+ * @param registry - the condition sources that `check` gates in policies may
+ * use
+ * @throws InputError naming the invalid key
  */
 export function readConfig(
   rootConfig: Config,
@@ -200,7 +204,7 @@ function unique<T extends { name: string }>(key: string, items: T[]): T[] {
   for (const [index, item] of items.entries()) {
     if (seen.has(item.name)) {
       throw new InputError(
-        `The configuration is wrong: promotions.${key}[${index}].name: ${item.name} is used twice. Give each entry its own name`,
+        `Invalid configuration: promotions.${key}[${index}].name: duplicate name ${item.name}. Names must be unique`,
       );
     }
     seen.add(item.name);

@@ -19,7 +19,7 @@ import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
 
-/** Policies of the configuration, as the engine has them. */
+/** Parses the configured policies. */
 export function configuredPolicies(
   values: unknown[],
   registry: ParseGatesOptions['registry'],
@@ -36,7 +36,7 @@ export function configuredPolicies(
   }));
 }
 
-/** Freezes of the configuration, as the engine has them. */
+/** Parses the configured freezes. */
 export function configuredFreezes(values: unknown[]): Freeze[] {
   return values.map((value, index) => ({
     ...orThrow<FreezeFields>(
@@ -47,8 +47,8 @@ export function configuredFreezes(values: unknown[]): Freeze[] {
 }
 
 /**
- * What administrators should know about policies that let stages be promoted to
- * by themselves: whoever writes a document chooses its names and labels.
+ * Warns about policies that enable automatic changes by stage name or label,
+ * which document authors control.
  */
 export function warnOfPolicies(policies: readonly Policy[]): string[] {
   return policies
@@ -60,11 +60,11 @@ export function warnOfPolicies(policies: readonly Policy[]): string[] {
     )
     .map(
       ({ name }) =>
-        `The policy ${name} allows automatic changes in stages that it selects by name or label. The authors of pipeline documents choose these. Declare promotions.environments, and select stages with \`environments\`.`,
+        `Policy ${name} enables automatic changes in stages selected by name or label, which the authors of pipeline documents control. Declare promotions.environments and select stages with \`environments\`.`,
     );
 }
 
-/** Warns about rules of the configuration that name an unknown environment. */
+/** Warns about configured rules that reference an unknown environment. */
 export function warnOfUnknownEnvironments(
   config: Record<
     'policies' | 'freezes' | 'grants' | 'chat',
@@ -81,7 +81,7 @@ export function warnOfUnknownEnvironments(
   );
 }
 
-/** Environments of the configuration, the strictest last. */
+/** Parses the configured environments, ordered from least to most strict. */
 export function configuredEnvironments(values: unknown[]): Environment[] {
   return values.map((value, position) => ({
     ...orThrow<EnvironmentFields>(
@@ -92,11 +92,11 @@ export function configuredEnvironments(values: unknown[]): Environment[] {
   }));
 }
 
-/** @throws InputError for the key under which policies were before they could do more */
+/** @throws InputError if the removed `promotions.autoPromotion` key is set */
 export function refuseFormerKey(formerPolicies: unknown): void {
   if (formerPolicies !== undefined) {
     throw new InputError(
-      'The configuration is wrong: promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and write `autoPromotion: true` or `autoPromotion: false` instead of `enabled`',
+      'Invalid configuration: promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true` or `autoPromotion: false`',
     );
   }
 }
@@ -111,7 +111,7 @@ function configured(value: unknown): Pick<Policy, 'id' | 'source'> {
 function orThrow<T>({ value, problems }: Parsed<T>): T {
   if (problems) {
     throw new InputError(
-      `The configuration is wrong: ${problems.map(sentenceOf).join('; ')}`,
+      `Invalid configuration: ${problems.map(sentenceOf).join('; ')}`,
     );
   }
   return value;

@@ -1,11 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
 
-/** What an expression can name: `secrets.<name>`. */
+/** Names must be usable in an expression as `secrets.<name>`. */
 const NAME = /^[A-Za-z][A-Za-z0-9_]*$/;
 const SHORTEST = 8;
 
-/** The name of a secret. */
 export const secretName = z
   .string()
   .max(100)
@@ -14,7 +13,7 @@ export const secretName = z
     'must contain only letters, digits and `_`, and start with a letter',
   );
 
-/** Messages name the key, and never hold the value. */
+/** Error messages name the key but never include the value. */
 export const secrets = z
   .record(z.string(), z.string())
   .superRefine((values, context) => {
@@ -27,20 +26,20 @@ export const secrets = z
     }
   });
 
-/** Values are found again wherever they turn up, so they must be unmistakable. */
+/** Values are masked wherever they appear, so they must be unambiguous. */
 function problemOf(value: string): string | undefined {
   if (value.length < SHORTEST) {
     return `must be at least ${SHORTEST} characters long`;
   }
   if (value.trim() !== value) {
-    return 'must not begin or end with white space';
+    return 'must not start or end with whitespace';
   }
   return Buffer.from(value, 'utf8').toString('utf8') === value
     ? undefined
     : 'must be valid Unicode text';
 }
 
-/** @throws InputError when a grant names a secret that there is not */
+/** @throws InputError if a grant references an unknown secret */
 export function withKnownSecrets<T extends { secrets: string[] }>(
   grants: T[],
   configured: ReadonlyMap<string, string>,
@@ -51,7 +50,7 @@ export function withKnownSecrets<T extends { secrets: string[] }>(
   return grants;
 }
 
-/** @throws InputError when an environment owns a secret that there is not */
+/** @throws InputError if an environment owns an unknown secret */
 export function withOwnedSecrets<T extends { owns: { secrets: string[] } }>(
   environments: T[],
   configured: ReadonlyMap<string, string>,
@@ -74,7 +73,7 @@ function assertKnown(
   const position = names.findIndex(name => !configured.has(name));
   if (position >= 0) {
     throw new InputError(
-      `The configuration is wrong: ${place}[${position}]: there is no secret called ${names[position]} in promotions.secrets`,
+      `Invalid configuration: ${place}[${position}]: secret ${names[position]} not found in promotions.secrets`,
     );
   }
 }

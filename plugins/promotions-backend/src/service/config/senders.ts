@@ -26,7 +26,7 @@ const KIB = 1024;
 
 const { perSender, total, failures } = DEFAULT_EVENT_LIMITS;
 
-/** `promotions.events`: how much may be reported, and how it is taken in. */
+/** Settings of `promotions.events`: rate limits and batching. */
 export const EVENTS = {
   bodyBytes: number(DEFAULT_EVENT_LIMITS.bodyBytes, KIB, 1024 * KIB),
   skew: time(DEFAULT_EVENT_LIMITS.skewMs, SECOND, HOUR),
@@ -42,14 +42,14 @@ export const EVENTS = {
   timeout: time(DEFAULT_INTAKE.timeoutMs, 100, MINUTE),
 } satisfies Record<string, NumberSetting>;
 
-/** What administrators say about events; times in milliseconds. */
+/** Deployment event settings. Durations are in milliseconds. */
 export interface EventsConfig {
   limits: EventLimits;
   intake: IntakeLimits;
   topics: EventTopic[];
 }
 
-/** Text in which `$1` stands for what is filled in. */
+/** A string that may contain wildcard references such as `$1`. */
 const filled = (pattern: RegExp, message: string) =>
   z
     .string()
@@ -68,10 +68,11 @@ const mapping = z
       .string()
       .max(apiLimits.reference)
       .refine(isEntityRef, {
-        message: 'must be an entity reference, as in component:default/podinfo',
+        message:
+          'must be an entity reference, such as component:default/podinfo',
       })
       .optional(),
-    pipeline: filled(/^[A-Za-z0-9][\w-]*$/, 'must be a name or id').optional(),
+    pipeline: filled(/^[A-Za-z0-9][\w-]*$/, 'must be a name or ID').optional(),
     stage: glob.optional(),
     target: glob.optional(),
     revisionFrom: z.string().min(1).max(apiLimits.reference).optional(),
@@ -128,12 +129,12 @@ export const senders = z.array(
     })
     .refine(sender => !sender.ask || sender.format !== 'promotions', {
       path: ['ask'],
-      message: 'works only with the formats flux and argocd',
+      message: 'requires the format flux or argocd',
     })
     .refine(({ auth, secrets }) => auth !== 'token' || secrets.every(isToken), {
       path: ['secrets'],
       message:
-        'must contain only letters, digits and symbols, without white space, when auth is token',
+        'must contain only letters, digits and symbols, without whitespace, when auth is token',
     }),
 );
 
@@ -148,9 +149,9 @@ export const topics = z.array(
 /**
  * Reads `promotions.events`.
  *
- * @param config - `promotions` of the configuration
- * @param heard - its topics
- * @throws InputError that names the key which is wrong
+ * @param config - the `promotions` configuration
+ * @param heard - the parsed `events.topics`
+ * @throws InputError naming the invalid key
  */
 export function readEvents(
   config: Config | undefined,
@@ -186,7 +187,10 @@ export function readEvents(
   };
 }
 
-/** @throws InputError for a topic of nobody, and a sender that can never send */
+/**
+ * @throws InputError if a topic is duplicated or has an unknown sender, or a
+ * sender has no way to report
+ */
 export function assertHeard(
   all: Array<{ name: string; secrets: string[]; ask?: AskConfig }>,
   heard: EventTopic[],
@@ -194,15 +198,15 @@ export function assertHeard(
   const names = new Set(all.map(({ name }) => name));
   const seen = new Set<string>();
   for (const [index, { topic, sender }] of heard.entries()) {
-    const path = `The configuration is wrong: promotions.events.topics[${index}]`;
+    const path = `Invalid configuration: promotions.events.topics[${index}]`;
     if (!names.has(sender)) {
       throw new InputError(
-        `${path}.sender: there is no sender called ${sender} in promotions.senders`,
+        `${path}.sender: sender ${sender} not found in promotions.senders`,
       );
     }
     if (seen.has(topic)) {
       throw new InputError(
-        `${path}.topic: ${topic} is listed twice. Remove one of the two`,
+        `${path}.topic: duplicate topic ${topic}. Remove one of the entries`,
       );
     }
     seen.add(topic);
@@ -215,14 +219,14 @@ export function assertHeard(
   );
   if (mute >= 0) {
     throw new InputError(
-      `The configuration is wrong: promotions.senders[${mute}].secrets: ${all[mute].name} needs a secret, or a topic in promotions.events.topics, or ask`,
+      `Invalid configuration: promotions.senders[${mute}].secrets: ${all[mute].name} needs a secret, a topic in promotions.events.topics, or ask`,
     );
   }
 }
 
 /**
- * The name of the sender is not signed. What one has signed must not count as
- * another's, which may speak for more.
+ * Rejects secrets that senders share. The sender name is not signed, so a
+ * shared secret would let one sender impersonate another.
  *
  * @throws InputError
  */
@@ -235,7 +239,7 @@ export function withOwnSecrets<T extends { name: string; secrets: string[] }>(
       const owner = owners.get(secret);
       if (owner !== undefined && owner !== item.name) {
         throw new InputError(
-          `The configuration is wrong: promotions.senders[${index}].secrets: ${item.name} has the same secret as ${owner}. Give each sender its own secret`,
+          `Invalid configuration: promotions.senders[${index}].secrets: ${item.name} has the same secret as ${owner}. Give each sender its own secret`,
         );
       }
       owners.set(secret, item.name);
@@ -253,7 +257,7 @@ function isEntityRef(text: string): boolean {
   }
 }
 
-/** What a header can carry as it is. */
+/** Whether a secret can be sent in a header without encoding. */
 function isToken(secret: string): boolean {
   return /^[\x21-\x7e]+$/.test(secret);
 }

@@ -3,17 +3,17 @@ import { ConfigSources } from '@backstage/config-loader';
 import { JsonObject, JsonValue } from '@backstage/types';
 import { InputError } from '@backstage/errors';
 
-/** No environment variable has it in its name or value. */
+/** Cannot occur in the name or value of an environment variable. */
 const MARK = '\0';
 
 /**
- * Runs what reads the configuration. Backstage leaves out what an environment
- * variable was to fill in that is not set, so that the error says that something
- * is missing, and not why.
+ * Runs `read`, and adds the names of unset environment variables to its error.
+ * Backstage drops values whose variable is unset, so the error alone only says
+ * that a key is missing.
  *
- * @param config - as Backstage has read it
- * @param argv - of the process, which may name files
- * @throws InputError that names those variables as well
+ * @param config - the configuration loaded by Backstage
+ * @param argv - process arguments, which may name configuration files
+ * @throws InputError that also names the unset variables
  */
 export async function namingUnsetVariables<T>(
   config: Config,
@@ -38,7 +38,7 @@ export async function namingUnsetVariables<T>(
   }
 }
 
-/** Within `promotions`, each with the key that it was to fill in. */
+/** Lists the unset variables under `promotions`, each with its key. */
 async function unsetVariables(
   config: Config,
   argv: string[],
@@ -64,7 +64,9 @@ async function unsetVariables(
   }
 }
 
-/** What has a fallback is there, although its variable is not set. */
+/**
+ * Skips keys that got a value from a fallback although their variable is unset.
+ */
 function* unsetIn(
   path: string,
   marked: JsonValue | undefined,
@@ -76,7 +78,7 @@ function* unsetIn(
       yield `${name} (${path})`;
     }
   } else if (Array.isArray(marked)) {
-    // Of a list, what is missing is left out, and the others move up.
+    // Missing items are dropped from arrays, which shifts the indexes.
     const all = Array.isArray(read) && read.length === marked.length;
     for (const [index, item] of marked.entries()) {
       yield* unsetIn(`${path}[${index}]`, item, all ? read[index] : undefined);

@@ -30,11 +30,10 @@ import { pageOfVisible } from '../../permissions/visibility/paging';
 import { VisiblePipeline } from '../../permissions/visibility';
 
 /*
- * What can be asked both over HTTP and by an action: each of these authorizes,
- * asks the engine, and narrows what is answered, so that both are the same.
+ * Operations shared by the REST API and the actions. Each one authorizes the
+ * caller, calls the engine and redacts the result.
  */
 
-/** What the calls need beside who makes them. */
 export interface CallSources {
   engine: Engine;
   store: RouterStore;
@@ -42,7 +41,11 @@ export interface CallSources {
 
 const DEFAULT_PAGE = 25;
 
-/** The pipelines that the caller may see. @throws InputError */
+/**
+ * Lists the pipelines that the caller may see.
+ *
+ * @throws InputError
+ */
 export async function listPipelines(
   { store }: CallSources,
   caller: Caller,
@@ -56,8 +59,8 @@ export async function listPipelines(
   const { state, limit = DEFAULT_PAGE, cursor } = query;
   const entityRef =
     query.entityRef && canonicalRef(query.entityRef, 'query.entityRef');
-  // Those of one entity are few; otherwise the store looks only for what the
-  // caller may see, as far as that is known.
+  // One entity has few pipelines. Otherwise, restrict the query to readable
+  // entities if they are known.
   const entityRefs = entityRef ? undefined : await caller.readableEntities();
   const page = await pageOfVisible({
     limit,
@@ -170,9 +173,9 @@ export async function createPromotion(
 }
 
 /**
- * For those who may promote, and for approvers of what is in their inbox. No
- * more than that: it runs steps, and shows lines of a repository that the
- * approver may have no access to.
+ * Allowed for callers who may promote, and for approvers of freight in their
+ * inbox. A preview runs steps and shows repository content that the approver
+ * may not otherwise have access to.
  *
  * @throws NotAllowedError
  */
@@ -202,7 +205,7 @@ export async function previewPromotion(
     await caller.assertInStage(promotionCreatePermission, summary, stage);
   }
   const freight = asked?.freight.id ?? request.freight;
-  // An approver sees the set that was requested, and no other.
+  // An approver can only preview the set that was requested.
   const others = asked
     ? asked.promotion?.freight.filter(one => one !== freight)
     : request.with;

@@ -5,8 +5,8 @@ import { ErrorRequestHandler } from 'express';
 import { isUnreachable } from '../../lib/lostConnections';
 
 /**
- * Answers a promotion that its decision refuses with 409 and the decision, in
- * the shape that all errors of Backstage have.
+ * Responds to a refused promotion with 409 and the decision, in Backstage's
+ * standard error format.
  */
 export function answerRefusedPromotions(): ErrorRequestHandler {
   return (error, request, response, next) => {
@@ -24,22 +24,23 @@ export function answerRefusedPromotions(): ErrorRequestHandler {
 }
 
 /**
- * Says of a body that cannot be read what is wrong with it, without giving it
- * back as the parser would.
+ * Reports invalid JSON without echoing the body, as the parser's error would.
  */
 export function tellUnreadableBodies(): ErrorRequestHandler {
   return (error, _request, _response, next) => {
     next(
       error?.type === 'entity.parse.failed'
-        ? new InputError(`The body is not valid JSON. ${firstLine(error)}`)
+        ? new InputError(
+            `The request body is not valid JSON. ${firstLine(error)}`,
+          )
         : error,
     );
   };
 }
 
 /**
- * Other parts of Backstage are asked on the way, such as the catalog. That one
- * does not answer is nobody's error, and where it is nobody's business.
+ * Responds with 503 if another Backstage service, such as the catalog, is
+ * unreachable, without revealing its address.
  */
 export function tellLostConnections(
   logger?: Pick<LoggerService, 'warn'>,
@@ -49,10 +50,13 @@ export function tellLostConnections(
       next(error);
       return;
     }
-    logger?.warn(`${method} ${path} could not be answered`, error);
+    logger?.warn(
+      `${method} ${path} failed: a Backstage service is unreachable`,
+      error,
+    );
     next(
       new ServiceUnavailableError(
-        'Another part of Backstage did not answer. Try again in a moment.',
+        'A Backstage service is unavailable. Try again shortly.',
       ),
     );
   };

@@ -1,7 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 import { Store } from '../../database/Store';
 
-/** What the routes read without the engine. */
+/** The store methods that routes call directly, without the engine. */
 export type RouterStore = Pick<
   Store,
   | 'getFreight'
@@ -36,7 +36,7 @@ export async function freightOf(
   const freight = await store.getFreight(pipelineId, idOrAlias);
   if (!freight) {
     throw new NotFoundError(
-      `The pipeline has no freight with the id or alias ${idOrAlias}.`,
+      `Freight with the ID or alias ${idOrAlias} not found.`,
     );
   }
   return freight;

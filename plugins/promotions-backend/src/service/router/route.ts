@@ -17,25 +17,25 @@ import { audited } from '../../lib/audit';
 import { parseRequest } from '../../lib/http/parse';
 import { sendJson } from './sendJson';
 
-/** What every route needs. */
+/** Dependencies of every route. */
 export interface RouteContext {
   httpAuth: HttpAuthService;
   auditor: AuditorService;
   authorizer: Authorizer;
 }
 
-/** A request that has been parsed and whose caller is known. */
+/** A parsed and authenticated request. */
 export type Call<O extends Operation> = Omit<OperationTypes<O>, 'result'> & {
   caller: Caller;
 };
 
-/** A status of the operation, with what it answers, if it does. */
+/** The status and optional body of a response. */
 export interface Answer<O extends Operation> {
   status: number;
   body?: OperationTypes<O>['result'];
 }
 
-/** Mounts a call that needs credentials; one that writes is audited. */
+/** Adds an authenticated route. Write operations are audited. */
 export function addRoute<O extends Operation>(
   router: Router,
   context: RouteContext,
@@ -71,8 +71,8 @@ export function addRoute<O extends Operation>(
 }
 
 /**
- * What the request asks for. One that would write and is not understood is
- * audited as well, but for what it says, which may be anything.
+ * Parses a request. An invalid write request is audited too, but without its
+ * unvalidated content.
  */
 async function understand<O extends Operation>(
   { auditor }: RouteContext,
@@ -90,7 +90,7 @@ async function understand<O extends Operation>(
   }
 }
 
-/** The path of an operation as Express writes it. */
+/** Converts an operation's path to Express syntax. */
 export function expressPath(operation: Operation): string {
   return operation.path.replace(/\{(\w+)\}/g, ':$1');
 }
@@ -99,7 +99,10 @@ function isWrite(operation: Operation): boolean {
   return operation.method !== 'get';
 }
 
-/** What has to be decided about resources for most calls of the operation. */
+/**
+ * Returns the resource permissions that the operation usually needs, to
+ * authorize them in one batch.
+ */
 function permissionsOf({ permission }: Operation): PromotionsPermission[] {
   if (permission && !isResourcePermission(permission)) {
     return [];
@@ -111,7 +114,10 @@ function permissionsOf({ permission }: Operation): PromotionsPermission[] {
   ];
 }
 
-/** By its id alone is found what is changed and deleted later. */
+/**
+ * Audits the ID of a created object, because later updates and deletions only
+ * record that ID.
+ */
 function created({ status, body }: Answer<Operation>): JsonObject | undefined {
   const { id, promotion } = (body ?? {}) as {
     id?: string;
@@ -121,7 +127,7 @@ function created({ status, body }: Answer<Operation>): JsonObject | undefined {
   return status === 201 && made ? { created: made } : undefined;
 }
 
-/** What is worth finding again; artifacts and documents are elsewhere. */
+/** Request fields to audit. Artifacts and documents are stored elsewhere. */
 const AUDITED_FIELDS = [
   'alias',
   'assign',
@@ -166,7 +172,7 @@ function auditEvent(operation: Operation, request: Request) {
   for (const field of AUDITED_FIELDS) {
     const value = fields[field];
     if (value !== undefined) {
-      // The request has been parsed from JSON, and is bounded.
+      // The request was parsed from JSON and has a size limit.
       meta[field] = value as JsonValue;
     }
   }
@@ -187,7 +193,7 @@ function unreadEvent(operation: Operation, request: Request) {
   };
 }
 
-/** Gates by their ids, as overrides name them, or by the names that policies give. */
+/** Returns gate IDs (in overrides) or gate names (in policies). */
 function namesOf(gates: unknown): string[] {
   return Array.isArray(gates)
     ? gates

@@ -40,34 +40,32 @@ import { addServiceRoutes } from './routes/service';
 import { addStageRoutes } from './routes/stages';
 import { addTemplateRoutes } from './routes/templates';
 
-/** What {@link createRouter} needs. */
 export interface RouterOptions {
   engine: Engine;
   store: RouterStore;
   fleet: Fleet;
   authorizer: Authorizer;
-  /** How it is found out what freight changes. */
+  /** Computes the changes that freight introduces. */
   changes: ChangesAccess;
   previewer: Pick<Previewer, 'preview'>;
   httpAuth: HttpAuthService;
   auditor: AuditorService;
   templates: Templates;
-  /** How deployment events come in. */
   events: Pick<EventRouterOptions, 'senders' | 'receiver'>;
-  /** How far the engine is behind. */
+  /** Reports the engine's backlog. */
   health(): Promise<EngineHealth>;
-  /** Larger bodies are refused; default: 256 KiB. */
+  /** Maximum request body size. Defaults to 256 KiB. */
   maxBodyBytes?: number;
-  /** Where the API is served, for its OpenAPI document. */
+  /** Base URL of the API, for the OpenAPI document. */
   baseUrl?: string;
   now?: () => Date;
   logger?: LoggerService;
 }
 
 /**
- * The REST API, to be mounted as the router of the plugin. Errors are left to
- * the error middleware of Backstage. The paths of {@link authPolicies} must be
- * open to requests without credentials.
+ * Creates the plugin's REST API. Errors are handled by Backstage's error
+ * middleware. The paths in {@link authPolicies} must allow unauthenticated
+ * requests.
  */
 export function createRouter(options: RouterOptions): Router {
   const { now = () => new Date() } = options;
@@ -106,8 +104,8 @@ export function createRouter(options: RouterOptions): Router {
 }
 
 /**
- * What the HTTP router of the plugin must let through without credentials:
- * what is public, and what carries a signature instead.
+ * Auth policies for routes that need no Backstage credentials, because they are
+ * public or verify a signature.
  */
 export const authPolicies = Object.values<Operation>(operations)
   .filter(operation => operation.access !== 'credentials')

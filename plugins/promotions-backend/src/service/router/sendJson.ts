@@ -3,16 +3,15 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 
-/** Items of a list beyond which an answer is written in parts. */
+/** Arrays with more items than this are streamed. */
 const LONG = 200;
 
-/** Characters that are sent at once. */
+/** Number of characters per chunk. */
 const PART = 64 * 1024;
 
 /**
- * Answers with JSON. A long list, of which each item may be large, is written
- * part by part: others are answered meanwhile, and it is never in memory as a
- * whole.
+ * Sends a JSON response. Long arrays are streamed, so that serializing them
+ * neither blocks other requests nor buffers the whole response.
  */
 export async function sendJson(
   response: Response,
@@ -26,7 +25,8 @@ export async function sendJson(
   try {
     await pipeline(Readable.from(parts(texts(body))), response);
   } catch (error) {
-    // Whoever asked has gone, or learns from the connection that it is not all.
+    // The client has disconnected, or learns from the closed connection that
+    // the response is incomplete.
     if (!response.destroyed) {
       response.destroy(error instanceof Error ? error : undefined);
     }
@@ -37,7 +37,7 @@ function isLong(value: unknown): value is unknown[] {
   return Array.isArray(value) && value.length > LONG;
 }
 
-/** Together what `JSON.stringify` gives for a plain object. */
+/** Yields fragments that concatenate to `JSON.stringify(body)`. */
 function* texts(body: object): Generator<string> {
   let before = '{';
   for (const [name, value] of Object.entries(body)) {

@@ -10,15 +10,16 @@ import { RouterStore } from './lookUp';
 import { VisiblePipeline } from '../../permissions/visibility';
 
 /*
- * What has an id of its own, below no pipeline: who may not see its pipeline,
- * or its stage, is answered as where there is none.
+ * Lookups for resources that are addressed by their own ID. A resource in a
+ * hidden pipeline or stage is reported as not found.
  */
 
 /**
- * The stage is as of the creation of the promotion, since the document may
- * have none of that name any more.
+ * Returns the stage as it was when the promotion was created, because the
+ * document may no longer have it.
  *
- * @throws NotFoundError also when there is one that the caller may not see
+ * @throws NotFoundError if the promotion does not exist or the caller may not
+ * see it
  */
 export async function visiblePromotion(
   store: RouterStore,
@@ -29,18 +30,17 @@ export async function visiblePromotion(
   const pipeline = await visibleIn(store, caller, found?.promotion);
   if (!found || !pipeline) {
     throw new NotFoundError(
-      'There is no such promotion, or you may not see it.',
+      'Promotion not found, or you do not have access to it.',
     );
   }
   return { pipeline, promotion: found.promotion, stage: found.plan.stage };
 }
 
 /**
- * The stage is that of the document in force, which a rerun goes by; undefined
- * where there is none of that name any more, and of no task is known what it
- * was.
+ * Returns the stage from the active document, which a rerun uses. For a removed
+ * stage, falls back to the plan of the run's first task, if any.
  *
- * @throws NotFoundError also when there is one that the caller may not see
+ * @throws NotFoundError if the run does not exist or the caller may not see it
  */
 export async function visibleRun(
   store: RouterStore,
@@ -55,7 +55,7 @@ export async function visibleRun(
   );
   if (!found || !pipeline) {
     throw new NotFoundError(
-      'There is no such stage run, or you may not see it.',
+      'Stage run not found, or you do not have access to it.',
     );
   }
   const declared = pipeline.stages.find(({ name }) => name === found.run.stage);
@@ -64,7 +64,9 @@ export async function visibleRun(
   return { pipeline, run: found.run, stage: declared ?? planned };
 }
 
-/** @throws NotFoundError also when there is one that the caller may not see */
+/**
+ * @throws NotFoundError if the task does not exist or the caller may not see it
+ */
 export async function visibleTask(
   store: RouterStore,
   caller: Caller,
@@ -77,12 +79,12 @@ export async function visibleTask(
     found && { pipelineId: found.pipelineId, stage: found.task.stage },
   );
   if (!found || !pipeline) {
-    throw new NotFoundError('There is no such task, or you may not see it.');
+    throw new NotFoundError('Task not found, or you do not have access to it.');
   }
   return { pipeline, task: found.task };
 }
 
-/** The pipeline, where the caller may see it and the stage. */
+/** Returns the pipeline if the caller may see both it and the stage. */
 async function visibleIn(
   store: RouterStore,
   caller: Caller,

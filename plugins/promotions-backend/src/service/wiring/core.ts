@@ -32,7 +32,10 @@ import { Services } from './services';
 /** Callbacks through which the engine notifies the rest of the backend. */
 export type EngineListener = EngineHooks & Pick<PipelineAccess, 'written'>;
 
-/** The engine, with the configuration, store and queue that all parts share. */
+/**
+ * Creates the engine and the configuration, store and queue that all components
+ * share.
+ */
 export async function createCore(
   services: Services,
   registry: ReturnType<typeof createRegistry>,

@@ -13,7 +13,7 @@ import { addRoute, RouteContext } from '../route';
 
 const DEFAULT_PAGE = 50;
 
-/** Freezes, policies and environments: rules of administrators for many pipelines. */
+/** Routes for freezes, policies and environments. */
 export function addAdministrationRoutes(
   router: Router,
   context: RouteContext & {

@@ -14,7 +14,7 @@ import { VisiblePipeline } from '../../../permissions/visibility';
 
 const DEFAULT_PAGE = 25;
 
-/** Approvals of gates, and what passes gates over. */
+/** Routes for gate approvals and overrides. */
 export function addApprovalRoutes(
   router: Router,
   context: RouteContext & { engine: Engine; store: RouterStore },
@@ -94,10 +94,10 @@ export function addApprovalRoutes(
       const pipeline = await VisiblePipeline.open(store, caller, params.id);
       const override = await store.getOverride(pipeline.id, params.overrideId);
       if (!override || !pipeline.view.sees(override.stage)) {
-        throw new NotFoundError('The pipeline has no such override.');
+        throw new NotFoundError('Override not found.');
       }
-      // One of a stage that the document has no more is taken back by whoever
-      // may see all stages and has the permission for its name.
+      // For a removed stage, the caller must be able to see all stages and have
+      // the permission for the stage's name.
       const stage = pipeline.stages.find(({ name }) => name === override.stage);
       await caller.assertInStage(
         gateOverridePermission,

@@ -7,7 +7,7 @@ import { Fleet } from '../../../fleet/scope';
 import { RouterStore } from '../lookUp';
 import { addRoute, RouteContext } from '../route';
 
-/** Where a version is, and what an action would do in many pipelines. */
+/** Routes for version search and bulk action planning. */
 export function addBulkRoutes(
   router: Router,
   context: RouteContext & {

@@ -6,7 +6,7 @@ import { FleetCalendar } from '../../../fleet/calendar/FleetCalendar';
 import { Fleet } from '../../../fleet/scope';
 import { addRoute, RouteContext } from '../route';
 
-/** The calendar, and what a freeze would apply to. */
+/** Routes for the calendar and freeze previews. */
 export function addCalendarRoutes(
   router: Router,
   context: RouteContext & { fleet: Fleet; changes: { access: PipelineAccess } },

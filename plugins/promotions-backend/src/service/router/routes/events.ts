@@ -17,10 +17,9 @@ import {
 import { audited } from '../../../lib/audit';
 import { expressPath } from '../route';
 
-/** When to send again what could not be taken in; seconds. */
+/** Value of the Retry-After header when an event cannot be stored. */
 const RETRY_AFTER = 1;
 
-/** What the route of deployment events needs. */
 export interface EventRouterOptions {
   senders: EventSenders;
   receiver: EventReceiver;
@@ -29,8 +28,8 @@ export interface EventRouterOptions {
 }
 
 /**
- * The route of signed deployment events. It reads the body as the bytes that
- * were signed, so it goes before whatever parses JSON.
+ * Creates the route for signed deployment events. It needs the raw body to
+ * verify the signature, so mount it before any JSON parser.
  */
 export function createEventRouter(options: EventRouterOptions): Router {
   const { auditor, now, receiver } = options;
@@ -42,7 +41,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
     express.raw({
       type: () => true,
       limit: receiver.bodyBytes,
-      // What was signed are the bytes on the wire.
+      // The signature covers the bytes as they were sent.
       inflate: false,
     }),
     async (request, response) => {
@@ -52,7 +51,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
       const sender = authenticate(options.senders, request, body);
       if (sender === undefined) {
         receiver.refused();
-        // The address of the socket: a header could name any other.
+        // Use the socket address, because headers can be spoofed.
         const address = request.socket.remoteAddress ?? 'unknown';
         refuseIfTooMany(failures.take(address), response);
         await audited(
@@ -64,7 +63,7 @@ export function createEventRouter(options: EventRouterOptions): Router {
           },
           () => {
             throw new AuthenticationError(
-              'The signature is missing or wrong. X-Signature must be sha256=, sha384= or sha512=, followed by the HMAC of the exact body in hex, with a secret of the sender in X-Promotions-Sender. If the sender has `auth: token`, send Authorization: Bearer with the secret instead.',
+              'Missing or invalid signature. X-Signature must be sha256=, sha384= or sha512=, followed by the hex HMAC of the exact body, computed with a secret of the sender named in X-Promotions-Sender. If the sender has `auth: token`, send Authorization: Bearer with the secret instead.',
             );
           },
         );
@@ -99,7 +98,7 @@ async function receive(
   }
 }
 
-/** The sender, where the signature is right. */
+/** Returns the sender if its signature or token is valid. */
 function authenticate(
   senders: EventSenders,
   request: Request,
@@ -118,7 +117,7 @@ function refuseIfTooMany(waitSeconds: number, response: Response): void {
   if (waitSeconds > 0) {
     response.setHeader('Retry-After', String(waitSeconds));
     throw new EventRefusedError(
-      `Too many events; try again in ${waitSeconds} s.`,
+      `Too many events. Try again in ${waitSeconds} s.`,
       429,
     );
   }

@@ -78,11 +78,11 @@ export function addIdentityRoutes(
         throw new NotAllowedError(refusal);
       }
       if (predecessors.length === 0 || current.summary.state === 'Archived') {
-        throw new ConflictError('The pipeline needs no confirmation.');
+        throw new ConflictError('The pipeline does not need confirmation.');
       }
       if (!chosen) {
         throw new InputError(
-          `continues: this pipeline does not resemble ${continues}. Use the id of one of its predecessors, or null.`,
+          `continues: this pipeline does not resemble ${continues}. Use the ID of one of its predecessors, or null.`,
         );
       }
       const confirmation = { confirmedBy: caller.actor.ref, reason };

@@ -12,8 +12,8 @@ import { pageOfVisible } from '../../../permissions/visibility/paging';
 import { VisiblePipeline } from '../../../permissions/visibility';
 
 /**
- * Waits that are looked at for one page. Whoever may approve everywhere but is
- * asked by no gate would otherwise have all pipelines read at once.
+ * Maximum number of waits scanned for one page. Without it, a caller who may
+ * approve everywhere but is named by no gate would load every pipeline.
  */
 const MAX_WAITS = 200;
 
@@ -27,9 +27,8 @@ function keyOf(wait: {
 }
 
 /**
- * Waits in stages that the caller may see and approve in, in the same order.
- * That is told by what the store lists with them: no pipeline is opened, and
- * owners are asked for together.
+ * Filters waits to stages that the caller may see and approve in, preserving
+ * order. Opens no pipelines, and loads owners in one batch.
  */
 async function approvable(
   { caller, store }: { caller: Caller; store: RouterStore },
@@ -58,7 +57,10 @@ async function approvable(
   return waits.filter((_, index) => may[index]);
 }
 
-/** Documents are read for it only where there are environments. */
+/**
+ * Returns a lookup of stage environments. Reads documents only if environments
+ * are declared.
+ */
 async function environmentsOf(
   { caller, store }: { caller: Caller; store: RouterStore },
   pipelines: ReadonlyMap<string, { id: string; entityRef: string }>,
@@ -78,9 +80,9 @@ async function environmentsOf(
   return (id, stage) => found.get(`${id}/${stage}`);
 }
 
-/** Pipelines with something that waits and is shown, each opened once. */
+/** Request-scoped cache of the pipelines that have visible waits. */
 class OpenPipelines {
-  /** Undefined where the caller may not see it any more. */
+  /** The value is undefined if the caller may no longer see the pipeline. */
   readonly #opened = new Map<string, VisiblePipeline | undefined>();
 
   constructor(
@@ -91,7 +93,10 @@ class OpenPipelines {
     },
   ) {}
 
-  /** In the order of the waits; each once, at the wait of its first gate. */
+  /**
+   * Returns inbox items in the order of the waits. Each appears once, at the
+   * wait of its first gate.
+   */
   async itemsOf(waits: WaitInStage[]): Promise<InboxItem[]> {
     await this.#openAll(waits.map(({ pipelineId }) => pipelineId));
     const stages = new Map<string, Set<string>>();
@@ -124,7 +129,7 @@ class OpenPipelines {
     return items.map(item => narrow.inboxItem(item));
   }
 
-  /** Those that are not open yet, for one question to the catalog. */
+  /** Opens the uncached pipelines with one catalog request. */
   async #openAll(ids: string[]): Promise<void> {
     const { store, caller } = this.sources;
     const missing = [...new Set(ids)].filter(id => !this.#opened.has(id));
@@ -145,9 +150,8 @@ class OpenPipelines {
 }
 
 /**
- * What waits for an approval that the caller may give. The store knows what
- * waits; of that, what lies in stages which the caller may see and approve in
- * is asked of the engine.
+ * Lists the pending approvals that the caller may give. Reads waits from the
+ * store, filters them by permission, and gets the details from the engine.
  */
 export async function listInbox(
   sources: { engine: Engine; store: RouterStore; caller: Caller },
@@ -156,8 +160,7 @@ export async function listInbox(
   if (!(await sources.caller.mayAnywhere(gateApprovePermission))) {
     return { items: [] };
   }
-  // As with pipelines, the store looks only for what the caller may see, as far
-  // as that is known.
+  // Restrict the query to readable entities if they are known.
   const entityRefs = await sources.caller.readableEntities();
   const pipelines = new OpenPipelines(sources);
   const items: InboxItem[] = [];

@@ -15,10 +15,10 @@ import { visiblePromotion, visibleTask } from '../visibleWork';
 
 const DEFAULT_LINES = 200;
 
-/** How often the store is asked while somebody waits for a line. */
+/** Interval for polling the store during a long poll. */
 const POLL_MS = 1_000;
 
-/** What steps wrote, as they write it. */
+/** Routes for reading and following step logs. */
 export function addLogRoutes(
   router: Router,
   context: RouteContext & { store: RouterStore },
@@ -64,8 +64,8 @@ export function addLogRoutes(
 }
 
 /**
- * A page of the log. Where there is nothing yet, and more may come, the answer
- * is held back for as long as the query wants to wait.
+ * Reads a page of the log. If there are no lines yet and the work is still
+ * running, long-polls for up to `wait` seconds.
  */
 async function readLog(
   store: Pick<RouterStore, 'listLog'>,
@@ -75,7 +75,8 @@ async function readLog(
 ): Promise<LogPage> {
   const until = performance.now() + wait * 1_000;
   for (;;) {
-    // Asked first: what is written before the end is read after it.
+    // Check this before reading, so that no lines written before the end are
+    // missed.
     const isOver = await hasEnded();
     const { items, nextCursor, cursor } = await store.listLog(work, {
       ...query,

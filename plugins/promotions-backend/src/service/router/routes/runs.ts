@@ -16,7 +16,7 @@ import { visibleRun, visibleTask } from '../visibleWork';
 
 const DEFAULT_PAGE = 25;
 
-/** What followed once freight was in a stage, and its tasks. */
+/** Routes for stage runs and their tasks. */
 export function addRunRoutes(
   router: Router,
   context: RouteContext & { engine: Engine; store: RouterStore },
@@ -90,7 +90,7 @@ export function addRunRoutes(
   });
 }
 
-/** @throws ConflictError where nothing is known of the stage any more */
+/** @throws ConflictError if the stage no longer exists */
 async function assertInStage(
   permission: StagePermission,
   caller: Caller,

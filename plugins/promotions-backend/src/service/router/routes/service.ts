@@ -37,10 +37,13 @@ export function addServiceRoutes(
   });
 }
 
-/** For how long an answer that anybody may ask for is kept. */
+/** How long the result of the unauthenticated health check is cached. */
 const KEPT_MS = 1_000;
 
-/** Asks at most once a second, however many ask at once. */
+/**
+ * Calls the function at most once per second, and shares the result between
+ * callers.
+ */
 function rarely<T>(ask: () => Promise<T>): () => Promise<T> {
   let kept: { answer: Promise<T>; until: number } | undefined;
   return () => {

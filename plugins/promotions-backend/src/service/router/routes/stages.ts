@@ -11,7 +11,7 @@ import { VisiblePipeline } from '../../../permissions/visibility';
 
 const DEFAULT_PAGE = 25;
 
-/** What is kept of one stage: holds and conditions. */
+/** Routes for a stage's holds and conditions. */
 export function addStageRoutes(
   router: Router,
   context: RouteContext & { engine: Engine; store: RouterStore },

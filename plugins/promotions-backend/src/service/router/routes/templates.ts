@@ -15,7 +15,7 @@ import {
 } from '../../../catalog/templates/reports';
 import { addRoute, Answer, Call, RouteContext } from '../route';
 
-/** Pipeline templates, which are for administrators. */
+/** Routes for administering pipeline templates. */
 export function addTemplateRoutes(
   router: Router,
   context: RouteContext & { templates: Templates },
@@ -27,8 +27,8 @@ export function addTemplateRoutes(
   ) =>
     addRoute(router, context, operation, async call => {
       await call.caller.assert(templateManagePermission);
-      // A permission policy often allows what it does not name, and a template
-      // runs with the grants of every component.
+      // Also require this, because permission policies often allow unknown
+      // permissions and a template runs with the grants of every component.
       await call.caller.assert(policyManagePermission);
       return handler(call);
     });
