@@ -3,7 +3,7 @@ import { KeyedScheduler } from './KeyedScheduler';
 const tick = () => new Promise(resolve => setTimeout(resolve, 5));
 
 describe('KeyedScheduler', () => {
-  it('calls work at once, and again at the interval that it asked for', async () => {
+  it('runs a job immediately and then at its interval', async () => {
     const scheduler = new KeyedScheduler(2);
     const at: number[] = [];
     scheduler.set('a', async () => {
@@ -17,7 +17,7 @@ describe('KeyedScheduler', () => {
     expect(at[1] - at[0]).toBeGreaterThanOrEqual(19);
   });
 
-  it('runs no more than the concurrency, and all in the end', async () => {
+  it('runs all jobs within the concurrency limit', async () => {
     const scheduler = new KeyedScheduler(2);
     let running = 0;
     let most = 0;
@@ -41,7 +41,7 @@ describe('KeyedScheduler', () => {
     expect([...done].sort()).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
-  it('looks again right after work that was kicked while it ran', async () => {
+  it('reruns a job that was kicked while running', async () => {
     const scheduler = new KeyedScheduler(1);
     let calls = 0;
     scheduler.set('p/stage/dev/Healthy', async () => {
@@ -57,7 +57,7 @@ describe('KeyedScheduler', () => {
     expect(calls).toBe(2);
   });
 
-  it('looks at once at what was replaced, however long it was to wait', async () => {
+  it('runs a replaced job immediately', async () => {
     const scheduler = new KeyedScheduler(1);
     const calls: string[] = [];
     const work = (name: string) => async () => {
@@ -72,7 +72,7 @@ describe('KeyedScheduler', () => {
     expect(calls).toEqual(['old', 'new']);
   });
 
-  it('waits, too, for longer than a timer can', async () => {
+  it('supports delays beyond the maximum timer delay', async () => {
     const scheduler = new KeyedScheduler(1);
     let calls = 0;
     scheduler.set('a', async () => {
@@ -84,7 +84,7 @@ describe('KeyedScheduler', () => {
     expect(calls).toBe(1);
   });
 
-  it('forgets what is not kept', async () => {
+  it('removes jobs that are not kept', async () => {
     const scheduler = new KeyedScheduler(2);
     const calls: string[] = [];
     for (const key of ['p/a', 'p/b', 'q/a']) {
@@ -103,7 +103,7 @@ describe('KeyedScheduler', () => {
     expect(calls).not.toContain('p/b');
   });
 
-  it('knows what there is below a prefix, and looks at that alone', async () => {
+  it('finds and kicks jobs by prefix', async () => {
     const scheduler = new KeyedScheduler(2);
     const calls: string[] = [];
     for (const key of ['p/stage/a/x', 'p/stage/ab/x', 'q/stage/a/x', 'once']) {
@@ -129,7 +129,7 @@ describe('KeyedScheduler', () => {
     await scheduler.stop();
   });
 
-  it('waits for what runs when it is stopped, and starts nothing after', async () => {
+  it('waits for running jobs on stop and starts no more', async () => {
     const scheduler = new KeyedScheduler(1);
     let ended = 0;
     scheduler.set('a', async () => {
@@ -144,7 +144,7 @@ describe('KeyedScheduler', () => {
     expect(ended).toBe(1);
   });
 
-  it('does once what does not say when it is next, and again when it is put in anew', async () => {
+  it('runs a job without an interval once per set', async () => {
     const scheduler = new KeyedScheduler(2);
     let runs = 0;
     const once = async () => {

@@ -12,7 +12,7 @@ export function canonicalRef(entityRef: string, field: string): string {
     return stringifyEntityRef(parseEntityRef(entityRef));
   } catch {
     throw new InputError(
-      `Invalid request: ${field}: must be an entity reference, such as component:default/podinfo`,
+      `The request is not valid: ${field}: must be an entity reference, such as component:default/podinfo`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import { answeredTo } from './httpWords';
 
-describe('what is told of an answer', () => {
+describe('describeResponse', () => {
   const told = (field: string) =>
     answeredTo(`response.body.${field} == 1`, {
       status: 200,
@@ -9,11 +9,11 @@ describe('what is told of an answer', () => {
     });
 
   it.each(['pin', 'card_pin', 'otp', 'pwd', 'passphrase'])(
-    'leaves out the value of %s',
-    field => expect(told(field)).toBe('answered 200 (OK)'),
+    'hides the value of %s',
+    field => expect(told(field)).toBe('responded with 200 (OK)'),
   );
 
-  it.each(['ping', 'passed'])('has the value of %s', field =>
-    expect(told(field)).toBe(`answered that "${field}" is 4711`),
+  it.each(['ping', 'passed'])('shows the value of %s', field =>
+    expect(told(field)).toBe(`responded that "${field}" is 4711`),
   );
 });

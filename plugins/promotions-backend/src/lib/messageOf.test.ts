@@ -28,21 +28,21 @@ function thrownBy(run: () => unknown): unknown {
   }
 }
 
-describe('what people are told of an error', () => {
+describe('messageOf', () => {
   it.each<[string, unknown, string]>([
-    ['its message', failed('It broke.'), 'It broke.'],
+    ['the message', failed('It broke.'), 'It broke.'],
     [
-      'its cause',
+      'the message with its cause',
       failed('fetch failed', systemError('127.0.0.1:9')),
       'fetch failed: connect ECONNREFUSED 127.0.0.1:9',
     ],
     [
-      'its cause, behind a sentence',
-      failed('The registry was not asked.', failed('It is closed')),
-      'The registry was not asked. Cause: It is closed',
+      'the cause after a full sentence',
+      failed('The registry request failed.', failed('It is closed')),
+      'The registry request failed. Cause: It is closed',
     ],
     [
-      'all that came together, and no name without a message',
+      'all errors of an AggregateError',
       failed(
         'fetch failed',
         Object.assign(
@@ -56,17 +56,17 @@ describe('what people are told of an error', () => {
       'fetch failed: connect ECONNREFUSED ::1:9; connect ECONNREFUSED 127.0.0.1:9',
     ],
     [
-      'a cause that is text',
+      'a string cause',
       failed('It broke', 'The disk is full'),
       'It broke: The disk is full',
     ],
     [
-      'nothing twice',
+      'repeated text once',
       failed('a.yaml: No map', failed('No map', failed('a tab', 'a tab'))),
       'a.yaml: No map: a tab',
     ],
     [
-      'nothing twice, in other words',
+      'a repeated error code once',
       failed('The host x cannot be found: ENOTFOUND.', {
         message: 'getaddrinfo ENOTFOUND x',
         code: 'ENOTFOUND',
@@ -74,7 +74,7 @@ describe('what people are told of an error', () => {
       'The host x cannot be found: ENOTFOUND.',
     ],
     [
-      'nothing of a clock that ran out',
+      'no timeout cause',
       failed(
         'It did not answer within 2 s.',
         new DOMException('The operation was aborted', 'TimeoutError'),
@@ -82,36 +82,40 @@ describe('what people are told of an error', () => {
       'It did not answer within 2 s.',
     ],
     [
-      'an expression in plain words alone',
+      'an expression error without its cause',
       thrownBy(() => evaluateExpression('a.b', { a: {} })),
-      "There is no 'b'.",
+      "Field 'b' not found.",
     ],
-    ['a code', Object.assign(new Error(''), { code: 'EPIPE' }), 'EPIPE'],
-    ['causes in a circle', cyclic(), 'a: b'],
     [
-      'that it says nothing',
+      'the code of an error without a message',
+      Object.assign(new Error(''), { code: 'EPIPE' }),
+      'EPIPE',
+    ],
+    ['circular causes once', cyclic(), 'a: b'],
+    [
+      'a fallback for an empty message',
       failed(''),
-      'An error without a message was thrown.',
+      'Unknown error without a message.',
     ],
     ['text', 'no', 'no'],
     [
-      'something else',
+      'a non-error value as JSON',
       { a: 1 },
-      'Something was thrown that is not an error: {"a":1}',
+      'A non-error value was thrown: {"a":1}',
     ],
     [
-      'no credentials in an address',
+      'URLs without credentials',
       failed(
         'Cloning failed',
         failed('https://bot:pw@git.example.com/a?b=c@d'),
       ),
       'Cloning failed: https://***@git.example.com/a?b=c@d',
     ],
-  ])('is %s', (_name, error, message) => {
+  ])('returns %s', (_name, error, message) => {
     expect(messageOf(error)).toBe(message);
   });
 
-  it('has an end, whatever was thrown', () => {
+  it('limits depth, width and length', () => {
     let deep = failed('0');
     for (let i = 1; i < 10_000; i++) {
       deep = failed(`error ${i}`, deep);
@@ -122,7 +126,7 @@ describe('what people are told of an error', () => {
     expect(messageOf(failed('x'.repeat(5_000)))).toHaveLength(2_001);
   });
 
-  it('is clean before anything is cut off within a secret', () => {
+  it('masks before truncating', () => {
     const message = messageOf(
       failed('x'.repeat(1_998), failed('s3cret')),
       text => text.replace('s3cret', '***'),
@@ -130,7 +134,7 @@ describe('what people are told of an error', () => {
     expect(message).toBe(`${'x'.repeat(1_998)}: …`);
   });
 
-  it('is why a call over the network came to nothing', async () => {
+  it('includes the cause of a network failure', async () => {
     const server = createServer(request => request.socket.destroy());
     await new Promise<void>(resolve => {
       server.listen(0, '127.0.0.1', resolve);

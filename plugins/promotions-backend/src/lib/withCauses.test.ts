@@ -2,8 +2,8 @@ import { WinstonLogger } from '@backstage/backend-defaults/rootLogger';
 import { Writable } from 'node:stream';
 import { withCauses } from './withCauses';
 
-describe('the log of the backend', () => {
-  it('tells the causes of an error, and has all else that it had', () => {
+describe('withCauses', () => {
+  it('logs the causes of an error and keeps its other properties', () => {
     const lines: string[] = [];
     const transport = new Writable({
       objectMode: true,
@@ -14,7 +14,7 @@ describe('the log of the backend', () => {
     });
     const logger = withCauses(
       WinstonLogger.create({
-        // By this it is taken for one of Winston's.
+        // Winston recognizes a transport by its `log` method.
         transports: [Object.assign(transport, { log: () => {} })],
       }),
     ).child({ plugin: 'promotions' });

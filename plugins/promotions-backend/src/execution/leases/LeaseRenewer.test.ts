@@ -18,10 +18,10 @@ import { LEASE_MS } from '../worker/StepWorker';
 const { logger } = createMockStepContext({ config: {} });
 const WORK: WorkRef = { kind: 'promotion', id: 'P1' };
 
-/** How often what is due is looked for. */
+/** Interval of the scan for due work. */
 const SCAN_MS = 5_000;
 
-/** A process that can be paused: its timers never go off, time passes all the same. */
+/** A process that can be paused: time passes, but its timers do not fire. */
 class Pausable {
   elapsed = 1_000_000;
   wall = Date.parse('2026-01-10T12:00:00.000Z');
@@ -48,11 +48,11 @@ class Pausable {
   }
 }
 
-describe('a worker that is about to change something outside', () => {
+describe('confirming a lease before a side effect', () => {
   beforeEach(() => jest.useFakeTimers({ doNotFake: ['performance'] }));
   afterEach(() => jest.useRealTimers());
 
-  it('goes on at once while its lease is fresh', async () => {
+  it('skips the renewal while the lease is fresh', async () => {
     const extend = jest.fn();
     const time = new Pausable();
     const renewer = time.renewer(extend);
@@ -61,14 +61,14 @@ describe('a worker that is about to change something outside', () => {
     expect(extend).not.toHaveBeenCalled();
   });
 
-  it('asks first when its lease is not fresh any more', async () => {
+  it('renews a lease that is no longer fresh', async () => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
     const time = new Pausable();
     const renewer = time.renewer(extend);
     time.pass(LEASE_MS * 0.6);
     await renewer.confirm();
     expect(extend).toHaveBeenCalledTimes(1);
-    // It has been extended, and is fresh again.
+    // The renewal made it fresh again.
     time.pass(LEASE_MS * 0.6 - 1);
     await renewer.confirm();
     expect(extend).toHaveBeenCalledTimes(1);
@@ -78,7 +78,7 @@ describe('a worker that is about to change something outside', () => {
     ['the machine slept', time => (time.wall += LEASE_MS)],
     ['the clock was set back', time => (time.wall -= LEASE_MS)],
     ['the process was paused', time => (time.elapsed += LEASE_MS)],
-  ])('asks first when %s', async (_name, happen) => {
+  ])('renews the lease when %s', async (_name, happen) => {
     const extend = jest.fn(async () => ({ abortRequested: false }));
     const time = new Pausable();
     const renewer = time.renewer(extend);
@@ -87,10 +87,10 @@ describe('a worker that is about to change something outside', () => {
     expect(extend).toHaveBeenCalledTimes(1);
   });
 
-  it('does not when it was overtaken', async () => {
+  it('throws when another worker took over', async () => {
     const time = new Pausable();
     const renewer = time.renewer(async () => {
-      throw new LeaseLostError('somebody else has it');
+      throw new LeaseLostError('another worker owns it');
     });
     time.pass(LEASE_MS * 3);
     await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
@@ -98,7 +98,7 @@ describe('a worker that is about to change something outside', () => {
     await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
   });
 
-  it('does not once the work has ended or was given back', async () => {
+  it('throws after the work ended or was released', async () => {
     const extend = jest.fn();
     const renewer = new Pausable().renewer(extend);
     renewer.stop();
@@ -107,27 +107,27 @@ describe('a worker that is about to change something outside', () => {
     expect(extend).not.toHaveBeenCalled();
   });
 
-  it('does not when somebody wants it to stop', async () => {
+  it('throws when an abort was requested', async () => {
     const time = new Pausable();
     const renewer = time.renewer(async () => ({ abortRequested: true }));
     time.pass(LEASE_MS * 0.7);
     await expect(renewer.confirm()).rejects.toThrow('It was aborted.');
-    // What it has left open may still be taken back.
+    // Cleanup is still allowed.
     await renewer.confirmHeld();
     renewer.stop();
-    await expect(renewer.confirmHeld()).rejects.toThrow('another worker');
+    await expect(renewer.confirmHeld()).rejects.toThrow('Another worker');
   });
 
-  it('does not when the store fails', async () => {
+  it('throws when the database fails', async () => {
     const time = new Pausable();
     const renewer = time.renewer(async () => {
-      throw new Error('The database is away.');
+      throw new Error('The database is unavailable.');
     });
     time.pass(LEASE_MS * 0.7);
     await expect(renewer.confirm()).rejects.toThrow(LeaseLostError);
   });
 
-  it('does not when the store gives no answer in time', async () => {
+  it('throws when the database does not respond in time', async () => {
     const time = new Pausable();
     const renewer = time.renewer(() => new Promise(() => {}));
     time.pass(LEASE_MS * 0.7);
@@ -136,7 +136,7 @@ describe('a worker that is about to change something outside', () => {
     await expect(confirmed).rejects.toThrow(LeaseLostError);
   });
 
-  it('does not when it is paused once more while it asks', async () => {
+  it('throws when the process is paused during the renewal', async () => {
     const time = new Pausable();
     const renewer = time.renewer(async () => {
       time.pass(LEASE_MS * 2);
@@ -160,49 +160,44 @@ async function withRunning(databases: TestDatabases) {
 const claim = (store: Store, worker: string, now: Date) =>
   store.claimWork(WORK, worker, now, LEASE_MS);
 
-describeEachDatabase(
-  'a worker that was paused until it was overtaken',
-  databases => {
-    it('sends nothing any more when it goes on', async () => {
-      const server = await TestServer.start(() => ({}));
-      try {
-        const { store, database } = await withRunning(databases);
-        const time = new Pausable();
-        const old = await claim(store, 'paused', time.now());
-        const renewer = time.renewer(store.extendLease.bind(store), old!.fence);
-        const outbound = fencedOutboundTo([server.host], () =>
-          renewer.confirm(),
-        );
-        await outbound.fetch(`${server.url}/before`, { method: 'POST' });
+describeEachDatabase('a paused worker that lost its lease', databases => {
+  it('sends no more writes after it resumes', async () => {
+    const server = await TestServer.start(() => ({}));
+    try {
+      const { store, database } = await withRunning(databases);
+      const time = new Pausable();
+      const old = await claim(store, 'paused', time.now());
+      const renewer = time.renewer(store.extendLease.bind(store), old!.fence);
+      const outbound = fencedOutboundTo([server.host], () => renewer.confirm());
+      await outbound.fetch(`${server.url}/before`, { method: 'POST' });
 
-        time.pass(60_000);
-        if (databases.client === 'pg') {
-          // Leases go by its clock, which stands still in this test.
-          await database.knex('promotions').decrement('lease_until', 60_000);
-        }
-        expect(await claim(store, 'other', time.now())).toMatchObject({
-          fence: old!.fence + 1,
-        });
-
-        await expect(
-          outbound.fetch(`${server.url}/after`, { method: 'POST' }),
-        ).rejects.toThrow(LeaseLostError);
-        // Looking changes nothing.
-        await outbound.fetch(`${server.url}/look`, {});
-        expect(server.asked.map(({ path }) => path)).toEqual([
-          '/before',
-          '/look',
-        ]);
-        renewer.stop();
-      } finally {
-        await server.stop();
+      time.pass(60_000);
+      if (databases.client === 'pg') {
+        // Leases use PostgreSQL's clock, which the test does not advance.
+        await database.knex('promotions').decrement('lease_until', 60_000);
       }
-    });
-  },
-);
+      expect(await claim(store, 'other', time.now())).toMatchObject({
+        fence: old!.fence + 1,
+      });
 
-describeSqlite('work whose worker has gone silent', databases => {
-  it('is taken over within 30 seconds, whenever others look', async () => {
+      await expect(
+        outbound.fetch(`${server.url}/after`, { method: 'POST' }),
+      ).rejects.toThrow(LeaseLostError);
+      // Reads are still allowed.
+      await outbound.fetch(`${server.url}/look`, {});
+      expect(server.asked.map(({ path }) => path)).toEqual([
+        '/before',
+        '/look',
+      ]);
+      renewer.stop();
+    } finally {
+      await server.stop();
+    }
+  });
+});
+
+describeSqlite('the work of an unresponsive worker', databases => {
+  it('is taken over within 30 seconds, regardless of scan timing', async () => {
     const { store } = await withRunning(databases);
     const time = new Pausable();
     const start = time.now();

@@ -16,7 +16,7 @@ function sinkTo(append: (lines: NewLogLine[]) => Promise<void>) {
   return { sink, logger, steps: sink.loggerFor(STEP, logger) };
 }
 
-describe('what steps write', () => {
+describe('LogSink', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
@@ -28,7 +28,7 @@ describe('what steps write', () => {
     stored.length = 0;
   });
 
-  it('is stored within half a second, and is in the log of the backend', async () => {
+  it('stores lines within 500 ms and forwards them to the backend log', async () => {
     const { logger, steps } = sinkTo(keep);
     steps.info('Cloning', { url: 'https://git.example.com' });
     steps.child({ branch: 'main' }).warn('Slow');
@@ -53,7 +53,7 @@ describe('what steps write', () => {
     expect(logger.child).toHaveBeenCalledWith({ branch: 'main' });
   });
 
-  it('is stored at once when it is much, and when it is asked for', async () => {
+  it('stores lines immediately when the buffer is full or flushed', async () => {
     const { sink, steps } = sinkTo(keep);
     Array.from({ length: 200 }, (_, i) => steps.debug(`line ${i}`));
     await Promise.resolve();
@@ -63,7 +63,7 @@ describe('what steps write', () => {
     expect(stored.at(-1)).toMatchObject({ message: 'The last one' });
   });
 
-  it('tells what an error says, and holds no secrets', async () => {
+  it('includes error messages and masks secrets', async () => {
     const { sink, steps } = sinkTo(keep);
     const masked = new Mask(['s3cret-value']).logger(steps);
     masked.error(
@@ -76,7 +76,7 @@ describe('what steps write', () => {
     expect(JSON.stringify(stored)).not.toContain('s3cret');
   });
 
-  it('is kept in order while it is being stored', async () => {
+  it('keeps the order of lines logged during a write', async () => {
     let go = () => {};
     const { sink, steps } = sinkTo(async lines => {
       await new Promise<void>(resolve => {
@@ -97,12 +97,12 @@ describe('what steps write', () => {
     expect(stored.map(({ message }) => message)).toEqual(['1', '2']);
   });
 
-  it('is tried again when it could not be stored', async () => {
+  it('retries a failed write', async () => {
     let failures = 2;
     const { logger, steps } = sinkTo(async lines => {
       failures -= 1;
       if (failures >= 0) {
-        throw new Error('The database is away.');
+        throw new Error('The database is unavailable.');
       }
       await keep(lines);
     });
@@ -114,11 +114,11 @@ describe('what steps write', () => {
     expect(logger.warn).toHaveBeenCalledTimes(2);
   });
 
-  it('takes no more memory than there is room for, and tells what was left out', async () => {
+  it('limits the buffer and reports dropped lines', async () => {
     let away = true;
     const { sink, steps } = sinkTo(async lines => {
       if (away) {
-        throw new Error('The database is away.');
+        throw new Error('The database is unavailable.');
       }
       await keep(lines);
     });
@@ -134,14 +134,14 @@ describe('what steps write', () => {
     expect(last?.message).toBe(
       `${
         3_000 - stored.length + 1
-      } lines were left out here, because they came faster than they could be stored.`,
+      } lines were dropped because they were logged faster than they could be stored.`,
     );
     steps.info('Later');
     await sink.flush();
     expect(stored.at(-1)).toMatchObject({ message: 'Later' });
   });
 
-  it('ends with one line more than is kept, by which the store sees that', async () => {
+  it('sends one line over the limit to signal truncation', async () => {
     const { sink, steps } = sinkTo(keep);
     for (let i = 0; i < MAX_LINES + 100; i++) {
       steps.info('x');

@@ -5,7 +5,7 @@ const bench = new Bench(createMockDirectory());
 beforeEach(() => bench.clear());
 
 describe('the log of a step', () => {
-  it('keeps what each attempt said, once where it says the same again', async () => {
+  it('keeps the message of each attempt and skips repeats', async () => {
     const said = [
       { status: 'Failed', message: 'HTTP 503' },
       { status: 'Running', message: 'Not ready.', retryAfterMs: 1_000 },

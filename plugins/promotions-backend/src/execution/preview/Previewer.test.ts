@@ -22,10 +22,10 @@ import { Previewer } from './Previewer';
 const directory = createMockDirectory();
 const workDirBase = directory.resolve('previews');
 
-/** As a module brings it that knows how a file was before. */
+/** Stands in for a module's step that reports changed files. */
 const openRunner = createStepRunner({
   uses: 'open',
-  description: 'Knows the file "version"',
+  description: 'Reports changes to the file "version"',
   schema: { config: z.strictObject({}) },
   buildsWorkDir: true,
   preview: true,
@@ -41,7 +41,7 @@ const openRunner = createStepRunner({
 
 const hangRunner = createStepRunner({
   uses: 'hang',
-  description: 'Never ends by itself',
+  description: 'Runs until aborted',
   schema: { config: z.strictObject({}) },
   preview: true,
   run: ({ signal }) =>
@@ -50,7 +50,7 @@ const hangRunner = createStepRunner({
     }),
 });
 
-describeSqlite('a preview', databases => {
+describeSqlite('Previewer', databases => {
   let setup: TestEngine;
   afterEach(() => setup.stop());
 
@@ -106,7 +106,7 @@ describeSqlite('a preview', databases => {
   });
   const file = { repository: 'here', path: 'version' };
 
-  it('runs steps up to the first that acts outside, unless that is skipped', async () => {
+  it('stops before the first step with side effects that is not skipped', async () => {
     const answer = await previewOf({
       steps: [
         { uses: 'open' },
@@ -123,7 +123,7 @@ describeSqlite('a preview', databases => {
     });
   });
 
-  it('sees every member of a set', async () => {
+  it('exposes every member of a set', async () => {
     const steps = [
       { uses: 'open' },
       write('${{ freight.alias }} ${{ freight.origins.chart.version }}'),
@@ -133,7 +133,7 @@ describeSqlite('a preview', databases => {
     });
   });
 
-  it('goes on for each target', async () => {
+  it('runs for each target', async () => {
     const answer = await previewOf(
       {
         forEachTarget: true,
@@ -155,7 +155,7 @@ describeSqlite('a preview', databases => {
     });
   });
 
-  it('says which step does not succeed, and shows what is known until then', async () => {
+  it('reports a failed step and the changes before it', async () => {
     const answer = await previewOf({
       steps: [
         { uses: 'open' },
@@ -170,7 +170,7 @@ describeSqlite('a preview', databases => {
     });
   });
 
-  it('tells of a file once, also where a step has left the folder in disorder', async () => {
+  it('reports a file once, even after the directory is rebuilt', async () => {
     const answer = await previewOf({
       steps: [
         { uses: 'open' },
@@ -187,7 +187,7 @@ describeSqlite('a preview', databases => {
     expect(answer).toEqual({ files: [{ ...file, diff: '2' }] });
   });
 
-  it('cuts what is too long to read', async () => {
+  it('truncates long diffs', async () => {
     const { files } = await previewOf({
       steps: [{ uses: 'open' }, write('+ line\n'.repeat(50_000))],
     });
@@ -198,7 +198,7 @@ describeSqlite('a preview', databases => {
     expect(files[0].diff.length).toBeLessThanOrEqual(100_000);
   });
 
-  it('ends in time', async () => {
+  it('times out', async () => {
     const answer = await previewOf(
       { steps: [{ uses: 'hang' }] },
       {},
@@ -208,7 +208,7 @@ describeSqlite('a preview', databases => {
 
     expect(answer).toEqual({
       files: [],
-      message: expect.stringMatching(/^The preview took too long/),
+      message: expect.stringMatching(/^The preview timed out/),
     });
   });
 });

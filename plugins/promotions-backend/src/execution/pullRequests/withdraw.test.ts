@@ -12,7 +12,7 @@ const STEPS: StepSpec[] = [
   { uses: 'propose', id: 'later' },
 ];
 
-/** A step that leaves a request open, and closes it when it is told to. */
+/** A step that opens a request and closes it on withdrawal. */
 function proposing(close: () => void = () => {}) {
   const told: Array<Withdrawal & { step: string; config: unknown }> = [];
   const propose = bench.runner('propose', undefined, {
@@ -27,8 +27,8 @@ function proposing(close: () => void = () => {}) {
   return { told, propose };
 }
 
-describe('what steps have left open', () => {
-  it('is taken back when the promotion is aborted, with who did it', async () => {
+describe('withdrawing open requests', () => {
+  it('withdraws on abort and names the user', async () => {
     const { told, propose } = proposing();
     const host = bench.host(STEPS, { runners: [propose] });
     await host.advance();
@@ -47,7 +47,7 @@ describe('what steps have left open', () => {
     ]);
   });
 
-  it('is taken back with the name of what supersedes it', async () => {
+  it('names the superseding freight', async () => {
     const { told, propose } = proposing();
     const by = {
       abortRequestedBy: 'promotion:p2',
@@ -67,7 +67,7 @@ describe('what steps have left open', () => {
     ]);
   });
 
-  it('is taken back with that name also where another target had failed', async () => {
+  it('names the superseding freight even if another target failed', async () => {
     const { told, propose } = proposing();
     const closed = new Set<string>();
     const merged = bench.runner('git-wait-for-pr', ({ target }) =>
@@ -103,7 +103,7 @@ describe('what steps have left open', () => {
     expect(new Set(told.map(one => one.message))).toEqual(new Set([message]));
   });
 
-  it('waits until it is known who aborts', async () => {
+  it('waits until the aborting user is loaded', async () => {
     const { told, propose } = proposing();
     const host = bench.host(STEPS, { runners: [propose] });
     await host.advance();
@@ -114,7 +114,7 @@ describe('what steps have left open', () => {
     expect(told).toMatchObject([{ message: 'Aborted by ada.' }]);
   });
 
-  it('is taken back when the promotion fails, without what others said', async () => {
+  it('withdraws on failure without the failure details', async () => {
     const { told, propose } = proposing();
     const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
       runners: [propose],
@@ -123,7 +123,7 @@ describe('what steps have left open', () => {
     expect(told[0].message).toBe('The promotion no longer needs this.');
   });
 
-  it('is taken back for the target alone that has failed', async () => {
+  it('withdraws only for the failed target', async () => {
     const { told, propose } = proposing();
     const merge = bench.runner('git-merge-pr', ({ target }) => ({
       status: target?.name === 'eu' ? 'Succeeded' : 'Failed',
@@ -143,16 +143,16 @@ describe('what steps have left open', () => {
     expect(told.map(({ step }) => step)).toEqual(['propose@us']);
   });
 
-  it('stays when it succeeds', async () => {
+  it('withdraws nothing on success', async () => {
     const { told, propose } = proposing();
     const host = bench.host([{ uses: 'propose' }], { runners: [propose] });
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
     expect(told).toEqual([]);
   });
 
-  it('is tried again, and does not keep the promotion from ending', async () => {
+  it('retries, and finishes the promotion even if cleanup fails', async () => {
     const { told, propose } = proposing(() => {
-      throw new Error('The forge is away.');
+      throw new Error('The forge is unavailable.');
     });
     const host = bench.host([{ uses: 'propose' }, { uses: 'fail' }], {
       runners: [propose],
@@ -160,7 +160,7 @@ describe('what steps have left open', () => {
     expect(await host.advance()).toEqual({ phase: 'Failed' });
     expect(told).toHaveLength(3);
     expect(host.log.map(({ message }) => message)).toContain(
-      'What it left open could not be cleaned up: The forge is away.',
+      'Cleanup failed: The forge is unavailable.',
     );
   });
 });

@@ -8,7 +8,7 @@ const bench = new Bench(createMockDirectory());
 beforeEach(() => bench.clear());
 
 describe('a step that fails', () => {
-  it('is tried again below the threshold, after a while', async () => {
+  it('is retried with backoff below the error threshold', async () => {
     const host = bench.host([{ uses: 'error', retry: { errorThreshold: 3 } }]);
     expect(await host.advance()).toEqual({
       phase: 'Running',
@@ -20,7 +20,7 @@ describe('a step that fails', () => {
       consecutiveErrors: 1,
       message: 'It broke.',
     });
-    // Looking too early changes nothing.
+    // A pass before the retry is due does nothing.
     await host.advance();
     expect(bench.ran).toHaveLength(1);
     host.time += 1_000;
@@ -47,7 +47,7 @@ describe('a step that fails', () => {
     expect(host.step(uses)).toMatchObject({ state, attempts });
   });
 
-  it('tells why, with what caused the error, and writes it into its log', async () => {
+  it('reports and logs the error with its cause', async () => {
     const host = bench.host([{ uses: 'lost' }], {
       runners: [
         bench.runner('lost', () => {
@@ -65,7 +65,7 @@ describe('a step that fails', () => {
     );
   });
 
-  it('starts counting anew after an answer that is no failure', async () => {
+  it('resets the error count after a result that is not a failure', async () => {
     const answers = ['error', 'running', 'error', 'succeed'];
     const host = bench.host([{ uses: 'moody', retry: { errorThreshold: 2 } }], {
       runners: [
@@ -85,7 +85,7 @@ describe('a step that fails', () => {
     expect(host.step('moody')).toMatchObject({ attempts: 4 });
   });
 
-  it("takes the runner's own threshold where the step has none", async () => {
+  it("defaults to the runner's error threshold", async () => {
     const runners = [
       bench.runner(
         'patient',
@@ -105,22 +105,22 @@ describe('a step that fails', () => {
     ['text', 'Succeeded', 'did not return a valid result'],
     ['an unknown status', { status: 'Done' }, 'not return a valid result'],
     [
-      'no time to be asked again',
+      'Running without retryAfterMs',
       { status: 'Running' },
       'not return a valid result',
     ],
     [
-      'an output that is no object',
+      'a non-object output',
       { status: 'Succeeded', output: [1] },
       "The output of 'junk' is not an object.",
     ],
     [
-      'an output that is not JSON',
+      'a non-JSON output',
       { status: 'Succeeded', output: { a: { b: () => 1 } } },
       "The output of 'junk' is not JSON at a.b.",
     ],
     [
-      'a number that JSON does not know',
+      'a non-finite number',
       { status: 'Succeeded', output: { a: NaN } },
       'is not JSON at a',
     ],
@@ -130,11 +130,11 @@ describe('a step that fails', () => {
       'is not JSON at at',
     ],
     [
-      'too much',
+      'an oversized output',
       { status: 'Succeeded', output: { a: 'x'.repeat(70_000) } },
-      'has more than 64 KiB',
+      'is larger than 64 KiB',
     ],
-  ])('because it returns %s is in error', async (_name, junk, message) => {
+  ])('errors when it returns %s', async (_name, junk, message) => {
     const host = bench.host([{ uses: 'junk' }], {
       runners: [bench.runner('junk', () => junk)],
     });
@@ -143,7 +143,7 @@ describe('a step that fails', () => {
     expect(host.step('junk')?.output).toBeUndefined();
   });
 
-  it('because its output is without end is in error', async () => {
+  it('errors when its output is circular', async () => {
     const output: Record<string, unknown> = {};
     output.self = output;
     const host = bench.host([{ uses: 'junk' }], {
@@ -156,7 +156,7 @@ describe('a step that fails', () => {
     });
   });
 
-  it('because its output is not what its schema says is in error', async () => {
+  it('errors when its output does not match the schema', async () => {
     const host = bench.host([{ uses: 'typed' }], {
       runners: [
         bench.runner(
@@ -178,7 +178,7 @@ describe('a step that fails', () => {
   });
 });
 
-describe('what a step has left outside', () => {
+describe('revisions that a step reports', () => {
   const runner = bench.runner('leave');
   const left = (value: unknown) =>
     parseStepResult(
@@ -187,7 +187,7 @@ describe('what a step has left outside', () => {
       new Mask(['sesame-opens']),
     ).left;
 
-  it('is told without secrets, and with addresses that hold no credentials', () => {
+  it('are stripped of secrets and URL credentials', () => {
     expect(
       left([
         {
@@ -213,13 +213,11 @@ describe('what a step has left outside', () => {
 
   it.each<[string, unknown, string]>([
     ['without a revision', [{ branch: 'main' }], '0.revision'],
-    ['with an empty one', [{ revision: '' }], '0.revision'],
-    ['with something else', [{ revision: 'a', commit: 'a' }], 'commit'],
-    ['without an end', Array(51).fill({ revision: 'a' }), 'Too big'],
-  ])('is refused %s', (_name, value, message) => {
-    expect(() => left(value)).toThrow(
-      /'leave' reported invalid revisions that it left outside/,
-    );
+    ['with an empty revision', [{ revision: '' }], '0.revision'],
+    ['with an unknown field', [{ revision: 'a', commit: 'a' }], 'commit'],
+    ['with too many entries', Array(51).fill({ revision: 'a' }), 'Too big'],
+  ])('are rejected %s', (_name, value, message) => {
+    expect(() => left(value)).toThrow(/'leave' reported invalid revisions/);
     expect(() => left(value)).toThrow(message);
   });
 });

@@ -11,10 +11,9 @@ import {
 import { sweepWorkDirs } from '../workDirs/WorkDirs';
 
 /*
- * A promotion that builds a file in its working directory and has an effect
- * outside is made to crash at every write, before and after the write is
- * stored; with the directory left, gone, and full of something else. Whatever
- * happens, it has to end as if nothing had, from what was stored alone.
+ * Crashes a promotion before and after every write, with the working directory
+ * intact, missing or stale. The promotion builds a file and has a side effect,
+ * and must always recover from the stored state alone.
  */
 
 const directory = createMockDirectory();
@@ -35,11 +34,13 @@ const steps: StepSpec[] = [
   { uses: 'wait', id: 'wait' },
 ];
 
-/** What is outside, and what was asked of it. */
+/** A simulated external system that records its calls. */
 class World {
-  /** Effects by their idempotency keys, as a git server would know them. */
+  /**
+   * Side effects by idempotency key, as a git server would deduplicate them.
+   */
   readonly published = new Map<string, string>();
-  /** Steps that were started after they had been stored as ended. */
+  /** Steps that were restarted after they were stored as finished. */
   readonly again: string[] = [];
   readonly replays: string[] = [];
   waits = 0;
@@ -58,7 +59,7 @@ class World {
       this.#runner('flaky', false, () => {
         this.flaws += 1;
         if (this.flaws === 1) {
-          throw new Error('Not the first time.');
+          throw new Error('The first attempt fails.');
         }
         return { status: 'Succeeded' };
       }),
@@ -93,7 +94,7 @@ class World {
           this.replays.push(context.alias);
         } else if (
           stored?.state !== 'Running' &&
-          // What changes nothing need not be stored before it starts.
+          // Pure steps may start before they are stored.
           !(pure && stored?.state === 'Pending')
         ) {
           this.again.push(context.alias);
@@ -105,7 +106,7 @@ class World {
   }
 }
 
-type Left = 'as it is' | 'gone' | 'spoiled';
+type Left = 'intact' | 'missing' | 'stale';
 
 async function runWithCrashes(
   crashAt: { write: number; when: 'before' | 'after' } | undefined,
@@ -131,7 +132,7 @@ async function runWithCrashes(
   };
   const workDir = join(base, host.work.ref.id);
   for (let lives = 0; lives < 3; lives++) {
-    // As at each start of the process.
+    // Runs at every startup.
     await sweepWorkDirs(base, async () => !host.finished);
     try {
       await host.untilItEnds();
@@ -142,10 +143,11 @@ async function runWithCrashes(
         expect(host.finished?.phase).toBe('Succeeded');
         break;
       }
-      if (left === 'gone') {
+      if (left === 'missing') {
         rmSync(workDir, { recursive: true, force: true });
-      } else if (left === 'spoiled' && existsSync(workDir)) {
-        // As another machine left it that went on from an earlier step.
+      } else if (left === 'stale' && existsSync(workDir)) {
+        // Simulates a directory that another replica built up to an earlier
+        // step.
         rmSync(`${workDir}.json`, { force: true });
         appendFileSync(join(workDir, 'file'), 'old\n');
       }
@@ -174,28 +176,28 @@ function expectAsIfNothingHadHappened({
   expect(existsSync(`${workDir}.json`)).toBe(false);
 }
 
-/** How often the promotion is written to; each time may be the last. */
+/** Number of writes in the promotion. Each is a crash point. */
 const WRITES = 17;
 const points = Array.from({ length: WRITES }, (_, index) => index + 1);
 
 describe('a promotion that crashes', () => {
-  it('has this many writes without a crash', async () => {
-    const run = await runWithCrashes(undefined, 'as it is');
+  it('makes the expected number of writes without a crash', async () => {
+    const run = await runWithCrashes(undefined, 'intact');
     expectAsIfNothingHadHappened(run);
     expect(run.world.replays).toEqual([]);
     expect(run.host.writes).toBe(WRITES);
   });
 
-  describe.each<Left>(['as it is', 'gone', 'spoiled'])(
+  describe.each<Left>(['intact', 'missing', 'stale'])(
     'with its directory %s',
     left => {
-      it.each(points)('before write %s ends well', async write => {
+      it.each(points)('recovers from a crash before write %s', async write => {
         const run = await runWithCrashes({ write, when: 'before' }, left);
         expect(run.crashes).toBe(1);
         expectAsIfNothingHadHappened(run);
       });
 
-      it.each(points)('after write %s ends well', async write => {
+      it.each(points)('recovers from a crash after write %s', async write => {
         const run = await runWithCrashes({ write, when: 'after' }, left);
         expect(run.crashes).toBe(1);
         expectAsIfNothingHadHappened(run);
@@ -203,73 +205,76 @@ describe('a promotion that crashes', () => {
     },
   );
 
-  it('replays the steps that build the directory, and only those', async () => {
+  it('replays only the steps that build the directory', async () => {
     // Before the start of `flaky` is stored.
     const { world, host } = await runWithCrashes(
       { write: 7, when: 'before' },
-      'gone',
+      'missing',
     );
     expect(world.replays).toEqual(['clone', 'update']);
     expect(host.step('clone')).toMatchObject({ attempts: 1 });
   });
 
-  it('does not build the directory again where that is not needed', async () => {
+  it('does not rebuild an intact directory', async () => {
     const { world } = await runWithCrashes(
       { write: 7, when: 'before' },
-      'as it is',
+      'intact',
     );
     expect(world.replays).toEqual([]);
   });
 });
 
-describe('a step that ends every process that runs it', () => {
+describe('a step that always crashes the process', () => {
   it.each([
-    { kind: 'any', pure: false, most: 10 },
-    // Of its first start nobody knows.
-    { kind: 'one that changes nothing', pure: true, most: 11 },
-  ])('is given up after $most: $kind', async ({ pure, most }) => {
-    directory.clear();
-    let started = 0;
-    let dies = false;
-    const work = promotionOf([
-      { uses: 'deadly' },
-      { uses: 'pure', id: 'after', if: 'always()' },
-    ]);
-    const host = new MemoryHost(
-      work,
-      [
-        runnerOf(
-          'deadly',
-          () => {
-            started += 1;
-            dies = true;
-            return { status: 'Succeeded' };
+    { kind: 'any', pure: false, maxStarts: 10 },
+    // The first start of a pure step is not stored.
+    { kind: 'pure', pure: true, maxStarts: 11 },
+  ])(
+    'is abandoned after $maxStarts starts: $kind',
+    async ({ pure, maxStarts }) => {
+      directory.clear();
+      let started = 0;
+      let dies = false;
+      const work = promotionOf([
+        { uses: 'deadly' },
+        { uses: 'pure', id: 'after', if: 'always()' },
+      ]);
+      const host = new MemoryHost(
+        work,
+        [
+          runnerOf(
+            'deadly',
+            () => {
+              started += 1;
+              dies = true;
+              return { status: 'Succeeded' };
+            },
+            { pure },
+          ),
+          runnerOf('pure', () => ({ status: 'Succeeded' })),
+        ],
+        {
+          workDirBase: directory.resolve('base'),
+          get holder() {
+            return { ref: work.ref, fence: started + 1 };
           },
-          { pure },
-        ),
-        runnerOf('pure', () => ({ status: 'Succeeded' })),
-      ],
-      {
-        workDirBase: directory.resolve('base'),
-        get holder() {
-          return { ref: work.ref, fence: started + 1 };
         },
-      },
-    );
-    host.onWrite = () => {
-      if (dies) {
-        dies = false;
-        throw new Crash('kill -9');
+      );
+      host.onWrite = () => {
+        if (dies) {
+          dies = false;
+          throw new Crash('kill -9');
+        }
+      };
+      for (let lives = 0; lives < maxStarts; lives++) {
+        await expect(host.untilItEnds()).rejects.toThrow(Crash);
       }
-    };
-    for (let lives = 0; lives < most; lives++) {
-      await expect(host.untilItEnds()).rejects.toThrow(Crash);
-    }
-    expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });
-    expect(started).toBe(most);
-    expect(host.states).toBe('Errored Succeeded');
-    expect(host.step('deadly')?.message).toMatch(
-      /started 10 times.*may be the cause/,
-    );
-  });
+      expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });
+      expect(started).toBe(maxStarts);
+      expect(host.states).toBe('Errored Succeeded');
+      expect(host.step('deadly')?.message).toMatch(
+        /started 10 times.*may be the cause/,
+      );
+    },
+  );
 });

@@ -21,9 +21,9 @@ const STEPS = [
 ];
 
 describeEachDatabase(
-  'what a step writes to its pipeline after its worker was overtaken',
+  'pipeline writes by a step whose worker lost its lease',
   databases => {
-    /** A stage whose worker pauses just before it writes for the step. */
+    /** Starts a stage whose worker pauses just before the step's write. */
     async function stopped(stage: StageOptions['stage']) {
       const here = await startStage(databases, {
         stage,
@@ -72,7 +72,7 @@ describeEachDatabase(
 
     async function takeOver({ knex, store }: TestEngine, work: WorkRef) {
       let taken: unknown;
-      // Its worker may extend its lease in between.
+      // The worker may renew its lease in between.
       while (!taken) {
         await knex(`${work.kind}s`)
           .where({ id: work.id })
@@ -94,7 +94,7 @@ describeEachDatabase(
       }
     }
 
-    it.each(STEPS)('is refused: $uses of a promotion', async step => {
+    it.each(STEPS)('rejects $uses in a promotion', async step => {
       const { here, arrived, goOn } = await stopped({
         promotion: { steps: [step] },
       });
@@ -107,7 +107,7 @@ describeEachDatabase(
       await expectNothingWritten(here, freight[0]);
     });
 
-    it('is refused: that of a task', async () => {
+    it('rejects a write in a task', async () => {
       const { here, arrived, goOn } = await stopped({
         targets: [],
         promotion: { steps: [{ uses: 'compose-output' }] },

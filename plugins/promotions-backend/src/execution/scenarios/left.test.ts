@@ -17,10 +17,10 @@ afterEach(async () => {
   setup = undefined;
 });
 
-/** Leaves outside what its configuration says, as git-push does. */
+/** Reports a revision, like git-push. */
 const leaves = createStepRunner({
   uses: 'leave',
-  description: 'Leaves something outside',
+  description: 'Reports a revision',
   schema: {
     config: z.object({ unchanged: z.boolean().optional() }),
     output: z.object({}),
@@ -31,7 +31,7 @@ const leaves = createStepRunner({
   }),
 });
 
-describeEachDatabase('what a promotion has left outside', databases => {
+describeEachDatabase('revisions that a promotion reports', databases => {
   async function promoted(config: object, steps: object[] = []) {
     setup = await startStage(databases, {
       stage: {
@@ -53,7 +53,7 @@ describeEachDatabase('what a promotion has left outside', databases => {
     });
 
   it.each([`main@sha1:${COMMIT}`, COMMIT, 'aaaaaaaa'])(
-    'verifies it when it is reported as %s',
+    'verifies the freight when the revision is reported as %s',
     async revision => {
       const here = await promoted({});
       const { steps } = await here.setup.waitForEnd(here.promotion);
@@ -67,7 +67,7 @@ describeEachDatabase('what a promotion has left outside', databases => {
     },
   );
 
-  it('lets a step go on that waits for it', async () => {
+  it('resumes a step that waits for the deployment', async () => {
     const here = await promoted({}, [
       { uses: 'wait-for-deployment', id: 'wait' },
     ]);
@@ -78,7 +78,7 @@ describeEachDatabase('what a promotion has left outside', databases => {
     });
   });
 
-  it('has arrived where it was there before', async () => {
+  it('treats an unchanged revision as deployed', async () => {
     const here = await promoted({ unchanged: true });
     expect(await here.setup.waitForEnd(here.promotion)).toMatchObject({
       phase: 'Succeeded',
@@ -86,7 +86,7 @@ describeEachDatabase('what a promotion has left outside', databases => {
     await verified(here.setup);
   });
 
-  it('needs no waiting for where it was there before', async () => {
+  it('does not wait for an unchanged revision', async () => {
     const here = await promoted({ unchanged: true }, [
       { uses: 'wait-for-deployment', id: 'wait' },
     ]);

@@ -21,7 +21,7 @@ const TARGETS: Target[] = [
   { name: 'us', labels: {} },
 ];
 
-/** As a promotion keeps them: the list once for each target. */
+/** Repeats the steps for each target, as a promotion stores them. */
 const forEachTarget = (steps: StepSpec[]): StepSpec[] =>
   TARGETS.flatMap(({ name: target }) =>
     steps.map(step => ({
@@ -34,7 +34,7 @@ const forEachTarget = (steps: StepSpec[]): StepSpec[] =>
 const targetsOf = (host: ReturnType<Bench['host']>) =>
   Object.fromEntries(host.steps.map(step => [step.id, step.state]));
 
-describe('steps that are run for each target', () => {
+describe('steps that run per target', () => {
   const write = bench.runner(
     'write',
     ({ workDir, target, config }) => {
@@ -44,7 +44,7 @@ describe('steps that are run for each target', () => {
     { buildsWorkDir: true },
   );
 
-  it('have the target in scope, and a working directory of its own', async () => {
+  it('get the target and a separate working directory', async () => {
     const seen: Array<Record<string, unknown>> = [];
     const read = bench.runner('read', ({ workDir, target, state, config }) => {
       seen.push({
@@ -95,7 +95,7 @@ describe('steps that are run for each target', () => {
     expect(readdirSync(directory.resolve('base'))).toEqual([]);
   });
 
-  it('build only the directory of their own target again', async () => {
+  it('rebuild only the directory of their own target', async () => {
     const base = directory.resolve('base');
     const contents: string[] = [];
     const wait = bench.runner('wait', ({ workDir, attempt }) => {
@@ -108,7 +108,7 @@ describe('steps that are run for each target', () => {
       forEachTarget([{ uses: 'write', with: { text: 'x' } }, { uses: 'wait' }]),
       { runners: [write, wait], stage: { targets: TARGETS } },
     );
-    // The first target waits; another machine goes on.
+    // The first target waits, and another replica continues.
     await host.advance();
     rmSync(base, { recursive: true });
     host.time += 1_000;
@@ -124,7 +124,7 @@ describe('steps that are run for each target', () => {
     ]);
   });
 
-  it('are skipped for the later targets when one has failed', async () => {
+  it('are skipped for later targets after a failure', async () => {
     const host = bench.host(
       forEachTarget([{ uses: 'fail' }, { uses: 'succeed' }]),
       { stage: { targets: TARGETS, requiredTargets: 1 } },
@@ -143,7 +143,7 @@ describe('steps that are run for each target', () => {
     [2, 'Failed'],
     [1, 'Succeeded'],
   ])(
-    'go beside each other where people are to merge, and of two %s make it %s',
+    'wait for merges in parallel; with %s of two required, the phase is %s',
     async (requiredTargets, phase) => {
       const answers: Record<string, StepResult> = {};
       const merged = bench.runner(
@@ -181,7 +181,7 @@ describe('steps that are run for each target', () => {
     },
   );
 
-  it('are all ended when the promotion is aborted', async () => {
+  it('all end when the promotion is aborted', async () => {
     const host = bench.host(forEachTarget([{ uses: 'running' }]), {
       stage: { targets: TARGETS },
       promotion: { abortRequestedBy: 'user:default/ada' },
@@ -190,7 +190,7 @@ describe('steps that are run for each target', () => {
     expect(host.states).toBe('Aborted Aborted');
   });
 
-  it('have idempotency keys of their own', async () => {
+  it('have separate idempotency keys', async () => {
     const keys: string[] = [];
     const note = bench.runner('note', ({ idempotencyKey }) => {
       keys.push(idempotencyKey);

@@ -14,7 +14,7 @@ const post = (path: string) => ({
   with: { url: `${remote.server.url}${path}`, method: 'POST', expect: 200 },
 });
 
-describeEachDatabase('tasks that call another system', databases => {
+describeEachDatabase('tasks that send HTTP requests', databases => {
   const runOf = async () => (await setup.snapshot()).runs[0];
   const endedRun = (state: 'Succeeded' | 'Failed') =>
     until(async () => {
@@ -22,7 +22,7 @@ describeEachDatabase('tasks that call another system', databases => {
       return found?.state === state && found;
     });
 
-  it('verify the freight that was promoted, and what comes after is run', async () => {
+  it('verify the promoted freight, then run the promotion tasks', async () => {
     setup = await startWatchedStage(databases, remote.server, {
       promotion: { steps: [post('/promote')] },
       verification: { tasks: [{ id: 'smoke', ...post('/verify') }] },
@@ -56,7 +56,7 @@ describeEachDatabase('tasks that call another system', databases => {
     expect(new Set(keys).size).toBe(3);
   });
 
-  it('fail the run when it says no, and freight is not verified', async () => {
+  it('fail the run on an error response and leave the freight unverified', async () => {
     remote.statuses = { '/verify': 500 };
     setup = await startWatchedStage(databases, remote.server, {
       promotion: { steps: [post('/promote')] },
@@ -74,13 +74,13 @@ describeEachDatabase('tasks that call another system', databases => {
     expect(tasks[0]).toMatchObject({
       state: 'Failed',
       message: expect.stringContaining(
-        'answered 500 (Internal Server Error) instead of',
+        'returned 500 (Internal Server Error) instead of',
       ),
     });
     expect(remote.server.asked.map(({ path }) => path)).not.toContain('/tell');
   });
 
-  it('are told to stop when their run is aborted', async () => {
+  it('receive an abort signal when their run is aborted', async () => {
     let told = '';
     setup = await startWatchedStage(
       databases,
@@ -112,8 +112,8 @@ describeEachDatabase('tasks that call another system', databases => {
   });
 
   it.each([
-    ['rests', 0],
-    ['works', 600_000],
+    ['waits', 0],
+    ['runs', 600_000],
   ])(
     'clean up when their run is aborted while a step %s',
     async (_does, ms) => {
@@ -156,7 +156,7 @@ describeEachDatabase('tasks that call another system', databases => {
     },
   );
 
-  it('write what they do where it is read', async () => {
+  it('write to the task log', async () => {
     setup = await startWatchedStage(
       databases,
       remote.server,

@@ -10,7 +10,7 @@ afterEach(() => setup.stop());
 
 describeEachDatabase('the steps of a set', databases => {
   it.each([false, true])(
-    'run once, and what they leave deploys all of it (unchanged: %s)',
+    'run once, and their revision deploys all members (unchanged: %s)',
     async unchanged => {
       const seen: string[] = [];
       const push = createStepRunner({

@@ -31,7 +31,7 @@ const BUNDLES = {
   },
 };
 
-/** Uses the bundle, then looks at what has come of it. */
+/** Runs the bundle, then reads its outputs. */
 const stepsOf = (more: object = {}, broken: string = 'false') => [
   {
     uses: 'task:roll',
@@ -53,7 +53,7 @@ const stepsOf = (more: object = {}, broken: string = 'false') => [
   },
 ];
 
-describeEachDatabase('bundles that are run for each target', databases => {
+describeEachDatabase('bundles that run per target', databases => {
   async function setUp(steps: ReturnType<typeof stepsOf>) {
     const deployed: string[] = [];
     const deploy = runnerOf('deploy', ({ config, target }) => {
@@ -75,7 +75,7 @@ describeEachDatabase('bundles that are run for each target', databases => {
     return { deployed, here: setup, ended: await setup.waitForEnd(promotion) };
   }
 
-  it('are handed their parameters, and kept step by step, with what each belongs to', async () => {
+  it('receive their parameters, and are stored per step with bundle and target', async () => {
     const { deployed, here, ended } = await setUp(stepsOf());
     expect(deployed).toEqual([
       'eu-1.0.0 in eu by very-secret-value',
@@ -115,7 +115,7 @@ describeEachDatabase('bundles that are run for each target', databases => {
     ).not.toContain('very-secret-value');
   });
 
-  it('skip the later targets where one has failed, once they have tidied up', async () => {
+  it('skip later targets after a failure, but run cleanup steps', async () => {
     const { deployed, ended } = await setUp(stepsOf({}, "target.name == 'eu'"));
     expect(deployed).toEqual([]);
     expect(ended).toMatchObject({
@@ -134,7 +134,7 @@ describeEachDatabase('bundles that are run for each target', databases => {
     ]);
   });
 
-  it('go on where the bundle may fail', async () => {
+  it('continue after a failure with continueOnError', async () => {
     const { deployed, ended } = await setUp(
       stepsOf({ continueOnError: true }, "target.name == 'eu'").slice(0, 1),
     );

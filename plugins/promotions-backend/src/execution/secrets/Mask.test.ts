@@ -10,32 +10,32 @@ const mask = new Mask([SECRET, '4711081512']);
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-describe('a masked secret', () => {
+describe('Mask', () => {
   it.each([
-    ['as it is', `a ${SECRET} b`, 'a *** b'],
+    ['verbatim', `a ${SECRET} b`, 'a *** b'],
     ['twice', `${SECRET}${SECRET}`, '***'],
     ['in JSON', JSON.stringify({ a: SECRET }), '{"a":"***"}'],
     [
-      'in JSON within JSON',
+      'in nested JSON',
       JSON.stringify(JSON.stringify([SECRET])),
       '"[\\"***\\"]"',
     ],
-    ['in an address', `?a=${encodeURIComponent(SECRET)}&b`, '?a=***&b'],
+    ['in a URL', `?a=${encodeURIComponent(SECRET)}&b`, '?a=***&b'],
     [
-      'in an address with small letters',
+      'in a URL with lowercase escapes',
       encodeURIComponent(SECRET).replace(/%../g, sign => sign.toLowerCase()),
       '***',
     ],
     ['in a form', new URLSearchParams({ a: SECRET }).toString(), 'a=***'],
     ['in base64', `Basic ${base64(SECRET)}`, 'Basic ***'],
-    ['cut off', `${SECRET.slice(0, -3)}…`, '***…'],
-    ['not at all', 'nothing of it', 'nothing of it'],
-  ])('does not show %s', (_how, text, masked) => {
+    ['when truncated', `${SECRET.slice(0, -3)}…`, '***…'],
+    ['only if present', 'nothing of it', 'nothing of it'],
+  ])('masks a secret %s', (_how, text, masked) => {
     expect(mask.text(text)).toBe(masked);
   });
 
   it.each(['', 'a', 'ab', 'abc', 'user:'])(
-    'does not show in base64 after %j',
+    'masks a secret in base64 after %j',
     before => {
       const encoded = base64(`${before}${SECRET}:and more`);
       for (const text of [
@@ -52,17 +52,17 @@ describe('a masked secret', () => {
     },
   );
 
-  it('does not show in one that lies over another', () => {
+  it('masks overlapping secrets', () => {
     const both = new Mask(['abcdefgh', 'efghijkl']);
     expect(both.text('-abcdefghijkl-')).toBe('-***-');
   });
 
-  it('does not show line by line', () => {
+  it('masks individual lines of a secret', () => {
     const key = new Mask(['-----BEGIN-----\nMIIEvQIBADAN\n-----END KEY-----']);
     expect(key.text('line 2 is MIIEvQIBADAN')).toBe('line 2 is ***');
   });
 
-  it('does not show in JSON however deep, in keys, or as a number', () => {
+  it('masks nested JSON values, keys and numbers', () => {
     expect(
       mask.json({
         list: [{ [`a${SECRET}`]: [`${SECRET}!`] }],
@@ -78,7 +78,7 @@ describe('a masked secret', () => {
     });
   });
 
-  it('does not show in errors, which stay as terminal as they were', () => {
+  it('masks errors and keeps them terminal', () => {
     const terminal = mask.error(
       new Error(SECRET, { cause: new TerminalError('x') }),
     );
@@ -89,7 +89,7 @@ describe('a masked secret', () => {
     expect(mask.error(thrown).message).toContain('{"code":"***"}');
   });
 
-  it('does not show in what is logged', () => {
+  it('masks log messages and metadata', () => {
     const written: unknown[] = [];
     const note = (message: string, meta?: unknown) =>
       written.push(
@@ -119,7 +119,7 @@ describe('a masked secret', () => {
     expect(JSON.stringify(written)).not.toMatch(/w(ö|%C3%B6|\\u00f6)rd/);
   });
 
-  it('changes nothing where there are none', () => {
+  it('changes nothing without secrets', () => {
     const none = new Mask([]);
     expect(none.text('a')).toBe('a');
     expect(none.json({ a: [1, '***'] })).toEqual({ a: [1, '***'] });

@@ -154,7 +154,7 @@ describe('a value that is read back from a file with a secret', () => {
   });
 
   it.each([
-    ['is kept', () => {}],
+    ['is intact', () => {}],
     ['is lost', () => directory.clear()],
   ])('survives restarts when the working directory %s', async (_, restart) => {
     const again = { ...WAIT, id: 'again' };

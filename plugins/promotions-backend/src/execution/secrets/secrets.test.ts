@@ -34,7 +34,7 @@ let server: TestServer;
 let setup: TestEngine | undefined;
 
 beforeAll(async () => {
-  // It tells in every way what it was told.
+  // Echoes the request in several encodings.
   server = await TestServer.start(({ path, headers, body }) => {
     const told = headers.authorization ?? '';
     return {
@@ -58,7 +58,7 @@ beforeEach(() => {
 });
 afterEach(() => setup?.stop());
 
-/** A step that answers with all that it is told by the server. */
+/** A step that outputs the server's whole response. */
 const http = (more: Partial<StepSpec> = {}, path = '/'): StepSpec => ({
   uses: 'http',
   ...more,
@@ -157,7 +157,7 @@ function noting(written: unknown[]): LoggerService {
   return logger;
 }
 
-/** All rows of all tables. */
+/** Dumps all tables. */
 async function everything({ knex }: TestDatabase): Promise<string> {
   const names = await tables(knex);
   const rows = await Promise.all(
@@ -177,7 +177,7 @@ function expectNoSecret(...texts: unknown[]) {
 }
 
 describeEachDatabase('a step with secrets', databases => {
-  it('is handed them, and lets them out nowhere', async () => {
+  it('receives them and does not leak them', async () => {
     const { promotion, steps, logged, stored } = await promote(databases, [
       http({ id: 'call' }),
     ]);
@@ -201,7 +201,7 @@ describeEachDatabase('a step with secrets', databases => {
     expectNoSecret(stored, logged, promotion, steps);
   });
 
-  it('lets them out neither in errors and messages nor in logs', async () => {
+  it('masks them in errors, messages and logs', async () => {
     const tell = runnerOf('tell', ({ config, logger, attempt }) => {
       const { token } = config;
       logger
@@ -228,7 +228,7 @@ describeEachDatabase('a step with secrets', databases => {
     expectNoSecret(stored, logged, promotion, steps);
   });
 
-  it('does not tell them to the steps that follow, which read them in files', async () => {
+  it('masks them for later steps that read them from files', async () => {
     const write = runnerOf(
       'write',
       ({ config, workDir }) => {
@@ -256,7 +256,7 @@ describeEachDatabase('a step with secrets', databases => {
     expectNoSecret(stored, steps);
   });
 
-  it('is handed them again when it is replayed, and lets out nothing then', async () => {
+  it('receives and masks them during a replay', async () => {
     const replayed: unknown[] = [];
     const build = runnerOf(
       'build',
@@ -295,13 +295,13 @@ describeEachDatabase('a step with secrets', databases => {
     );
     expect(replayed).toEqual([SECRET]);
     expect(steps[2].message).toContain(
-      "replaying step 'build' gave Failed: No ***",
+      "replaying step 'build' returned Failed: No ***",
     );
     expect(JSON.stringify(logged)).toContain('with ***');
     expectNoSecret(stored, logged, steps);
   });
 
-  it('does not start without the grant, and says which it lacks', async () => {
+  it('does not start without a grant, and names the missing one', async () => {
     const { promotion, steps } = await promote(databases, [
       http({
         with: { json: '${{ secrets.other }}' },
@@ -319,7 +319,7 @@ describeEachDatabase('a step with secrets', databases => {
     expect(server.asked).toEqual([]);
   });
 
-  it('does not start when the entity is not granted them any more', async () => {
+  it('does not start after the grant is revoked', async () => {
     const { steps, stored } = await promote(
       databases,
       [http({ id: 'first' }), { uses: 'revoke' }, http({ id: 'second' })],
@@ -341,7 +341,7 @@ describeEachDatabase('a step with secrets', databases => {
     expectNoSecret(stored);
   });
 
-  it('cannot look into them, whatever was stored', async () => {
+  it('cannot transform them, even in a stored plan', async () => {
     const { steps } = await promote(databases, [
       http({ with: { json: '${{ secrets.token.substring(0, 4) }}' } }),
     ]);
@@ -352,13 +352,13 @@ describeEachDatabase('a step with secrets', databases => {
     expect(server.asked).toEqual([]);
   });
 
-  it('does not tell them when it refuses its configuration', async () => {
+  it('masks them in configuration errors', async () => {
     const { steps, stored } = await promote(databases, [
       http({ with: { headers: '${{ secrets.token }}' } }),
     ]);
     expect(steps[0]).toMatchObject({
       state: 'Errored',
-      message: expect.stringContaining('is not valid'),
+      message: expect.stringContaining('Invalid configuration'),
     });
     expectNoSecret(stored);
   });

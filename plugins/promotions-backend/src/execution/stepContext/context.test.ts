@@ -13,7 +13,7 @@ const bench = new Bench(directory);
 beforeEach(() => bench.clear());
 
 describe('a runner', () => {
-  it('gets its configuration with the expressions filled in', async () => {
+  it('receives its rendered configuration', async () => {
     let seen: unknown;
     const host = bench.host(
       [
@@ -57,14 +57,14 @@ describe('a runner', () => {
 
   it.each<[string, Record<string, unknown>, string]>([
     [
-      'an expression is wrong',
+      'an expression is invalid',
       { path: '${{ nope }}' },
-      "At with.path: There is no variable 'nope'.",
+      "At with.path: Unknown variable 'nope'.",
     ],
     [
-      'the schema says no',
+      'the configuration does not match the schema',
       { path: 3, more: true },
-      "The configuration of the step is not valid for 'typed': path: ",
+      "Invalid configuration for 'typed': path: ",
     ],
   ])('never starts when %s', async (_name, config, message) => {
     const host = bench.host(
@@ -86,7 +86,7 @@ describe('a runner', () => {
     });
   });
 
-  it('never starts when the vars are wrong', async () => {
+  it('never starts when the vars are invalid', async () => {
     const host = bench.host([{ uses: 'succeed' }], {
       vars: { a: '${{ 1 + }}' },
     });
@@ -95,10 +95,10 @@ describe('a runner', () => {
     expect(bench.ran).toEqual([]);
   });
 
-  it('is told about the promotion, and may change what it is told', async () => {
+  it('receives copies that it can modify safely', async () => {
     let seen: StepContext<unknown> | undefined;
     const vandal = bench.runner('vandal', context => {
-      // All but functions, as it was told.
+      // A snapshot of the context, without functions.
       seen = JSON.parse(JSON.stringify({ ...context, signal: undefined }));
       context.stage.name = 'other';
       Object.assign(context.promotion!, { stage: 'other' });
@@ -132,7 +132,7 @@ describe('a runner', () => {
     });
   });
 
-  it('is told what the stage asks for and keeps, and has all that it works with', async () => {
+  it('receives the complete step context', async () => {
     let seen: StepContext<unknown> | undefined;
     const look = bench.runner('look', context => {
       seen = context;
@@ -200,7 +200,7 @@ describe('a runner', () => {
     });
   });
 
-  it('works in a directory of its own, which is gone at the end', async () => {
+  it('gets a private working directory that is removed afterwards', async () => {
     let workDir = '';
     let mode = 0;
     const host = bench.host([{ uses: 'look' }], {
@@ -218,7 +218,7 @@ describe('a runner', () => {
     expect(existsSync(workDir)).toBe(false);
   });
 
-  it('is stopped when its time is over', async () => {
+  it('is aborted on timeout', async () => {
     let reason: unknown;
     const host = bench.host([{ uses: 'slow', retry: { timeout: 30 } }], {
       runners: [
@@ -238,7 +238,7 @@ describe('a runner', () => {
     });
   });
 
-  it('is given up when its time is over and it does not stop', async () => {
+  it('is abandoned if it ignores the timeout', async () => {
     const host = bench.host(
       [{ uses: 'deaf', retry: { timeout: 20 } }, { uses: 'succeed' }],
       { runners: [bench.runner('deaf', () => new Promise(() => {}))] },
@@ -247,7 +247,7 @@ describe('a runner', () => {
     expect(host.states).toBe('Errored Skipped');
   });
 
-  it('is handed the trace of its attempt, or of the promotion', async () => {
+  it('receives the trace of its attempt or promotion', async () => {
     const trace = { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` };
     const own = { traceparent: `00-${'a'.repeat(32)}-${'c'.repeat(16)}-01` };
     const seen: unknown[] = [];
@@ -268,7 +268,7 @@ describe('a runner', () => {
     expect(seen).toEqual([trace, own, undefined]);
   });
 
-  it('can make sure that it still holds the work, and writes its log', async () => {
+  it('can confirm the lease and write to its log', async () => {
     const asked: string[] = [];
     const host = bench.host([{ uses: 'careful' }], {
       host: {
@@ -291,7 +291,7 @@ describe('a runner', () => {
     ]);
   });
 
-  it('changes nothing outside any more once its time is over', async () => {
+  it('cannot cause side effects after its timeout', async () => {
     const asked: string[] = [];
     let refused: unknown;
     let answered = () => {};

@@ -38,7 +38,7 @@ const watches = (checks: HealthCheck[]) =>
 describe('conditions that a step reports', () => {
   const open = { type: 'PullRequestOpen', status: 'True', url };
 
-  it('are told while it runs, and before what it gave is stored', async () => {
+  it('are reported while it runs, before its result is stored', async () => {
     const host = bench.host([{ uses: 'review' }], {
       runners: [
         bench.runner('review', ({ attempt }) =>
@@ -63,7 +63,7 @@ describe('conditions that a step reports', () => {
     expect(states).toEqual(['Running', 'Running']);
   });
 
-  it('are told again by whoever goes on after a crash', async () => {
+  it('are reported again after a crash', async () => {
     const host = bench.host([{ uses: 'review' }], {
       runners: [
         bench.runner('review', () => ({
@@ -84,25 +84,25 @@ describe('conditions that a step reports', () => {
   });
 
   it.each<[string, unknown, string]>([
-    ['of no list', 'Healthy', 'expected array'],
+    ['if not a list', 'Healthy', 'expected array'],
     ['without a status', [{ type: 'Healthy' }], '0.status'],
-    ['of a type that is none', [{ type: '!', status: 'True' }], '0.type'],
+    ['with an invalid type', [{ type: '!', status: 'True' }], '0.type'],
     [
-      'that only promotions report',
+      'with a reserved type',
       [{ type: 'Verified', status: 'True' }],
-      '0.type: is reported by Promotions itself',
+      '0.type: is reserved for Promotions',
     ],
     [
-      'with an address that is none',
+      'with an invalid URL',
       [{ type: 'A', status: 'True', url: 'ftp://example.com/x' }],
       '0.url',
     ],
     [
-      'that are too many',
+      'if there are too many',
       Array.from({ length: 51 }, (_, i) => ({ type: `A${i}`, status: 'True' })),
       'Too big',
     ],
-  ])('are an error %s', async (_name, conditions, message) => {
+  ])('are rejected %s', async (_name, conditions, message) => {
     const host = bench.host([{ uses: 'odd' }], {
       runners: [
         bench.runner('odd', () => ({ status: 'Succeeded', conditions })),
@@ -110,13 +110,13 @@ describe('conditions that a step reports', () => {
     });
     expect(await host.advance()).toEqual({ phase: 'Errored' });
     expect(host.step('odd')?.message).toContain(
-      "The conditions that 'odd' reports are wrong",
+      "'odd' reported invalid conditions",
     );
     expect(host.step('odd')?.message).toContain(message);
     expect(host.reported).toEqual([]);
   });
 
-  it('hold no secrets', async () => {
+  it('have secrets masked', async () => {
     const host = bench.host(
       [{ uses: 'leak', with: { token: '${{ secrets.token }}' } }],
       {
@@ -141,7 +141,7 @@ describe('conditions that a step reports', () => {
   });
 });
 
-describe('health checks that a step asks for', () => {
+describe('health checks that a step registers', () => {
   const asking = (
     healthChecks: unknown,
     options: { status?: string; continueOnError?: boolean } = {},
@@ -156,7 +156,7 @@ describe('health checks that a step asks for', () => {
       ],
     });
 
-  it('are kept with it as they are watched, and handed on when all has succeeded', async () => {
+  it('are stored with defaults and watched after success', async () => {
     const host = asking([CHECK, { ...CHECK, target: 'eu', every: 5_000 }]);
     expect(await host.advance()).toEqual({ phase: 'Succeeded' });
     const kept = [WATCH, { ...WATCH, target: 'eu', every: 5_000 }];
@@ -164,7 +164,7 @@ describe('health checks that a step asks for', () => {
     expect(host.watched).toEqual(kept);
   });
 
-  it('count in one way where several steps ask for the same condition', async () => {
+  it('use the last one if several steps register the same condition', async () => {
     const runner = (uses: string, check: HealthCheck) =>
       bench.runner(uses, () => ({
         status: 'Succeeded',
@@ -181,7 +181,7 @@ describe('health checks that a step asks for', () => {
     expect(host.watched).toEqual([{ ...WATCH, config: { url: `${url}/b` } }]);
   });
 
-  it('are nothing of a step that has not succeeded', async () => {
+  it('are ignored unless the step succeeded', async () => {
     const host = asking([CHECK], { status: 'Skipped' });
     await host.advance();
     expect(host.step('ask')?.healthChecks).toBeUndefined();
@@ -189,41 +189,42 @@ describe('health checks that a step asks for', () => {
   });
 
   it.each<[string, unknown, string]>([
-    ['of a source that there is not', [{ ...CHECK, uses: 'nope' }], 'nope'],
-    ['that its source does not take', [{ ...CHECK, with: {} }], 'url: '],
+    ['with an unknown source', [{ ...CHECK, uses: 'nope' }], 'nope'],
+    ['with an invalid configuration', [{ ...CHECK, with: {} }], 'url: '],
     [
-      'of an address that is not granted',
+      'with a URL that is not granted',
       [{ ...CHECK, with: { url: 'https://elsewhere.test' } }],
       'No grant for https://elsewhere.test.',
     ],
     [
-      'of a target that there is not',
+      'with an unknown target',
       [{ ...CHECK, target: 'mars' }],
       'no target mars',
     ],
     [
-      'of a condition that promotions report',
+      'with a reserved type',
       [{ ...CHECK, type: 'Deployed' }],
-      'is reported by Promotions itself',
+      'is reserved for Promotions',
     ],
     ['without a type', [{ uses: 'http' }], '0.type'],
     [
-      'whose answers are over before the next one',
+      'with a ttl shorter than the interval',
       [{ ...CHECK, every: 60_000, ttl: 10_000 }],
       'must be at least as long as every',
     ],
-    ['that are no JSON', [{ ...CHECK, with: { url: () => 1 } }], 'not JSON'],
-  ])(
-    'are an error %s, which is not tried again',
-    async (_n, checks, message) => {
-      const host = asking(checks);
-      expect(await host.advance()).toEqual({ phase: 'Errored' });
-      expect(host.step('ask')).toMatchObject({ attempts: 1 });
-      expect(host.step('ask')?.message).toContain(message);
-    },
-  );
+    [
+      'with a non-JSON value',
+      [{ ...CHECK, with: { url: () => 1 } }],
+      'not JSON',
+    ],
+  ])('are rejected without a retry %s', async (_n, checks, message) => {
+    const host = asking(checks);
+    expect(await host.advance()).toEqual({ phase: 'Errored' });
+    expect(host.step('ask')).toMatchObject({ attempts: 1 });
+    expect(host.step('ask')?.message).toContain(message);
+  });
 
-  it('are an error where they hold a secret, which would be stored', async () => {
+  it('are rejected if they contain a secret', async () => {
     const host = bench.host(
       [{ uses: 'ask', with: { token: '${{ secrets.token }}' } }],
       {
@@ -246,7 +247,7 @@ describe('health checks that a step asks for', () => {
     );
     expect(await host.advance()).toEqual({ phase: 'Errored' });
     expect(host.step('ask')?.message).toContain(
-      'they hold a secret, which is never stored',
+      'they contain a secret, which cannot be stored',
     );
     expect(JSON.stringify(host.steps)).not.toContain('very-secret');
   });

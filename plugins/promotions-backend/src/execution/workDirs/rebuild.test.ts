@@ -36,7 +36,7 @@ function hostFor(runners: StepRunner[], base = directory.resolve('base')) {
 }
 
 describe('the working directory', () => {
-  it('is built anew for an attempt after one that failed in it', async () => {
+  it('is rebuilt after a failed attempt', async () => {
     const seen: string[][] = [];
     const messy = runnerOf(
       'messy',
@@ -56,10 +56,10 @@ describe('the working directory', () => {
   });
 
   it.each([
-    ['just before it', 'before'],
+    ['just before it ran', 'before'],
     ['while it ran', 'within'],
   ])(
-    'is built anew for a step that failed because it was taken away %s',
+    'is rebuilt for a step that failed because it was removed %s',
     async (_, when) => {
       const seen: string[][] = [];
       const takeAway = () =>
@@ -69,7 +69,7 @@ describe('the working directory', () => {
           if (when === 'within') {
             takeAway();
           }
-          throw new TerminalError('There is no file a.');
+          throw new TerminalError('File a not found.');
         }
         seen.push(readdirSync(workDir));
         return { status: 'Succeeded' };
@@ -93,7 +93,7 @@ describe('the working directory', () => {
     },
   );
 
-  it('is built from what was stored where another machine went on meanwhile', async () => {
+  it('is rebuilt after another replica continued the work', async () => {
     const bases = [directory.resolve('here'), directory.resolve('there')];
     let content: string[] = [];
     const waits = runnerOf('wait', ({ attempt, workDir }) => {
@@ -162,12 +162,12 @@ describe('the working directory', () => {
   };
   const succeed = runnerOf('succeed', () => ({ status: 'Succeeded' }));
 
-  it('is tried several times, without the step counting a failure', async () => {
+  it('retries a failed rebuild without counting a step failure', async () => {
     const host = await lostBefore(
       succeed,
       clone(tries => {
         if (tries < 3) {
-          throw new Error('The server does not answer.');
+          throw new Error('The server does not respond.');
         }
         return { status: 'Succeeded', output: { commit: 'other' } };
       }),
@@ -177,14 +177,14 @@ describe('the working directory', () => {
       attempts: 1,
       consecutiveErrors: 0,
     });
-    // What a replay returns is not recorded.
+    // The output of a replay is not stored.
     expect(host.step('clone')).toMatchObject({
       attempts: 1,
       output: { commit: 'abc' },
     });
   });
 
-  it('counts as a failure of the step when it cannot be built', async () => {
+  it('counts a failed rebuild as a step failure', async () => {
     const host = await lostBefore(
       succeed,
       clone(() => ({ status: 'Failed', message: 'No such branch.' })),
@@ -195,13 +195,13 @@ describe('the working directory', () => {
       attempts: 0,
       consecutiveErrors: 1,
       message:
-        "The working directory could not be built: replaying step 'clone' gave Failed: No such branch.",
+        "Failed to build the working directory: replaying step 'clone' returned Failed: No such branch.",
     });
     expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });
     expect(host.step('clone')?.state).toBe('Succeeded');
   });
 
-  it('is given up at once when trying again cannot help', async () => {
+  it('does not retry after a terminal error', async () => {
     let replays = 0;
     const host = await lostBefore(
       succeed,
@@ -215,24 +215,26 @@ describe('the working directory', () => {
     expect(host.step('succeed')?.message).toContain('not granted any more');
   });
 
-  it('counts as a failure of the step when the disk refuses it', async () => {
+  it('counts a file system error as a step failure', async () => {
     directory.setContent({ base: 'a file' });
     const host = hostFor([succeed]);
     expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });
     expect(host.step('succeed')?.message).toContain(
-      'The working directory could not be built',
+      'Failed to build the working directory',
     );
   });
 });
 
 describe('WorkDir', () => {
-  it('has no other name than the promotion', () => {
-    expect(() => new WorkDir('/base', '../x')).toThrow('cannot be the name');
+  it('rejects a name that is not an ID', () => {
+    expect(() => new WorkDir('/base', '../x')).toThrow(
+      'Invalid directory name',
+    );
   });
 });
 
 describe('sweepWorkDirs', () => {
-  it('removes what promotions have left that do not run, and nothing else', async () => {
+  it('removes only the directories of finished promotions', async () => {
     const ended = '01JH8QZ000000000000000000A';
     const running = '01JH8QZ000000000000000000B';
     directory.setContent({

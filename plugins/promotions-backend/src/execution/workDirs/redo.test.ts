@@ -7,7 +7,7 @@ import { StepSpec } from '../worker/__testUtils__/work';
 const bench = new Bench(createMockDirectory());
 beforeEach(() => bench.clear());
 
-/** Everybody works on this; a push is lost where it has moved since the clone. */
+/** A shared branch. A push is rejected if it has moved since the clone. */
 class Branch {
   state = 1;
   pushed: string[] = [];
@@ -65,7 +65,7 @@ const STEPS: StepSpec[] = [
   { uses: 'push' },
 ];
 
-describe('steps that found something which is no longer so', () => {
+describe('steps with outdated results', () => {
   function lostTwice(steps = STEPS) {
     const branch = new Branch();
     const host = bench.host(steps, { runners: branch.runners });
@@ -80,7 +80,7 @@ describe('steps that found something which is no longer so', () => {
     return { branch, host };
   }
 
-  it('are done anew, and later steps read what they put out then', async () => {
+  it('are rerun, and later steps see their new outputs', async () => {
     const { branch, host } = lostTwice();
     expect(await host.untilItEnds()).toEqual({ phase: 'Succeeded' });
     expect(branch.pushed).toEqual(['state 3\nafter state 3\n']);
@@ -88,24 +88,24 @@ describe('steps that found something which is no longer so', () => {
       attempts: 3,
       output: { state: 3 },
     });
-    // What may have changed something elsewhere is done once.
+    // Steps with external side effects run only once.
     expect(bench.ran.filter(id => id === 'tell')).toHaveLength(1);
     expect(bench.ran.filter(id => id === 'succeed')).toHaveLength(1);
   });
 
-  it('say so in their logs, in one line each', async () => {
+  it('log one line for each rerun', async () => {
     const { host } = lostTwice();
     await host.untilItEnds();
     const lines = host.log.map(({ step, message }) => `${step} ${message}`);
     expect(lines.filter(line => line.includes('at 2'))).toEqual([
       '5 The branch is at 2.',
-      "1 It runs again for step 'push': The branch is at 2.",
-      "2 It runs again for step 'push': The branch is at 2.",
-      "4 It runs again for step 'push': The branch is at 2.",
+      "1 Rerunning for step 'push': The branch is at 2.",
+      "2 Rerunning for step 'push': The branch is at 2.",
+      "4 Rerunning for step 'push': The branch is at 2.",
     ]);
   });
 
-  it('are done anew once more, and nothing else, wherever the process ends', async () => {
+  it('are rerun correctly after a crash at any write', async () => {
     const { host: whole } = lostTwice();
     await whole.untilItEnds();
     for (let last = 1; last <= whole.writes; last++) {
@@ -133,7 +133,7 @@ describe('steps that found something which is no longer so', () => {
     }
   });
 
-  it('do not prolong the time of the step that asks for it', async () => {
+  it('do not extend the timeout of the requesting step', async () => {
     const branch = new Branch();
     const steps = STEPS.map(step =>
       step.uses === 'push' ? { ...step, retry: { timeout: 7_000 } } : step,
@@ -149,7 +149,7 @@ describe('steps that found something which is no longer so', () => {
     expect(host.step('push')?.attempts).toBe(4);
   });
 
-  it('that fail then keep the step from being started on half of the work', async () => {
+  it('skip the requesting step if a rerun fails', async () => {
     const branch = new Branch();
     const edit = bench.runner('edit', ({ attempt }) => {
       branch.state += 1;
@@ -163,7 +163,7 @@ describe('steps that found something which is no longer so', () => {
     expect(branch.pushed).toEqual([]);
   });
 
-  it('must be there', async () => {
+  it('must exist', async () => {
     const host = bench.host([{ uses: 'ask' }], {
       runners: [
         bench.runner('ask', () => ({
@@ -174,6 +174,6 @@ describe('steps that found something which is no longer so', () => {
       ],
     });
     expect(await host.untilItEnds()).toEqual({ phase: 'Errored' });
-    expect(host.step('ask')?.message).toContain("none with the key 'ask'");
+    expect(host.step('ask')?.message).toContain("no step has the key 'ask'");
   });
 });

@@ -24,7 +24,7 @@ import { runnerOf, stageWith } from './__testUtils__/work';
 import { StepWorkerOptions } from './StepWorker';
 
 const STAGES = ['one', 'two', 'three', 'four', 'five'];
-/** Short enough to wait for; long enough to be kept on a busy machine. */
+/** Short enough to wait for, but long enough to renew on a busy machine. */
 const SHORT_LEASE_MS = 3_000;
 
 const directory = createMockDirectory();
@@ -71,7 +71,7 @@ async function ended(
   });
 }
 
-/** A step that goes on until it is told to stop; later attempts succeed. */
+/** A step that runs until it is aborted. Later attempts succeed. */
 function slow(started: (context: StepContext<unknown>) => void): StepRunner {
   return runnerOf('slow', async context => {
     started(context);
@@ -88,7 +88,7 @@ describeEachDatabase('a worker', databases => {
   let setup: Setup;
   afterEach(() => setup?.stop());
 
-  it('runs a promotion that has started, whose freight is then current', async () => {
+  it('runs a started promotion and makes its freight current', async () => {
     let told: StepContext<unknown> | undefined;
     setup = await setUp(databases, [
       runnerOf('look', context => {
@@ -115,14 +115,14 @@ describeEachDatabase('a worker', databases => {
     expect(changes).toEqual([promotion.pipelineId, promotion.pipelineId]);
   });
 
-  it('finds promotions that nobody told it about', async () => {
+  it('finds promotions without being notified', async () => {
     setup = await setUp(databases, [succeed]);
     const promotion = await setup.promote();
     setup.worker();
     expect((await ended(setup, promotion)).promotion.phase).toBe('Succeeded');
   });
 
-  it('is one of several that share the work', async () => {
+  it('shares the work with other workers', async () => {
     const attempts: string[] = [];
     setup = await setUp(databases, [
       runnerOf('count', async ({ promotion }) => {
@@ -140,7 +140,7 @@ describeEachDatabase('a worker', databases => {
     expect(attempts.sort()).toEqual(promotions.map(p => p.id).sort());
   });
 
-  it('runs no more at once than it may', async () => {
+  it('respects the concurrency limit', async () => {
     let running = 0;
     let most = 0;
     setup = await setUp(databases, [
@@ -164,7 +164,7 @@ describeEachDatabase('a worker', databases => {
     expect(most).toBe(2);
   });
 
-  it('aborts the step under way at once when it is told', async () => {
+  it('aborts a running step immediately', async () => {
     let started = () => {};
     const running = new Promise<void>(resolve => {
       started = resolve;
@@ -176,7 +176,7 @@ describeEachDatabase('a worker', databases => {
     const before = Date.now();
     await setup.engine.abortPromotion(promotion.id, ADA);
     const { promotion: after, steps } = await ended(setup, promotion);
-    // Sooner than it would learn of it by extending its lease.
+    // Sooner than the next lease renewal would notice.
     expect(Date.now() - before).toBeLessThan(15_000);
     expect(after).toMatchObject({
       phase: 'Aborted',
@@ -186,7 +186,7 @@ describeEachDatabase('a worker', databases => {
     expect(await setup.current()).toEqual([]);
   });
 
-  it('aborts a promotion that waits', async () => {
+  it('aborts a waiting promotion', async () => {
     setup = await setUp(databases, [
       runnerOf('wait', () => ({ status: 'Running', retryAfterMs: 3_600_000 })),
     ]);
@@ -200,7 +200,7 @@ describeEachDatabase('a worker', databases => {
     expect((await ended(setup, promotion)).promotion.phase).toBe('Aborted');
   });
 
-  it('gives back what it runs when it stops, for another one to go on', async () => {
+  it('releases its work on shutdown for another worker', async () => {
     let started = () => {};
     const running = new Promise<void>(resolve => {
       started = resolve;
@@ -210,7 +210,7 @@ describeEachDatabase('a worker', databases => {
     const promotion = await setup.promote();
     await running;
     await first.stop();
-    // The lease would be held for another minute.
+    // Without the release, the lease would last another minute.
     setup.worker();
     const { promotion: after, steps } = await ended(setup, promotion);
     expect(after.phase).toBe('Succeeded');
@@ -224,7 +224,7 @@ describeEachDatabase('a worker', databases => {
     ]);
   });
 
-  it('lets the step under way end when it stops', async () => {
+  it('lets a running step finish on shutdown', async () => {
     let started = () => {};
     const running = new Promise<void>(resolve => {
       started = resolve;
@@ -248,11 +248,11 @@ describeEachDatabase('a worker', databases => {
     ]);
   });
 
-  it('goes on with the step of a worker that has gone silent', async () => {
+  it('takes over the step of an unresponsive worker', async () => {
     setup = await setUp(databases, [succeed, slow(() => {})]);
     const promotion = await setup.promote();
     const ref = { kind: 'promotion' as const, id: promotion.id };
-    // As if it had been killed in the middle of the second step.
+    // Simulates a worker that was killed during the second step.
     const lease = await setup.store.claimWork(ref, 'dead', new Date(), 400);
     const at = new Date().toISOString();
     await setup.store.saveSteps(ref, lease!.fence, [
@@ -281,7 +281,7 @@ describeEachDatabase('a worker', databases => {
     ).rejects.toThrow('lease');
   });
 
-  it('writes steps that change nothing all at once', async () => {
+  it('batches the writes of pure steps', async () => {
     const pure = (uses: string) =>
       runnerOf(uses, () => ({ status: 'Succeeded' }), { pure: true });
     setup = await setUp(databases, ['a', 'b', 'c'].map(pure));
@@ -297,7 +297,7 @@ describeEachDatabase('a worker', databases => {
     expect(saveSteps).toHaveBeenCalledTimes(1);
   });
 
-  it('removes what promotions have left behind that ended elsewhere', async () => {
+  it('removes directories of promotions that ended elsewhere', async () => {
     setup = await setUp(databases, [succeed]);
     directory.setContent({ 'work/01JH8QZ000000000000000000A/file': '' });
     setup.worker({ workDirBase: directory.resolve('work') });
@@ -319,47 +319,41 @@ describeEachDatabase('a worker', databases => {
       return setup;
     }
 
-    it.concurrent(
-      'looks again when a step wants it, and holds nothing meanwhile',
-      async () => {
-        const asked: number[] = [];
-        const setup = await start([
-          runnerOf('ask', ({ attempt }) => {
-            asked.push(Date.now());
-            return attempt === 1
-              ? { status: 'Running', retryAfterMs: 1_000 }
-              : { status: 'Succeeded' };
-          }),
-        ]);
-        // Not by looking often.
-        setup.worker({ scanIntervalMs: 60_000 });
-        await ended(setup, await setup.promote());
-        expect(asked[1] - asked[0]).toBeGreaterThanOrEqual(1_000);
-        expect(asked[1] - asked[0]).toBeLessThan(30_000);
-      },
-    );
+    it.concurrent('polls a waiting step when it is due', async () => {
+      const asked: number[] = [];
+      const setup = await start([
+        runnerOf('ask', ({ attempt }) => {
+          asked.push(Date.now());
+          return attempt === 1
+            ? { status: 'Running', retryAfterMs: 1_000 }
+            : { status: 'Succeeded' };
+        }),
+      ]);
+      // Rule out the periodic scan.
+      setup.worker({ scanIntervalMs: 60_000 });
+      await ended(setup, await setup.promote());
+      expect(asked[1] - asked[0]).toBeGreaterThanOrEqual(1_000);
+      expect(asked[1] - asked[0]).toBeLessThan(30_000);
+    });
+
+    it.concurrent('renews its lease during a long step', async () => {
+      let attempts = 0;
+      const setup = await start([
+        runnerOf('long', async () => {
+          attempts += 1;
+          await sleep(SHORT_LEASE_MS + 500);
+          return { status: 'Succeeded' };
+        }),
+      ]);
+      setup.worker({ leaseMs: SHORT_LEASE_MS });
+      setup.worker({ leaseMs: SHORT_LEASE_MS });
+      const { promotion } = await ended(setup, await setup.promote());
+      expect(promotion.phase).toBe('Succeeded');
+      expect(attempts).toBe(1);
+    });
 
     it.concurrent(
-      'keeps its lease while a step takes longer than that',
-      async () => {
-        let attempts = 0;
-        const setup = await start([
-          runnerOf('long', async () => {
-            attempts += 1;
-            await sleep(SHORT_LEASE_MS + 500);
-            return { status: 'Succeeded' };
-          }),
-        ]);
-        setup.worker({ leaseMs: SHORT_LEASE_MS });
-        setup.worker({ leaseMs: SHORT_LEASE_MS });
-        const { promotion } = await ended(setup, await setup.promote());
-        expect(promotion.phase).toBe('Succeeded');
-        expect(attempts).toBe(1);
-      },
-    );
-
-    it.concurrent(
-      'stops before anything else happens when the store does not answer',
+      'stops the step before a takeover if the database does not respond',
       async () => {
         const events: string[] = [];
         const setup = await start([
@@ -367,7 +361,7 @@ describeEachDatabase('a worker', databases => {
             events.push(`start ${attempt}`);
             if (attempt === 1) {
               await sleep(60_000, undefined, { signal }).catch(() =>
-                events.push('told to stop'),
+                events.push('signal aborted'),
               );
             }
             return { status: 'Succeeded' };
@@ -381,28 +375,28 @@ describeEachDatabase('a worker', databases => {
         const cutOff: StepWorkerOptions['store'] = Object.create(store, {
           extendLease: { value: () => new Promise(() => {}) },
         });
-        // Once only: who is woken in between asks the store before it goes on.
+        // Scan only once, so that this worker does not claim the work again.
         setup.worker({
           store: cutOff,
           leaseMs: SHORT_LEASE_MS,
           scanIntervalMs: 60_000,
         });
         const promotion = await setup.promote();
-        await until(() => events.includes('told to stop'));
+        await until(() => events.includes('signal aborted'));
         setup.worker();
         expect((await ended(setup, promotion)).promotion.phase).toBe(
           'Succeeded',
         );
         expect(events).toEqual([
           'start 1',
-          'told to stop',
+          'signal aborted',
           'start 2',
           'next 1',
         ]);
       },
     );
 
-    it.concurrent('tries again when the store has failed', async () => {
+    it.concurrent('retries after a database failure', async () => {
       const setup = await start([succeed]);
       let failures = 2;
       const { store } = setup;
@@ -413,7 +407,7 @@ describeEachDatabase('a worker', databases => {
             value: async (...args: Parameters<typeof store.saveSteps>) => {
               failures -= 1;
               if (failures >= 0) {
-                throw new Error('The database is away.');
+                throw new Error('The database is unavailable.');
               }
               return store.saveSteps(...args);
             },
@@ -426,7 +420,7 @@ describeEachDatabase('a worker', databases => {
     });
 
     it.concurrent(
-      'does nothing twice because the store was away when it was done',
+      'does not repeat a step if storing its result fails once',
       async () => {
         let done = 0;
         const setup = await start([
@@ -444,7 +438,7 @@ describeEachDatabase('a worker', databases => {
           return () => {
             if (away) {
               away = false;
-              throw new Error('The database is away.');
+              throw new Error('The database is unavailable.');
             }
           };
         };

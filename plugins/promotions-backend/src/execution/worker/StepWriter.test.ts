@@ -10,7 +10,7 @@ const step = (index: number, state: StepRecord['state']): StepRecord => ({
   consecutiveErrors: 0,
 });
 
-describe('the steps of one look', () => {
+describe('StepWriter', () => {
   afterEach(() => jest.useRealTimers());
 
   function setUp() {
@@ -19,14 +19,14 @@ describe('the steps of one look', () => {
     const writer = new StepWriter(async steps => {
       if (failures > 0) {
         failures -= 1;
-        throw new Error('The database is away.');
+        throw new Error('The database is unavailable.');
       }
       stored.push(steps.map(({ id, state }) => `${id} ${state}`).join(', '));
     });
     return { stored, writer, failOnce: () => (failures = 1) };
   }
 
-  it('are stored together, each as it was last, before anything has an effect', async () => {
+  it('batches the latest state of deferred steps with the next write', async () => {
     const { stored, writer } = setUp();
     await writer.save([step(0, 'Running')], true);
     await writer.save([step(0, 'Succeeded')], true);
@@ -37,7 +37,7 @@ describe('the steps of one look', () => {
     expect(stored).toHaveLength(1);
   });
 
-  it('are seen soon where one takes long', async () => {
+  it('flushes a deferred step after 500 ms', async () => {
     jest.useFakeTimers();
     const { stored, writer } = setUp();
     await writer.save([step(0, 'Running')], true);
@@ -45,11 +45,13 @@ describe('the steps of one look', () => {
     expect(stored).toEqual(['step-0 Running']);
   });
 
-  it('are kept until they are stored', async () => {
+  it('keeps steps after a failed write', async () => {
     const { stored, writer, failOnce } = setUp();
     await writer.save([step(0, 'Succeeded')], true);
     failOnce();
-    await expect(writer.save([step(1, 'Running')])).rejects.toThrow('away');
+    await expect(writer.save([step(1, 'Running')])).rejects.toThrow(
+      'unavailable',
+    );
     await writer.flush();
     expect(stored).toEqual(['step-0 Succeeded, step-1 Running']);
   });

@@ -20,42 +20,42 @@ describe('a promotion', () => {
       ['a', 'b'],
     ],
     [
-      'skips what its condition excludes',
+      'skips a step whose condition is false',
       [{ uses: 'error', if: 'false' }, { uses: 'succeed' }],
       'Succeeded',
       'Skipped Succeeded',
       ['succeed'],
     ],
     [
-      'skips what comes after a failure',
+      'skips the steps after a failure',
       [{ uses: 'fail' }, { uses: 'succeed' }],
       'Failed',
       'Failed Skipped',
       ['fail'],
     ],
     [
-      'runs what always runs, and has failed all the same',
+      'runs always() steps after an error, and still errors',
       [{ uses: 'panic' }, { uses: 'succeed', if: 'always()' }],
       'Errored',
       'Errored Succeeded',
       ['panic', 'succeed'],
     ],
     [
-      'passes over what may fail',
+      'continues after an error with continueOnError',
       [{ uses: 'error', continueOnError: true }, { uses: 'succeed' }],
       'Succeeded',
       'Errored Succeeded',
       ['error', 'succeed'],
     ],
     [
-      'is in error when a kind of step does not exist',
+      'errors on an unknown step',
       [{ uses: 'no-such-kind' }],
       'Errored',
       'Errored',
       [],
     ],
     [
-      'is in error when a condition is no boolean',
+      'errors if a condition is not a boolean',
       [{ uses: 'succeed', if: '"yes"' }],
       'Errored',
       'Errored',
@@ -69,7 +69,7 @@ describe('a promotion', () => {
     expect(bench.ran).toEqual(expectedRuns);
   });
 
-  it('says in one sentence why it failed', async () => {
+  it('reports the step that failed', async () => {
     const host = bench.host([
       { uses: 'error', continueOnError: true },
       { uses: 'fail', id: 'check' },
@@ -82,14 +82,14 @@ describe('a promotion', () => {
     });
   });
 
-  it('does not name the only step of a task, which is named itself', async () => {
+  it('omits the step name for a task with one step', async () => {
     const host = bench.host([{ uses: 'fail' }]);
     host.work.ref = { kind: 'task', id: 'smoke' };
     await host.advance();
     expect(host.finished?.message).toBe('It did not work.');
   });
 
-  it('stores the start of an attempt before its runner is asked', async () => {
+  it('stores the start of an attempt before calling its runner', async () => {
     let stored = '';
     const host = bench.host([{ uses: 'look' }], {
       runners: [
@@ -123,7 +123,7 @@ describe('a promotion', () => {
 });
 
 describe('a step that waits', () => {
-  it('is asked again when it wants to be', async () => {
+  it('is polled again after retryAfterMs', async () => {
     const host = bench.host([{ uses: 'running' }]);
     expect(await host.advance()).toEqual({
       phase: 'Running',
@@ -137,7 +137,7 @@ describe('a step that waits', () => {
     });
   });
 
-  it('is in error when its time is over, without being asked again', async () => {
+  it('errors on timeout without another poll', async () => {
     const host = bench.host([{ uses: 'running', retry: { timeout: 60_000 } }]);
     await host.advance();
     host.time += 60_000;

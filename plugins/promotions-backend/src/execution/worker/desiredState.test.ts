@@ -31,7 +31,7 @@ describe('the desired state after a promotion that did not succeed', () => {
     ],
     ['a failed request', [{ uses: 'http', ...failed }], 'Unknown'],
     [
-      'a refused approval',
+      'a rejected approval',
       [{ uses: 'wait-for-approval', ...failed }],
       undefined,
     ],

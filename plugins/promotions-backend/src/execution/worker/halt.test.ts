@@ -24,7 +24,7 @@ describe('aborting', () => {
     ],
     ['a step that fails', () => ({ status: 'Failed' }), 'Aborted Aborted'],
     [
-      'a step that succeeds all the same',
+      'a step that succeeds anyway',
       () => ({ status: 'Succeeded' }),
       'Succeeded Aborted',
     ],
@@ -62,7 +62,7 @@ describe('aborting', () => {
     expect(host.states).toBe('Succeeded Aborted');
   });
 
-  it('ends a promotion that waits', async () => {
+  it('ends a waiting promotion', async () => {
     const host = bench.host([{ uses: 'running' }]);
     await host.advance();
     Object.assign(host.work, {
@@ -90,7 +90,7 @@ describe('a worker that has to stop', () => {
       return { status: 'Succeeded' };
     });
 
-  it('leaves the step to the next one, which counts no failure', async () => {
+  it('leaves the step to the next worker without counting a failure', async () => {
     const host: MemoryHost = bench.host(
       [{ uses: 'slow' }, { uses: 'succeed' }],
       {
@@ -129,7 +129,7 @@ describe('a worker that has to stop', () => {
     expect(host.states).toBe('Succeeded Pending');
   });
 
-  it('does not give a step to others that goes on', async () => {
+  it('does not release a step that keeps running', async () => {
     const host: MemoryHost = bench.host([{ uses: 'deaf' }], {
       runners: [
         bench.runner('deaf', () => {
@@ -141,7 +141,7 @@ describe('a worker that has to stop', () => {
     await expect(host.advance()).rejects.toThrow("Step 'deaf' did not stop");
   });
 
-  it('leaves a step that goes on to whoever holds the promotion now', async () => {
+  it('leaves a step that keeps running to the new lease owner', async () => {
     const host: MemoryHost = bench.host([{ uses: 'deaf' }], {
       runners: [
         bench.runner('deaf', () => {
@@ -165,14 +165,14 @@ describe('a worker that has to stop', () => {
     expect(bench.ran).toEqual(['slow']);
   });
 
-  it('starts no runner whose start it could not store', async () => {
+  it('does not call a runner if storing its start fails', async () => {
     const host = bench.host([
       { uses: 'succeed' },
       { uses: 'succeed', id: 'b' },
     ]);
     host.onWrite = write => {
       if (write === 3) {
-        throw new LeaseLostError('Somebody else has it.');
+        throw new LeaseLostError('Another worker owns it.');
       }
     };
     await expect(host.advance()).rejects.toThrow(LeaseLostError);

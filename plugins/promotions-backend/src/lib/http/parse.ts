@@ -59,7 +59,7 @@ export function parseAs<S extends z.ZodType>(
   const told = issues.slice(0, MAX_ISSUES).map(describe);
   const untold = issues.length - told.length;
   throw new InputError(
-    `Invalid request: ${told.join('; ')}${
+    `The request is not valid: ${told.join('; ')}${
       untold > 0 ? `; and ${untold} more` : ''
     }`,
   );

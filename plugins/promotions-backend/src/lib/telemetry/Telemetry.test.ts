@@ -29,9 +29,9 @@ const work = {
 
 const deps = { dependencies: [mockServices.rootConfig.factory({ data: {} })] };
 
-/** The services of a backend, over a real OpenTelemetry. */
+/** Backend services backed by a real OpenTelemetry SDK. */
 const SERVICES = {
-  'services of Backstage': async () => ({
+  'Backstage services': async () => ({
     tracing: await ServiceFactoryTester.from(
       tracingServiceFactory,
       deps,
@@ -41,233 +41,230 @@ const SERVICES = {
       deps,
     ).getSubject('promotions'),
   }),
-  'a Backstage without them': async () => ({
+  'the fallback services': async () => ({
     tracing: openTelemetry.tracing(),
     metrics: openTelemetry.metrics(),
   }),
 };
 
-describe.each(Object.entries(SERVICES))(
-  'what the backend tells, by %s',
-  (_, services) => {
-    const telemetry = async () => new Telemetry(await services());
-    const collector = new Collector();
-    const collected = () => collector.collected();
+describe.each(Object.entries(SERVICES))('Telemetry with %s', (_, services) => {
+  const telemetry = async () => new Telemetry(await services());
+  const collector = new Collector();
+  const collected = () => collector.collected();
 
-    function spanOf(name: string) {
-      const found = collector.spans().find(span => span.name === name);
-      if (!found) {
-        throw new Error(`There is no span ${name}`);
-      }
-      return found;
+  function spanOf(name: string) {
+    const found = collector.spans().find(span => span.name === name);
+    if (!found) {
+      throw new Error(`Span ${name} not found`);
     }
+    return found;
+  }
 
-    describe('where it is collected', () => {
-      beforeAll(() => collector.install());
-      beforeEach(() => collector.forgetSpans());
-      afterAll(() => collector.uninstall());
+  describe('with an exporter', () => {
+    beforeAll(() => collector.install());
+    beforeEach(() => collector.forgetSpans());
+    afterAll(() => collector.uninstall());
 
-      it('a promotion belongs to the trace of the request that asked for it', async () => {
-        const subject = await telemetry();
-        const request = trace.getTracer('test').startSpan('request');
+    it('adds a promotion to the trace of its request', async () => {
+      const subject = await telemetry();
+      const request = trace.getTracer('test').startSpan('request');
 
-        const found = await context.with(
-          trace.setSpan(context.active(), request),
-          () => subject.traceOf({ stage: 'prod', trigger: 'person' }, 'pipe'),
-        );
+      const found = await context.with(
+        trace.setSpan(context.active(), request),
+        () => subject.traceOf({ stage: 'prod', trigger: 'person' }, 'pipe'),
+      );
 
-        const { traceId, spanId } = request.spanContext();
-        expect(found).toEqual({ traceparent: `00-${traceId}-${spanId}-01` });
-        expect(collector.spans()).toEqual([]);
+      const { traceId, spanId } = request.spanContext();
+      expect(found).toEqual({ traceparent: `00-${traceId}-${spanId}-01` });
+      expect(collector.spans()).toEqual([]);
+    });
+
+    it('starts a new trace for an automatic promotion', async () => {
+      const subject = await telemetry();
+      const request = trace.getTracer('test').startSpan('request');
+
+      const found = await context.with(
+        trace.setSpan(context.active(), request),
+        () => subject.traceOf({ stage: 'prod', trigger: 'policy' }, 'pipe'),
+      );
+
+      const root = spanOf('promotions.promotion');
+      expect(root.parentSpanContext).toBeUndefined();
+      expect(root.attributes).toMatchObject({
+        'promotions.pipeline': 'pipe',
+        'promotions.stage': 'prod',
+        'promotions.trigger': 'policy',
       });
+      const { traceId, spanId } = root.spanContext();
+      expect(traceId).not.toBe(request.spanContext().traceId);
+      expect(found.traceparent).toBe(`00-${traceId}-${spanId}-01`);
+    });
 
-      it('a promotion of a policy has a trace of its own, whoever woke the pass', async () => {
-        const subject = await telemetry();
-        const request = trace.getTracer('test').startSpan('request');
+    it('records a step attempt as a span and propagates it', async () => {
+      const subject = await telemetry();
+      const traceparent = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
+      const plan = {
+        ...work.plan,
+        trace: { traceparent, tracestate: 'vendor=1' },
+      };
 
-        const found = await context.with(
-          trace.setSpan(context.active(), request),
-          () => subject.traceOf({ stage: 'prod', trigger: 'policy' }, 'pipe'),
-        );
+      const result = await subject.attempt(
+        { ...work, plan },
+        step,
+        async handed => ({ status: 'Succeeded', handed }),
+      );
 
-        const root = spanOf('promotions.promotion');
-        expect(root.parentSpanContext).toBeUndefined();
-        expect(root.attributes).toMatchObject({
-          'promotions.pipeline': 'pipe',
-          'promotions.stage': 'prod',
-          'promotions.trigger': 'policy',
-        });
-        const { traceId, spanId } = root.spanContext();
-        expect(traceId).not.toBe(request.spanContext().traceId);
-        expect(found.traceparent).toBe(`00-${traceId}-${spanId}-01`);
+      const span = spanOf('promotions.step git-clone');
+      expect(span.spanContext().traceId).toBe('a'.repeat(32));
+      expect(span.parentSpanContext?.spanId).toBe('b'.repeat(16));
+      expect(span.attributes).toMatchObject({
+        'promotions.promotion': 'p1',
+        'promotions.step': 'clone',
+        'promotions.step.attempt': 2,
+        'promotions.step.outcome': 'Succeeded',
       });
+      expect(result.handed).toEqual({
+        traceparent: `00-${'a'.repeat(32)}-${span.spanContext().spanId}-01`,
+        tracestate: 'vendor=1',
+      });
+    });
 
-      it('an attempt at a step is a span of that trace, and hands it on', async () => {
-        const subject = await telemetry();
-        const traceparent = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
-        const plan = {
-          ...work.plan,
-          trace: { traceparent, tracestate: 'vendor=1' },
+    it('times a failed attempt and records the error on its span', async () => {
+      const subject = await telemetry();
+      await collected();
+
+      await expect(
+        subject.attempt(work, step, async () => {
+          throw new Error('No way through.');
+        }),
+      ).rejects.toThrow('No way through.');
+
+      expect(spanOf('promotions.step git-clone').status).toMatchObject({
+        message: 'No way through.',
+      });
+      expect((await collected()).get('promotions.step.duration')).toEqual([
+        { attributes: { uses: 'git-clone', outcome: 'Errored' }, value: 1 },
+      ]);
+    });
+
+    it('starts a new trace for an invalid trace context', async () => {
+      const subject = await telemetry();
+      const plan = { ...work.plan, trace: { traceparent: 'nonsense' } };
+
+      await subject.attempt({ ...work, plan }, step, async () => ({
+        status: 'Failed',
+      }));
+
+      const span = spanOf('promotions.step git-clone');
+      expect(span.parentSpanContext).toBeUndefined();
+      expect(span.status.code).toBe(2);
+    });
+
+    it('records counts and durations', async () => {
+      const subject = await telemetry();
+      await collected();
+
+      subject.count('ended', { phase: 'Failed' });
+      subject.count('ended', { phase: 'Failed' }, 2);
+      subject.count('events', { outcome: 'settled' }, 0);
+      await subject.timed(
+        'pass',
+        async () => {},
+        () => ({ result: 'ok' }),
+      );
+
+      const found = await collected();
+      expect(found.get('promotions.ended')).toEqual([
+        { attributes: { phase: 'Failed' }, value: 3 },
+      ]);
+      expect(found.get('promotions.pass.duration')).toEqual([
+        { attributes: { result: 'ok' }, value: 1 },
+      ]);
+      expect(found.has('promotions.events')).toBe(false);
+    });
+
+    it('reports queue gauges on collection', async () => {
+      const subject = await telemetry();
+      let read = 0;
+      subject.watchQueues(async () => {
+        read++;
+        return {
+          status: 'ok',
+          at: '2026-11-21T00:00:00.000Z',
+          queues: [{ name: 'outbox', waiting: 3, lagMs: 1_500 }],
         };
-
-        const result = await subject.attempt(
-          { ...work, plan },
-          step,
-          async handed => ({ status: 'Succeeded', handed }),
-        );
-
-        const span = spanOf('promotions.step git-clone');
-        expect(span.spanContext().traceId).toBe('a'.repeat(32));
-        expect(span.parentSpanContext?.spanId).toBe('b'.repeat(16));
-        expect(span.attributes).toMatchObject({
-          'promotions.promotion': 'p1',
-          'promotions.step': 'clone',
-          'promotions.step.attempt': 2,
-          'promotions.step.outcome': 'Succeeded',
-        });
-        expect(result.handed).toEqual({
-          traceparent: `00-${'a'.repeat(32)}-${span.spanContext().spanId}-01`,
-          tracestate: 'vendor=1',
-        });
       });
+      expect(read).toBe(0);
 
-      it('an attempt that throws is measured, and its span tells the error', async () => {
-        const subject = await telemetry();
-        await collected();
+      const found = await collected();
+      const attributes = { queue: 'outbox' };
+      expect(found.get('promotions.queue.age')).toEqual([
+        { attributes, value: 1.5 },
+      ]);
+      expect(found.get('promotions.queue.waiting')).toEqual([
+        { attributes, value: 3 },
+      ]);
+      expect(read).toBe(1);
+    });
 
-        await expect(
-          subject.attempt(work, step, async () => {
-            throw new Error('No way through.');
-          }),
-        ).rejects.toThrow('No way through.');
+    it('reports open promotions on collection', async () => {
+      const subject = await telemetry();
+      subject.watchPromotions(async () => ({ Pending: 2, Running: 0 }));
 
-        expect(spanOf('promotions.step git-clone').status).toMatchObject({
-          message: 'No way through.',
-        });
-        expect((await collected()).get('promotions.step.duration')).toEqual([
-          { attributes: { uses: 'git-clone', outcome: 'Errored' }, value: 1 },
-        ]);
-      });
+      expect((await collected()).get('promotions.open')).toEqual([
+        { attributes: { phase: 'Pending' }, value: 2 },
+        { attributes: { phase: 'Running' }, value: 0 },
+      ]);
+    });
 
-      it('what is no trace starts a new one', async () => {
-        const subject = await telemetry();
-        const plan = { ...work.plan, trace: { traceparent: 'nonsense' } };
-
-        await subject.attempt({ ...work, plan }, step, async () => ({
-          status: 'Failed',
-        }));
-
-        const span = spanOf('promotions.step git-clone');
-        expect(span.parentSpanContext).toBeUndefined();
-        expect(span.status.code).toBe(2);
-      });
-
-      it('counts, and measures how long things take', async () => {
-        const subject = await telemetry();
-        await collected();
-
-        subject.count('ended', { phase: 'Failed' });
-        subject.count('ended', { phase: 'Failed' }, 2);
-        subject.count('events', { outcome: 'settled' }, 0);
-        await subject.timed(
-          'pass',
-          async () => {},
-          () => ({ result: 'ok' }),
-        );
-
-        const found = await collected();
-        expect(found.get('promotions.ended')).toEqual([
-          { attributes: { phase: 'Failed' }, value: 3 },
-        ]);
-        expect(found.get('promotions.pass.duration')).toEqual([
-          { attributes: { result: 'ok' }, value: 1 },
-        ]);
-        expect(found.has('promotions.events')).toBe(false);
-      });
-
-      it('tells how old the queues are, when that is collected', async () => {
-        const subject = await telemetry();
-        let read = 0;
-        subject.watchQueues(async () => {
-          read++;
-          return {
-            status: 'ok',
-            at: '2026-11-21T00:00:00.000Z',
-            queues: [{ name: 'outbox', waiting: 3, lagMs: 1_500 }],
-          };
-        });
-        expect(read).toBe(0);
-
-        const found = await collected();
-        const attributes = { queue: 'outbox' };
-        expect(found.get('promotions.queue.age')).toEqual([
-          { attributes, value: 1.5 },
-        ]);
-        expect(found.get('promotions.queue.waiting')).toEqual([
-          { attributes, value: 3 },
-        ]);
-        expect(read).toBe(1);
-      });
-
-      it('tells how many promotions are under way, when that is collected', async () => {
-        const subject = await telemetry();
-        subject.watchPromotions(async () => ({ Pending: 2, Running: 0 }));
-
-        expect((await collected()).get('promotions.open')).toEqual([
-          { attributes: { phase: 'Pending' }, value: 2 },
-          { attributes: { phase: 'Running' }, value: 0 },
-        ]);
-      });
-
-      it('measures the probes of a source, and leaves the rest of it as it is', async () => {
-        const subject = await telemetry();
-        class Source {
-          uses = 'http';
-          #answers = [true, false];
-          description() {
-            return 'Asks.';
-          }
-          async probe() {
-            if (this.#answers.shift()) {
-              return [];
-            }
-            throw new Error('It does not answer.');
-          }
+    it('times the probes of a source and keeps its other members', async () => {
+      const subject = await telemetry();
+      class Source {
+        uses = 'http';
+        #answers = [true, false];
+        description() {
+          return 'Asks.';
         }
-        await collected();
-        const source = new Source() as unknown as ConditionSource & Source;
-        const wrapped = subject.measured(source);
+        async probe() {
+          if (this.#answers.shift()) {
+            return [];
+          }
+          throw new Error('It does not answer.');
+        }
+      }
+      await collected();
+      const source = new Source() as unknown as ConditionSource & Source;
+      const wrapped = subject.measured(source);
 
-        expect(wrapped.description()).toBe('Asks.');
-        await wrapped.probe({} as never);
-        await expect(wrapped.probe({} as never)).rejects.toThrow('not answer');
+      expect(wrapped.description()).toBe('Asks.');
+      await wrapped.probe({} as never);
+      await expect(wrapped.probe({} as never)).rejects.toThrow('not answer');
 
-        expect((await collected()).get('promotions.probe.duration')).toEqual([
-          { attributes: { uses: 'http', outcome: 'ok' }, value: 1 },
-          { attributes: { uses: 'http', outcome: 'error' }, value: 1 },
-        ]);
-      });
+      expect((await collected()).get('promotions.probe.duration')).toEqual([
+        { attributes: { uses: 'http', outcome: 'ok' }, value: 1 },
+        { attributes: { uses: 'http', outcome: 'error' }, value: 1 },
+      ]);
     });
+  });
 
-    describe('where nobody collects it', () => {
-      it('a promotion has a trace all the same, which its steps hand on', async () => {
-        const subject = await telemetry();
+  describe('without an exporter', () => {
+    it('still creates a trace and propagates it to steps', async () => {
+      const subject = await telemetry();
 
-        const found = await subject.traceOf(
-          { stage: 'prod', trigger: 'person' },
-          'pipe',
-        );
-        expect(found.traceparent).toMatch(/^00-[0-9a-f]{32}-[0-9a-f]{16}-00$/);
+      const found = await subject.traceOf(
+        { stage: 'prod', trigger: 'person' },
+        'pipe',
+      );
+      expect(found.traceparent).toMatch(/^00-[0-9a-f]{32}-[0-9a-f]{16}-00$/);
 
-        const plan = { ...work.plan, trace: found };
-        const handed = await subject.attempt(
-          { ...work, plan },
-          step,
-          async handedOn => handedOn,
-        );
-        expect(handed).toEqual(found);
-        expect(withinTrace(found, currentTrace)).toBeUndefined();
-      });
+      const plan = { ...work.plan, trace: found };
+      const handed = await subject.attempt(
+        { ...work, plan },
+        step,
+        async handedOn => handedOn,
+      );
+      expect(handed).toEqual(found);
+      expect(withinTrace(found, currentTrace)).toBeUndefined();
     });
-  },
-);
+  });
+});

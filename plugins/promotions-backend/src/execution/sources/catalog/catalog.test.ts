@@ -36,7 +36,7 @@ async function probe(config: object, entities?: Entity[]) {
       name: 'podinfo',
       entityRef: 'component:default/podinfo',
     },
-    // What is stored may be older than what the catalog has.
+    // The stored entity may be older than the catalog's.
     entity: { ...podinfo, spec: { lifecycle: 'experimental' } },
     logger: mockServices.logger.mock(),
     signal: AbortSignal.timeout(5_000),
@@ -44,8 +44,8 @@ async function probe(config: object, entities?: Entity[]) {
   });
 }
 
-describe('a condition that is read from the catalog', () => {
-  it('is the value of the field as the catalog has it now', async () => {
+describe('catalog condition source', () => {
+  it('reports the current value of the field', async () => {
     expect(await probe({ field: 'spec.lifecycle' })).toEqual({
       status: 'production',
       reason: 'Read',
@@ -88,7 +88,7 @@ describe('a condition that is read from the catalog', () => {
     ['spec.lifecycle.length'],
     ['metadata.constructor'],
     ['spec.toString'],
-  ])('says that there is no %s', async field => {
+  ])('reports %s as missing', async field => {
     const absent = {
       reason: 'NoSuchField',
       message: `component:default/podinfo has no ${field}.`,
@@ -104,7 +104,7 @@ describe('a condition that is read from the catalog', () => {
   });
 
   it.each(['system:default/shop', 'component:default/podinfo'])(
-    'reads no entity that is named, as %s is, be there a relation or not',
+    'rejects an explicit entity such as %s, related or not',
     async entity => {
       await expect(probe({ field: 'spec.status', entity })).rejects.toThrow(
         /Unrecognized key.*entity/s,
@@ -112,27 +112,27 @@ describe('a condition that is read from the catalog', () => {
     },
   );
 
-  it('knows nothing where the entity is gone', async () => {
+  it('throws if the entity does not exist', async () => {
     await expect(probe({ field: 'kind' }, [])).rejects.toThrow(
-      'The catalog has no component:default/podinfo.',
+      'Entity component:default/podinfo not found in the catalog.',
     );
   });
 
-  it('takes no value that is too long for a status', async () => {
+  it('rejects a value that is too long for a status', async () => {
     const long = { ...podinfo, spec: { text: 'x'.repeat(1_001) } };
     await expect(probe({ field: 'spec.text' }, [long])).rejects.toThrow(
-      'longer than 1000 characters',
+      'too long for a status (maximum 1000 characters)',
     );
   });
 
   it.each([
     [{}, /field/],
-    [{ field: '' }, /Write the field with dots/],
-    [{ field: 'relations' }, /Write the field with dots/],
-    [{ field: 'spec..x' }, /Write the field with dots/],
+    [{ field: '' }, /Use a dot-separated path/],
+    [{ field: 'relations' }, /Use a dot-separated path/],
+    [{ field: 'spec..x' }, /Use a dot-separated path/],
     [{ field: 'kind', equal: 'x' }, /equal/],
     [{ field: 'kind', in: [] }, /in/],
-  ])('is refused with %j', async (config, problem) => {
+  ])('rejects the configuration %j', async (config, problem) => {
     await expect(probe(config)).rejects.toThrow(problem);
   });
 });

@@ -37,12 +37,12 @@ async function probe(
   });
 }
 
-describe('a condition that is watched over http', () => {
-  it('is True while the address answers as expected', async () => {
+describe('http condition source', () => {
+  it('is True for an expected status', async () => {
     expect(await probe({}, { status: 204 })).toEqual({
       status: 'True',
       reason: 'AsExpected',
-      message: 'The check answered 204.',
+      message: 'The check returned 204.',
       url: `${server.url}/healthz`,
       response: { status: 204, headers: expect.anything(), body: '' },
     });
@@ -51,18 +51,17 @@ describe('a condition that is watched over http', () => {
     });
   });
 
-  it('is False while it answers otherwise', async () => {
+  it('is False for an unexpected status', async () => {
     expect(await probe({}, { status: 503 })).toEqual({
       status: 'False',
       reason: 'UnexpectedStatus',
-      message:
-        'The check answered 503 (Service Unavailable) instead of a success.',
+      message: 'The check returned 503 (Service Unavailable) instead of 2xx.',
       url: `${server.url}/healthz`,
       response: expect.objectContaining({ status: 503 }),
     });
   });
 
-  it('may depend on the body', async () => {
+  it('evaluates an expression over the body', async () => {
     const config = { expression: 'response.body.ready == true' };
     const body = (ready: boolean) => JSON.stringify({ ready });
     expect(await probe(config, { body: body(true) })).toMatchObject({
@@ -72,7 +71,7 @@ describe('a condition that is watched over http', () => {
       status: 'False',
       reason: 'ExpressionFalse',
       message:
-        'The check answered that "ready" is false. Expected: "ready" is true.',
+        'The check responded that "ready" is false. Expected: "ready" is true.',
     });
   });
 
@@ -84,19 +83,19 @@ describe('a condition that is watched over http', () => {
     expect(await running('1.9.0+4f2a9c1')).toMatchObject({
       status: 'False',
       message:
-        'The check answered that "version" is "1.9.0+4f2a9c1"; freight.version is "2.0.0-rc.1".',
+        'The check responded that "version" is "1.9.0+4f2a9c1"; freight.version is "2.0.0-rc.1".',
     });
     expect((await running('http://10.0.0.1/')).message).toBe(
-      'The check answered 200 (OK); freight.version is "2.0.0-rc.1".',
+      'The check responded with 200 (OK); freight.version is "2.0.0-rc.1".',
     );
   });
 
   it.each(['freight.verison == ""', 'secrets.token == ""'])(
-    'refuses the expression %s',
+    'rejects the expression %s',
     expression => expect(probe({ expression })).rejects.toThrow(/There is no/),
   );
 
-  it('makes sense of any status by an expression, unless one is expected', async () => {
+  it('lets the expression decide for any status unless expect is set', async () => {
     const config = { expression: 'response.status >= 500' };
     expect(await probe(config, { status: 503 })).toMatchObject({
       status: 'True',
@@ -106,7 +105,7 @@ describe('a condition that is watched over http', () => {
     ).toMatchObject({ status: 'False' });
   });
 
-  it('hands on what was answered, without what may let somebody in', async () => {
+  it('returns the response without credential headers', async () => {
     const { response } = await probe(
       {},
       {
@@ -131,7 +130,7 @@ describe('a condition that is watched over http', () => {
     expect(JSON.stringify(response)).not.toMatch(/cookie|realm|api-key|token/);
   });
 
-  it('sends what it is told', async () => {
+  it('sends the configured method and headers', async () => {
     server.asked.length = 0;
     await probe({ method: 'HEAD', headers: { 'x-probe': '1' } }, {});
     expect(server.asked).toMatchObject([
@@ -139,7 +138,7 @@ describe('a condition that is watched over http', () => {
     ]);
   });
 
-  it('knows nothing when there is no answer', async () => {
+  it('throws if the check cannot be evaluated', async () => {
     await expect(
       probe({}, undefined, AbortSignal.timeout(50)),
     ).rejects.toThrow();
@@ -149,10 +148,10 @@ describe('a condition that is watched over http', () => {
     );
     await expect(
       probe({ expression: 'response.body' }, { body: 'x' }),
-    ).rejects.toThrow(/must be true or false/);
+    ).rejects.toThrow(/must return a boolean/);
   });
 
-  it('says what it needs before it is asked', () => {
+  it('declares the URL that it needs', () => {
     const config = httpConditionSource.schema.parse({ url: 'https://a.b/c' });
     expect(httpConditionSource.needs?.(config)).toEqual({
       urls: ['https://a.b/c'],

@@ -1,4 +1,4 @@
-/** How many lines a text has that the next one does not have in their place. */
+/** Counts the lines of `before` between the common prefix and suffix. */
 export function changedLines(before: string, after: string): number {
   const [old, now] = [before, after].map(text => text.split(/\r?\n/));
   const same = (a: string[], b: string[]) => {

@@ -1,8 +1,8 @@
-/** Numbers that look random, and are the same for the same seed. */
+/** A seeded pseudorandom number generator. */
 export class Random {
   constructor(private state: number) {}
 
-  /** From 0 up to, and without, `end`. */
+  /** Returns an integer from 0 up to, but excluding, `end`. */
   below(end: number): number {
     this.state = (this.state + 0x6d2b79f5) % 2 ** 32;
     let mixed = this.state;
@@ -15,7 +15,7 @@ export class Random {
     return values[this.below(values.length)];
   }
 
-  /** True once in so many times. */
+  /** Returns true with a probability of 1 in `times`. */
   once(times: number): boolean {
     return this.below(times) === 0;
   }

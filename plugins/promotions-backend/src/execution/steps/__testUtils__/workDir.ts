@@ -10,7 +10,10 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
-/** A working directory on disk, and a file beside it that nothing may reach. */
+/**
+ * Creates a working directory, and a file outside it that steps must not
+ * access.
+ */
 export function createWorkDir(runner: StepRunner) {
   const directory = createMockDirectory();
   const path = (name: string) => directory.resolve('work', name);
@@ -19,7 +22,7 @@ export function createWorkDir(runner: StepRunner) {
     directory.addContent({ work: {}, 'outside.txt': 'outside\n' });
   });
   return {
-    /** Runs the step with the configuration of a document. */
+    /** Parses the configuration and runs the step. */
     run: async (config: unknown) =>
       runner.run(
         createMockStepContext<any>({
@@ -33,7 +36,7 @@ export function createWorkDir(runner: StepRunner) {
       mkdirSync(dirname(path(name)), { recursive: true });
       writeFileSync(path(name), content);
     },
-    /** A link within the directory; a relative one that leads out of it. */
+    /** Creates a symlink in the directory. */
     link: (name: string, target: string) => symlinkSync(target, path(name)),
     read: (name: string) => readFileSync(path(name), 'utf8'),
     exists: (name: string) => existsSync(path(name)),
@@ -44,8 +47,8 @@ export function createWorkDir(runner: StepRunner) {
 }
 
 /**
- * Paths that no step may touch, with what is said of them. Links have to be
- * made before; see `makeTraps`.
+ * Paths that steps must reject, with the expected messages. Call `makeTraps`
+ * first.
  */
 export const FORBIDDEN: Array<[string, string]> = [
   ['../outside.txt', "contains '..'"],
@@ -57,7 +60,7 @@ export const FORBIDDEN: Array<[string, string]> = [
   ['', 'The path is empty'],
 ];
 
-/** What `FORBIDDEN` speaks of. */
+/** Creates the symlinks and files that `FORBIDDEN` refers to. */
 export function makeTraps(workDir: ReturnType<typeof createWorkDir>) {
   workDir.link('link.txt', '../outside.txt');
   workDir.link('folder', '..');

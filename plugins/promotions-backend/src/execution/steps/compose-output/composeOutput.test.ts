@@ -2,7 +2,7 @@ import { createMockStepContext } from '@promotions/backstage-plugin-promotions-n
 import { composeOutputRunner } from './composeOutput';
 
 describe('compose-output', () => {
-  it('gives its configuration to later steps', async () => {
+  it('returns its configuration as output', async () => {
     const given = { url: 'https://x', nested: { list: [1, null, true] } };
     const context = createMockStepContext({
       config: composeOutputRunner.schema.config.parse(given),
@@ -13,7 +13,7 @@ describe('compose-output', () => {
     });
   });
 
-  it('takes nothing but an object', () => {
+  it('accepts only an object', () => {
     const { config } = composeOutputRunner.schema;
     expect(config.safeParse(['a']).success).toBe(false);
     expect(config.safeParse({}).success).toBe(true);

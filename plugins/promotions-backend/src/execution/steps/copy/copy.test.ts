@@ -6,7 +6,7 @@ import { copyRunner } from './copy';
 const work = createWorkDir(copyRunner);
 
 describe('copy', () => {
-  it('copies a file, as it is', async () => {
+  it('copies a file with its content and mode', async () => {
     work.write('a/run.sh', Buffer.from([0, 1, 255]));
     await chmod(work.path('a/run.sh'), 0o755);
     expect(await work.run({ from: 'a/run.sh', to: 'b/c/run.sh' })).toEqual({
@@ -18,7 +18,7 @@ describe('copy', () => {
     expect(statSync(work.path('b/c/run.sh')).mode % 0o1000).toBe(0o755);
   });
 
-  it('copies all that is in a folder over what is there', async () => {
+  it('merges a directory into the destination', async () => {
     work.write('from/a.txt', 'new');
     work.write('from/deep/er/b.txt', 'b');
     work.write('from/.git/config', 'secret');
@@ -33,7 +33,7 @@ describe('copy', () => {
     expect(work.exists('to/.git')).toBe(false);
   });
 
-  it('may be done again', async () => {
+  it('is idempotent', async () => {
     work.write('from/a.txt', '1');
     await work.run({ from: 'from', to: 'to' });
     expect(await work.run({ from: 'from', to: 'to' })).toMatchObject({
@@ -42,13 +42,21 @@ describe('copy', () => {
   });
 
   it.each([
-    ['from', 'from', 'cannot be copied into itself'],
-    ['from', 'from/x', "'from/x' lies in 'from'"],
-    ['.', 'to', "'to' lies in '.'"],
+    ['from', 'from', "Cannot copy 'from' into itself"],
+    ['from', 'from/x', "Cannot copy 'from' into itself ('from/x')"],
+    ['.', 'to', "Cannot copy '.' into itself ('to')"],
     ['from/a.txt', 'from/a.txt', 'cannot be copied onto itself'],
-    ['from/a.txt', 'dir', "'dir' is a folder, and 'from/a.txt' is a file"],
-    ['from', 'file', "'file' is a file, and 'from' is a directory"],
-    ['from', 'blocked', "'blocked/a.txt' is a folder, and 'from/a.txt'"],
+    [
+      'from/a.txt',
+      'dir',
+      "Cannot overwrite directory 'dir' with file 'from/a.txt'",
+    ],
+    ['from', 'file', "Cannot overwrite file 'file' with directory 'from'"],
+    [
+      'from',
+      'blocked',
+      "Cannot overwrite directory 'blocked/a.txt' with file 'from/a.txt'",
+    ],
     ['from/a.txt', 'file/x', "A parent of 'file/x' is a file"],
     ['nope', 'to', "File 'nope' not found"],
     ['links', 'to', "'links/in/out' is a symbolic link, which is not followed"],
@@ -69,7 +77,7 @@ describe('copy', () => {
     expect(work.outside()).toBe('outside\n');
   });
 
-  it.each(FORBIDDEN)('has nothing to do with %s: %s', async (path, message) => {
+  it.each(FORBIDDEN)('rejects the path %s: %s', async (path, message) => {
     makeTraps(work);
     work.write('a.txt', 'x');
     await expect(work.run({ from: path, to: 'b.txt' })).rejects.toThrow(

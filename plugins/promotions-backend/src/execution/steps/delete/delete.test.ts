@@ -4,12 +4,12 @@ import { deleteRunner } from './delete';
 const work = createWorkDir(deleteRunner);
 
 describe('delete', () => {
-  it('deletes a file, and nothing beside it', async () => {
+  it('deletes only the given file', async () => {
     work.write('a/b.txt', '');
     work.write('a/c.txt', '');
     expect(await work.run({ path: 'a/b.txt' })).toEqual({
       status: 'Succeeded',
-      message: 'Deleted the file a/b.txt.',
+      message: 'Deleted file a/b.txt.',
       output: { deleted: true },
     });
     expect([work.exists('a/b.txt'), work.exists('a/c.txt')]).toEqual([
@@ -18,20 +18,20 @@ describe('delete', () => {
     ]);
   });
 
-  it('deletes a folder with links in it, and nothing that they lead to', async () => {
+  it('deletes a directory without following its symlinks', async () => {
     work.write('a/b/c.txt', '');
     work.link('a/out', work.outsidePath);
     expect(await work.run({ path: 'a' })).toMatchObject({
-      message: 'Deleted the folder a.',
+      message: 'Deleted directory a.',
     });
     expect(work.exists('a')).toBe(false);
     expect(work.outside()).toBe('outside\n');
   });
 
-  it('does nothing where nothing is, unless something must be there', async () => {
+  it('ignores a missing path unless mustExist is set', async () => {
     expect(await work.run({ path: 'a' })).toEqual({
       status: 'Succeeded',
-      message: 'a was not there.',
+      message: 'a does not exist.',
       output: { deleted: false },
     });
     await expect(work.run({ path: 'a', mustExist: true })).rejects.toThrow(
@@ -41,8 +41,8 @@ describe('delete', () => {
 
   it.each([
     ...FORBIDDEN,
-    ['.', 'The working directory itself cannot be deleted.'],
-    ['./', 'The working directory itself cannot be deleted.'],
+    ['.', 'Cannot delete the working directory.'],
+    ['./', 'Cannot delete the working directory.'],
   ])('does not delete %s: %s', async (path, message) => {
     makeTraps(work);
     await expect(work.run({ path })).rejects.toMatchObject({

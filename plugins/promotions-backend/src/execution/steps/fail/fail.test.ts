@@ -4,11 +4,10 @@ import { failRunner } from './fail';
 describe('fail', () => {
   it.each([
     [{ message: 'The check said no.' }, 'The check said no.'],
-    [{}, 'The pipeline requested this failure.'],
-  ])('with %j fails for good: %s', async (config, message) => {
+    [{}, 'Failed by a `fail` step.'],
+  ])('with %j fails terminally: %s', async (config, message) => {
     const context = createMockStepContext({
       config: failRunner.schema.config.parse(config),
-      // Trying again would not help.
       attempt: 1,
     });
     expect(await failRunner.run(context)).toEqual({

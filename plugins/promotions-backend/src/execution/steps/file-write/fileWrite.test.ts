@@ -4,7 +4,7 @@ import { fileWriteRunner } from './fileWrite';
 const work = createWorkDir(fileWriteRunner);
 
 describe('file-write', () => {
-  it('writes a file, with the folders around it', async () => {
+  it('writes a file and creates its directories', async () => {
     expect(await work.run({ path: 'a/b/c.txt', content: 'ä\n' })).toEqual({
       status: 'Succeeded',
       message: 'Wrote a/b/c.txt.',
@@ -14,22 +14,22 @@ describe('file-write', () => {
   });
 
   it.each(['shorter', '', 'the old content and more'])(
-    'writes %j in place of what was there',
+    'overwrites a file with %j',
     async content => {
       work.write('a.txt', 'the old content');
       expect(await work.run({ path: 'a.txt', content })).toMatchObject({
-        message: 'Wrote a.txt anew.',
+        message: 'Overwrote a.txt.',
         output: { changed: true },
       });
       expect(work.read('a.txt')).toBe(content);
     },
   );
 
-  it('says when the file is so already', async () => {
+  it('reports an unchanged file', async () => {
     work.write('a.txt', 'same');
     expect(await work.run({ path: 'a.txt', content: 'same' })).toEqual({
       status: 'Succeeded',
-      message: 'a.txt has this content already.',
+      message: 'a.txt is already up to date.',
       output: { changed: false, files: [] },
     });
   });
@@ -49,7 +49,7 @@ describe('file-write', () => {
     expect(work.read('.git/config')).toBe('[core]\n');
   });
 
-  it('takes no more than a mebibyte', () => {
+  it('accepts at most 1 MiB', () => {
     expect(work.accepts({ path: 'a', content: 'x'.repeat(1024 * 1024) })).toBe(
       true,
     );

@@ -37,7 +37,7 @@ describe('parseKey', () => {
     "['a'",
     '"a"b',
     'a[0]b',
-  ])('%j is not a key', text => {
-    expect(() => parseKey(text)).toThrow('is not a key');
+  ])('rejects %j', text => {
+    expect(() => parseKey(text)).toThrow('Invalid key');
   });
 });

@@ -16,7 +16,7 @@ beforeEach(() => {
   server.asked.length = 0;
 });
 
-/** Runs the step once for each of the answers. */
+/** Runs the step against the given responses. */
 async function run(config: object, ...given: Answer[]) {
   answers = [...given];
   const context = createMockStepContext<unknown>({
@@ -37,7 +37,7 @@ const json = (body: unknown, status = 200): Answer => ({
 });
 
 describe('http', () => {
-  it('sends what it is told, with the key that is the same for every attempt', async () => {
+  it('sends the request with a stable idempotency key', async () => {
     const config = {
       method: 'POST',
       headers: { 'x-team': 'payments' },
@@ -64,7 +64,7 @@ describe('http', () => {
     ]);
   });
 
-  it('hands on the trace that it belongs to, unless it is told another one', async () => {
+  it('propagates its trace unless a traceparent header is set', async () => {
     const trace = {
       traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`,
       tracestate: 'vendor=1',
@@ -94,18 +94,18 @@ describe('http', () => {
     [{ expect: 404 }, 404, 'Succeeded'],
     [{ expect: [200, 404] }, 404, 'Succeeded'],
     [{ expect: [200, 404] }, 201, 'Failed'],
-  ])('with %j and an answer of %d has %s', async (config, status, expected) => {
+  ])('with %j and status %d is %s', async (config, status, expected) => {
     expect(await run(config, { status })).toMatchObject({ status: expected });
   });
 
-  it('says what was answered, without what may be secret', async () => {
+  it('reports the status without the URL', async () => {
     const result = await run({ expect: [200, 202] }, { status: 503 });
     expect(result.message).toBe(
-      'The other system answered 503 (Service Unavailable) instead of 200 (OK) or 202 (Accepted).',
+      'The server returned 503 (Service Unavailable) instead of 200 (OK) or 202 (Accepted).',
     );
   });
 
-  it('gives its outputs and the status to later steps', async () => {
+  it('returns its outputs and the status', async () => {
     const outputs = {
       id: 'response.body.items[0].id',
       etag: 'response.headers.etag',
@@ -115,12 +115,12 @@ describe('http', () => {
     answer.headers!.etag = 'abc';
     expect(await run({ outputs }, answer)).toEqual({
       status: 'Succeeded',
-      message: 'The other system answered 201.',
+      message: 'The server returned 201.',
       output: { status: 201, id: 7, etag: 'abc', all: [{ id: 7 }] },
     });
   });
 
-  it('decides by expressions, whatever the status', async () => {
+  it('lets the expressions decide regardless of the status', async () => {
     const config = {
       successExpression: "response.body.state == 'done'",
       failureExpression: "response.body.state == 'broken'",
@@ -133,13 +133,13 @@ describe('http', () => {
       status: 'Failed',
       terminal: true,
       message:
-        'The other system reports a failure: it answered that "state" is "broken".',
+        'The server reported a failure: it responded that "state" is "broken".',
     });
     expect(await run(config, json({ state: 'going on' }))).toMatchObject({
       status: 'Running',
       retryAfterMs: 3000,
       message:
-        'The other system answered that "state" is "going on". Waiting until "state" is "done".',
+        'The server responded that "state" is "going on". Waiting until "state" is "done".',
     });
   });
 
@@ -157,7 +157,7 @@ describe('http', () => {
     [
       'response.body.errors.rate < 0.1',
       { errors: { rate: 0.25 } },
-      'that "errors.rate" is 0.25. Expected: "errors.rate" is below 0.1.',
+      'that "errors.rate" is 0.25. Expected: "errors.rate" is less than 0.1.',
     ],
     [
       "response.status == 201 && response.body.v == '1.2.0'",
@@ -177,27 +177,24 @@ describe('http', () => {
     [
       "response.body.at == 'db.internal'",
       { at: '10.0.0.7' },
-      '200 (OK). Expected: another value of "at".',
+      'with 200 (OK). Expected: another value of "at".',
     ],
     [
       "response.body.token == 'abc'",
       { token: 'xyz' },
-      '200 (OK). Expected: another value of "token".',
+      'with 200 (OK). Expected: another value of "token".',
     ],
     [
       "response.body.say == 'ok'",
       { say: '`no`' },
-      '200 (OK). Expected: "say" is "ok".',
+      'with 200 (OK). Expected: "say" is "ok".',
     ],
-  ])(
-    'says in words why %s does not hold',
-    async (successExpression, body, told) => {
-      const { message } = await run({ successExpression }, json(body));
-      expect(message).toBe(`The other system answered ${told}`);
-    },
-  );
+  ])('explains why %s is false', async (successExpression, body, told) => {
+    const { message } = await run({ successExpression }, json(body));
+    expect(message).toBe(`The server responded ${told}`);
+  });
 
-  it('has failed when the only expression does not say success, or says failure', async () => {
+  it('decides without polling if only one expression is set', async () => {
     const success = { successExpression: 'response.status == 200' };
     const failure = { failureExpression: 'response.status == 500' };
     expect(await run(success, { status: 201 })).toMatchObject({
@@ -213,16 +210,16 @@ describe('http', () => {
     });
   });
 
-  it('is an error when an expression has no answer', async () => {
+  it('throws if an expression cannot be evaluated', async () => {
     await expect(
       run({ successExpression: 'response.body.state' }, json({ state: 1 })),
-    ).rejects.toThrow('must be true or false, but is 1');
+    ).rejects.toThrow('must return a boolean, but returned 1');
     await expect(
       run({ outputs: { a: 'response.body.nothing' } }, json({})),
     ).rejects.toThrow(/nothing/);
   });
 
-  it('reads a body that is JSON, and leaves any other as text', async () => {
+  it('parses a JSON body and keeps others as text', async () => {
     const outputs = { body: 'response.body' };
     const bodyOf = async (answer: Answer) =>
       (await run({ outputs }, answer)).output?.body;
@@ -232,7 +229,7 @@ describe('http', () => {
     expect(await bodyOf(json(true))).toBe(true);
   });
 
-  it('reaches nothing that is not granted', async () => {
+  it('rejects a host that is not granted', async () => {
     await expect(run({ url: 'http://127.0.0.1:1/' })).rejects.toThrow(
       /may not reach the host 127\.0\.0\.1:1/,
     );
@@ -244,9 +241,9 @@ describe('http', () => {
   });
 
   it.each([
-    [{ url: 'ftp://a' }, /begins with https/],
+    [{ url: 'ftp://a' }, /starts with https/],
     [{ url: 'https://a', method: 'CONNECT' }, /Invalid option/],
-    [{ url: 'https://a', body: 'a', json: 1 }, /Remove one of the two/],
+    [{ url: 'https://a', body: 'a', json: 1 }, /mutually exclusive/],
     [{ url: 'https://a', successExpression: 'a(' }, /./],
     [{ url: 'https://a', outputs: { a: 'freight.alias' } }, /'freight'/],
     [{ url: 'https://a', outputs: { status: '1' } }, /always available/],
@@ -255,7 +252,7 @@ describe('http', () => {
     [{ url: 'https://a', every: '0s' }, /from 1s to 1d/],
     [{ url: 'https://a', expect: [] }, /./],
     [{ url: 'https://a', exect: 200 }, /exect/],
-  ])('does not take %j', (config, message) => {
+  ])('rejects %j', (config, message) => {
     const parsed = httpRunner.schema.config.safeParse(config);
     expect(parsed.success).toBe(false);
     expect(parsed.error?.message).toMatch(message);

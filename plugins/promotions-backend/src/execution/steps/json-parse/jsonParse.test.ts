@@ -4,7 +4,7 @@ import { jsonParseRunner } from './jsonParse';
 const work = createWorkDir(jsonParseRunner);
 
 describe('json-parse', () => {
-  it('puts out what expressions make of the file', async () => {
+  it('evaluates the output expressions', async () => {
     work.write(
       'a/b.json',
       '// here\n{ "v": "1.2", "list": [1, {"x": true}], "big": 12345678901234567890, "none": null }',
@@ -39,9 +39,9 @@ describe('json-parse', () => {
   });
 
   it.each([
-    ['document.nope', "a.json: outputs.x: There is no 'nope'."],
+    ['document.nope', "a.json: outputs.x: Field 'nope' not found."],
     ['document.v / 0', 'a.json: outputs.x: The expression cannot be evaluated'],
-  ])('says what is wrong with %s', async (expression, message) => {
+  ])('reports the error in %s', async (expression, message) => {
     work.write('a.json', '{ "v": 1 }');
     await expect(
       work.run({ path: 'a.json', outputs: { x: expression } }),
@@ -54,7 +54,7 @@ describe('json-parse', () => {
   it.each([
     ...FORBIDDEN,
     ['nope.json', "File 'nope.json' not found"],
-    ['bad.json', 'bad.json: The file is not JSON: '],
+    ['bad.json', 'bad.json: Invalid JSON: '],
   ])('does not read %s: %s', async (path, message) => {
     makeTraps(work);
     work.write('bad.json', '{ a: 1 }');
@@ -68,11 +68,11 @@ describe('json-parse', () => {
     { path: 'x', outputs: {} },
     { path: 'x', outputs: { a: 'documents[0]' } },
     { path: 'x', outputs: { a: 'document.' } },
-  ])('does not take %j', config => {
+  ])('rejects %j', config => {
     expect(work.accepts(config)).toBe(false);
   });
 
-  it('leaves the working directory as it is', () => {
+  it('does not build the working directory', () => {
     expect(jsonParseRunner.buildsWorkDir).toBeUndefined();
   });
 });

@@ -5,7 +5,7 @@ import { editJson } from './editJson';
 const set = (text: string, key: string, value: Value, create = false) =>
   editJson(text, [{ key: parseKey(key), value, create }]);
 
-/** Odd on purpose: all of it has to stay. */
+/** Deliberately irregular formatting, which must be preserved. */
 const odd = `// Of the service
 {
     "image" : { "repository":"ghcr.io/podinfo",   "tag": "6.0.0" },
@@ -41,7 +41,7 @@ describe('editJson', () => {
     ['float', 1],
     ['list', [1, 2, 3]],
     ['containers[1]', { name: 'side' }],
-  ])('%s = %j is so already', async (key, value) => {
+  ])('%s = %j is a no-op', async (key, value) => {
     expect(await set(odd, key, value)).toBe(odd);
   });
 
@@ -64,7 +64,7 @@ describe('editJson', () => {
     ],
     ['\uFEFF{ "a": 1 }', 'b', 2, '\uFEFF{ "a": 1, "b": 2 }'],
     ['{\r\n  "a": 1\r\n}\r\n', 'b', 2, '{\r\n  "a": 1,\r\n  "b": 2\r\n}\r\n'],
-  ])('makes in %j the key %s', async (text, key, value, expected) => {
+  ])('creates in %j the key %s', async (text, key, value, expected) => {
     const result = await set(text, key, value, true);
     expect(result).toBe(expected);
   });
@@ -73,33 +73,29 @@ describe('editJson', () => {
     [
       odd,
       'image.tagg',
-      "There is no 'image.tagg'. 'image' has repository, tag. Correct the key, or set 'create: true' to make it.",
+      "Key 'image.tagg' not found. 'image' has repository, tag. Correct the key, or set 'create: true' to add it.",
     ],
-    [odd, 'list[3]', "There is no 'list[3]'. 'list' has 3 elements."],
-    [odd, 'imagee', "There is no 'imagee'. The file has image, list, big,"],
-    [odd, 'list.x', "'list' is a list. Name an element by its number"],
+    [odd, 'list[3]', "Key 'list[3]' not found. 'list' has 3 elements."],
+    [odd, 'imagee', "Key 'imagee' not found. The file has image, list, big,"],
+    [odd, 'list.x', "'list' is a list. Select an element by index"],
     [odd, 'image[0]', "'image' is not a list and has no element [0]."],
-    [odd, 'float.x', "'float' is a plain value and has no key 'x'"],
+    [odd, 'float.x', "'float' is a scalar and has no key 'x'"],
     [
       '{\n  "a": 1,\n  "a": 2\n}',
       'a',
-      "'the document' has the key 'a' twice, again in line 3, column 8.",
+      "'the document' has a duplicate key 'a' at line 3, column 8.",
     ],
-    [
-      '{\n  "a": \n}',
-      'a',
-      'The file is not JSON: value expected in line 3, column 1.',
-    ],
-    ['', 'a', 'The file is not JSON: value expected in line 1, column 1.'],
-    ['{"a": 1} x', 'a', 'in line 1, column 10.'],
-  ])('refuses in %j the key %s: %s', async (text, key, message) => {
+    ['{\n  "a": \n}', 'a', 'Invalid JSON: value expected at line 3, column 1.'],
+    ['', 'a', 'Invalid JSON: value expected at line 1, column 1.'],
+    ['{"a": 1} x', 'a', 'at line 1, column 10.'],
+  ])('rejects in %j the key %s: %s', async (text, key, message) => {
     await expect(set(text, key, 'x')).rejects.toThrow(message);
   });
 
   it.each([
-    ['{"a": [1]}', 'a[2]', 'The list has 1 elements; the next one is [1]'],
-    ['{}', 'a[1]', 'A list that does not exist yet begins with [0]'],
-  ])('makes in %s no gap for %s', async (text, key, message) => {
+    ['{"a": [1]}', 'a[2]', 'The list has 1 elements, so the next index is [1]'],
+    ['{}', 'a[1]', 'A new list must start at [0]'],
+  ])('does not leave a gap in %s for %s', async (text, key, message) => {
     await expect(set(text, key, 'x', true)).rejects.toThrow(message);
   });
 });

@@ -22,19 +22,19 @@ describe('json-update', () => {
     );
   });
 
-  it('says when there was nothing to change', async () => {
+  it('reports an unchanged file', async () => {
     work.write('a.json', '{"a": 1}');
     expect(await work.run({ path: 'a.json', set: { a: 1 } })).toMatchObject({
-      message: 'a.json has these values already.',
+      message: 'a.json already has these values.',
       output: { changed: false, files: [] },
     });
   });
 
-  it('changes nothing when one of the keys is wrong, and says where', async () => {
+  it('changes nothing if a key is invalid, and names the file', async () => {
     work.write('a.json', '{"a": 1}');
     await expect(
       work.run({ path: 'a.json', set: { a: 2, nope: 1 } }),
-    ).rejects.toThrow("a.json: There is no 'nope'. The file has a.");
+    ).rejects.toThrow("a.json: Key 'nope' not found. The file has a.");
     expect(work.read('a.json')).toBe('{"a": 1}');
     work.write('b.json', '{\n  "a": 1,,\n}');
     await expect(
@@ -42,7 +42,7 @@ describe('json-update', () => {
     ).rejects.toMatchObject({
       name: 'TerminalError',
       message: expect.stringMatching(
-        /^b\.json: The file is not JSON: .* in line 2, column 10\.$/,
+        /^b\.json: Invalid JSON: .* at line 2, column 10\.$/,
       ),
     });
   });

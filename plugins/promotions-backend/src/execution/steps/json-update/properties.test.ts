@@ -15,14 +15,14 @@ const BLANKS = ['', '', ' ', '\n', '\n\t ', ' /* , */ ', ' // ]\n  '];
 
 interface Place {
   key: string;
-  /** What it holds; undefined for a plain value. */
+  /** The collection's content. Undefined for a scalar. */
   members?: Value;
   start: number;
   end: number;
   set(value: Value): void;
 }
 
-/** JSON with blanks, lines and comments wherever they may be. */
+/** Generates JSON with random whitespace and comments. */
 class AnyJson {
   text: string;
   root: Value = null;
@@ -102,8 +102,8 @@ const files = Array.from({ length: FILES }, (_, seed) => {
   return { random, seed };
 });
 
-describe('any value of any JSON file', () => {
-  it('is set, and nothing else changes', async () => {
+describe('editJson on random files', () => {
+  it('sets a value and changes nothing else', async () => {
     for (const { random } of files) {
       const file = new AnyJson(random);
       const place = random.pick(file.places.slice(0, -1)) ?? file.places[0];
@@ -134,7 +134,7 @@ describe('any value of any JSON file', () => {
     }
   });
 
-  it('is added, and one line changes at the most', async () => {
+  it('adds a key and changes at most one line', async () => {
     for (const { random } of files) {
       const file = new AnyJson(random);
       const place = random.pick(file.places.filter(each => each.members));
@@ -151,8 +151,8 @@ describe('any value of any JSON file', () => {
       expect({
         ...told,
         read: readAgain(after),
-        isLittle: changedLines(file.text, after) <= 1,
-      }).toEqual({ ...told, read: file.root, isLittle: true });
+        isMinimal: changedLines(file.text, after) <= 1,
+      }).toEqual({ ...told, read: file.root, isMinimal: true });
     }
   });
 });

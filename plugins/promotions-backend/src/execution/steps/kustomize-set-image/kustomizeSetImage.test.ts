@@ -9,7 +9,7 @@ describe('kustomize-set-image', () => {
     ['overlays/dev', 'overlays/dev/kustomization.yaml'],
     ['overlays/dev/', 'overlays/dev/kustomization.yml'],
     [undefined, 'Kustomization'],
-  ])('finds in the folder %s the file %s', async (path, file) => {
+  ])('finds in the directory %s the file %s', async (path, file) => {
     work.write(file, 'images:\n- name: podinfo\n  newTag: 6.0.0 # now\n');
     expect(await work.run({ path, images })).toEqual({
       status: 'Succeeded',
@@ -20,7 +20,7 @@ describe('kustomize-set-image', () => {
       'images:\n- name: podinfo\n  newTag: 6.1.0 # now\n',
     );
     expect(await work.run({ path, images })).toMatchObject({
-      message: `${file} has these images already.`,
+      message: `${file} already has these images.`,
       output: { changed: false, files: [] },
     });
   });
@@ -36,18 +36,18 @@ describe('kustomize-set-image', () => {
           { name: 'b', tag: '2' },
         ],
       }),
-    ).rejects.toThrow("kustomization.yaml: `images` has 'b' 2 times.");
+    ).rejects.toThrow("kustomization.yaml: `images` lists 'b' 2 times.");
     expect(work.read('kustomization.yaml')).toBe(text);
   });
 
-  it('says which files it would take', async () => {
+  it('reports a missing or ambiguous kustomization', async () => {
     await expect(work.run({ images })).rejects.toThrow(
-      "There is no kustomization.yaml, kustomization.yml or Kustomization in '.'.",
+      "No kustomization.yaml, kustomization.yml or Kustomization found in '.'.",
     );
     work.write('kustomization.yaml', '');
     work.write('Kustomization', '');
     await expect(work.run({ images })).rejects.toThrow(
-      "'.' has kustomization.yaml and Kustomization, of which kustomize takes only one.",
+      "'.' contains kustomization.yaml and Kustomization, but kustomize allows only one.",
     );
   });
 
@@ -72,7 +72,7 @@ describe('kustomize-set-image', () => {
     { images: [{ name: 'a', tag: 'sha256:abc' }] },
     { images: [{ name: 'a', digest: 'abc' }] },
     { images: [{ name: 'a', newTag: 'v1' }] },
-  ])('does not take %j', config => {
+  ])('rejects %j', config => {
     expect(work.accepts(config)).toBe(false);
   });
 });

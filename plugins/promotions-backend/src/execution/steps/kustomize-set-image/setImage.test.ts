@@ -3,7 +3,7 @@ import { ImageChange, setImage } from './setImage';
 const DIGEST = `sha256:${'a'.repeat(64)}`;
 const OTHER = `sha256:${'b'.repeat(64)}`;
 
-/** Odd on purpose: all of it has to stay. */
+/** Deliberately irregular formatting, which must be preserved. */
 const odd = `apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [ ../base ]   # one
@@ -26,19 +26,19 @@ describe('setImage', () => {
       'newTag:   6.1.0   # now',
     ],
     [
-      'keeps text that looks like a number',
+      'quotes a tag that looks like a number',
       { name: 'podinfo', tag: '6.1' },
       '6.0.0   # now',
       '"6.1"   # now',
     ],
     [
-      'puts a tag in place of a digest',
+      'replaces a digest with a tag',
       { name: 'side', tag: 'v2' },
       `    digest: ${DIGEST}\n`,
       '    newTag: v2\n',
     ],
     [
-      'puts a digest in place of a tag',
+      'replaces a tag with a digest',
       { name: 'podinfo', digest: OTHER },
       '  newTag:   6.0.0   # now\n',
       `  digest: ${OTHER}\n`,
@@ -50,7 +50,7 @@ describe('setImage', () => {
       `    digest: ${OTHER}\n    newTag: v2\n`,
     ],
     [
-      'sets a name and leaves the version',
+      'sets a name and keeps the version',
       { name: 'podinfo', newName: 'mirror/podinfo' },
       'ghcr.io/podinfo\n',
       'mirror/podinfo\n',
@@ -72,7 +72,7 @@ describe('setImage', () => {
     expect(await setImage(odd, image)).toBe(odd.replace(old, () => expected));
   });
 
-  it('changes nothing else, however the file was saved', async () => {
+  it('preserves a byte order mark, CRLF and comments', async () => {
     const saved = `\uFEFF${odd.replace(/\n/g, '\r\n')}images2: []`;
     const [first, second] = ['podinfo', 'side'].map(name => ({
       name,
@@ -89,7 +89,7 @@ describe('setImage', () => {
     );
   });
 
-  it('leaves what is so already', async () => {
+  it('does nothing if the image is up to date', async () => {
     expect(await setImage(odd, { name: 'podinfo', tag: '6.0.0' })).toBe(odd);
     expect(await setImage(odd, { name: 'side', digest: DIGEST })).toBe(odd);
   });
@@ -101,17 +101,17 @@ describe('setImage', () => {
     ],
     ['', 'images:\n  - name: x\n    newTag: v1\n'],
     ['images:\n', 'images:\n  - name: x\n    newTag: v1\n'],
-  ])('makes the list in %j', async (text, expected) => {
+  ])('creates the list in %j', async (text, expected) => {
     expect(await setImage(text, { name: 'x', tag: 'v1' })).toBe(expected);
   });
 
   it.each([
-    ['images: {}\n', '`images` of the file is not a list.'],
-    ['- a\n', 'it is not a map'],
-    ['a: 1\n---\nb: 1\n', 'several YAML documents'],
-    ['images: [{ name: x }, { name: x }]\n', "`images` has 'x' 2 times."],
-    ['a: [\n', 'The file is not YAML'],
-  ])('refuses %j: %s', async (text, message) => {
+    ['images: {}\n', 'Invalid kustomization: `images` is not a list.'],
+    ['- a\n', 'the document is not a map'],
+    ['a: 1\n---\nb: 1\n', 'multiple YAML documents'],
+    ['images: [{ name: x }, { name: x }]\n', "`images` lists 'x' 2 times."],
+    ['a: [\n', 'Invalid YAML'],
+  ])('rejects %j: %s', async (text, message) => {
     await expect(setImage(text, { name: 'x', tag: 'v1' })).rejects.toThrow(
       message,
     );

@@ -22,7 +22,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('what steps tell', databases => {
+describeEachDatabase('notify and publish-event', databases => {
   async function setUp(
     steps: Array<{ uses: string; with: Record<string, unknown> }>,
     gates: StageDocument['gates'] = [],
@@ -51,7 +51,7 @@ describeEachDatabase('what steps tell', databases => {
     };
   }
 
-  it('reaches people, once for each step, however often that is run', async () => {
+  it('notifies once per step, even if the step is rerun', async () => {
     const { here, messages } = await setUp([
       {
         uses: 'notify',
@@ -82,7 +82,7 @@ describeEachDatabase('what steps tell', databases => {
         scope: expect.stringContaining(`${promotion.id}/s0`),
       },
     });
-    // Its worker may have ended right after it had written that down.
+    // Simulates a rerun after the worker crashed right after the write.
     await tellByStep(
       here.access,
       {
@@ -98,7 +98,7 @@ describeEachDatabase('what steps tell', databases => {
     expect(await here.timelineEntries('step.notified')).toHaveLength(1);
   });
 
-  it('reaches those whom the approval gates of the stage name, and nobody twice', async () => {
+  it('notifies each approver of the stage once', async () => {
     const { here, messages } = await setUp(
       [
         {
@@ -145,7 +145,7 @@ describeEachDatabase('what steps tell', databases => {
     ]);
   });
 
-  it('names every member of a set: to approvers, in a step and in a task', async () => {
+  it('names every member of a set in approvals, steps and tasks', async () => {
     const origins = ['app', 'chart'];
     const notify = { uses: 'notify', with: { message: 'Look.' } };
     const here = await startStage(databases, {
@@ -190,7 +190,7 @@ describeEachDatabase('what steps tell', databases => {
     ).toMatchObject([
       {
         with: [item.with?.[0].freight.id],
-        message: 'You decide about app 1.0.0 and chart 1.0.0.',
+        message: 'Your decision applies to app 1.0.0 and chart 1.0.0.',
       },
     ]);
     const approveWith = (seen: string[]) =>
@@ -199,7 +199,8 @@ describeEachDatabase('what steps tell', databases => {
         { ...about, with: seen, gate: item.gates[0], decision: 'approve' },
         RITA,
       );
-    // As from the card of an earlier promotion of the same app.
+    // Simulates approving from the card of an earlier promotion of the same
+    // app.
     for (const seen of [[], ['older-chart'], ['chart', 'more']]) {
       await expect(approveWith(seen)).rejects.toThrow(
         'now asks about app 1.0.0 and chart 1.0.0',
@@ -212,7 +213,7 @@ describeEachDatabase('what steps tell', databases => {
     }
   });
 
-  it('is published to a topic that is granted, with what it is known by', async () => {
+  it('publishes to a granted topic, with identifying metadata', async () => {
     const { here, events, published } = await setUp([
       {
         uses: 'publish-event',
@@ -239,12 +240,12 @@ describeEachDatabase('what steps tell', databases => {
         },
       },
     ]);
-    // Whoever hears of the pipeline does not hear what it says elsewhere.
+    // The payload does not appear on the `promotions` topic.
     const own = published.filter(({ topic }) => topic === 'promotions');
     expect(JSON.stringify(own)).not.toContain('xxx');
   });
 
-  it('is not published to a topic that nobody has granted', async () => {
+  it('does not publish to a topic that is not granted', async () => {
     const { here } = await setUp([
       {
         uses: 'publish-event',
@@ -265,10 +266,10 @@ describe('notify', () => {
 
   it.each<[object, RegExp]>([
     [{}, /message/],
-    [{ message: 'Hello', to: 'everybody' }, /cannot be notified/],
-    [{ message: 'Hello', to: ['component:x'] }, /cannot be notified/],
+    [{ message: 'Hello', to: 'everybody' }, /Invalid recipient/],
+    [{ message: 'Hello', to: ['component:x'] }, /Invalid recipient/],
     [{ message: 'Hello', to: [] }, /to/],
-  ])('refuses %j', (config, problem) => {
+  ])('rejects %j', (config, problem) => {
     const { error } = schema.config.safeParse(config);
     expect(JSON.stringify(error?.issues)).toMatch(problem);
   });

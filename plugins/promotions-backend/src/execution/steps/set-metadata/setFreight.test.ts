@@ -21,7 +21,7 @@ describeEachDatabase('steps that change freight', databases => {
     return setup;
   }
 
-  it('set metadata beside what is there, and later steps see it', async () => {
+  it('merge metadata, and later steps see it', async () => {
     const here = await setUp([
       { uses: 'set-metadata', with: { set: { risk: 3, note: 'old' } } },
       {
@@ -43,7 +43,7 @@ describeEachDatabase('steps that change freight', databases => {
     ]);
   });
 
-  it('change nothing that is so already', async () => {
+  it('skip a change that is already applied', async () => {
     const set = { uses: 'set-metadata', with: { set: { risk: 3 } } };
     const here = await setUp([set, set]);
     const promotion = await here.promote('1.0.0');
@@ -53,7 +53,7 @@ describeEachDatabase('steps that change freight', databases => {
     expect(await here.timelineEntries('freight.updated')).toHaveLength(1);
   });
 
-  it('refuse a secret in metadata', async () => {
+  it('reject a secret in metadata', async () => {
     const here = await setUp([
       {
         uses: 'set-metadata',
@@ -67,18 +67,18 @@ describeEachDatabase('steps that change freight', databases => {
     expect(freight?.metadata).toEqual({});
   });
 
-  it('do not let metadata grow without an end', async () => {
+  it('limit the size of metadata', async () => {
     const here = await setUp([
       { uses: 'set-metadata', with: { set: { much: 'x'.repeat(20_000) } } },
     ]);
     const promotion = await here.promote('1.0.0');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Errored',
-      steps: [{ message: expect.stringContaining('more than 16 KiB') }],
+      steps: [{ message: expect.stringContaining('would exceed 16 KiB') }],
     });
   });
 
-  it('set an alias, and fail where other freight has it', async () => {
+  it('set an alias, and fail if it is taken', async () => {
     const here = await setUp([
       { uses: 'set-alias', with: { alias: 'spring-release' } },
       { uses: 'compose-output', with: { alias: '${{ freight.alias }}' } },

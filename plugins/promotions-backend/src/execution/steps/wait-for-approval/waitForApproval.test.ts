@@ -61,7 +61,7 @@ describeEachDatabase('wait-for-approval', databases => {
       who,
     );
 
-  /** Once the pipeline has been looked at. */
+  /** Returns the inbox once the wait has been recorded. */
   const inbox = (
     { engine, id, store }: TestEngine,
     who = RITA,
@@ -75,7 +75,7 @@ describeEachDatabase('wait-for-approval', databases => {
       );
     });
 
-  it('asks people in the middle of a promotion, which goes on when they approve', async () => {
+  it('pauses the promotion until it is approved', async () => {
     const here = await promoting({
       from: ['owner'],
       message: 'Is the database backed up?',
@@ -124,7 +124,7 @@ describeEachDatabase('wait-for-approval', databases => {
     ]);
   });
 
-  it('is shown on the board while it asks', async () => {
+  it('appears on the board while it waits', async () => {
     const here = await promoting();
     const promotion = await here.promote('1.0.0');
     await inbox(here);
@@ -145,7 +145,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
   });
 
-  it('hears neither who asked for the promotion nor whom it does not ask', async () => {
+  it('rejects the requester and users who are not approvers', async () => {
     const here = await promoting({ from: ['owner'] });
     const promotion = await here.promote('1.0.0');
     expect(await inbox(here, ADA)).toEqual([]);
@@ -162,7 +162,7 @@ describeEachDatabase('wait-for-approval', databases => {
     expect(await here.details(promotion)).toMatchObject({ phase: 'Running' });
   });
 
-  it('fails for good when one of them rejects it', async () => {
+  it('fails terminally on a rejection', async () => {
     const here = await promoting({ count: 2 });
     const promotion = await here.promote('1.0.0');
     await inbox(here);
@@ -180,7 +180,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
   });
 
-  it('does not count what was taken back', async () => {
+  it('does not count a withdrawn approval', async () => {
     const here = await promoting({ count: 2 });
     const promotion = await here.promote('1.0.0');
     const [freight] = promotion.freight;
@@ -201,7 +201,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
   });
 
-  it('asks anew each time, whatever was said of the same freight before', async () => {
+  it('ignores approvals of earlier promotions of the same freight', async () => {
     const here = await promoting();
     const first = await here.promote('1.0.0');
     await inbox(here);
@@ -223,7 +223,7 @@ describeEachDatabase('wait-for-approval', databases => {
     expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
   });
 
-  it('asks for a task under an id of its own', async () => {
+  it('uses a separate gate ID for a task', async () => {
     const here = await setUp({
       verification: { tasks: [asking({ from: ['owner'] })] },
       promotion: { steps: [{ uses: 'compose-output' }] },
@@ -251,7 +251,7 @@ describeEachDatabase('wait-for-approval', databases => {
     });
   });
 
-  it('stops to ask when the promotion is aborted', async () => {
+  it('cancels the request when the promotion is aborted', async () => {
     const here = await promoting();
     const promotion = await here.promote('1.0.0');
     await inbox(here);
@@ -280,7 +280,7 @@ describe('wait-for-approval', () => {
     [{ from: ['component:default/x'] }, /neither a user nor a group/],
     [{ expiresAfter: 'soon' }, /expiresAfter/],
     [{ expiresafter: '1h' }, /expiresafter/],
-  ])('refuses %j', (given, problem) => {
+  ])('rejects %j', (given, problem) => {
     const { error } = schema.config.safeParse(given);
     expect(JSON.stringify(error?.issues)).toMatch(problem);
   });

@@ -21,7 +21,7 @@ describeEachDatabase('wait-for-condition', databases => {
     return setup;
   }
 
-  it('goes on as soon as somebody reports it, long before it would look again', async () => {
+  it('succeeds as soon as the condition is reported, without waiting for a poll', async () => {
     const here = await waitingFor({ type: 'Ready', equals: 'True' });
     const promotion = await here.promote('1.0.0');
     await here.waitForMessage(promotion, /Ready has not been reported for dev/);
@@ -34,7 +34,7 @@ describeEachDatabase('wait-for-condition', databases => {
     });
   });
 
-  it('fails for good when any target says that there is nothing to wait for', async () => {
+  it('fails terminally if any target matches failWhen', async () => {
     const here = await waitingFor({
       type: 'Smoke',
       equals: 'passed',
@@ -55,7 +55,7 @@ describeEachDatabase('wait-for-condition', databases => {
     });
   });
 
-  it('asks that it has held for a while', async () => {
+  it('requires the status to last for the duration', async () => {
     const here = await waitingFor({
       type: 'Ready',
       matches: 'T.*',
@@ -74,7 +74,7 @@ describeEachDatabase('wait-for-condition', databases => {
     );
   });
 
-  it('does not count what was observed before, where that is asked', async () => {
+  it('ignores earlier reports if fresh is set', async () => {
     const here = await waitingFor({
       type: 'Ready',
       equals: 'True',
@@ -100,12 +100,12 @@ describe('wait-for-condition', () => {
     [{ type: 'Ready', matches: '(' }, /RE2/],
     [{ type: 'Ready', equals: 'True', for: 'long' }, /for/],
     [{ type: 'Ready', equal: 'True' }, /equal/],
-  ])('refuses %j', (config, problem) => {
+  ])('rejects %j', (config, problem) => {
     const { error } = runner.schema.config.safeParse(config);
     expect(JSON.stringify(error?.issues)).toMatch(problem);
   });
 
-  it('says in the document that there is no such stage or target', () => {
+  it('reports an unknown stage or target in the document', () => {
     const place = {
       stage: 'dev',
       stages: new Map([['dev', ['eu']]]),

@@ -26,7 +26,7 @@ describeEachDatabase('wait-for-deployment', databases => {
     return setup;
   }
 
-  it('goes on when as many targets as the stage requires report the freight', async () => {
+  it('succeeds when the required number of targets report the freight', async () => {
     const here = await waiting();
     const promotion = await here.promote('1.0.0');
     await here.waitForMessage(
@@ -48,14 +48,14 @@ describeEachDatabase('wait-for-deployment', databases => {
     });
   });
 
-  it('fails for good when enough cannot succeed any more, but not by what failed before', async () => {
+  it('fails terminally when too many targets fail, but ignores earlier failures', async () => {
     const here = await waiting();
     const promotion = await here.promote('1.0.0');
     await here.waitForMessage(promotion, /0 of 2/);
     await here.reportDeployment('us', '1.0.0', 'Failed', 'image not found');
     expect(await here.waitForEnd(promotion)).toMatchObject({
       phase: 'Failed',
-      steps: [{ message: 'The deployment failed in us (image not found).' }],
+      steps: [{ message: 'Deployment failed in us (image not found).' }],
     });
     const again = await here.promote('1.0.0');
     await here.waitForMessage(again, /0 of 2/);
@@ -64,7 +64,7 @@ describeEachDatabase('wait-for-deployment', databases => {
     expect(await here.waitForEnd(again)).toMatchObject({ phase: 'Succeeded' });
   });
 
-  it('asks fewer, where that is said, and the target that it is run for', async () => {
+  it('honors required, and waits only for its own target when run per target', async () => {
     const any = await waiting({ required: 'any' });
     const promotion = await any.promote('1.0.0');
     await any.waitForMessage(promotion, /0 of 2/);
@@ -98,7 +98,7 @@ describe('wait-for-deployment', () => {
       task: false,
     });
 
-  it('says in the document what can never be reported', () => {
+  it('reports unsatisfiable configurations in the document', () => {
     expect(problems({}, ['eu'])).toEqual([]);
     expect(problems({}, [])).toMatchObject([
       { message: expect.stringContaining('dev has no targets') },

@@ -15,10 +15,10 @@ function waitAt(config: object, seconds: number, attempt = 1) {
 }
 
 describe('wait', () => {
-  it('waits for exactly as long as is left, from the start of the step', async () => {
+  it('waits for the time that remains since the step started', async () => {
     expect(await waitAt({ duration: '10m' }, 0)).toEqual({
       status: 'Running',
-      message: 'Waits until 2026-01-10 12:10 UTC.',
+      message: 'Waiting until 2026-01-10 12:10 UTC.',
       retryAfterMs: 600_000,
     });
     // Another worker, after a restart.
@@ -32,7 +32,7 @@ describe('wait', () => {
     });
   });
 
-  it('waits until an instant, which may be over', async () => {
+  it('waits until a time, which may be in the past', async () => {
     const until = '2026-01-10T13:01:00+01:00';
     expect(await waitAt({ until }, 0)).toMatchObject({
       status: 'Running',
@@ -52,7 +52,7 @@ describe('wait', () => {
     [{ duration: 60 }, /string/],
     [{ until: 'tomorrow' }, /must be a time/],
     [{ for: '1m' }, /for/],
-  ])('refuses %j', (config, problem) => {
+  ])('rejects %j', (config, problem) => {
     const { error } = waitRunner.schema.config.safeParse(config);
     expect(JSON.stringify(error?.issues)).toMatch(problem);
   });
@@ -66,15 +66,12 @@ describe('a wait in a document', () => {
       timeout,
     });
 
-  it.each([undefined, 600_001])(
-    'is over before it is given up: %s',
-    timeout => {
-      expect(problems({ duration: '10m' }, timeout)).toEqual([]);
-      expect(problems({ until: '2026-01-10T12:00:00Z' }, 1_000)).toEqual([]);
-    },
-  );
+  it.each([undefined, 600_001])('is valid with the timeout %s', timeout => {
+    expect(problems({ duration: '10m' }, timeout)).toEqual([]);
+    expect(problems({ until: '2026-01-10T12:00:00Z' }, 1_000)).toEqual([]);
+  });
 
-  it('is not over when it is given up earlier, or then', () => {
+  it('is invalid unless the timeout is longer', () => {
     const message =
       'The step times out after 10m, so it cannot wait for 10m. Shorten the wait, or raise the timeout.';
     expect(problems({ duration: '10m' }, 600_000)).toEqual([

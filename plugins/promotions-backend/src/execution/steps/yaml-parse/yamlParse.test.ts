@@ -32,41 +32,41 @@ describe('yaml-parse', () => {
     ['# nothing\n', 'documents', [null]],
     ['kind: A\n---\nkind: B\n', "documents.filter(d, d.kind == 'B').size()", 1],
     ['kind: A\n---\nkind: B\n', 'document.kind', 'A'],
-  ])('of %j, %s is %j', async (text, expression, expected) => {
+  ])('in %j, %s is %j', async (text, expression, expected) => {
     expect(await outputOf(text, { x: expression })).toEqual({ x: expected });
   });
 
-  it('says what is wrong with the file, with line and column', async () => {
+  it('reports syntax errors with line and column', async () => {
     await expect(
       outputOf('a: 1\nb: [1\nc: 2\n', { x: 'document' }),
     ).rejects.toMatchObject({
       name: 'TerminalError',
       message: expect.stringMatching(
-        /^a\.yaml: The file is not YAML: .*, in line 3, column 1\.$/,
+        /^a\.yaml: Invalid YAML: .* at line 3, column 1\.$/,
       ),
     });
     await expect(outputOf('a: 1\n', { x: 'document.b' })).rejects.toThrow(
-      "a.yaml: outputs.x: There is no 'b'.",
+      "a.yaml: outputs.x: Field 'b' not found.",
     );
   });
 
   it.each([
     [
       'a: 1\nb:\u00a02\nc: 3\n',
-      'There is a no-break space in line 2, column 3, which YAML does not treat as a space',
+      'There is a no-break space at line 2, column 3, which YAML does not treat as a space',
     ],
-    ['a: 1\rb: 2\r', 'Save the file with LF or CRLF line endings.'],
-  ])('names what cannot be seen in %j', async (text, message) => {
+    ['a: 1\rb: 2\r', 'Save it with LF or CRLF line endings.'],
+  ])('reports invisible characters in %j', async (text, message) => {
     await expect(outputOf(text, { x: 'document' })).rejects.toThrow(message);
   });
 
-  it('reads what is referred to from very many places', async () => {
+  it('reads an anchor with many aliases', async () => {
     const services = Array.from({ length: 200 }, (_, n) => `s${n}: *all\n`);
     const text = `all: &all { a: 1 }\n${services.join('')}`;
     expect(await outputOf(text, { x: 'document.s199.a' })).toEqual({ x: 1 });
   });
 
-  it('is not held up by aliases that stand for very much', async () => {
+  it('rejects exponential alias expansion', async () => {
     const levels = Array.from({ length: 20 }, (_, i) =>
       i === 0
         ? 'l0: &l0 [x, x, x, x, x, x, x, x, x, x]'
@@ -77,7 +77,7 @@ describe('yaml-parse', () => {
     await expect(
       outputOf(levels.join('\n'), { x: 'size(document)' }),
     ).rejects.toThrow(
-      'a.yaml: The file cannot be read: with its aliases (*name) written out',
+      'a.yaml: Cannot read the file: it has more than 1000000 values after expanding aliases',
     );
   });
 

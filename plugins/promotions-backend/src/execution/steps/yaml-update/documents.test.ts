@@ -31,12 +31,12 @@ async function edit(config: object, text = manifests) {
 
 describe('yaml-update in a file with several documents', () => {
   it.each([
-    ['by its place', { document: 1 }],
+    ['by index', { document: 1 }],
     [
-      'by what it has',
+      'by its values',
       { document: { 'metadata.name': 'shop', kind: 'Deployment' } },
     ],
-  ])('sets a value in the document that is named %s', async (_, choice) => {
+  ])('sets a value in the document that is selected %s', async (_, choice) => {
     expect(await edit({ ...choice, set: { 'spec.replicas': 3 } })).toBe(
       manifests.replace('1 # for now', '3 # for now'),
     );
@@ -51,7 +51,7 @@ describe('yaml-update in a file with several documents', () => {
     );
   });
 
-  it('takes the only one that has anything in it', async () => {
+  it('uses the only non-empty document', async () => {
     const text = '---\n# values\n---\na: 1\n---\n';
     expect(await edit({ set: { b: 2 }, create: true }, text)).toBe(
       '---\n# values\n---\na: 1\nb: 2\n---\n',
@@ -61,7 +61,7 @@ describe('yaml-update in a file with several documents', () => {
   it.each([
     [
       { set: { 'spec.replicas': 3 } },
-      "a.yaml: The file has 3 YAML documents, of which 2 have 'spec.replicas'. Say which one is meant with 'document', as in 'document: { kind: Deployment }'.",
+      "a.yaml: The file has 3 YAML documents, of which 2 have 'spec.replicas'. Select one with 'document', such as 'document: { kind: Deployment }'.",
     ],
     [
       { set: { 'spec.x': 3 }, create: true },
@@ -69,22 +69,22 @@ describe('yaml-update in a file with several documents', () => {
     ],
     [
       { document: { kind: 'Deployment' }, set: { 'spec.replicas': 3 } },
-      "2 of the 4 YAML documents of the file have what 'document' asks for.",
+      "2 of the 4 YAML documents match 'document'.",
     ],
     [
       { document: { kind: 'Job' }, set: { 'spec.replicas': 3 } },
-      "None of the 4 YAML documents of the file has what 'document' asks for.",
+      "None of the 4 YAML documents matches 'document'.",
     ],
     [
       { document: 4, set: { 'spec.replicas': 3 } },
-      "The file has 4 YAML documents, of which the last is 'document: 3'.",
+      "The file has only 4 YAML documents; the last is 'document: 3'.",
     ],
-  ])('says which one %j means: %s', async (config, message) => {
+  ])('requires exactly one document for %j: %s', async (config, message) => {
     await expect(edit(config)).rejects.toThrow(message);
   });
 
   it.each([{ document: {} }, { document: -1 }, { document: 'x' }])(
-    'does not take %j',
+    'rejects %j',
     config => {
       expect(work.accepts({ path: 'a', set: { a: 1 }, ...config })).toBe(false);
     },

@@ -3,7 +3,7 @@ import { parseKey } from '../files/keyPath';
 import { readYamlDocuments } from '../yaml-parse/readYaml';
 import { editYaml } from './editYaml';
 
-/** Parts with everything that makes it hard to read them alone. */
+/** An item with constructs that are hard to parse in isolation. */
 const part = (n: number) => `
 service${n}: &s${n}
   # The image of ${n}
@@ -23,7 +23,7 @@ service${n}: &s${n}
   - name: B
 `;
 
-/** Some 100 KiB, in one map or below one key. */
+/** About 100 KiB, in one map or below one key. */
 function long(above: string, column: string): string {
   const parts = Array.from({ length: 300 }, (_, n) => part(n)).join('');
   const last = 'last:\n  <<: *s1\n  own: 1\n';
@@ -49,7 +49,7 @@ describe.each([
       })),
     );
 
-  it('is edited in its places, and nowhere else', async () => {
+  it('is edited only at the given keys', async () => {
     expect(
       await set({
         'service270.image.tag': '2.0',
@@ -66,15 +66,15 @@ describe.each([
     );
   });
 
-  it('knows what stands elsewhere', async () => {
-    // They have these values, by an alias and by a merge.
+  it('resolves anchors in other items', async () => {
+    // These values come from an alias and a merge.
     const same = { 'service9.seen': '1.9.0', 'last.seen': '1.1.0' };
     expect(await set(same)).toBe(text);
     const column = /^ *(?=last)/m.exec(text)![0];
     expect(await set({ 'last.seen': 'x' })).toBe(`${text}${column}  seen: x\n`);
     await expect(set({ service1: 'x' })).rejects.toThrow('(*s1)');
     await expect(set({ service900: 'x' })).rejects.toThrow(
-      `There is no '${above}service900'.`,
+      `Key '${above}service900' not found.`,
     );
   });
 
@@ -85,12 +85,12 @@ describe.each([
     );
   });
 
-  it('is read as if it were short', async () => {
+  it('is parsed like a short file', async () => {
     const [document] = await readYamlDocuments(text);
     expect(document).toEqual(parse(text, { merge: true, maxAliasCount: -1 }));
   });
 
-  it('lets others have their turn', async () => {
+  it('yields to the event loop', async () => {
     let turns = 0;
     const timer = setInterval(() => {
       turns += 1;
@@ -100,18 +100,18 @@ describe.each([
     expect(turns).toBeGreaterThan(1);
   });
 
-  it('is refused with the place of a mistake', async () => {
+  it('reports the position of a syntax error', async () => {
     const column = /^ *(?=last)/m.exec(text)![0];
     const [before, after] = text.split(/(?<=service200:[^\n]*\n)/);
     const line = before.split('\n').length;
     const broken = `${before}${column}  x: a: b\n${after}`;
     await expect(
       editYaml(broken, [{ key: parseKey(`${above}service1`), value: 1 }]),
-    ).rejects.toThrow(new RegExp(`The file is not YAML: .*, in line ${line},`));
+    ).rejects.toThrow(new RegExp(`Invalid YAML: .* at line ${line},`));
   });
 });
 
-describe('a long line in brackets', () => {
+describe('a long flow collection', () => {
   const items = Array.from(
     { length: 3000 },
     (_, n) => `{ name: n${n}, 'tag': "1.${n}", at: [http://x:80/${n}] }`,
@@ -120,7 +120,7 @@ describe('a long line in brackets', () => {
   const set = (key: string, value: string) =>
     editYaml(text, [{ key: parseKey(key), value, create: true }]);
 
-  it('is edited in its places, and nowhere else', async () => {
+  it('is edited only at the given keys', async () => {
     expect(await set('images[2900].tag', '2.0')).toBe(
       text.replace('"1.2900"', '"2.0"'),
     );
@@ -132,7 +132,7 @@ describe('a long line in brackets', () => {
     );
   });
 
-  it('is read as if it were short', async () => {
+  it('is parsed like a short file', async () => {
     expect(await readYamlDocuments(text)).toEqual([parse(text)]);
   });
 });

@@ -38,7 +38,7 @@ async function errorOf(
   }
 }
 
-/** Every second file is taken apart, as if it were long. */
+/** Forces about half of the files to be split as if they were long. */
 const set = (text: string, key: string, value: Value, create = false) =>
   editYaml(text, [{ key: parseKey(key), value, create }], {
     small: text.length % 2 === 0 ? 0 : undefined,
@@ -48,8 +48,8 @@ const readAgain = (text: string) =>
   parse(text.replace('\uFEFF', ''), { merge: true });
 
 /**
- * What may change: the value where old and new stand on one line, else the lines
- * from its key to its end.
+ * Returns the range that may change: the value if old and new are inline,
+ * otherwise the lines from its key to its end.
  */
 function editedPlace(
   text: string,
@@ -57,7 +57,7 @@ function editedPlace(
   value: Value,
 ): [number, number] {
   if (inline && (typeof value !== 'object' || value === null)) {
-    // Nothing stands before or behind the blank.
+    // An empty value includes the spaces after it.
     return [start, end + (start === end ? blankAt(text, end) : 0)];
   }
   const keyEnd = text.slice(0, start).trimEnd().length;
@@ -72,7 +72,7 @@ function blankAt(text: string, position: number): number {
   return /^ */.exec(text.slice(position))![0].length;
 }
 
-/** Whether something is in a place that others refer to, and would be lost. */
+/** Whether the edit would remove an anchor that is used elsewhere. */
 function isNeeded(place: Model, value: Value, root: Model): boolean {
   const isMap = 'members' in modelOf(value);
   const [, ...inner] = within(place);
@@ -116,8 +116,8 @@ const edits = () =>
 const isRefused = ({ file, place, value }: Edit) =>
   isNeeded(place.model, value, file.root);
 
-describe('any value of any YAML file', () => {
-  it('is set, and nothing else changes', async () => {
+describe('setting a value in random YAML files', () => {
+  it('changes nothing else', async () => {
     for (const edit of edits().filter(each => !isRefused(each))) {
       const { file, place, value } = edit;
       const [from, to] = editedPlace(file.text, place, value);
@@ -139,19 +139,19 @@ describe('any value of any YAML file', () => {
     }
   });
 
-  it('stays where others refer to what would be lost', async () => {
+  it('fails if an anchor in use would be lost', async () => {
     for (const { file, place, value, run } of edits().filter(isRefused)) {
       const told = { key: place.key, value, before: file.text };
       expect({ ...told, error: await errorOf(run) }).toEqual({
         ...told,
-        error: expect.stringContaining('other places of the file refer to'),
+        error: expect.stringContaining('which is used elsewhere in the file'),
       });
     }
   });
 });
 
-describe('a new key in any map of any YAML file', () => {
-  it('is added, and one line changes at the most', async () => {
+describe('adding a key to random YAML files', () => {
+  it('changes at most one line', async () => {
     const maps = files().flatMap(({ file, random }) => {
       const places = file.places.filter(({ model }) => 'members' in model);
       return places.length > 0
@@ -167,14 +167,14 @@ describe('a new key in any map of any YAML file', () => {
       expect({
         ...told,
         read: readAgain(after),
-        isLittle: changedLines(file.text, after) <= 1,
-      }).toEqual({ ...told, read: read(file.root), isLittle: true });
+        isMinimal: changedLines(file.text, after) <= 1,
+      }).toEqual({ ...told, read: read(file.root), isMinimal: true });
     }
   });
 });
 
-describe('isOrdinary', () => {
-  it('says yes to nothing that is no YAML', () => {
+describe('isSimpleYaml', () => {
+  it('never accepts invalid YAML', () => {
     const isYaml = (text: string) => {
       try {
         return Boolean(parseDocument(text));

@@ -26,18 +26,18 @@ describe('removeKey', () => {
     ['a: 1\r\nb: 2\r\n', 'a', 'b: 2\r\n'],
     ['\uFEFFa: 1\nb: 2\n', 'b', '\uFEFFa: 1\n'],
     ['a:\n  b: 1\nc: 2\n', 'a.b', 'a: {}\nc: 2\n'],
-    // What refers to the map follows it.
+    // Aliases of the map see the change.
     ['a: &x { b: 1, c: 2 }\nd: *x\n', 'a.b', 'a: &x { c: 2 }\nd: *x\n'],
-  ])('of %j the key %s', async (text, key, expected) => {
+  ])('removes from %j the key %s', async (text, key, expected) => {
     expect(await remove(text, key)).toBe(expected);
   });
 
   it.each([
-    ['a: 1\n', 'b', "There is no key 'b'."],
-    ['a: &x 1\nd: *x\n', 'a', 'other places of the file refer to'],
-    ['a: [1]\n', 'a[0]', "There is no key 'a[0]'."],
-    ['a: [\n', 'a', 'The file is not YAML'],
-  ])('refuses in %j the key %s: %s', async (text, key, message) => {
+    ['a: 1\n', 'b', "Key 'b' not found."],
+    ['a: &x 1\nd: *x\n', 'a', 'which is used elsewhere in the file'],
+    ['a: [1]\n', 'a[0]', "Key 'a[0]' not found."],
+    ['a: [\n', 'a', 'Invalid YAML'],
+  ])('rejects in %j the key %s: %s', async (text, key, message) => {
     await expect(remove(text, key)).rejects.toThrow(message);
   });
 });

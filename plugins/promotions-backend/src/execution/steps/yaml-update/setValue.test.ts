@@ -5,7 +5,7 @@ import { Value } from '../files/value';
 const set = (text: string, key: string, value: Value, create = false) =>
   editYaml(text, [{ key: parseKey(key), value, create }]);
 
-/** Odd on purpose: all of it has to stay. */
+/** Deliberately irregular formatting, which must be preserved. */
 const odd = `# Values of podinfo
 
 image:
@@ -41,7 +41,7 @@ describe('setValue', () => {
     ['list[1]', 7, ' 2,3', ' 7,3'],
     ['8080', 'https', '8080: http\n', '8080: https\n'],
     ['empty', 'full', 'empty:\n', 'empty: full\n'],
-    // What would mean something else without quotes gets them.
+    // Strings that would parse as something else are quoted.
     ['image.tag', '6.1', '6.0.0', '"6.1"'],
     ['image.tag', '1234e5', '6.0.0', '"1234e5"'],
     ['image.tag', 'no', '6.0.0', '"no"'],
@@ -65,7 +65,7 @@ describe('setValue', () => {
     ['list', [1, 2, 3]],
     ['empty', null],
     ['containers[0]', { name: 'app', image: 'a:1' }],
-  ])('%s = %j is so already', async (key, value) => {
+  ])('%s = %j is a no-op', async (key, value) => {
     expect(await set(odd, key, value)).toBe(odd);
   });
 
@@ -75,28 +75,28 @@ describe('setValue', () => {
     ['a key into { }', 'a.c', 'x', 'a: { b: 1 } # c', 'a: { b: 1, c: x } # c'],
     ['an element', 'a[2]', 3, 'a: [1,2]', 'a: [1,2,3]'],
     [
-      'a key in a line of its own',
+      'a key on its own line',
       'a.d',
       [1],
       'a: {\n  b: 1, # b\n  c: 2 # c\n}',
       'a: {\n  b: 1, # b\n  c: 2, # c\n  d: [1]\n}',
     ],
     [
-      'a key before a comma at the end',
+      'a key with a trailing comma',
       'a.c',
       2,
       'a: {\n  b: 1, # b\n}',
       'a: {\n  b: 1, # b\n  c: 2,\n}',
     ],
     [
-      'text of several lines',
+      'multiline text',
       'a.b',
       'x\n y\n',
       'a:\n  c: 1',
       'a:\n  c: 1\n  b: |\n    x\n     y',
     ],
     [
-      'text of several lines in place of such text',
+      'multiline text in place of a block scalar',
       'a',
       'x\ny\n',
       'a: >- # c\n  t\n\n  u',
@@ -108,7 +108,7 @@ describe('setValue', () => {
     expect(await set(around(old), key, value, true)).toBe(around(expected));
   });
 
-  it('keeps the ends of lines, and a mark at the beginning', async () => {
+  it('keeps line endings and the byte order mark', async () => {
     const windows = '\uFEFFa: 1\r\nb: x # c\r\n';
     expect(await set(windows, 'b', 'z')).toBe('\uFEFFa: 1\r\nb: z # c\r\n');
     expect(await set(windows, 'c', 'z', true)).toBe(`${windows}c: z\r\n`);
@@ -124,7 +124,7 @@ describe('setValue', () => {
     expect(await set('a: !custom v1\n', 'a', 'v2')).toBe('a: !custom v2\n');
   });
 
-  it('replaces text of several lines, and keeps the comments around', async () => {
+  it('replaces multiline text and keeps the surrounding comments', async () => {
     const text = '# top\na: |\n  one\n  two\n# next\nb: 1 # end\n';
     expect(await set(text, 'a', 'three')).toBe(
       '# top\na: three\n# next\nb: 1 # end\n',
@@ -148,23 +148,23 @@ describe('setValue', () => {
     );
   });
 
-  describe('where a key does not exist', () => {
+  describe('a missing key', () => {
     it.each<[string, string]>([
       [
         'image.tagg',
-        "There is no 'image.tagg'. 'image' has repository, tag, pullPolicy. Correct the key, or set 'create: true' to make it.",
+        "Key 'image.tagg' not found. 'image' has repository, tag, pullPolicy. Correct the key, or set 'create: true' to add it.",
       ],
-      ['imagee.tag', "There is no 'imagee.tag'. The file has image, list,"],
+      ['imagee.tag', "Key 'imagee.tag' not found. The file has image, list,"],
       [
         'containers[2].image',
-        "There is no 'containers[2].image'. 'containers' has 2 elements.",
+        "Key 'containers[2].image' not found. 'containers' has 2 elements.",
       ],
-      ['empty.x', "There is no 'empty.x'. Correct"],
+      ['empty.x', "Key 'empty.x' not found. Correct"],
       [
         'containers.image',
-        "'containers' is a list. Name an element by its number",
+        "'containers' is a list. Select an element by index",
       ],
-      ['image.tag.x', "'image.tag' is a plain value and has no key 'x'."],
+      ['image.tag.x', "'image.tag' is a scalar and has no key 'x'."],
       ['image[0]', "'image' is not a list and has no element [0]."],
     ])('%s: %s', async (key, message) => {
       await expect(set(odd, key, 'x')).rejects.toThrow(message);
@@ -189,16 +189,16 @@ describe('setValue', () => {
       ['a:\n', 'a.b', 'no', 'a:\n  b: "no"\n'],
       ['', 'a.b[0].c', 'x', 'a:\n  b:\n    - c: x\n'],
       ['# only a comment\n', 'a', 1, '# only a comment\na: 1\n'],
-      // There was no line end at the end of the file.
+      // The file has no final line break.
       ['a: 1', 'b', 2, 'a: 1\nb: 2'],
       ['a: |\n  x', 'b', 2, 'a: |\n  x\nb: 2'],
       ['a: 1\r\nb: 1', 'c', 2, 'a: 1\r\nb: 1\r\nc: 2'],
       ['a: {}\n', 'a."x.y/z"', '1', 'a: { x.y/z: "1" }\n'],
-    ])('is made in %j: %s', async (text, key, value, expected) => {
+    ])('is created in %j: %s', async (text, key, value, expected) => {
       expect(await set(text, key, value, true)).toBe(expected);
     });
 
-    it('is added behind what is commented out of the last item', async () => {
+    it('is added after the comments of the last item', async () => {
       const text = `ingress:
   tls: []
   #  - secretName: example
@@ -218,7 +218,7 @@ zone: eu
       );
     });
 
-    it('is added without a change to anything else', async () => {
+    it('is added without changing anything else', async () => {
       const line = "    pullPolicy: 'Always'\n";
       expect(await set(odd, 'image."x.y"', { z: '1' }, true)).toBe(
         odd.replace(line, `${line}    x.y:\n        z: \"1\"\n`),
@@ -233,30 +233,30 @@ zone: eu
     });
 
     it.each([
-      ['a: [1]\n', 'a[2]', 'The list has 1 elements; the next one is [1]'],
-      ['a:\n', 'a[1]', 'A list that does not exist yet begins with [0]'],
-    ])('is not made in %j: %s', async (text, key, message) => {
+      ['a: [1]\n', 'a[2]', 'The list has 1 elements, so the next index is [1]'],
+      ['a:\n', 'a[1]', 'A new list must start at [0]'],
+    ])('is not created in %j: %s', async (text, key, message) => {
       await expect(set(text, key, 'x', true)).rejects.toThrow(message);
     });
   });
 
   it.each([
     ['a: 1\n---\na: 2\n', 'The file has 2 YAML documents'],
-    ['a: [1\n', 'The file is not YAML'],
-    ['a: 1\na: 2\n', 'The file is not YAML: Map keys must be unique'],
+    ['a: [1\n', 'Invalid YAML'],
+    ['a: 1\na: 2\n', "Invalid YAML: Duplicate map key 'a'"],
     ['image:\n  tag: {{ .Values.tag }}\n', ''],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     await expect(set(text, 'a', 'x')).rejects.toThrow(message);
   });
 
-  describe('where there are anchors and aliases', () => {
+  describe('with anchors and aliases', () => {
     const shared = 'base: &b v1\na: *b\nc: &m {k: 1}\nd: *m\n';
 
     it.each<[string, Value, string]>([
-      // What refers to the place follows it.
+      // Aliases see the change.
       ['base', 'v2', 'base: &b v2\na: *b\nc: &m {k: 1}\nd: *m\n'],
       ['c.k', 2, 'base: &b v1\na: *b\nc: &m {k: 2}\nd: *m\n'],
-      // An alias that is set itself is on its own from then on.
+      // Setting an alias detaches it from its anchor.
       ['a', 'v2', 'base: &b v1\na: v2\nc: &m {k: 1}\nd: *m\n'],
       ['d', { k: 2 }, 'base: &b v1\na: *b\nc: &m {k: 1}\nd:\n  k: 2\n'],
       // It has the value already.
@@ -266,17 +266,17 @@ zone: eu
       expect(await set(shared, key, value)).toBe(expected);
     });
 
-    it('refuses to change a part of what stands elsewhere, or is needed there', async () => {
+    it('rejects edits through an alias or that remove an anchor in use', async () => {
       await expect(set(shared, 'd.k', 2)).rejects.toThrow(
-        "'d' is an alias (*m). Change the value where it has its anchor (&m), or set 'd' as a whole.",
+        "'d' is an alias (*m). Change the value at its anchor (&m), or set 'd' as a whole.",
       );
       const inner = 'a: { b: &x 1 }\nc: *x\n';
       await expect(set(inner, 'a', 2)).rejects.toThrow(
-        "'a' cannot be changed: other places of the file refer to what it has as &x (*x). Change those first.",
+        "Cannot change 'a': it contains the anchor &x, which is used elsewhere in the file (*x). Change those aliases first.",
       );
     });
 
-    it('is not held up by aliases that stand for very much', async () => {
+    it('does not expand aliases', async () => {
       const levels = Array.from(
         { length: 30 },
         (_, i) => `l${i + 1}: &l${i + 1} [${`*l${i},`.repeat(9)}]\n`,
@@ -286,11 +286,11 @@ zone: eu
     });
   });
 
-  describe('where keys are merged in', () => {
+  describe('with merge keys', () => {
     const merging =
       'base: &base { tag: "1.9", image: { name: a } }\nprod: { <<: *base }\ndev:\n  <<: [*base]\n  a: 1 # x\n';
 
-    it('puts the key beside the merge', async () => {
+    it('adds an override next to the merge', async () => {
       expect(await set(merging, 'prod.tag', '2.0')).toBe(
         merging.replace('<<: *base', '<<: *base, tag: "2.0"'),
       );
@@ -300,38 +300,40 @@ zone: eu
       expect(await set(merging, 'dev.tag', '1.9')).toBe(merging);
     });
 
-    it('does not hide the rest of what is merged in', async () => {
+    it('rejects edits that would drop merged values', async () => {
       await expect(set(merging, 'dev.image.name', 'b', true)).rejects.toThrow(
-        "'dev.image' comes from another place of the file by a merge key (<<), so that a part of it cannot be set here. Set it there, or set 'dev.image' as a whole.",
+        "'dev.image' is inherited through a merge key (<<), so part of it cannot be set here. Set it at its source, or set 'dev.image' as a whole.",
       );
-      await expect(set(merging, 'base', 1)).rejects.toThrow('refer to');
+      await expect(set(merging, 'base', 1)).rejects.toThrow(
+        'used elsewhere in the file',
+      );
     });
   });
 
-  describe('where a key has dots', () => {
+  describe('with dots in a key', () => {
     const text = 'annotations:\n  example.com/version: "1"\nempty: {}\n';
 
     it.each([
       [
         'annotations.example.com/version',
-        `There is a key 'example.com/version', and dots lead from one key to the next. Put it into quotes: annotations."example.com/version"`,
+        'The file has a key \'example.com/version\', but dots separate nested keys. Quote it: annotations."example.com/version"',
       ],
       [
         'podAnnotations.example.com/revision',
-        `'example.com/revision' looks like one key, and dots lead from one key to the next. Put it into quotes: podAnnotations."example.com/revision"`,
+        '\'example.com/revision\' looks like a single key, but dots separate nested keys. Quote it: podAnnotations."example.com/revision"',
       ],
     ])('%s: %s', async (key, message) => {
       await expect(set(text, key, '2', true)).rejects.toThrow(message);
     });
 
-    it('makes keys within each other that are meant so', async () => {
+    it('creates nested keys when they are unambiguous', async () => {
       expect(await set(text, 'empty.a.b/c', '2', true)).toBe(
         text.replace('{}', '{ a: { b/c: "2" } }'),
       );
     });
   });
 
-  it('keeps hostile keys as plain data', async () => {
+  it('treats __proto__ as plain data', async () => {
     expect(await set('a: 1\n', '__proto__.x', 1, true)).toBe(
       'a: 1\n__proto__:\n  x: 1\n',
     );

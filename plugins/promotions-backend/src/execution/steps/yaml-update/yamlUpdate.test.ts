@@ -38,7 +38,7 @@ describe('yaml-update', () => {
     });
   });
 
-  it('works off a list in order, after the map', async () => {
+  it('applies updates in order, after set', async () => {
     await run({
       path: 'dev/values.yaml',
       set: { replicas: 2 },
@@ -53,7 +53,7 @@ describe('yaml-update', () => {
     );
   });
 
-  it('leaves JSON to be JSON', async () => {
+  it('keeps a JSON file JSON', async () => {
     writeFileSync(
       directory.resolve('work/package.json'),
       '{\n  "a": { "b": 1 }\n}\n',
@@ -62,20 +62,20 @@ describe('yaml-update', () => {
     expect(content('package.json')).toBe('{\n  "a": { "b": 1, "c": "x" }\n}\n');
   });
 
-  it('says when there was nothing to change', async () => {
+  it('reports an unchanged file', async () => {
     expect(
       await run({ path: 'dev/values.yaml', set: { 'image.tag': '6.0.0' } }),
     ).toMatchObject({
-      message: 'dev/values.yaml has these values already.',
+      message: 'dev/values.yaml already has these values.',
       output: { changed: false, files: [] },
     });
   });
 
-  it('changes nothing when one of the keys is wrong', async () => {
+  it('changes nothing if a key is invalid', async () => {
     const before = content('dev/values.yaml');
     await expect(
       run({ path: 'dev/values.yaml', set: { replicas: 2, nope: 1 } }),
-    ).rejects.toThrow("dev/values.yaml: There is no 'nope'.");
+    ).rejects.toThrow("dev/values.yaml: Key 'nope' not found.");
     expect(content('dev/values.yaml')).toBe(before);
   });
 
@@ -108,7 +108,7 @@ describe('yaml-update', () => {
     { path: 'x', set: {} },
     { set: { a: 1 } },
     { path: 'x', set: { a: 1 }, mode: 'fast' },
-  ])('does not take %j', config => {
+  ])('rejects %j', config => {
     expect(yamlUpdateRunner.schema.config.safeParse(config).success).toBe(
       false,
     );

@@ -14,9 +14,9 @@ import { MemoryHost, promotionOf, runnerOf, StepSpec } from './work';
 
 const notAnError: unknown = { code: 7 };
 
-/** Where promotions are run whose runners note that they ran. */
+/** Runs promotions in memory and records which steps ran. */
 export class Bench {
-  /** Ids of the steps whose runners were started, in order. */
+  /** IDs of the steps whose runners were called, in order. */
   ran: string[] = [];
 
   constructor(private readonly directory: MockDirectory) {}
@@ -26,7 +26,7 @@ export class Bench {
     this.ran = [];
   }
 
-  /** A runner that notes that it ran; it succeeds unless told otherwise. */
+  /** Creates a runner that records its calls. Succeeds by default. */
   runner(
     uses: string,
     run: (context: StepContext<Record<string, unknown>>) => unknown = () => ({
@@ -44,7 +44,10 @@ export class Bench {
     );
   }
 
-  /** A promotion with these steps, on a host that knows the usual runners. */
+  /**
+   * Creates a host for a promotion with these steps and the standard test
+   * runners.
+   */
   host(
     steps: StepSpec[],
     options: {
@@ -58,12 +61,12 @@ export class Bench {
   ): MemoryHost {
     return new MemoryHost(
       promotionOf(steps, options),
-      [...(options.runners ?? []), ...this.#usual()],
+      [...(options.runners ?? []), ...this.#standardRunners()],
       { workDirBase: this.directory.resolve('base'), ...options.host },
     );
   }
 
-  #usual(): StepRunner[] {
+  #standardRunners(): StepRunner[] {
     return [
       this.runner('succeed'),
       this.runner('fail', () => ({

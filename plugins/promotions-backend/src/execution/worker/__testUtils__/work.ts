@@ -27,10 +27,10 @@ import { ofPromotion, Work } from '../../../engine/work/work';
 
 const mock = createMockStepContext({ config: {} });
 
-/** `{ id, uses }` and whatever else of the declaration matters. */
+/** A step definition in which only `uses` is required. */
 export type StepSpec = Partial<StepDefinition> & Pick<StepDefinition, 'uses'>;
 
-/** A stage that has nothing but these steps. */
+/** A stage with only these steps. */
 export function stageWith(
   steps: StepSpec[],
   vars: Record<string, unknown> = {},
@@ -77,7 +77,7 @@ export function promotionOf(
   });
 }
 
-/** A step runner that does what the test says, whatever its configuration. */
+/** Creates a runner that accepts any configuration. */
 export function runnerOf(
   uses: string,
   run: (context: StepContext<Record<string, unknown>>) => unknown,
@@ -85,7 +85,7 @@ export function runnerOf(
 ): StepRunner {
   return createStepRunner({
     uses,
-    description: `Runner ${uses} of a test`,
+    description: `Test runner ${uses}`,
     schema: { config: z.record(z.string(), z.unknown()) },
     run: async context => (await run(context)) as StepResult,
     ...(more as {}),
@@ -117,24 +117,24 @@ const facts: PromotionFacts = {
 };
 
 /**
- * Keeps work in memory, as JSON, as the store would: what was stored is
- * all that a later pass knows.
+ * An in-memory host. Stores steps as JSON, so that a later pass sees only what
+ * was stored.
  */
 export class MemoryHost {
-  /** The instant that passes see; moved by `untilItEnds`. */
+  /** The simulated time. Advanced by `untilItEnds`. */
   time = new Date('2026-01-10T12:00:00.000Z').getTime();
   readonly #stop = new AbortController();
   /** Every step that was stored, in order. */
   readonly saved: StepRecord[] = [];
   finished?: { phase: PromotionPhase; message?: string };
-  /** What is watched since it succeeded. */
+  /** The health checks registered on success. */
   watched: ConditionWatch[] = [];
-  /** Conditions in the order in which they were told, with the step. */
+  /** Reported conditions in order, with their step. */
   readonly reported: Array<StepCondition & { step: string }> = [];
   readonly log: NewLogLine[] = [];
-  /** How often something was stored or finished. */
+  /** Number of writes, including the final one. */
   writes = 0;
-  /** Called before and after each write; what it throws is what the write throws. */
+  /** Called before and after each write. Throw to simulate a failure. */
   onWrite: (write: number, when: 'before' | 'after') => void = () => {};
   #steps: string;
 
@@ -162,12 +162,12 @@ export class MemoryHost {
     this.#stop.abort(new Halt(kind));
   }
 
-  /** One pass over what is stored. */
+  /** Runs one pass from the stored state. */
   async advance(): Promise<PassResult> {
     return advance({ ...this.work, steps: this.steps }, this.#host());
   }
 
-  /** Passes, with the clock at the instants that they ask for. */
+  /** Runs passes until the work ends, advancing the clock to each `wakeAt`. */
   async untilItEnds(): Promise<PassResult> {
     for (let passes = 0; passes < 100; passes++) {
       const result = await this.advance();
@@ -176,7 +176,7 @@ export class MemoryHost {
       }
       this.time = Math.max(this.time, Date.parse(result.wakeAt));
     }
-    throw new Error('It does not end.');
+    throw new Error('The work did not end within 100 passes.');
   }
 
   #host(): WorkHost {

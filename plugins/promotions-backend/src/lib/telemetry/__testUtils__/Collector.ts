@@ -13,13 +13,13 @@ import {
   SimpleSpanProcessor,
 } from '@opentelemetry/sdk-trace-base';
 
-/** What was measured under some attributes; of a histogram how often. */
+/** A data point. For a histogram, the value is the count. */
 export interface Measured {
   attributes: Record<string, unknown>;
   value: number;
 }
 
-/** A real OpenTelemetry, which keeps what it is told. */
+/** An in-memory OpenTelemetry SDK. */
 export class Collector {
   readonly #spans = new InMemorySpanExporter();
   readonly #measured = new InMemoryMetricExporter(AggregationTemporality.DELTA);
@@ -32,7 +32,7 @@ export class Collector {
   });
   readonly #meters = new MeterProvider({ readers: [this.#reader] });
 
-  /** From now on everything in this process is told to it. */
+  /** Registers it globally for this process. */
   install() {
     context.setGlobalContextManager(
       new AsyncLocalStorageContextManager().enable(),
@@ -49,7 +49,7 @@ export class Collector {
     propagation.disable();
   }
 
-  /** What was measured since the last time, by metric. */
+  /** Returns the data points since the last call, by metric. */
   async collected(): Promise<Map<string, Measured[]>> {
     this.#measured.reset();
     await this.#reader.forceFlush();
@@ -68,7 +68,7 @@ export class Collector {
     );
   }
 
-  /** Those that have ended. */
+  /** Returns the finished spans. */
   spans(): ReadableSpan[] {
     return this.#spans.getFinishedSpans();
   }

@@ -184,7 +184,7 @@ export class Simulation {
     }
   }
 
-  /** Leaves out the stages that a violation is not about. */
+  /** Formats the history of the stage that caused the violation. */
   #describe(): string {
     const { culprit } = this.referee;
     const lines = this.history

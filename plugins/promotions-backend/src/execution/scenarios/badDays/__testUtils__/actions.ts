@@ -1,4 +1,4 @@
-/* What people and accidents do to a simulation. */
+/* User actions and faults that can be applied to a simulation. */
 import {
   CreatePromotionRequest,
   Gate,

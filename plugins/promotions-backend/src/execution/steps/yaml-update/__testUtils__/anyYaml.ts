@@ -1,13 +1,13 @@
 import { Model } from './model';
 import { Random } from '../../__testUtils__/random';
 
-/** A value of a generated file, and where it stands in its text. */
+/** A value in a generated file, and its position. */
 export interface Place {
   key: string;
   model: Model;
   start: number;
   end: number;
-  /** Whether it stands on one line. */
+  /** Whether it is on one line. */
   inline: boolean;
 }
 
@@ -24,7 +24,9 @@ const TEXTS = [
 ];
 const PLAIN = ['plain text', 'v1.2.3', 'a-b', 'x/y:1'];
 
-/** A file as people write them: everything that YAML has, and odd blanks. */
+/**
+ * Generates a YAML file with a wide range of syntax and irregular whitespace.
+ */
 export class AnyYaml {
   text = '';
   readonly root: Model;
@@ -46,7 +48,7 @@ export class AnyYaml {
     }
   }
 
-  /** The rest of a line. */
+  /** Ends the line, possibly with a comment. */
   private endLine() {
     this.text += this.random.pick([
       '',
@@ -99,7 +101,7 @@ export class AnyYaml {
     return { items };
   }
 
-  /** `key: value`, where the key is new. */
+  /** Writes `key: value` with an unused key. */
   private member(
     model: Extract<Model, { merges: Model[] }>,
     path: string,
@@ -127,7 +129,7 @@ export class AnyYaml {
     );
   }
 
-  /** What follows `key:` or `-`, up to the end of the line. */
+  /** Writes what follows `key:` or `-`, up to the end of the line. */
   private value(column: number, path: string, inList: boolean): Model {
     const depth = path.split(/[.[]/).length;
     const kind = this.random.below(depth > 5 ? 6 : 10);

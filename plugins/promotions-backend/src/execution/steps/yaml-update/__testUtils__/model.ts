@@ -1,6 +1,6 @@
 import { Value } from '../../files/value';
 
-/** What a generated file says: aliases point to what they stand for. */
+/** The content of a generated file. Aliases point to their anchored models. */
 export type Model =
   | { value: Value }
   | { items: Model[] }
@@ -20,7 +20,7 @@ export function modelOf(value: Value): Model {
   return { value };
 }
 
-/** What somebody gets who reads the file. */
+/** Resolves aliases and merges, as a parser would. */
 export function read(model: Model): Value {
   if ('alias' in model) {
     return read(model.alias);
@@ -39,7 +39,7 @@ export function read(model: Model): Value {
   return model.value;
 }
 
-/** Puts something else in the place of what a model says; aliases follow. */
+/** Replaces a model's content in place, so that aliases see the change. */
 export function replace(model: Model, value: Value) {
   for (const key of Object.keys(model)) {
     delete (model as Record<string, unknown>)[key];
@@ -47,14 +47,14 @@ export function replace(model: Model, value: Value) {
   Object.assign(model, modelOf(value));
 }
 
-/** Puts a key into a map. */
+/** Adds a key to a map. */
 export function add(model: Model, key: string, value: Value) {
   if ('members' in model) {
     model.members.set(key, modelOf(value));
   }
 }
 
-/** A model and all that is written within it. */
+/** Returns a model and all its descendants. */
 export function within(model: Model): Model[] {
   const items = 'items' in model ? model.items : [];
   const members = 'members' in model ? [...model.members.values()] : [];
