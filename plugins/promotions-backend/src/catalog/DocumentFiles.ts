@@ -12,29 +12,30 @@ import { inTurns } from '../lib/inTurns';
 import { readDocument } from './readDocument';
 import { addressOf, DocumentReference } from './references';
 
-/** What {@link DocumentFiles} needs. */
 export interface DocumentFilesOptions {
   reader: Pick<UrlReaderService, 'readUrl'>;
   registry: DocumentRegistry;
-  /** What the pipelines of the entity may reach. */
+  /** Returns the resources that the entity's pipelines may access. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
   environments?: () => Promise<Environments>;
   maxBytes: number;
   timeoutMs: number;
 }
 
-/** A file of an entity, and what it was found in. */
+/** A pipeline file to read, with the entity that references it. */
 export interface FileRequest {
   entityRef: string;
   entity: Record<string, unknown>;
   reference: DocumentReference;
-  /** Names of the entity's pipelines in other files, and where they are. */
+  /**
+   * Names of the entity's pipelines in other files, mapped to their location.
+   */
   takenNames: ReadonlyMap<string, string>;
-  /** What is stored is what the file held when it was read last. */
+  /** Whether the stored pipelines match the file as it was last read. */
   stored: boolean;
 }
 
-/** What a file came to. */
+/** The result of reading and parsing a file. */
 export type FileContent =
   | { kind: 'unchanged' }
   | { kind: 'broken'; errors: DocumentError[] }
@@ -46,21 +47,21 @@ export type FileContent =
     };
 
 /**
- * What a file came to when it was read last by this process. Another registry
- * or configuration means another process.
+ * The last result for a file. Cached per process, because the registry and the
+ * configuration only change with a restart.
  */
 interface Remembered {
-  /** Of everything but the text that the result depends on. */
+  /** Hash of all inputs to the result other than the text. */
   surroundings: string;
   etag?: string;
   textHash: string;
-  /** None: it was good. */
+  /** Absent if the file was valid. */
   errors?: DocumentError[];
 }
 
-/** Reads files of pipeline documents, and none of them twice without need. */
+/** Reads and parses pipeline files, skipping those that are unchanged. */
 export class DocumentFiles {
-  /** By entity, then by reference. */
+  /** Keyed by entity ref, then by file reference. */
   readonly #remembered = new Map<string, Map<string, Remembered>>();
 
   constructor(private readonly options: DocumentFilesOptions) {}
@@ -109,7 +110,7 @@ export class DocumentFiles {
       : { kind: 'good', pipelines, text, etag };
   }
 
-  /** Whether all of the files are what they were, and were good, when they were read last. */
+  /** Whether all files were valid when last read and are unchanged since. */
   async areUnchanged(
     entityRef: string,
     references: DocumentReference[],
@@ -135,7 +136,7 @@ export class DocumentFiles {
     return true;
   }
 
-  /** Forgets the entity's files, all but those that it still refers to. */
+  /** Evicts the entity's files from the cache, other than those in `except`. */
   forget(entityRef: string, except: DocumentReference[] = []) {
     const files = this.#remembered.get(entityRef);
     for (const ref of files?.keys() ?? []) {

@@ -8,16 +8,16 @@ import { LRUCache } from 'lru-cache';
 import { ifInTime, inTime } from '../lib/inTime';
 import type { CatalogPeopleOptions } from './people';
 
-/** A user or a group that there is. */
+/** A user or group that exists in the catalog. */
 export interface KnownPerson {
-  /** Users and groups directly below a group. */
+  /** Direct members and child groups of a group. */
   members: string[];
 }
 
 interface Entry {
-  /** When the catalog said so; milliseconds. */
+  /** When the entry was fetched, in epoch milliseconds. */
   at: number;
-  /** Undefined: the catalog does not know it. */
+  /** Undefined if the catalog has no such entity. */
   person: KnownPerson | undefined;
 }
 
@@ -25,30 +25,31 @@ const BATCH = 200;
 const MAX_ENTRIES = 20_000;
 const MAX_STALE_MS = 10 * 60_000;
 const TIMEOUT_MS = 5_000;
-/** How long a catalog that failed is left alone. */
+/** Minimum delay before the catalog is queried again after a failure. */
 const RETRY_MS = 5_000;
-/** How long a catalog that failed is waited for when it is asked again. */
+/** Maximum time that callers wait for a retry after a failure. */
 const PATIENCE_MS = 500;
 
 const FIELDS = ['kind', 'metadata.name', 'metadata.namespace', 'relations'];
 const BELOW = [RELATION_HAS_MEMBER, RELATION_PARENT_OF];
 
 /**
- * What the catalog said about users and groups lately. While it does not
- * answer, what it said last is used for some minutes; and nobody waits for it
- * long who asks again, since what needs no people goes on meanwhile.
+ * Caches users and groups from the catalog. While the catalog is unavailable,
+ * stale entries are served for some minutes and callers wait only briefly for
+ * retries, so that work that needs no group data is not held up.
  */
 export class KnownPeople {
   readonly #entries = new LRUCache<string, Entry>({ max: MAX_ENTRIES });
   readonly #loading = new Map<string, Promise<void>>();
-  /** Of the last question, where it was not answered; milliseconds. */
+  /** When the last request failed, in epoch milliseconds. Unset on success. */
   #failedAt: number | undefined;
 
   constructor(private readonly options: CatalogPeopleOptions) {}
 
   /**
-   * @param refs - full and in lower case
-   * @throws ServiceUnavailableError when the catalog does not tell, and has not lately
+   * @param refs - full entity refs, in lower case
+   * @throws ServiceUnavailableError if the catalog is unavailable and no usable
+   * entry is cached
    */
   async lookUp(refs: string[]): Promise<Map<string, KnownPerson | undefined>> {
     await this.#refresh(refs);
@@ -56,14 +57,16 @@ export class KnownPeople {
       refs.map(ref => {
         const entry = this.#entries.get(ref);
         if (!entry || !this.#isUsable(entry)) {
-          throw new ServiceUnavailableError('The catalog does not answer.');
+          throw new ServiceUnavailableError('The catalog is unavailable.');
         }
         return [ref, entry.person];
       }),
     );
   }
 
-  /** Failures are told, and show in what is there afterwards. */
+  /**
+   * Logs failures instead of throwing; the entries then stay stale or missing.
+   */
   async #refresh(refs: string[]): Promise<void> {
     const wanted = refs.filter(ref => this.#isWanted(this.#entries.get(ref)));
     const fresh = wanted.filter(ref => !this.#loading.has(ref));
@@ -106,7 +109,7 @@ export class KnownPeople {
       const credentials = await auth.getOwnServiceCredentials();
       const { items } = await inTime(
         timeoutMs,
-        `No answer within ${timeoutMs} ms`,
+        `Timed out after ${timeoutMs} ms`,
         () =>
           catalog.getEntitiesByRefs(
             { entityRefs: refs, fields: FIELDS },
@@ -120,7 +123,7 @@ export class KnownPeople {
     } catch (error) {
       this.#failedAt = now().getTime();
       logger.warn(
-        'The members of groups in approval gates could not be read from the catalog',
+        'Failed to read the members of approval gate groups from the catalog',
         error as Error,
       );
     }

@@ -9,8 +9,8 @@ import { readFile, stat } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 
 /**
- * Reads `file:` addresses from the disk, which Backstage's reader does not, and
- * all others by that.
+ * Reads `file:` URLs from disk, which Backstage's URL reader does not support,
+ * and delegates all other URLs to it.
  */
 export class LocalFiles implements Pick<UrlReaderService, 'readUrl'> {
   constructor(private readonly reader: Pick<UrlReaderService, 'readUrl'>) {}
@@ -24,9 +24,9 @@ export class LocalFiles implements Pick<UrlReaderService, 'readUrl'> {
     }
     const path = fileURLToPath(url);
     const { mtimeMs, size } = await stat(path).catch(({ code }) => {
-      // Where it lies on this machine is nothing for people.
+      // Do not expose the local path to users.
       throw code === 'ENOENT'
-        ? new NotFoundError('There is no such file.')
+        ? new NotFoundError('File not found.')
         : new Error(String(code));
     });
     const etag = `${mtimeMs}-${size}`;

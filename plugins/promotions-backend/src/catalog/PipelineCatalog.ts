@@ -20,7 +20,6 @@ import { addressOf, documentReferences } from './references';
 import { SettledEntities } from './SettledEntities';
 import { toStoredEntity } from '../database/pipelines/storedEntity';
 
-/** What {@link PipelineCatalog} needs. */
 export interface PipelineCatalogOptions extends DocumentFilesOptions {
   catalog: CatalogService;
   auth: AuthService;
@@ -28,25 +27,28 @@ export interface PipelineCatalogOptions extends DocumentFilesOptions {
   resolveUrl(options: { url: string; base: string }): string;
   logger: LoggerService;
   now: () => Date;
-  /** Entities whose documents are read at a time. */
+  /** Maximum number of entities whose documents are read concurrently. */
   concurrency: number;
-  /** Looks after the entities without a document of their own. */
+  /** Handles entities that have no document of their own. */
   templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'release'>;
   identities: PipelineIdentities;
-  /** A pipeline was read; what is in force may have changed. */
+  /** Called after a pipeline is saved. Its active document may have changed. */
   saved(summary: PipelineSummary): Promise<void>;
 }
 
 type Saved = Awaited<ReturnType<Store['savePipelineDocument']>>;
 
 /**
- * Keeps the pipelines of the store in line with the catalog and with the
- * documents that its entities refer to.
+ * Syncs the stored pipelines with the catalog and with the documents that its
+ * entities reference.
  */
 export class PipelineCatalog {
   readonly #files: DocumentFiles;
   readonly #settled = new SettledEntities();
-  /** Entities that are being read, so that none is read twice at once. */
+  /**
+   * Reads in progress by entity ref, so that reads of one entity run in
+   * sequence.
+   */
   readonly #reading = new Map<string, Promise<void>>();
 
   constructor(private readonly options: PipelineCatalogOptions) {
@@ -57,8 +59,8 @@ export class PipelineCatalog {
   }
 
   /**
-   * Reads the documents of all entities, and archives the pipelines of those
-   * that are gone. Nothing is archived when the catalog does not answer.
+   * Reads the documents of all entities, and archives the pipelines of removed
+   * entities. Archives nothing if the catalog is unavailable.
    */
   async syncAll(signal?: AbortSignal): Promise<void> {
     try {
@@ -100,7 +102,7 @@ export class PipelineCatalog {
               await read(entity, refs[index]);
             } catch (error) {
               logger.error(
-                `Reading the pipelines of ${refs[index]} failed`,
+                `Failed to read the pipelines of ${refs[index]}`,
                 error as Error,
               );
             }
@@ -121,17 +123,17 @@ export class PipelineCatalog {
     }
   }
 
-  /** Reads the documents of the pipeline's entity anew. */
+  /** Rereads the documents of the pipeline's entity, bypassing the cache. */
   async refresh(pipelineId: string): Promise<void> {
     const summary = await this.options.store.getPipeline(pipelineId);
     if (!summary) {
-      throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
+      throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
     }
     this.#files.forget(summary.entityRef);
     await this.sync(summary.entityRef);
   }
 
-  /** Reads the documents of the entity, as far as they have changed. */
+  /** Reads the entity's documents that have changed. */
   async sync(entityRef: string): Promise<void> {
     try {
       await this.#syncByRef(entityRef);
@@ -140,7 +142,6 @@ export class PipelineCatalog {
     }
   }
 
-  /** Whether there is nothing to do about the entity. */
   async #isUnchanged(
     entity: Entity,
     stored: DocumentReading[],
@@ -154,7 +155,10 @@ export class PipelineCatalog {
     );
   }
 
-  /** Reads the documents of one entity and archives what it has no more. */
+  /**
+   * Reads the documents of one entity and archives the pipelines that it no
+   * longer declares.
+   */
   async #syncEntity(entity: Entity): Promise<void> {
     const entityRef = stringifyEntityRef(entity);
     const before = this.#reading.get(entityRef) ?? Promise.resolve();
@@ -172,8 +176,8 @@ export class PipelineCatalog {
   }
 
   /**
-   * Asks the catalog for the one entity: one that came, went or was changed
-   * while all were listed may be missing from the list and still be there.
+   * Fetches the entity by ref, because a paged listing can miss an entity that
+   * is added or changed meanwhile.
    */
   async #syncByRef(entityRef: string): Promise<void> {
     const { catalog, auth, store, now, templated } = this.options;

@@ -3,8 +3,8 @@ import { EventParams, EventsService } from '@backstage/plugin-events-node';
 import { Store } from '../database/Store';
 
 /**
- * What the modules of the events backend publish of pushes, and a topic for
- * everything else, of which a body is `{ url }`.
+ * Push topics of the events backend modules, and a generic topic whose payload
+ * is `{ url }`.
  */
 export const PUSH_TOPICS = [
   'github.push',
@@ -14,7 +14,7 @@ export const PUSH_TOPICS = [
   'promotions.push',
 ];
 
-/** Where the bodies of forges have the address of the repository. */
+/** Paths to the repository URL in the payloads of Git hosts. */
 const ADDRESSES = [
   ['repository', 'html_url'],
   ['repository', 'links', 'html', 'href'],
@@ -23,24 +23,24 @@ const ADDRESSES = [
   ['url'],
 ];
 
-/** What {@link RepositoryPushes} needs. */
 export interface RepositoryPushesOptions {
   store: Pick<Store, 'entitiesOfDocuments'>;
-  /** Where instances of Bitbucket Data Center lie, whose pushes may not say it. */
+  /**
+   * Base URLs of Bitbucket Data Center instances, whose payloads may have no
+   * URL.
+   */
   bitbucketServers?: string[];
-  /** Reads the documents of the entity. */
   read(entityRef: string): Promise<void>;
   logger: LoggerService;
 }
 
 /**
- * Reads the documents of a repository at once when something was pushed to it.
- * Whoever can publish to the topics can do no more than that, and no oftener
- * than reading takes: of an entity that is being read, one more reading waits
- * at the most.
+ * Rereads a repository's documents as soon as it receives a push. A publisher
+ * can trigger nothing else, and cannot build up a backlog: at most one more
+ * read is queued per entity.
  */
 export class RepositoryPushes {
-  /** By entity: whether it is to be read once more after this. */
+  /** Entities being read, mapped to whether another read is queued. */
   readonly #reading = new Map<string, boolean>();
 
   constructor(private readonly options: RepositoryPushesOptions) {}
@@ -62,7 +62,9 @@ export class RepositoryPushes {
       ? [address]
       : addressesOfBitbucket(eventPayload, bitbucketServers);
     if (addresses.length === 0) {
-      logger.debug(`An event of topic ${topic} names no repository.`);
+      logger.debug(
+        `Ignoring an event on topic ${topic} that has no repository.`,
+      );
       return;
     }
     const entityRefs = await Promise.all(
@@ -86,7 +88,7 @@ export class RepositoryPushes {
       } while (this.#reading.get(entityRef));
     } catch (error) {
       logger.warn(
-        `Reading the documents of ${entityRef} after a push failed; they are read again at the next interval`,
+        `Failed to read the documents of ${entityRef} after a push; retrying at the next interval`,
         error as Error,
       );
     } finally {
@@ -95,7 +97,7 @@ export class RepositoryPushes {
   }
 }
 
-/** Ends with a slash, so that `shop` does not stand for `shopping`. */
+/** The URL ends with a slash, so that `shop` does not match `shopping`. */
 function addressIn(payload: unknown): string | undefined {
   for (const path of ADDRESSES) {
     const text = valueAt(payload, path);
@@ -114,8 +116,8 @@ function addressIn(payload: unknown): string | undefined {
 }
 
 /**
- * Without links, a push to Bitbucket Data Center names project and repository
- * alone. Of two instances that have both, the documents of both are read.
+ * A Bitbucket Data Center payload without links has only the project and
+ * repository, so it is matched against every configured instance.
  */
 function addressesOfBitbucket(payload: unknown, servers: string[]): string[] {
   const slug = valueAt(payload, ['repository', 'slug']);
@@ -123,7 +125,7 @@ function addressesOfBitbucket(payload: unknown, servers: string[]): string[] {
   if (typeof slug !== 'string' || typeof key !== 'string') {
     return [];
   }
-  // `~ada` is what belongs to Ada.
+  // `~ada` is the personal project of user `ada`.
   const owner = key.startsWith('~')
     ? `users/${encodeURIComponent(key.slice(1))}`
     : `projects/${encodeURIComponent(key)}`;

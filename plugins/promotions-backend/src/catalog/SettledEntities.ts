@@ -2,16 +2,18 @@ import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { hash } from 'node:crypto';
 import { DocumentReading } from '../database/Store';
 
-/** What of a reading tells whether the store still has what came of it. */
+/**
+ * The fields that show whether the stored pipeline still matches the last read.
+ */
 type Stored = Pick<DocumentReading, 'id' | 'declared' | 'state'>;
 
 /**
- * Entities whose documents were all good when this process read them last. As
- * long as the catalog says the same of them, and the store has what came of it,
- * there is nothing to do but to ask whether their files have changed.
+ * Tracks entities whose documents were all valid when this process last read
+ * them. While the entity and its stored pipelines are unchanged, a sync only
+ * needs to check the files for changes.
  */
 export class SettledEntities {
-  /** One short text for each, since there are thousands. */
+  /** One hash per entity, to save memory with thousands of entities. */
   readonly #known = new Map<string, string>();
 
   settle(entity: Entity, stored: Stored[]) {

@@ -14,7 +14,7 @@ export interface ReadFile {
   known: Stored[];
 }
 
-/** A pipeline that the entity has from now on. */
+/** A pipeline that the entity has after this sync. */
 export interface Assignment {
   file: ReadFile;
   ref: string;
@@ -43,7 +43,7 @@ export function assignPipelines(
       : [],
   );
   const matches = matchPipelines(declared, free);
-  // If a document moved to a file that cannot be read yet, it stays in force.
+  // If a document moved to a file that cannot be read yet, it stays active.
   const unmatched = free.filter(
     each => each.archivedAt === undefined && !matches.includes(each),
   );

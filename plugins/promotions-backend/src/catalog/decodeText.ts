@@ -1,10 +1,10 @@
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * The text of a YAML file. It is in UTF-8 or UTF-16, and its first bytes say in
- * which. Code pages are not guessed.
+ * Decodes a YAML file as UTF-8 or UTF-16, detected from its first bytes. Code
+ * pages are not guessed.
  *
- * @param isWhole - false where the rest was not read
+ * @param isWhole - false if the content was truncated
  */
 export function decodeText(
   bytes: Buffer,
@@ -21,7 +21,9 @@ export function decodeText(
   }
 }
 
-/** By the byte-order mark, or the zero beside the first character. */
+/**
+ * Detects by the byte-order mark, or by the zero byte of the first character.
+ */
 function encodingOf([first, second]: Buffer): string {
   if ((first === 0xff && second === 0xfe) || (first && second === 0)) {
     return 'utf-16le';
@@ -33,8 +35,7 @@ function encodingOf([first, second]: Buffer): string {
 
 function findOther(bytes: Buffer, encoding: string) {
   if (encoding !== 'utf-8') {
-    const message =
-      'The file starts like UTF-16 text, but the rest is not. Save it as UTF-8.';
+    const message = 'The file is not valid UTF-16. Save it as UTF-8.';
     return { line: 0, column: 0, message };
   }
   const readable = Buffer.from(bytes.toString('utf8'));
@@ -44,6 +45,6 @@ function findOther(bytes: Buffer, encoding: string) {
   return {
     line: lines.length,
     column: lines.at(-1)!.length + 1,
-    message: `The file is not UTF-8: this is the byte ${code}, as in Windows-1252. Save the file as UTF-8.`,
+    message: `The file is not valid UTF-8: found byte ${code}, possibly Windows-1252. Save it as UTF-8.`,
   };
 }

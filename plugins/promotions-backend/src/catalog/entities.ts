@@ -10,14 +10,13 @@ import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/en
 
 const PAGE = 500;
 
-/** All that is stored of an entity, and what says where its documents lie. */
+/** The entity fields that are stored or needed to locate its documents. */
 const FIELDS = ['apiVersion', 'kind', 'metadata', 'spec', 'relations'];
 
 /**
- * The entities that declare a pipeline, a page at a time.
+ * Yields pages of the entities that declare a pipeline.
  *
- * @throws when the catalog does not answer; then nothing is known, and nothing
- * must be archived
+ * @throws if the catalog is unavailable, in which case nothing must be archived
  */
 export async function* declaringEntities(
   catalog: CatalogService,
@@ -31,7 +30,7 @@ export async function* declaringEntities(
   }
 }
 
-/** The entities of a filter, a page at a time. */
+/** Yields pages of the entities that match a filter. */
 export async function* entitiesOf(
   catalog: CatalogService,
   auth: AuthService,
@@ -51,7 +50,7 @@ export async function* entitiesOf(
   } while (cursor !== undefined);
 }
 
-/** The entity as it is now; undefined when it is gone. */
+/** Returns undefined if the entity does not exist. */
 export async function findEntity(
   catalog: CatalogService,
   auth: AuthService,
@@ -62,7 +61,9 @@ export async function findEntity(
   });
 }
 
-/** Whether it has documents of its own. */
+/**
+ * Whether the entity has its own documents, as opposed to a template or none.
+ */
 export function declaresPipelines(entity: Entity): boolean {
   const ref = entity.metadata.annotations?.[PIPELINE_REF_ANNOTATION];
   return ref !== undefined && ref !== FROM_TEMPLATE;

@@ -8,31 +8,33 @@ import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';
 import { KnownPeople } from './KnownPeople';
 
-/** What {@link CatalogPeople} needs. */
 export interface CatalogPeopleOptions {
   catalog: CatalogService;
   auth: AuthService;
   logger: LoggerService;
   now: () => Date;
-  /** Milliseconds for which an answer of the catalog is not asked for again. */
+  /** How long a catalog response is cached. */
   maxAgeMs: number;
-  /** Milliseconds for which it is used while the catalog does not answer. */
+  /**
+   * How much longer an expired response is served while the catalog is
+   * unavailable.
+   */
   maxStaleMs?: number;
-  /** Milliseconds that the catalog has to answer. */
+  /** Timeout of a catalog request. */
   timeoutMs?: number;
 }
 
-/** How deep groups may lie within each other. */
+/** Maximum nesting depth of groups. */
 const MAX_DEPTH = 20;
-/** How many groups and people gates of one pipeline may mean. */
+/** Limits on the groups and members that one pipeline's gates resolve to. */
 const MAX_GROUPS = 1_000;
 const MAX_MEMBERS = 50_000;
 
 const NOBODY: PeopleDirectory = { owners: [], members: {}, unknownUsers: [] };
 
 /**
- * People as the catalog knows them. While it does not tell, there is a reason
- * in their place, never an empty group.
+ * Resolves users and groups from the catalog. If that fails, the directory is
+ * marked `unavailable`, so that it is not mistaken for empty groups.
  */
 export class CatalogPeople implements People {
   readonly #known: KnownPeople;
@@ -71,7 +73,9 @@ export class CatalogPeople implements People {
     return users.filter(user => !found.get(user));
   }
 
-  /** A level of groups at a time, each group once: cycles end. */
+  /**
+   * Resolves groups breadth-first, visiting each once so that cycles terminate.
+   */
   async #membersOf(groups: string[]): Promise<PeopleDirectory['members']> {
     const members: Array<[string, string[]]> = [];
     const seen = new Set(groups);

@@ -5,19 +5,17 @@ import { ifInTime } from '../lib/inTime';
 import { messageOf } from '../lib/messageOf';
 import { decodeText } from './decodeText';
 
-/** What reading a file of pipeline documents came to. */
 export type DocumentReading =
   | { kind: 'unchanged' }
   | { kind: 'read'; text: string; etag?: string }
   | { kind: 'failed'; error: DocumentError };
 
 /**
- * Reads the file, or learns that it is what it was. What goes wrong is told,
- * not thrown: it is the document's error.
+ * Reads a file unless its ETag is unchanged. Failures are returned as document
+ * errors, not thrown.
  *
- * @param options - `name` is what people know the file by; `maxBytes` is what
- * is taken in at the most; what is longer is refused by the parser, which says so
- * with a place
+ * @param options - `name` identifies the file in messages. Reading stops after
+ * `maxBytes`; the parser then reports the oversized document.
  */
 export async function readDocument(
   reader: Pick<UrlReaderService, 'readUrl'>,
@@ -41,9 +39,9 @@ export async function readDocument(
     }
     timeout.abort();
     return failed(
-      `${name} did not answer within ${
+      `${name} timed out after ${
         timeoutMs / 1000
-      } s. Check that it can be reached from here.`,
+      } s. Check that the backend can reach it.`,
     );
   } catch (error) {
     if (
@@ -54,8 +52,8 @@ export async function readDocument(
     }
     return failed(
       isNamed(error, 'NotFoundError')
-        ? `There is no document at ${name}. Check the reference in the entity's annotation.`
-        : `${name} cannot be read: ${messageOf(error)}`,
+        ? `Document not found at ${name}. Check the entity's annotation.`
+        : `Failed to read ${name}: ${messageOf(error)}`,
     );
   }
 }
@@ -79,7 +77,7 @@ async function read(
   for await (const chunk of stream) {
     chunks.push(Buffer.from(chunk));
     length += chunks[chunks.length - 1].length;
-    // One byte more is enough for the parser to refuse it.
+    // One extra byte is enough for the parser to reject the file.
     if (length > options.maxBytes) {
       stream.destroy?.();
       break;

@@ -18,24 +18,27 @@ import {
 } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** Where one file of pipeline documents lies. */
+/** The location of a pipeline file. */
 export interface DocumentReference {
-  /** As it identifies the file among those of its entity: `url:https://…`. */
+  /** Identifies the file within its entity, for example `url:https://…`. */
   ref: string;
   /** Absent when the reference cannot be resolved; `error` says why. */
   url?: string;
   error?: string;
 }
 
-/** Where people can open it; a browser opens no files of the backend. */
+/**
+ * Returns the URL to show to users, or undefined for a file on the backend's
+ * disk.
+ */
 export function addressOf({ url }: DocumentReference): string | undefined {
   return url?.startsWith('file:') ? undefined : url;
 }
 
 /**
- * The references of an entity's annotation, resolved like those of TechDocs:
- * `url:` is taken as it is, `dir:` is relative to where the entity is declared,
- * which may be a file.
+ * Resolves the references in an entity's annotation as TechDocs does: `url:` is
+ * absolute, and `dir:` is relative to the entity's location, which may be a
+ * local file.
  */
 export function documentReferences(
   entity: Entity,
@@ -73,7 +76,7 @@ function resolve(
       );
     }
     throw new InputError(
-      `The annotation ${PIPELINE_REF_ANNOTATION} has ${text}, which starts neither with dir: nor with url:.`,
+      `Invalid reference ${text} in annotation ${PIPELINE_REF_ANNOTATION}. It must start with dir: or url:.`,
     );
   } catch (error) {
     return {
@@ -86,21 +89,21 @@ function resolve(
 function toReference(text: string): DocumentReference {
   if (!URL.canParse(text)) {
     throw new InputError(
-      `The annotation ${PIPELINE_REF_ANNOTATION} has ${text}, which is not an address. Write it as url:https://host/path.`,
+      `Invalid URL ${text} in annotation ${PIPELINE_REF_ANNOTATION}. Use url:https://host/path.`,
     );
   }
   const parsed = new URL(text);
   if (parsed.protocol !== 'http:' && parsed.protocol !== 'https:') {
     throw new InputError(
-      `The pipeline document must be reached by http or https, not by ${parsed.protocol}`,
+      `The pipeline document URL must use http or https, not ${parsed.protocol}`,
     );
   }
   if (parsed.username || parsed.password) {
     throw new InputError(
-      `The address in the annotation ${PIPELINE_REF_ANNOTATION} has a name or password in it. Remove it; credentials belong into the integrations of the Backstage configuration.`,
+      `The URL in annotation ${PIPELINE_REF_ANNOTATION} contains a username or password. Move the credentials to the integrations in the Backstage configuration.`,
     );
   }
-  // What follows a # tells the pipelines of one file apart.
+  // The fragment is reserved for distinguishing the pipelines of one file.
   const url = text.split('#')[0];
   return { ref: `url:${url}`, url };
 }
@@ -112,10 +115,10 @@ function toFile(target: string): string {
 }
 
 /**
- * Of an entity that the catalog reads from the disk, as the examples of a new
- * app; of others nothing. The catalog itself writes the annotation, for the
- * locations of its configuration: that of the source location may say anything
- * that the author of the entity likes.
+ * Resolves a file relative to an entity that the catalog reads from disk, such
+ * as the examples of a new app. Returns undefined for other entities. Uses the
+ * location annotation, which the catalog sets, because the entity's author
+ * controls the source location.
  */
 function besideFile(
   entity: Entity,
@@ -132,20 +135,20 @@ function besideFile(
   const within = relative(folder, path);
   if (within.startsWith('..') || isAbsolute(within)) {
     throw new InputError(
-      `The annotation ${PIPELINE_REF_ANNOTATION} leads out of the folder in which the entity is declared. Put the pipeline document into that folder or below it.`,
+      `Annotation ${PIPELINE_REF_ANNOTATION} points outside the entity's directory. Move the pipeline document into that directory or a subdirectory.`,
     );
   }
-  // Not the whole path: the folder may be another one on the next machine.
+  // Use the relative path, because the directory can differ between machines.
   const ref = `dir:./${within.split(sep).join('/')}`;
   return { ref, url: pathToFileURL(path).href };
 }
 
-/** @throws InputError when the entity has no address */
+/** @throws InputError if the entity's source location is not a URL */
 function baseOf(entity: Entity, text: string): string {
   const { type, target } = getEntitySourceLocation(entity);
   if (type !== 'url') {
     throw new InputError(
-      `The annotation ${PIPELINE_REF_ANNOTATION} has ${text}, but the entity was read neither from a URL nor from a file. Write url: and the whole address.`,
+      `Cannot resolve ${text} in annotation ${PIPELINE_REF_ANNOTATION}: the entity was not read from a URL or a file. Use url: with an absolute URL.`,
     );
   }
   return target;

@@ -1,40 +1,43 @@
 import { StagePermissions } from '@promotions/backstage-plugin-promotions-common';
 
-/** Who asks; already authenticated and authorized. */
+/** An authenticated and authorized caller. */
 export interface Actor {
   /** Entity ref of the user, or `service:<subject>`. */
   ref: string;
   kind: 'person' | 'service';
 }
 
-/** Who looks at a board. */
+/** The caller of a board query. */
 export interface Viewer extends Actor {
-  /** Names of stages that no sentence may have in it; all are seen if absent. */
+  /** Stages whose names must not appear in any message. Defaults to none. */
   hidden?: ReadonlySet<string>;
 }
 
-/** What the router knows about the caller; the engine only shows it. */
+/**
+ * The caller's permissions, resolved by the router. The engine only returns
+ * them.
+ */
 export interface BoardPermissions {
   stage(stage: {
     name: string;
     labels: Record<string, string>;
   }): StagePermissions;
   createFreight: boolean;
-  /** Reject freight in the whole pipeline. */
+  /** Whether the caller may reject freight for the whole pipeline. */
   reject: boolean;
   refresh: boolean;
 }
 
-/** Who reports deployments; that they are who they say has been checked. */
+/** An authenticated sender of deployment events. */
 export interface EventSender {
   name: string;
-  /** Whether it is granted the pipelines of the entity. */
+  /** Whether the sender may report for the entity's pipelines. */
   maySpeakFor(entity: Record<string, unknown>): boolean;
 }
 
-/** How an event was answered. */
+/** The response to a deployment event. */
 export interface EventOutcome {
-  /** See the status codes of deployment events. */
+  /** HTTP status code. */
   status: 202 | 403 | 404 | 422;
   message: string;
 }

@@ -33,20 +33,20 @@ import { wokenSteps } from './wokenSteps';
 export type { EngineSnapshot } from './administration/rules';
 
 /**
- * What a write has planned, for whoever is to carry it out. What is due now was
- * put into the queue by the write itself.
+ * Follow-up work planned by a write. Work that is due now was already queued by
+ * the write itself.
  */
 export interface Planned extends Pick<Pass, 'wakeAt' | 'asks' | 'questions'> {
-  /** As the pipeline reads now. */
+  /** The pipeline after the write. */
   snapshot: PipelineSnapshot;
-  /** Stages whose conditions may now be about another version. */
+  /** Stages whose conditions may now refer to a different version. */
   stagesToProbe: string[];
 }
 
-/** What the engine needs to read and write one pipeline. */
+/** Dependencies for reading and writing a pipeline. */
 export interface PipelineAccess extends RulesAccess {
   store: Store;
-  /** Absent where no forge is told of deployments. */
+  /** Absent if deployments are not reported to any Git host. */
   forges?: {
     reportsOf(
       after: PipelineSnapshot,
@@ -55,35 +55,35 @@ export interface PipelineAccess extends RulesAccess {
     wake(): void;
   };
   now: () => Date;
-  /** Told what happens; left out, nobody is. */
   telemetry?: Pick<Telemetry, 'count' | 'timed' | 'traceOf'>;
-  /** How many conditions may be reported for one stage; default: 200. */
+  /** Maximum number of conditions reported per stage. Defaults to 200. */
   conditionsPerStage?: number;
   /** Called after every write. */
   written(pipelineId: string, planned: Planned): void;
-  /** What repositories have answered about the pipeline; left out, nothing. */
+  /** Returns the cached commit histories of the pipeline's repositories. */
   histories?(pipelineId: string): PipelineSnapshot['histories'];
 }
 
-/** How often a write that lost a race is decided again before giving up. */
+/** Maximum number of attempts of a write that hits revision conflicts. */
 const MAX_TRIES = 25;
 const RETRY_SPREAD_MS = 10;
 
-/** What of a pipeline is read, however much it has. */
+/** Limits how much of a pipeline is read. */
 interface ReadOptions {
   freightLimit?: number;
-  /** Ids or aliases of freight that is read in any case. */
+  /** IDs or aliases of freight to include regardless of the limit. */
   freight?: string[];
-  /** Nothing is decided from it that is written. */
+  /** The snapshot is for display only; no write is based on it. */
   toShow?: boolean;
   /** Reads `left` even if no report waits to be matched. */
   withLeft?: boolean;
 }
 
 /**
- * Reads the pipeline as decisions need it.
+ * Reads a pipeline with everything that decisions need.
  *
- * @throws NotFoundError when there is no such pipeline, or it never had a good document
+ * @throws NotFoundError if the pipeline does not exist or never had a valid
+ * document
  */
 export async function readSnapshot(
   access: PipelineAccess,
@@ -93,13 +93,13 @@ export async function readSnapshot(
   const snapshot = await readSnapshotIfDeclared(access, pipelineId, options);
   if (!snapshot) {
     throw new NotFoundError(
-      `There is no pipeline ${pipelineId}, or its document has never been valid.`,
+      `Pipeline ${pipelineId} not found, or its document has never been valid.`,
     );
   }
   return snapshot;
 }
 
-/** As {@link readSnapshot}; undefined where that throws. */
+/** Like {@link readSnapshot}, but returns undefined instead of throwing. */
 export async function readSnapshotIfDeclared(
   access: PipelineAccess,
   pipelineId: string,
@@ -117,24 +117,23 @@ export async function readSnapshotIfDeclared(
   );
 }
 
-/** What a change decides. */
+/** The outcome of a `decide` function. */
 export interface Change<T> {
-  /** The pipeline as it is to be; left out: as it is. */
+  /** The desired snapshot. Defaults to no change. */
   next?: EngineSnapshot;
-  /** What to tell the caller. */
+  /** Returned to the caller. */
   result: T;
 }
 
 /**
- * The one way in which a pipeline changes: read a snapshot, decide purely what
- * it is to be, plan what follows from that, and write the difference, guarded by
- * the revision that was read. A write that lost a race is decided anew from a
- * fresh snapshot.
+ * The only way to change a pipeline: reads a snapshot, computes the desired
+ * one, plans the consequences, and writes the difference if the revision is
+ * unchanged. On a conflict, it retries from a fresh snapshot.
  *
- * @param decide - must be pure: it may be called several times
- * @param options - `holder` is the worker that writes: nothing is written once
- * somebody else holds its work
- * @throws LeaseLostError see `holder`
+ * @param decide - must be pure, because it may be called several times
+ * @param options - `holder` is the lease of the writing worker; nothing is
+ * written once that lease is lost
+ * @throws LeaseLostError if the lease is lost
  */
 export async function changePipeline<T>(
   access: PipelineAccess,
@@ -147,8 +146,8 @@ export async function changePipeline<T>(
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     const before = await readSnapshot(access, pipelineId, options);
-    // Reading may have waited for the catalog: what is decided is for when it
-    // is known, so that nothing which has expired meanwhile counts.
+    // Take the time after the read, which may have waited for the catalog, so
+    // that nothing that expired meanwhile counts.
     const now = access.now();
     // During a rolling upgrade, old replicas store approvals without a plan.
     const bound = withMissingPlans(before);
@@ -162,7 +161,8 @@ export async function changePipeline<T>(
     const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
       ? { wakeAt: now.toISOString() }
       : pass ?? { wakeAt: null };
-    // Who holds no work any more is told so, whatever it wanted to write.
+    // Write even if nothing changed, so that a worker learns that it lost its
+    // lease.
     const isNothing =
       Object.keys(changes).length === 0 && !(holder && next !== before);
     if (
@@ -210,20 +210,20 @@ export async function changePipeline<T>(
       access.telemetry?.count('conflicts');
       if (attempt >= MAX_TRIES) {
         throw new ConflictError(
-          'The pipeline is being changed by too many requests at once. Try again.',
+          'Too many concurrent changes to the pipeline. Try again.',
           error,
         );
       }
-      // Those who lost the race to one writer do not all run against each
-      // other again at once.
+      // Add jitter, so that the writers that lost do not collide again.
       await sleep(Math.random() * RETRY_SPREAD_MS * attempt);
     }
   }
 }
 
 /**
- * The pass, with aliases for freight of events that nothing has: of freight
- * that is too old to be in the snapshot, only the store knows.
+ * Plans a pass, retrying until the aliases of freight created from events are
+ * unused. Only the store knows the aliases of freight that is too old for the
+ * snapshot.
  */
 async function planWithFreeAliases(
   { store }: PipelineAccess,
@@ -248,9 +248,9 @@ async function planWithFreeAliases(
 }
 
 /**
- * Whether it begins to wait for something of others that it has not waited for
- * before. That may have come free between the reading and the writing, when
- * nobody knew whom to tell, so that the pipeline is looked at once more.
+ * Whether the pipeline starts a new wait on another pipeline. That wait may
+ * have been satisfied between the read and the write, when there was no waiter
+ * to wake, so the pipeline is evaluated once more.
  */
 function waitsForOthers(
   before: readonly Wait[],

@@ -16,14 +16,14 @@ import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
 
-/** What the engine tells the rest of the backend. */
+/** Callbacks from the engine to the rest of the backend. */
 export interface EngineHooks {
-  /** Something happened in the stage: its conditions are worth a look. */
+  /** Called after activity in a stage, so that its conditions are probed. */
   stageTouched(pipelineId: string, stage: string): void;
   refreshDocument(pipelineId: string): Promise<void>;
 }
 
-/** What can be asked of the engine. */
+/** The engine's commands and queries. */
 const CALLS = {
   ...commands,
   ...administration,
@@ -38,7 +38,7 @@ const CALLS = {
 
 type Calls = typeof CALLS;
 
-/** The same without the first parameter, which is known. */
+/** The functions with their first parameter bound. */
 type Bound<Functions> = {
   [Name in keyof Functions]: Functions[Name] extends (
     access: PipelineAccess,
@@ -49,9 +49,10 @@ type Bound<Functions> = {
 };
 
 /**
- * Everything that the router, a worker or an event may ask for. Callers have
- * authorized who asks; the engine checks everything else. Unknown things throw
- * `NotFoundError`, impossible ones `InputError` or `ConflictError`.
+ * The operations available to the router, workers and event handlers. Callers
+ * handle authorization; the engine validates everything else. It throws
+ * `NotFoundError` for unknown resources, and `InputError` or `ConflictError`
+ * for invalid requests.
  */
 export type Engine = ReturnType<typeof createEngine>;
 
@@ -78,7 +79,9 @@ export function createEngine(
   return {
     ...calls,
 
-    /** One pass: looks at the pipeline and does what follows from what is known. */
+    /**
+     * Runs one pass: evaluates the pipeline and writes the resulting changes.
+     */
     async reconcile(pipelineId: string): Promise<void> {
       const pass = () =>
         changePipeline(access, pipelineId, () => ({ result: undefined }));
@@ -106,16 +109,16 @@ export function createEngine(
       await hooks.refreshDocument(pipelineId);
       const summary = await access.store.getPipeline(pipelineId);
       if (!summary) {
-        throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
+        throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
       }
       return summary;
     },
 
     /**
-     * Takes in what a sender reports, for good once this resolves with 202; what
-     * follows from it is for the next pass, which is due then.
+     * Accepts a deployment event. A 202 result means that it is committed and
+     * that a pass is due to process it.
      *
-     * @throws ServiceUnavailableError when it may be sent again
+     * @throws ServiceUnavailableError if the sender should retry
      */
     async acceptEvent(
       event: IncomingDeployment,
@@ -130,7 +133,7 @@ export function createEngine(
       return outcome;
     },
 
-    /** Resolves when no event waits to be taken in. */
+    /** Resolves when no events are waiting to be stored. */
     drainEvents: () => intake.drain(),
   };
 }

@@ -2,9 +2,8 @@ import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * What is watched, from the success of a task on, for as long as its freight
- * is in the stage: beside what is watched already, and in place of that for
- * the same conditions.
+ * Merges the health checks of a successful task into those of its freight in
+ * the stage. An added check replaces an existing one for the same condition.
  */
 export function checksWith(
   { current }: Pick<PipelineSnapshot, 'current'>,
@@ -22,8 +21,8 @@ export function checksWith(
 }
 
 /**
- * Whether a condition that is watched until something has happened need not be
- * asked any more: it has, or the condition tells of something else by now.
+ * Whether a watch with `until` can stop: the condition has reached that status,
+ * or now refers to another resource.
  */
 export function isOver(
   { conditions }: Pick<PipelineSnapshot, 'conditions'>,
@@ -41,7 +40,7 @@ export function isOver(
 }
 
 /**
- * Whether the watched thing itself is known to have reached `until`. Unlike
+ * Whether the watched resource itself has reached `until`. Unlike
  * {@link isOver}, this is false if the condition has moved on to another one.
  */
 export function hasResolved(
@@ -55,8 +54,8 @@ export function hasResolved(
 }
 
 /**
- * What is watched once a promotion has succeeded: what its steps ask for, and
- * what is not over of that which those of the promotion before it asked for.
+ * Returns the health checks after a successful promotion: those that its steps
+ * requested, and the unfinished `until` watches of the previous promotion.
  */
 export function checksAfter(
   snapshot: Pick<PipelineSnapshot, 'conditions' | 'current'>,
@@ -78,7 +77,7 @@ export function checksAfter(
   ];
 }
 
-/** Of a stage, a condition is known by its type and target. */
+/** Within a stage, a condition is identified by its type and target. */
 export function keyOf({
   type,
   target,

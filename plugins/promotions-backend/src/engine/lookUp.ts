@@ -18,16 +18,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from './administration/rules';
 
-/*
- * What requests name: stages, freight and gates of a pipeline.
- */
+/* Finds the stages, freight and gates that requests refer to. */
 
 /** @throws InputError */
 export function findStage(snapshot: PipelineSnapshot, name: string): Stage {
   const stage = snapshot.pipeline.stages.find(s => s.name === name);
   if (!stage) {
     throw new InputError(
-      `stage: the pipeline has no stage ${name}; it has ${snapshot.pipeline.stages
+      `stage: unknown stage ${name}. Available stages: ${snapshot.pipeline.stages
         .map(s => s.name)
         .join(', ')}.`,
     );
@@ -35,19 +33,19 @@ export function findStage(snapshot: PipelineSnapshot, name: string): Stage {
   return stage;
 }
 
-/** As {@link findFreight}; undefined where that throws. */
+/** Like {@link findFreight}, but returns undefined instead of throwing. */
 export function freightNamed(
   { freight }: PipelineSnapshot,
   idOrAlias: string,
 ): FreightWithStatus | undefined {
-  // An alias that looks like the id of other freight does not hide it.
+  // IDs take precedence, so that an alias cannot shadow other freight.
   return (
     freight.find(f => f.id === idOrAlias) ??
     freight.find(f => f.alias === idOrAlias)
   );
 }
 
-/** @throws InputError for a stage that nothing is promoted into */
+/** @throws InputError for a control-flow stage */
 export function assertHasSteps(stage: Stage): void {
   if (isControlFlow(stage)) {
     throw new InputError(
@@ -57,7 +55,8 @@ export function assertHasSteps(stage: Stage): void {
 }
 
 /**
- * The freight by id or alias. The snapshot was read with it, however old it is.
+ * Finds freight by ID or alias. The caller must have requested it in the
+ * snapshot, because old freight is otherwise omitted.
  *
  * @throws InputError
  */
@@ -69,19 +68,20 @@ export function findFreight(
   const found = freightNamed(snapshot, idOrAlias);
   if (!found) {
     throw new InputError(
-      `${field}: the pipeline has no freight with the id or alias ${idOrAlias}.`,
+      `${field}: no freight with the ID or alias ${idOrAlias} in the pipeline.`,
     );
   }
   return found;
 }
 
-/** Ids or aliases of all freight that a request names. */
+/** Returns the IDs or aliases of all freight in a request. */
 export function namedIn(request: PreviewRequest): string[] {
   return [request.freight, ...(request.with ?? [])];
 }
 
 /**
- * The freight that a promotion is to carry, in the order of the stage.
+ * Returns the freight of a promotion request, in the order of the stage's
+ * origins.
  *
  * @throws InputError
  */
@@ -98,7 +98,7 @@ export function findMembers(
       throw new InputError(
         `with[${n}]: the promotion already has ${memberName(
           same,
-        )}. Name at most one version of each origin.`,
+        )}. Specify at most one version per origin.`,
       );
     }
     members.push(member);
@@ -107,9 +107,9 @@ export function findMembers(
 }
 
 /**
- * A gate, or a freeze, by the id of its requirement.
+ * Finds a gate or freeze by its requirement ID.
  *
- * @param field - of the request, for the message
+ * @param field - the request field, for the error message
  * @throws InputError
  */
 export function findGate(
@@ -122,7 +122,7 @@ export function findGate(
   const gate = gates.find(g => g.id === id);
   if (!gate) {
     throw new InputError(
-      `${field}: ${stage.name} has no gate or freeze ${id}; it has ${
+      `${field}: unknown gate or freeze ${id} in ${stage.name}. Available: ${
         gates.map(g => g.id).join(', ') || 'none'
       }.`,
     );
@@ -140,33 +140,31 @@ export function assertActive({ summary }: EngineSnapshot): void {
 }
 
 /**
- * Freight is gone from a stage that asks for it no more: what people say about
- * it would never count.
+ * Approvals and overrides would never apply to freight whose origin the stage
+ * no longer requests.
  *
  * @throws ConflictError
  */
 export function assertRequested(stage: Stage, freight: Freight): void {
   if (!stage.freight.some(request => request.origin === freight.origin)) {
     throw new ConflictError(
-      `${stage.name} no longer takes versions of ${originName(
+      `${stage.name} no longer accepts versions of ${originName(
         freight.origin,
       )}, so ${freightVersion(freight)} can never enter it.`,
     );
   }
 }
 
-/** What freight is, without what has happened to it. */
 export function withoutStatus(freight: FreightWithStatus): Freight {
   const { status: _status, ...rest } = freight;
   return rest;
 }
 
-/** The snapshot's freight in the order in which lists show it. */
 export function newestFirst(freight: FreightWithStatus[]): FreightWithStatus[] {
   return [...freight].sort(compareFreight);
 }
 
-/** The members of a set, by their ids, other than the freight. */
+/** Returns the members of a set other than the given freight. */
 export function otherMembers(
   snapshot: { freight: readonly FreightWithStatus[] },
   set: string[] | undefined,

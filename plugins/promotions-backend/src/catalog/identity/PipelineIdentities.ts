@@ -19,7 +19,10 @@ import {
 
 const BATCH_SIZE = 500;
 const MAX_ATTEMPTS = 5;
-/** A comparison reads all pipelines, so a sync runs this many times as long before the next. */
+/**
+ * A comparison reads all pipelines, so a sync waits this multiple of its
+ * duration before the next.
+ */
 const COOLDOWN_FACTOR = 4;
 const ORPHAN_ANNOTATION = 'backstage.io/orphan';
 
@@ -28,7 +31,7 @@ export interface PipelineIdentitiesOptions {
   catalog: CatalogService;
   auth: AuthService;
   now(): Date;
-  /** Called with a pipeline that has got another document. */
+  /** Called after a pipeline's document is replaced. */
   saved(summary: PipelineSummary): Promise<void>;
 }
 
@@ -107,7 +110,10 @@ export class PipelineIdentities {
     }
   }
 
-  /** Why `current` cannot continue `previous`, whoever asks; undefined if it can. */
+  /**
+   * Returns why `current` cannot continue `previous`, regardless of the caller,
+   * or undefined if it can.
+   */
   async obstacle(
     current: PipelineRecord,
     previous: PipelineRecord,
@@ -149,7 +155,10 @@ export class PipelineIdentities {
     return this.store.confirmAsNew(summary, confirmation, this.options.now());
   }
 
-  /** @returns false if a pass or another replica changed a pipeline meanwhile */
+  /**
+   * @returns false if an evaluation or another replica changed a pipeline
+   * meanwhile
+   */
   async #followRenames(): Promise<boolean> {
     const { now, saved } = this.options;
     const groups = await this.store.renameCandidates(

@@ -15,7 +15,10 @@ const NEEDED_TO_LIFT: Record<Restriction['kind'], StagePermission> = {
   rollback: promotionCreatePermission,
 };
 
-/** An archived pipeline keeps its last owners, whoever has its entity's name now. */
+/**
+ * An archived pipeline keeps its last owners, even if another entity now has
+ * the same name.
+ */
 export function resourceOf({ summary, entity }: PipelineRecord) {
   return summary.state === 'Archived'
     ? { ...summary, lastOwners: ownersOf(entity) }
@@ -23,9 +26,10 @@ export function resourceOf({ summary, entity }: PipelineRecord) {
 }
 
 /**
- * Why the caller may not confirm a pipeline; undefined if they may. Confirming
- * starts automatic promotion, and leaves the restrictions of every pipeline but
- * the chosen one behind, so it needs the permissions to do both by hand.
+ * Returns why the caller may not confirm a pipeline, or undefined if they may.
+ * Confirming starts automatic promotion and drops the restrictions of every
+ * pipeline but the chosen one, so it requires the permissions to do both
+ * manually.
  *
  * @param chosen - `current` to confirm it as new, or one of `predecessors`
  */
@@ -58,7 +62,10 @@ export async function confirmationRefusal(
   return undefined;
 }
 
-/** Includes past stages, so that removing one from the document gains nothing. */
+/**
+ * Includes past stages, so that removing a stage from the document does not
+ * bypass the check.
+ */
 async function stagesOf(
   caller: Caller,
   record: PipelineRecord,

@@ -21,7 +21,6 @@ import { eachInTurn, inTurns } from '../../lib/inTurns';
 import { digest } from './digest';
 import { KnownTemplate, readVersion } from './TemplateLibrary';
 
-/** What {@link Planner} needs. */
 export interface PlannerOptions {
   catalog: CatalogService;
   auth: AuthService;
@@ -31,22 +30,24 @@ export interface PlannerOptions {
   environments(): Promise<Environments>;
 }
 
-/** What an entity is to get. */
+/** The desired template state of an entity. */
 export interface Plan {
   entityRef: string;
   entity: Record<string, unknown>;
   template: string;
-  /** As in `service@2`. */
+  /** Template and version, for example `service@2`. */
   wanted: string;
   wave: string;
-  /** As long as it is the same, so is what `fill` gives. */
+  /** Digest of everything that the result of `fill` depends on. */
   inputs: string;
   fill(): Generator<void, FilledTemplate>;
 }
 
-/** Says what entities are to get, for a preview and a wave alike. */
+/**
+ * Computes the desired template state of entities, for both previews and waves.
+ */
 export class Planner {
-  /** As they were at the start, which is when they come into force. */
+  /** Read once, because grants only take effect at startup. */
   readonly #grants: string;
 
   constructor(private readonly options: PlannerOptions) {
@@ -56,7 +57,7 @@ export class Planner {
     );
   }
 
-  /** The entities that may use one of the templates, a page at a time. */
+  /** Yields pages of the entities that may use one of the templates. */
   candidates(templates: KnownTemplate[]): AsyncGenerator<Entity[]> {
     const annotated = {
       [`metadata.annotations.${PIPELINE_TEMPLATE_ANNOTATION}`]:
@@ -71,7 +72,7 @@ export class Planner {
     );
   }
 
-  /** Of those entities that use a template. */
+  /** Returns a plan for each entity that uses a template. */
   async plan(entities: Entity[], templates: KnownTemplate[]): Promise<Plan[]> {
     const { registry, reachFor } = this.options;
     const declared = await this.options.environments();
@@ -98,7 +99,7 @@ export class Planner {
       );
       const read = version && parsed.get(version.document);
       const template = read?.template ?? choice.errors ?? [];
-      // An annotation can say anything, also what no key of a table can hold.
+      // The annotation is arbitrary text and may not be valid as a table key.
       const name = NAME_PATTERN.test(choice.name) ? choice.name : '?';
       return [
         {

@@ -18,7 +18,7 @@ import { checkedTemplate, rolloutErrors } from './checks';
 import { ConfiguredTemplates } from './config';
 import { digest } from './digest';
 
-/** A template with all its versions, the oldest first. */
+/** A template with all its versions, oldest first. */
 export interface KnownTemplate
   extends Pick<
     TemplateSummary,
@@ -30,18 +30,18 @@ export interface KnownTemplate
     | 'changedAt'
   > {
   versions: TemplateVersion[];
-  /** Another one whenever somebody may be due another pipeline. */
+  /** Changes whenever the desired pipeline of any entity may have changed. */
   wave: string;
   isFinished: boolean;
 }
 
-/** Reads the text of a version once for all its components. */
+/** Parses a version. Cached, because many components share it. */
 export const readVersion = keptByText(1000, async document => ({
   template: await inTurns(PipelineTemplate.read(document)),
   digest: digest(document),
 }));
 
-/** The templates of the configuration and of the database, together. */
+/** Merges the templates of the configuration and the database. */
 export class TemplateLibrary {
   constructor(
     private readonly options: {
@@ -53,7 +53,7 @@ export class TemplateLibrary {
     },
   ) {}
 
-  /** By name. The configuration wins where both have a version. */
+  /** Sorted by name. The configuration wins if both define a version. */
   async all(): Promise<KnownTemplate[]> {
     const { store, configured } = this.options;
     const byName = new Map<string, Map<number, TemplateVersion>>();
@@ -92,7 +92,10 @@ export class TemplateLibrary {
     });
   }
 
-  /** Versions never change, so that going back to one gives what it gave. */
+  /**
+   * Versions are immutable, so that rolling back to one restores the same
+   * pipelines.
+   */
   async publish(
     document: string,
     by: string,
@@ -113,7 +116,7 @@ export class TemplateLibrary {
     if (!published) {
       const highest = Math.max(...known.map(each => each.version));
       throw new ConflictError(
-        `The template ${name} already has version ${highest}, and versions cannot be changed. Set metadata.version to ${
+        `Template ${name} already has version ${highest}, and versions are immutable. Set metadata.version to ${
           highest + 1
         }.`,
       );
@@ -122,14 +125,17 @@ export class TemplateLibrary {
     return { version: published, isNew };
   }
 
-  /** @throws NotFoundError, InvalidRequestError unless it can be rolled out so */
+  /**
+   * @throws NotFoundError if the template does not exist
+   * @throws InvalidRequestError if the rollout is invalid
+   */
   async checkRollout(
     name: string,
     rollout: TemplateRollout,
   ): Promise<KnownTemplate> {
     const template = (await this.all()).find(each => each.name === name);
     if (!template) {
-      throw new NotFoundError(`There is no template ${name}.`);
+      throw new NotFoundError(`Template ${name} not found.`);
     }
     const errors = rolloutErrors(rollout, template.versions);
     if (errors.length > 0) {
@@ -150,17 +156,17 @@ export class TemplateLibrary {
     );
     if (rolloutSource === 'configuration') {
       throw new ConflictError(
-        `The roll-out of ${name} is defined in the configuration of this Backstage. Change it there.`,
+        `The rollout of ${name} is defined in the Backstage configuration. Change it there.`,
       );
     }
-    // A request that is sent twice must not lose the way back.
+    // A repeated request must not overwrite the previous rollout.
     if (!isDeepStrictEqual(rollout, previous)) {
       await store.setRollout(name, { rollout, previous }, by, now());
     }
     await changed();
   }
 
-  /** Their waves have reached everybody. */
+  /** Records that the templates' waves have reached all entities. */
   async finish(templates: KnownTemplate[]): Promise<void> {
     for (const { name, wave } of templates.filter(each => !each.isFinished)) {
       await this.options.store.finish(name, wave);

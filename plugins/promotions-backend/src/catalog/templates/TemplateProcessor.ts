@@ -20,8 +20,8 @@ const KEPT_MS = 5_000;
 const ASSIGNED = 'assigned';
 
 /**
- * Marks the entities that use a template. Backstage decides by the entity alone
- * whether it has a tab or a card, so an assignment has to show in it.
+ * Annotates the entities that use a template. Backstage shows a tab or card
+ * based on the entity alone, so an assignment must be visible in it.
  */
 export class TemplateProcessor implements CatalogProcessor {
   #asked?: { at: number; answer: Promise<TemplateAssignment[] | undefined> };
@@ -61,7 +61,7 @@ export class TemplateProcessor implements CatalogProcessor {
       return asks;
     }
     const assignments = await this.#assignments();
-    // While Promotions does not answer, the catalog goes on with what it knew.
+    // Fall back to the cached result while Promotions is unavailable.
     const isAssigned = assignments
       ? templateOf(stored, assignments) !== undefined
       : (await cache.get(ASSIGNED)) === true;
@@ -75,7 +75,7 @@ export class TemplateProcessor implements CatalogProcessor {
         ({ items }) => items,
         error => {
           this.logger.warn(
-            'The assignments of pipeline templates could not be read',
+            'Failed to read pipeline template assignments',
             error,
           );
           return undefined;

@@ -19,23 +19,25 @@ import { Plan, Planner } from './Planner';
 import { KnownTemplate, TemplateLibrary } from './TemplateLibrary';
 import { WakePace } from './WakePace';
 
-/** Pipelines of one transaction, which others may have to wait for. */
+/**
+ * Pipelines saved per transaction. Kept small, because it can block other
+ * writers.
+ */
 const TOGETHER = 25;
 /**
- * The pause between transactions. SQLite never has the process wait, so without
- * it whatever needs many short turns, such as sending an event, would crawl.
+ * Pause between transactions. SQLite is synchronous, so without it, work that
+ * needs many event loop turns, such as sending an event, would starve.
  */
 const REST_MS = 25;
-/** Entities that the catalog is asked for by name at once. */
+/** Entities fetched by ref per catalog request. */
 const ASKED = 500;
 
 interface Saved {
   summary: PipelineSummary;
-  /** Absent where none could be made. */
+  /** Absent if the template could not be rendered. */
   pipeline?: Pipeline;
 }
 
-/** What {@link TemplatedPipelines} need. */
 export interface TemplatedPipelinesOptions {
   library: TemplateLibrary;
   planner: Planner;
@@ -45,23 +47,25 @@ export interface TemplatedPipelinesOptions {
   auth: AuthService;
   logger: LoggerService;
   now(): Date;
-  /** A pipeline was written, and is due if that changed it. */
+  /**
+   * Called after a pipeline is saved. If it changed, it is due for evaluation.
+   */
   saved(summary: PipelineSummary, pipeline?: Pipeline): Promise<void>;
-  /** Pipelines become due then. */
+  /** Called with the time at which deferred pipelines become due. */
   dueAt?(at: string): void;
 }
 
 /**
- * Keeps pipelines in line with their templates. A wave has no state but the
- * difference between what entities have and what they are to get, so going on
- * after a restart and taking it back are the same as starting it.
+ * Syncs pipelines with their templates. A wave has no state other than the
+ * difference between the actual and the desired pipelines, so resuming after a
+ * restart and rolling back work the same way as starting.
  */
 export class TemplatedPipelines {
   #pace = new WakePace();
 
   constructor(private readonly options: TemplatedPipelinesOptions) {}
 
-  /** Ends when everybody has what the newest roll-outs say. */
+  /** Resolves when all entities match the latest rollouts. */
   async syncAll(signal?: AbortSignal): Promise<void> {
     const { library } = this.options;
     const waves = (all: KnownTemplate[]) => all.map(({ wave }) => wave).join();
@@ -81,7 +85,7 @@ export class TemplatedPipelines {
     }
   }
 
-  /** Fills in anew, or archives, the pipeline of an entity without a document. */
+  /** Renders or archives the pipeline of an entity that has no document. */
   async sync(entityRef: string, entity: Entity | undefined): Promise<void> {
     const { library, planner, uses, now, saved } = this.options;
     const [plan] = entity
@@ -98,12 +102,12 @@ export class TemplatedPipelines {
     }
   }
 
-  /** The entities that are looked after here. */
+  /** Returns the entities that use a template. */
   async entityRefs(): Promise<Set<string>> {
     return new Set((await this.options.uses.list()).keys());
   }
 
-  /** The entity has a document of its own now. */
+  /** Detaches an entity that now has its own document. */
   release(entityRef: string): Promise<void> {
     return this.options.uses.release(entityRef);
   }
@@ -131,7 +135,10 @@ export class TemplatedPipelines {
     }
   }
 
-  /** Asks for them by name: a list misses what changes while it is read. */
+  /**
+   * Fetches the entities by ref, because a paged listing can miss concurrent
+   * changes.
+   */
   async #archiveGone(entityRefs: string[], templates: KnownTemplate[]) {
     const { catalog, auth, planner, uses, now } = this.options;
     const credentials = await auth.getOwnServiceCredentials();
@@ -177,7 +184,7 @@ export class TemplatedPipelines {
         following.push(
           saved(summary, pipeline).catch(error =>
             logger.warn(
-              `What to watch of ${summary.entityRef} could not be read`,
+              `Failed to read the subscriptions of ${summary.entityRef}`,
               error,
             ),
           ),
@@ -188,7 +195,10 @@ export class TemplatedPipelines {
     await Promise.all(following);
   }
 
-  /** One that fails keeps no other back, and is tried again at the next round. */
+  /**
+   * Retries a failed batch one by one, so that one failure does not block the
+   * rest. The next sync retries those that fail.
+   */
   async #saveWhatCan(
     plans: Plan[],
     known: Map<string, TemplateUse>,
@@ -198,7 +208,7 @@ export class TemplatedPipelines {
     } catch (error) {
       if (plans.length === 1) {
         this.options.logger.error(
-          `Applying ${plans[0].wanted} to ${plans[0].entityRef} failed`,
+          `Failed to apply ${plans[0].wanted} to ${plans[0].entityRef}`,
           error as Error,
         );
         return [];

@@ -1,18 +1,24 @@
-/** So many are due at once. */
+/** Number of pipelines that are due immediately. */
 const AT_ONCE = 100;
-/** The others leave the processor to the wave first, and then come 50 a second. */
+/**
+ * The rest wait this long to leave the CPU to the wave, then follow at 50 per
+ * second.
+ */
 const HEAD_START_MS = 60_000;
 const EACH_MS = 20;
 
 /**
- * Spreads the engine's looks at the pipelines of one wave. All at once, they
- * would fill its queue ahead of what people wait for, and slow the wave down.
+ * Spreads out the evaluation of a wave's pipelines. All at once, they would
+ * fill the queue ahead of user requests and slow the wave down.
  */
 export class WakePace {
   #booked = 0;
   #begun?: number;
 
-  /** When so many more have their turn; undefined: now. */
+  /**
+   * Returns when the given number of additional pipelines are due, or undefined
+   * for now.
+   */
   book(pipelines: number, now: Date): Date | undefined {
     this.#begun ??= now.getTime();
     this.#booked += pipelines;

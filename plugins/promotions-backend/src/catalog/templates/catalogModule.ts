@@ -6,12 +6,12 @@ import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common
 import { catalogProcessingExtensionPoint } from '../../alpha';
 import { TemplateProcessor } from './TemplateProcessor';
 
-/** The catalog waits no longer for Promotions. */
+/** Timeout of the catalog's requests to Promotions. */
 const TIMEOUT_MS = 3_000;
 
 /**
- * Marks the entities that use a pipeline template in the catalog, so that they
- * have the tab and the card, and the filter _Has a pipeline_ finds them.
+ * Catalog module that annotates the entities that use a pipeline template, so
+ * that they show the tab and the card, and match the _Has a pipeline_ filter.
  *
  * @public
  */

@@ -6,7 +6,9 @@ import {
 import { PipelineTemplate } from '@promotions/backstage-plugin-promotions-common/engine';
 import { entities, errorsOf } from '../../engine/administration/schemas';
 
-/** A new version, or its errors, whose sentences name the line. */
+/**
+ * Parses and validates a new version. Error messages include the line number.
+ */
 export function* checkedTemplate(
   document: string,
   registry: DocumentRegistry,
@@ -24,7 +26,7 @@ export function* checkedTemplate(
       }));
 }
 
-/** What is wrong with a roll-out of a template that has these versions. */
+/** Validates a rollout against the template's versions. */
 export function rolloutErrors(
   { version, next, assign }: TemplateRollout,
   versions: ReadonlyArray<{ version: number }>,
@@ -38,7 +40,7 @@ export function rolloutErrors(
             path,
             line: 0,
             column: 0,
-            message: `There is no version ${named}. Available versions: ${
+            message: `Version ${named} not found. Available versions: ${
               known.join(', ') || 'none'
             }.`,
           },

@@ -27,13 +27,12 @@ const schema = z.strictObject({
     .default({}),
 });
 
-/** What the configuration says of templates. */
 export interface ConfiguredTemplates {
   versions: TemplateVersion[];
   rollouts: ReadonlyMap<string, TemplateRollout>;
 }
 
-/** @throws InputError that names the key which is wrong */
+/** @throws InputError that names the invalid key */
 export function readTemplates(
   config: Config,
   registry: DocumentRegistry,
@@ -52,7 +51,7 @@ export function readTemplates(
     }
     const { name, version } = template.metadata;
     if (versions.some(each => each.name === name && each.version === version)) {
-      const message = `${name}@${version} is there twice. Give each its own version`;
+      const message = `Duplicate template ${name}@${version}. Give each its own version`;
       throw wrong(key, [
         { path: 'metadata.version', line: 0, column: 0, message },
       ]);
@@ -73,7 +72,7 @@ export function readTemplates(
 
 function wrong(key: string, errors: DocumentError[]): InputError {
   return new InputError(
-    `The configuration is wrong: ${KEY}.${key}: ${errors
+    `Invalid configuration: ${KEY}.${key}: ${errors
       .map(sentenceOf)
       .join('; ')}`,
   );

@@ -14,7 +14,7 @@ import { TemplateLibrary } from './TemplateLibrary';
 
 const JOB = 'roll-out-templates';
 
-/** Everything about pipeline templates, put together. */
+/** Creates and connects the services for pipeline templates. */
 export function createTemplates(
   options: PlannerOptions &
     Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved' | 'dueAt'> & {
@@ -40,7 +40,7 @@ export function createTemplates(
   return {
     ...parts,
     pipelines,
-    /** A job of its own, so that no document waits for a wave. */
+    /** Runs as a separate job, so that a wave does not delay document syncs. */
     async schedule(jobs: SharedJobs, frequency: HumanDuration) {
       await jobs.schedule({
         id: JOB,

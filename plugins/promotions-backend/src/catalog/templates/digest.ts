@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 
-/** A short text that is another one if any of the values is. */
+/** Returns a short hash of the values. */
 export function digest(...values: unknown[]): string {
   return hash('sha256', JSON.stringify(values), 'base64');
 }

@@ -16,12 +16,12 @@ import { eachInSlices, inTurns } from '../../lib/inTurns';
 import { Plan } from './Planner';
 import { TemplatedPipelinesOptions } from './TemplatedPipelines';
 
-/** Components that are named for each outcome; all are counted. */
+/** Maximum number of components listed per outcome. All are counted. */
 const NAMED = 50;
 
 type Sources = Pick<TemplatedPipelinesOptions, 'library' | 'planner' | 'uses'>;
 
-/** All templates, with the components that the caller may see. */
+/** Lists all templates, with the components that the caller may see. */
 export async function listTemplates(
   { library, uses }: Sources,
   caller: Caller,
@@ -65,7 +65,7 @@ export async function listTemplates(
   return summaries;
 }
 
-/** What a roll-out would do to the components that the caller may see. */
+/** Previews a rollout for the components that the caller may see. */
 export async function previewRollout(
   { library, planner, uses }: Sources,
   caller: Caller,
@@ -106,7 +106,7 @@ export async function previewRollout(
     );
     const documents = await uses.documents(named.map(({ id }) => id));
     for (const { id, entityRef, use, plan, outcome, filled } of named) {
-      // Only what a template has made is known to be JSON.
+      // Only a source rendered from a template is known to be JSON.
       const was = use?.inForce && documents.get(id)?.source;
       const is = filled?.source;
       effects.push(
@@ -150,7 +150,10 @@ function* outcomeOf(
   return { outcome: use ? 'changed' : 'added', filled };
 }
 
-/** Differences and errors name stages. */
+/**
+ * Differences and errors contain stage names, so they require access to all
+ * stages.
+ */
 async function toldTo(
   caller: Caller,
   id: string,

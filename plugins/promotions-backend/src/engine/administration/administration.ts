@@ -20,8 +20,9 @@ import {
 import { tellFreeze, tellPolicy } from './toldRules';
 
 /*
- * Policies and freezes that administrators make by API, beside those of the
- * configuration. A pipeline that one was or is meant for is looked at at once.
+ * Policies and freezes managed through the API, in addition to those in the
+ * configuration. A change immediately wakes the pipelines that matched before
+ * or match now.
  */
 
 export async function listPolicies(
@@ -47,8 +48,8 @@ export async function listFreezes(
 }
 
 /**
- * @throws InputError with the fields that are wrong
- * @throws ConflictError for a name that is taken
+ * @throws InputError that lists the invalid fields
+ * @throws ConflictError if the name is taken
  */
 export async function createPolicy(
   access: PipelineAccess,
@@ -71,7 +72,7 @@ export async function createPolicy(
   return policy;
 }
 
-/** @throws NotFoundError, and as {@link createPolicy} */
+/** @throws NotFoundError, and the errors of {@link createPolicy} */
 export async function updatePolicy(
   access: PipelineAccess,
   id: string,
@@ -111,7 +112,7 @@ export async function deletePolicy(
   found(woken, 'policy', id);
 }
 
-/** As {@link createPolicy}. */
+/** Throws like {@link createPolicy}. */
 export async function createFreeze(
   access: PipelineAccess,
   request: FreezeRequest,
@@ -133,7 +134,7 @@ export async function createFreeze(
   return freeze;
 }
 
-/** As {@link updatePolicy}. */
+/** Throws like {@link updatePolicy}. */
 export async function updateFreeze(
   access: PipelineAccess,
   id: string,
@@ -216,7 +217,10 @@ function configuredFirst<T>(
     : page;
 }
 
-/** @throws ConflictError for one of the configuration, NotFoundError */
+/**
+ * @throws ConflictError if it is defined in the configuration
+ * @throws NotFoundError
+ */
 async function storedPolicy(
   { configured, store }: PipelineAccess,
   id: string,
@@ -225,7 +229,10 @@ async function storedPolicy(
   return found(await store.getPolicy(id), 'policy', id);
 }
 
-/** @throws ConflictError for one of the configuration, NotFoundError */
+/**
+ * @throws ConflictError if it is defined in the configuration
+ * @throws NotFoundError
+ */
 async function storedFreeze(
   { configured, store }: PipelineAccess,
   id: string,

@@ -5,9 +5,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Parsed } from './schemas';
 
-/* What holds for all that administrators declare, in the configuration or by API. */
+/* Validation shared by policies, freezes and environments. */
 
-/** Who declared something, and who has changed it since. */
 export type Made = Pick<
   Policy,
   'id' | 'createdBy' | 'createdAt' | 'updatedBy' | 'updatedAt'
@@ -16,14 +15,17 @@ export type Made = Pick<
 /** @throws InputError */
 export function assertPosition(position: number): void {
   if (!Number.isSafeInteger(position)) {
-    throw new InputError('position: must be a whole number.');
+    throw new InputError('position: must be an integer.');
   }
 }
 
-/** @throws NotFoundError also for what somebody has just deleted */
+/**
+ * @throws NotFoundError if the value is undefined, for example after a
+ * concurrent delete
+ */
 export function found<T>(value: T | undefined, what: string, id: string): T {
   if (value === undefined) {
-    throw new NotFoundError(`There is no ${what} ${id}.`);
+    throw new NotFoundError(`Unknown ${what} ${id}.`);
   }
   return value;
 }
@@ -37,7 +39,7 @@ export function assertNotConfigured(
   const rule = configured.find(known => known.id === id);
   if (rule) {
     throw new ConflictError(
-      `The ${what} ${rule.name} is defined in the configuration of this Backstage. Change it there.`,
+      `The ${what} ${rule.name} is defined in the Backstage configuration. Change it there.`,
     );
   }
 }
@@ -54,7 +56,7 @@ export function assertNameIsFree(
   }
 }
 
-/** @throws InvalidRequestError with the place of each error */
+/** @throws InvalidRequestError with the path of each error */
 export function orThrow<T>({ value, problems }: Parsed<T>): T {
   if (problems) {
     throw new InvalidRequestError(problems);

@@ -24,11 +24,14 @@ import {
   orThrow,
 } from './declarations';
 
-/* Environments that administrators declare by API, beside those of the configuration. */
+/*
+ * Environments managed through the API, in addition to those in the
+ * configuration.
+ */
 
 const PAGE_SIZE = 100;
 
-/** All of them: there are few. */
+/** Returns all environments in one page, because there are few. */
 export async function listEnvironments({
   configured: { environments = [] },
   store,
@@ -43,8 +46,8 @@ export async function listEnvironments({
 }
 
 /**
- * @throws InputError with the fields that are wrong
- * @throws ConflictError for a name that is taken
+ * @throws InputError that lists the invalid fields
+ * @throws ConflictError if the name is taken
  */
 export async function createEnvironment(
   access: PipelineAccess,
@@ -59,7 +62,7 @@ export async function createEnvironment(
   });
 }
 
-/** @throws NotFoundError, and as {@link createEnvironment} */
+/** @throws NotFoundError, and the errors of {@link createEnvironment} */
 export async function updateEnvironment(
   access: PipelineAccess,
   id: string,
@@ -72,7 +75,7 @@ export async function updateEnvironment(
     name,
     formerNames = [],
   } = await stored(access, id);
-  // Only ever appended to: plans refer to the environment by its first name.
+  // Append only: plans refer to the environment by its first name.
   const names =
     name === request.name ? formerNames : [...new Set([...formerNames, name])];
   return save(access, request, {

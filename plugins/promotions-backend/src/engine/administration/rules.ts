@@ -25,29 +25,32 @@ import {
 import { KnownEnvironments } from '../../outbound/environments/KnownEnvironments';
 import { StoredSnapshot } from '../../database/Store';
 
-/** A snapshot as decisions need it: what administrators and the catalog say is in it. */
+/**
+ * A snapshot with the policies, freezes and catalog data that decisions need.
+ */
 export type EngineSnapshot = PipelineSnapshot &
   Pick<StoredSnapshot, 'summary' | 'wakeAt' | 'restsUntil' | 'waits'> &
   Partial<
     Pick<AssignedPipeline, 'memberships'> & Pick<StoredSnapshot, 'isWhole'>
   >;
 
-/** What the configuration says about decisions. */
+/** The parts of the configuration that affect decisions. */
 export interface ConfiguredRules {
   policies: readonly Policy[];
   freezes: readonly Freeze[];
   environments?: readonly Environment[];
   grants?: ReadonlyArray<{ name: string; environments?: string[] }>;
   chat?: ReadonlyArray<{ name: string; environments?: string[] }>;
-  /** How long an override may hold at the most. */
+  /** Maximum duration of an override. */
   overrides: { maxDurationMs: number };
 }
 
-/** Where it is known who belongs to what. */
+/** Resolves entity owners and group members. */
 export interface People {
   /**
-   * What the gates ask about people. It is only asked where there are gates.
-   * That it is not known now is no error: what needs no people goes on.
+   * Resolves the users and groups that the gates name. Only called if there are
+   * approval gates. Does not throw if the catalog is unavailable, so that other
+   * work continues.
    */
   directoryFor(
     entity: Record<string, unknown>,
@@ -55,17 +58,17 @@ export interface People {
   ): Promise<PeopleDirectory>;
 }
 
-/** What turns a stored snapshot into one that decisions can be made of. */
+/** Dependencies of {@link withRules}. */
 export interface RulesAccess {
   configured: ConfiguredRules;
   people: People;
-  /** Left out: there are no environments. */
+  /** Optional. Defaults to no environments. */
   environments?: Pick<KnownEnvironments, 'current' | 'from' | 'forget'>;
-  /** What `check` gates of policies may ask. */
+  /** Condition sources available to the `check` gates of policies. */
   registry: ParseGatesOptions['registry'];
 }
 
-/** Gates of the configuration, for `readSnapshot` of the store. */
+/** Returns the gates of configured policies, for the store's `readSnapshot`. */
 export function administrationGates({
   configured,
 }: Pick<RulesAccess, 'configured'>): Gate[] {
@@ -73,9 +76,8 @@ export function administrationGates({
 }
 
 /**
- * Fills in what policies and freezes, of the configuration and of the
- * database, mean for each stage, and who belongs to what. Freezes that are over
- * are left out: what is over then stays over.
+ * Adds to a snapshot the configured and stored policies and freezes that apply
+ * to each stage, and the group memberships. Omits freezes that have ended.
  */
 export async function withRules(
   {

@@ -7,7 +7,10 @@ interface By {
   now: Date;
 }
 
-/** What the timelines of stages are told of a freeze that was made, changed or ended. */
+/**
+ * Builds the stage timeline entries for a freeze that was created, changed or
+ * ended.
+ */
 export function tellFreeze(
   freeze: Pick<Freeze, 'name' | 'reason'>,
   by: By,
@@ -15,7 +18,10 @@ export function tellFreeze(
   return tellRule('freeze', freeze.name, freeze.reason, by);
 }
 
-/** The same of a policy. */
+/**
+ * Builds the stage timeline entries for a policy that was created, changed or
+ * deleted.
+ */
 export function tellPolicy(
   policy: Pick<Policy, 'name' | 'autoPromotion' | 'autoRollback' | 'gates'>,
   by: By,
@@ -58,7 +64,7 @@ function tellRule(
   };
 }
 
-/** What a policy does, after a colon. */
+/** Summarizes a policy's effect, as text that follows a colon. */
 function meaningOf(
   policy: Pick<Policy, 'autoPromotion' | 'autoRollback' | 'gates'>,
 ): string {

@@ -15,8 +15,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * Why somebody may not decide about the gate; undefined where they may. That
- * they have the permission is not asked here.
+ * Returns why the user may not approve or reject at the gate, or undefined if
+ * they may. Does not check permissions.
  */
 export function refusalOf(
   snapshot: PipelineSnapshot,
@@ -35,7 +35,7 @@ export function refusalOf(
   });
 }
 
-/** As {@link refusalOf}, about what a step asks. */
+/** Like {@link refusalOf}, for an approval that a step requests. */
 export function stepRefusalOf(
   snapshot: PipelineSnapshot,
   { gate, stage, step, requestedBy }: StepApproval,
@@ -62,7 +62,7 @@ function refusal(
     freight: Pick<FreightWithStatus, 'alias' | 'artifacts'>;
     stage: string;
     requestedBy: string | undefined;
-    /** As it begins a sentence. */
+    /** The gate or step, capitalized for the start of a sentence. */
     asking: string;
   },
 ): string | undefined {
@@ -79,11 +79,11 @@ function refusal(
     }`;
   }
   return isSelfApproval(gate, who, requestedBy)
-    ? `You asked for ${freightVersion(
+    ? `You requested the promotion of ${freightVersion(
         freight,
-      )} to be promoted to ${stage}, and ${lowerFirst(
+      )} to ${stage}, and ${lowerFirst(
         asking,
-      )} does not let you approve your own request. Someone else must approve it.`
+      )} does not allow self-approval. Another user must approve it.`
     : undefined;
 }
 
@@ -91,12 +91,15 @@ function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
-/** Why it is not known now whom the gate asks, where it is not. */
+/**
+ * Returns why the gate's approvers cannot be resolved, or undefined if they
+ * can.
+ */
 export function notKnown(
   { people }: PipelineSnapshot,
   gate: ApprovalGate,
 ): string | undefined {
   return gate.from.length > 0 && people.unavailable !== undefined
-    ? `The approvers of the gate ${gate.name} are unknown at the moment, so nobody can approve or reject. ${people.unavailable} Try again later.`
+    ? `Cannot resolve the approvers of the gate ${gate.name}. ${people.unavailable} Try again later.`
     : undefined;
 }

@@ -17,24 +17,31 @@ import {
 } from '../changePipeline';
 import { otherMembers } from '../lookUp';
 
-/** What freight waits for that people can give. */
+/** The approvals that freight is waiting for. */
 export interface AskedApproval {
-  /** Approval gates that wait, as they are now. */
+  /** The current state of the waiting approval gates. */
   requirements: Requirement[];
-  /** The step under way that asks, where it is not a gate. */
+  /** The running step that requests the approval. Absent for a gate. */
   step?: StepApproval;
-  /** What asks for it, where it is not only what a policy would promote. */
+  /**
+   * The waiting promotion. Absent if the freight is only a candidate for
+   * automatic promotion.
+   */
   promotion?: Promotion;
   /** The other members of its set. */
   with?: Freight[];
-  /** Entity refs of people of whom nothing is wanted: they have spoken, or may not. */
+  /**
+   * Entity refs of users to exclude, because they have already decided or may
+   * not approve.
+   */
   except: string[];
 }
 
 /**
- * Who is wanted now: it may have changed since it began to wait.
+ * Returns the approvals that are needed now, which may have changed since the
+ * wait began.
  *
- * @returns undefined where nothing waits any more
+ * @returns undefined if nothing is waiting any more
  */
 export async function askedApproval(
   access: PipelineAccess,
@@ -114,7 +121,7 @@ export async function askedApproval(
   };
 }
 
-/** While freight is on its way, what its steps ask comes first. */
+/** Approvals of running steps take precedence over those of gates. */
 function askedByStep(
   snapshot: EngineSnapshot,
   asked: StepApproval[],

@@ -24,7 +24,7 @@ import { ofPromotion } from '../work/work';
 
 /** Requirements that cannot be overridden, and what to do instead. */
 export const AVAILABILITY: Record<string, string> = {
-  origin: 'Nothing overrides it.',
+  origin: 'It cannot be bypassed.',
   rejected: 'Withdraw the rejection.',
   upstream: 'Clear the version for the stage.',
   soak: 'Clear the version for the stage.',
@@ -36,7 +36,7 @@ function isReviewable({ kind, status }: Requirement): boolean {
   return kind === 'approval' || (isOpen && !Object.hasOwn(AVAILABILITY, kind));
 }
 
-/** @throws ConflictError if the request names another plan than the current one */
+/** @throws ConflictError if the request's plan is not the current one */
 export function assertPlanUnchanged(
   snapshot: PipelineSnapshot,
   request: { stage: string; freight: string; plan?: string },

@@ -1,4 +1,4 @@
-/* What can be asked of a pipeline, each verb in a file of its own. */
+/* Commands that change a pipeline, one per file. */
 export { abortPromotion } from './promotions/abortPromotion';
 export { abortRun } from './stageRuns/abortRun';
 export { approve } from './gates/approve';

@@ -20,16 +20,21 @@ import {
 import { Actor } from '../callers';
 import { assertActive, findFreight } from '../lookUp';
 
-/** Of one stage; every decision about the pipeline reads all of them. */
+/**
+ * Default limit per stage. Every decision about the pipeline reads all
+ * conditions.
+ */
 export const MAX_CONDITIONS = 200;
 
 /**
- * Takes in what an outside system says about a stage, or one of its targets.
+ * Records a condition that an external system reports for a stage or one of its
+ * targets.
  *
- * @returns the condition as it is kept
- * @throws NotFoundError for a stage that there is not
- * @throws InputError for a target or freight that there is not, and for a type that promotions report themselves
- * @throws ConflictError where the stage has too many, or the pipeline is archived
+ * @returns the stored condition
+ * @throws NotFoundError for an unknown stage
+ * @throws InputError for an unknown target or freight, or a reserved type
+ * @throws ConflictError if the stage has too many conditions, or the pipeline
+ * is archived
  */
 export async function reportCondition(
   access: PipelineAccess,
@@ -78,7 +83,7 @@ export async function reportCondition(
       const after = withConditions(snapshot, [condition]);
       const about = target ? ` of ${target}` : '';
       return {
-        // What is said again is no news.
+        // Add a timeline entry only if the status changed.
         next:
           from === status
             ? after
@@ -127,7 +132,7 @@ function stageOf(
   const targets = stage.targets.map(t => t.name);
   if (target !== undefined && !targets.includes(target)) {
     throw new InputError(
-      `target: ${name} has no target ${target}; it has ${
+      `target: unknown target ${target} in ${name}. Available targets: ${
         targets.join(', ') || 'none'
       }.`,
     );

@@ -15,23 +15,22 @@ import {
 import { Holder } from '../work/holder';
 import { MAX_CONDITIONS } from './reportCondition';
 
-/** The work that somebody holds and whose step reports something. */
+/** The leased work whose step reports conditions. */
 export interface ReportingWork extends Holder {
   pipelineId: string;
   stage: string;
-  /** Ids: what it is about. */
+  /** Freight IDs. */
   freight: string[];
-  /** Of a task: the promotion that brought the freight. */
+  /** For a task, the promotion that brought the freight into the stage. */
   promotionId?: string;
 }
 
 /**
- * Takes in what a step of a promotion or task says about its stage. What is
- * about something that the document does not have any more, or that there is
- * no room for, is left out.
+ * Records the conditions that a step of a promotion or task reports. Skips
+ * those whose stage or target no longer exists, and those over the limit.
  *
- * @returns sentences about what was left out
- * @throws LeaseLostError when the worker does not hold the work any more
+ * @returns a message for each skipped condition
+ * @throws LeaseLostError if the worker has lost its lease
  */
 export async function reportFromStep(
   access: PipelineAccess,
@@ -104,7 +103,7 @@ function conditionOf(
   };
 }
 
-/** Takes it in, and tells where it is news. */
+/** Records the condition, with a timeline entry if its status changed. */
 function take(snapshot: EngineSnapshot, condition: Condition): EngineSnapshot {
   const { type, stage, target, status, freight, message, source } = condition;
   const at = condition.observedAt;
@@ -128,7 +127,10 @@ function take(snapshot: EngineSnapshot, condition: Condition): EngineSnapshot {
   });
 }
 
-/** A step that waits says the same each time that it is asked. */
+/**
+ * A waiting step repeats its condition on every poll; rewrite it at most this
+ * often.
+ */
 const REFRESH_MS = 60_000;
 
 function isSame(known: Condition, condition: Condition): boolean {

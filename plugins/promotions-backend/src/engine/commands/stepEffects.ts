@@ -19,45 +19,45 @@ import {
 import { freightNamed, withoutStatus } from '../lookUp';
 import { Holder } from '../work/holder';
 
-/** The step that changes something, for the timeline. */
+/** Identifies the step that causes a change, for the timeline. */
 export interface ActingStep {
   pipelineId: string;
   stage: string;
-  /** Id of the freight. */
+  /** Freight ID. */
   freight: string;
   promotionId?: string;
   /** The work whose pinned inputs the step reads. */
   inputsOf?: WorkRef;
-  /** The same for every attempt. */
+  /** Idempotency key, the same for every attempt. */
   key: string;
-  /** ISO 8601: when it started first. */
+  /** Start of the first attempt, in ISO 8601. */
   startedAt: string;
-  /** Nothing is written any more once somebody else holds the work. */
+  /** Nothing is written once this lease is lost. */
   holder?: Holder;
-  /** Nor once the step was told to stop. */
+  /** Nothing is written once this signal is aborted. */
   signal?: AbortSignal;
 }
 
-/** What is told by a step, to be sent on once it is written. */
+/** A notification or event from a step, delivered after it is stored. */
 export interface StepTold {
   kind: 'step.notified' | 'step.published';
   message: string;
   data: Record<string, unknown>;
 }
 
-/** Entries that are looked at at once. */
+/** Timeline entries read per query. */
 const PAGE = 100;
-/** Clocks of replicas may differ by so much. */
+/** Maximum clock skew between replicas. */
 const SKEW_MS = 15 * 60_000;
 
 /**
- * Changes alias or metadata of freight for a step. What it is already is not
- * changed, so that it may be done again.
+ * Updates the alias or metadata of freight on behalf of a step. Idempotent, so
+ * that the step can be retried.
  *
- * @param change - given the freight as it is
- * @returns the freight as it is then, and whether anything has changed
- * @throws ConflictError for an alias that other freight has
- * @throws LeaseLostError when the step's worker does not hold the work any more
+ * @param change - receives the current freight
+ * @returns the updated freight, and whether it changed
+ * @throws ConflictError if other freight has the alias
+ * @throws LeaseLostError if the step's worker has lost its lease
  */
 export async function changeFreightByStep(
   access: PipelineAccess,
@@ -67,14 +67,14 @@ export async function changeFreightByStep(
   ) => Pick<UpdateFreightRequest, 'alias' | 'metadata'>,
 ): Promise<{ freight: Freight; changed: boolean }> {
   const { pipelineId, stage, promotionId } = step;
-  // Which alias it asks for is known once the freight is.
+  // Read the freight first, because the requested alias depends on it.
   const stored = await access.store.getFreight(pipelineId, step.freight);
   const wanted = stored && change(withoutStatus(stored)).alias;
   const changeIt = (snapshot: EngineSnapshot, now: Date) => {
     step.signal?.throwIfAborted();
     const known = snapshot.freight.find(({ id }) => id === step.freight);
     if (!known) {
-      throw new NotFoundError(`There is no freight ${step.freight}.`);
+      throw new NotFoundError(`Freight ${step.freight} not found.`);
     }
     const before = withoutStatus(known);
     const update = change(before);
@@ -86,7 +86,7 @@ export async function changeFreightByStep(
     const holder = freightNamed(snapshot, alias);
     if (holder && holder !== known) {
       throw new ConflictError(
-        `The alias ${alias} is taken by other freight of the pipeline.`,
+        `The alias ${alias} is already used by other freight in the pipeline.`,
       );
     }
     return {
@@ -127,11 +127,10 @@ export async function changeFreightByStep(
 }
 
 /**
- * Writes down what a step tells. It is sent on from the outbox, so that it is
- * told where it was written down, and at least once. A step that is run again
- * finds what it has written.
+ * Stores a step's notification or event. The outbox then delivers it at least
+ * once. A retried step does not store it again.
  *
- * @throws LeaseLostError when the step's worker does not hold the work any more
+ * @throws LeaseLostError if the step's worker has lost its lease
  */
 export async function tellByStep(
   access: PipelineAccess,
@@ -161,7 +160,7 @@ export async function tellByStep(
   await changePipeline(access, pipelineId, write, { holder: step.holder });
 }
 
-/** Whether it is in the timeline, however much has happened since it started. */
+/** Searches the timeline, back to the step's start, for its entry. */
 async function wasTold(
   { store }: Pick<PipelineAccess, 'store'>,
   { pipelineId, stage, key, startedAt }: ActingStep,

@@ -9,7 +9,7 @@ import {
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Whether one of the ids or aliases means the freight. */
+/** Whether one of the IDs or aliases refers to the freight. */
 function isAmong(
   { freight }: PipelineSnapshot,
   refs: Array<string | null>,
@@ -19,7 +19,10 @@ function isAmong(
   return refs.some(ref => ref === id || ref === alias);
 }
 
-/** Id of the promotion that has done what is asked for, since the caller looked. */
+/**
+ * Returns the ID of a promotion that has fulfilled the request since the caller
+ * read the stage.
+ */
 export function doneMeanwhile(
   snapshot: PipelineSnapshot,
   members: Freight[],
@@ -34,8 +37,9 @@ export function doneMeanwhile(
 }
 
 /**
- * Why a promotion of the members would undo one that is ahead of it. What waits
- * for people or for time, or will never start, is not ahead: it lets others pass.
+ * Returns why promoting the members would undo a promotion that is ahead of it.
+ * One that waits for approvals or time, or will never start, does not count,
+ * because others may overtake it.
  */
 export function whyUnsettled(
   snapshot: PipelineSnapshot,
@@ -62,14 +66,14 @@ export function whyUnsettled(
   const version = coming && versionIn(snapshot, coming);
   return (
     version &&
-    `${version} is being promoted to ${stage}. Wait for that, or abort it.`
+    `${version} is being promoted to ${stage}. Wait for that promotion, or abort it.`
   );
 }
 
 /**
- * Nobody replaces what they have not seen, whether it runs in the stage or is on
- * its way there. `seen` says what they saw of all members' origins, `replaces`
- * what they saw of the origin of `named`.
+ * Prevents replacing freight that the caller has not seen, whether it is
+ * current in the stage or being promoted to it. `seen` covers the origins of
+ * all members, and `replaces` covers the origin of `named`.
  *
  * @throws ConflictError
  */
@@ -80,7 +84,7 @@ export function assertSeen(
   { stage, seen, replaces }: CreatePromotionRequest,
 ): void {
   const ids = members.map(({ id }) => id);
-  /** `null` among the known: the stage may run nothing. */
+  /** `null` in `expected` allows the stage to be empty. */
   const assertKnown = (replacing: Freight[], known: Array<string | null>) => {
     const unsettled = whyUnsettled(snapshot, stage, ids, known);
     if (unsettled) {
@@ -93,7 +97,7 @@ export function assertSeen(
       if (id ? !isAmong(snapshot, known, id) : !known.includes(null)) {
         const running = id ? versionIn(snapshot, id) : 'nothing';
         throw new ConflictError(
-          `The stage ${stage} has changed: it runs ${running} now. Look at it again before you replace that.`,
+          `The stage ${stage} has changed and now runs ${running}. Review it and try again.`,
         );
       }
     }

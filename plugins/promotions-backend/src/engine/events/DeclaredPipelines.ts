@@ -10,32 +10,31 @@ import {
 } from '../../outbound/environments/Environments';
 import { Store } from '../../database/Store';
 
-/** A pipeline as far as it matters for whether an event about it is taken in. */
+/** The parts of a pipeline needed to validate an event. */
 export interface KnownPipeline {
   id: string;
   entityRef: string;
-  /** Absent when no document was good yet. */
+  /** Absent if the document has never been valid. */
   places?: ReportedPlaces;
   entity: Record<string, unknown>;
-  /** By stage: the environment that it belongs to. */
+  /** The environment of each stage, by stage name. */
   environments: ReadonlyMap<string, Environment>;
 }
 
 interface Remembered
   extends Pick<KnownPipeline, 'places' | 'entity' | 'environments'> {
   declared: number;
-  /** Those that there were when it was read. */
+  /** The environments at the time the entry was cached. */
   among: Environments;
 }
 
-/** Of a few kilobytes each. */
+/** Each entry takes a few kilobytes. */
 const MOST_REMEMBERED = 2000;
 
 /**
- * Finds the pipelines that events are about. What is declared is read once and
- * kept; that it is still so is asked each time, for all events of a batch by
- * one query, so that no event is judged by a document that was not in force
- * any more when it was looked at.
+ * Finds the pipelines that events refer to. Their documents are cached, and
+ * revalidated by one query per batch, so that no event is validated against an
+ * outdated document.
  */
 export class DeclaredPipelines {
   readonly #remembered = new LRUCache<string, Remembered>({
@@ -47,7 +46,7 @@ export class DeclaredPipelines {
     private readonly environments = noEnvironments,
   ) {}
 
-  /** For each event all that it may mean. */
+  /** Returns the matching pipelines for each event. */
   async find(
     events: Array<Pick<IncomingDeployment, 'entityRef' | 'pipeline'>>,
   ): Promise<KnownPipeline[][]> {
@@ -111,7 +110,7 @@ export class DeclaredPipelines {
   }
 }
 
-/** Without all else, which is much. */
+/** Keeps only stage and target names, to save memory. */
 function places({ stages }: ReportedPlaces): ReportedPlaces {
   return {
     stages: stages.map(({ name, targets }) => ({

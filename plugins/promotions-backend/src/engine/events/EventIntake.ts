@@ -8,15 +8,15 @@ import { EventOutcome, EventSender } from '../callers';
 import { DeclaredPipelines } from './DeclaredPipelines';
 import { judge } from './judge';
 
-/** How events are taken in. */
+/** Batching and backpressure limits for incoming events. */
 export interface IntakeLimits {
-  /** Most events of one transaction. */
+  /** Maximum number of events per transaction. */
   batch: number;
-  /** How long the first of a batch waits for others; milliseconds. */
+  /** How long the first event of a batch waits for others. */
   delayMs: number;
-  /** Most events that wait; more are sent away. */
+  /** Maximum number of queued events. Further events are rejected. */
   waiting: number;
-  /** How long one waits until it is sent away; milliseconds. */
+  /** How long an event may wait before it is rejected. */
   timeoutMs: number;
 }
 
@@ -37,12 +37,11 @@ const REPEATED: EventOutcome = {
   message: 'The event was already accepted. Sending it again has no effect.',
 };
 
-/** Whether the event had been taken in before. */
+/** Whether the event was a duplicate. */
 export function isRepeated(outcome: EventOutcome): boolean {
   return outcome === REPEATED;
 }
 
-/** What an intake needs. */
 export interface IntakeOptions {
   store: Pick<
     Store,
@@ -50,7 +49,7 @@ export interface IntakeOptions {
   >;
   environments?: () => Promise<Environments>;
   now: () => Date;
-  /** Committed: there are new events about these stages. */
+  /** Called after new events for these stages are committed. */
   taken(pipelineId: string, stages: string[]): void;
   limits?: Partial<IntakeLimits>;
   logger?: LoggerService;
@@ -65,17 +64,17 @@ interface Arrival {
   fail(error: unknown): void;
 }
 
-/** An event that is to be taken in, and who waits for that. */
+/** A valid event, with the request that is waiting for its commit. */
 interface Accepted {
   arrival: Arrival;
   pending: PendingEvent & { pipelineId: string };
 }
 
 /**
- * Takes deployment events in. What arrives while others are written, or within
- * a few milliseconds, is judged by the same queries and written by the same
- * transaction, since a commit costs the same for one event and for many.
- * Nobody is answered before the commit: what was answered is never lost.
+ * Validates and stores deployment events in batches. Events that arrive within
+ * a few milliseconds, or during a write, share their queries and one
+ * transaction, because a commit costs the same for one event as for many.
+ * Responses are sent after the commit, so an acknowledged event is never lost.
  */
 export class EventIntake {
   readonly #limits: IntakeLimits;
@@ -93,10 +92,10 @@ export class EventIntake {
   }
 
   /**
-   * Resolves when the event is committed, or refused.
+   * Resolves when the event is committed or rejected.
    *
-   * @throws ServiceUnavailableError when too many wait, or it could not be
-   * written in time; it may be sent again
+   * @throws ServiceUnavailableError if the queue is full or the write times
+   * out; the sender should retry
    */
   async take(
     event: IncomingDeployment,
@@ -128,7 +127,7 @@ export class EventIntake {
     });
   }
 
-  /** Resolves when nothing waits any more. */
+  /** Resolves when no events are queued or being written. */
   async drain(): Promise<void> {
     while (this.#waiting.size > 0 || this.#writing) {
       this.#arm();
@@ -137,8 +136,8 @@ export class EventIntake {
   }
 
   /**
-   * One that is being written may be committed still: the same id again does
-   * nothing then.
+   * An event that is being written may still be committed; a retry with the
+   * same ID is then a no-op.
    */
   #giveUp(arrival: Arrival) {
     this.#waiting.delete(arrival);
@@ -176,14 +175,17 @@ export class EventIntake {
     }
   }
 
-  /** What the database cannot keep of one event is no fault of the others. */
+  /**
+   * Retries the events one by one after an input error, so that one bad event
+   * does not fail the batch.
+   */
   async #failed(batch: Arrival[], error: unknown): Promise<void> {
     if (!(error instanceof InputError)) {
       this.options.logger?.error(
-        `Storing ${batch.length} deployment events failed`,
+        `Failed to store ${batch.length} deployment events`,
         error as Error,
       );
-      // What went wrong within is nothing for a sender.
+      // Do not expose internal errors to the sender.
       const unavailable = new ServiceUnavailableError(
         'The event could not be processed. Send it again.',
       );
@@ -208,7 +210,7 @@ export class EventIntake {
     );
   }
 
-  /** Answers those that are refused. */
+  /** Returns the valid events, and responds to the rejected ones. */
   async #accept(batch: Arrival[]): Promise<Accepted[]> {
     const found = await this.#pipelines.find(batch.map(({ event }) => event));
     const accepted: Accepted[] = [];

@@ -6,20 +6,23 @@ import { impossibleDeployment } from '@promotions/backstage-plugin-promotions-co
 import { EventOutcome, EventSender } from '../callers';
 import { KnownPipeline } from './DeclaredPipelines';
 
-/** What is to become of an event: taken in for a pipeline, or refused. */
+/** The pipeline that an event is accepted for, or the rejection. */
 export type Judgement =
   | { pipelineId: string; refused?: undefined }
   | {
       refused: EventOutcome;
-      /** It was possible once, if it was taken in then. */
+      /**
+       * Treat the event as a duplicate if it was stored earlier, when it was
+       * still valid.
+       */
       unlessTaken?: boolean;
     };
 
 /**
- * Whether an event is taken in. Of pipelines that the sender is not granted it
- * is told nothing but that, whatever else is wrong with the event.
+ * Validates an event. A sender without access to the pipeline gets only a 403,
+ * whatever else is wrong with the event.
  *
- * @param found - all pipelines that the event may mean
+ * @param found - all pipelines that match the event
  */
 export function judge(
   event: IncomingDeployment,
@@ -35,16 +38,16 @@ export function judge(
     );
   }
   if (!pipeline) {
-    return refuse(404, 'The pipeline does not exist.');
+    return refuse(404, 'Pipeline not found.');
   }
   if (another) {
     return refuse(
       422,
-      `${pipeline.entityRef} has several pipelines: say which one in \`pipeline\`.`,
+      `${pipeline.entityRef} has several pipelines. Specify one in \`pipeline\`.`,
     );
   }
   if (!pipeline.places) {
-    return refuse(404, 'The document of the pipeline has never been valid.');
+    return refuse(404, "The pipeline's document has never been valid.");
   }
   const why = impossibleDeployment(pipeline.places, event);
   if (why !== undefined) {
@@ -57,9 +60,11 @@ export function judge(
     ? { pipelineId: pipeline.id }
     : refuse(
         403,
-        `The stage ${event.stage} belongs to the environment ${
+        `Sender ${sender.name} may not report for the stage ${
+          event.stage
+        }, which belongs to the environment ${
           environment?.title ?? environment?.name
-        }, for which sender ${sender.name} may not report.`,
+        }.`,
       );
 }
 

@@ -25,7 +25,7 @@ export async function readBoard(
   pipelineId: string,
   query: { freightLimit: number; freightCursor?: string },
   permissions: BoardPermissions,
-  /** Decisions are those for a promotion that the viewer asks for. */
+  /** Decisions are computed as if the viewer requested the promotion. */
   viewer: Viewer,
 ): Promise<Board> {
   const { store, now } = access;
@@ -54,7 +54,7 @@ export async function readBoard(
   );
 }
 
-/** What a board shows beside what follows from the snapshot. */
+/** The page of freight on a board. */
 export interface BoardFreight {
   items: FreightWithStatus[];
   total: number;
@@ -62,8 +62,8 @@ export interface BoardFreight {
 }
 
 /**
- * A page of the pipeline's freight. What the snapshot has is not read again,
- * and is shown as the decisions beside it see it.
+ * Reads a page of the pipeline's freight. Reuses the snapshot's freight where
+ * possible, which saves a query and keeps it consistent with the decisions.
  */
 export async function readBoardFreight(
   store: Store,
@@ -82,7 +82,7 @@ export async function readBoardFreight(
     : { ...(await store.listFreight(pipelineId, query)), total };
 }
 
-/** What subscriptions of the document in force have to say. */
+/** Returns the errors and messages of the active document's subscriptions. */
 export async function readOriginNotes(
   store: Store,
   { pipelineId, pipeline }: EngineSnapshot,
@@ -108,8 +108,8 @@ export async function readOriginNotes(
 }
 
 /**
- * The board of a pipeline; see `Board` of promotions-common. It gives way after
- * each stage.
+ * Builds the {@link Board} of a pipeline. Yields to the event loop after each
+ * stage.
  */
 export function* buildBoard(options: {
   snapshot: EngineSnapshot;
@@ -141,7 +141,7 @@ export function* buildBoard(options: {
   };
 }
 
-/** The board of a pipeline whose document has never been good. */
+/** The board of a pipeline whose document has never been valid. */
 export function emptyBoard(
   summary: PipelineSummary,
   permissions: BoardPermissions,

@@ -31,7 +31,7 @@ import { withPlanDigest } from '../approvals/reviewedPlans';
 import { BoardPermissions, Viewer } from '../callers';
 import { newestFirst } from '../lookUp';
 
-/** One stage as the board shows it. */
+/** Builds the board's view of one stage. */
 export function buildStage(options: {
   snapshot: EngineSnapshot;
   stage: Stage;
@@ -48,7 +48,8 @@ export function buildStage(options: {
     b.startedAt.localeCompare(a.startedAt),
   )[0];
   const controlFlow = isControlFlow(stage);
-  // Nothing that ended later has taken the stage back from the last one.
+  // No later promotion has superseded the last one, so its run determines the
+  // outcome.
   const withOutcome = (promotion: Promotion): Promotion => ({
     ...promotion,
     outcome: releaseOutcome({
@@ -108,7 +109,7 @@ export function buildStage(options: {
   };
 }
 
-/** So many are shown of a stage. */
+/** Maximum number of failures shown per stage. */
 const MAX_FAILURES = 20;
 
 function failuresOf(
@@ -149,7 +150,6 @@ function asksOf(
   return asks.length > 0 ? { asks } : {};
 }
 
-/** What is asked about automatic promotion. */
 interface AutomaticOptions {
   snapshot: EngineSnapshot;
   stage: Stage;
@@ -157,7 +157,10 @@ interface AutomaticOptions {
   hidden: Viewer['hidden'];
 }
 
-/** Freight passes on its own; where some does not, why, and until when. */
+/**
+ * Describes a control-flow stage: freight passes automatically, or why it waits
+ * and until when.
+ */
 function passingView(options: AutomaticOptions): AutoPromotionView {
   const { snapshot, stage, now, hidden } = options;
   const waiting = newestFirst(snapshot.freight).find(
@@ -203,7 +206,7 @@ function autoPromotionView(options: AutomaticOptions): AutoPromotionView {
     policy: policy?.policy,
     candidate: acting?.promote ?? undefined,
     reason: acting?.reason,
-    message: acting?.message ?? 'The stage takes no versions.',
+    message: acting?.message ?? 'The stage accepts no versions.',
   };
 }
 

@@ -12,10 +12,10 @@ import {
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
 /**
- * The decision that somebody is asked about. Of nobody in particular: for who
- * asked for it, where somebody did.
+ * Returns the decision shown to approvers. It is evaluated for the promotion's
+ * requester, if any, and not for the viewer.
  *
- * @param asked - by a step, where it is about that
+ * @param stepApproval - set if a step requests the approval
  */
 export function decideAsked(
   snapshot: PipelineSnapshot,

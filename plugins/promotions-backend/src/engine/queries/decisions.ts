@@ -8,11 +8,11 @@ import { findFreight } from '../lookUp';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
 /**
- * The decisions for a promotion that the actor would ask for: of one stage or
- * all of them, for one freight or all that is looked at.
+ * Returns decisions as if the actor requested the promotion: for one stage or
+ * all, and for one freight or all in the snapshot.
  *
- * @throws NotFoundError for a stage that there is not
- * @throws InputError for freight that there is not
+ * @throws NotFoundError for an unknown stage
+ * @throws InputError for unknown freight
  */
 export async function decisions(
   access: PipelineAccess,

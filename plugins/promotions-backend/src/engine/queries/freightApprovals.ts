@@ -4,8 +4,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 
 /**
- * Freight with what people have said about it, for those who look at it. What
- * nobody has spoken about stays as it is.
+ * Adds its approvals and rejections to each freight, for display. Freight
+ * without any is returned unchanged.
  */
 export function withApprovals(
   freight: FreightWithStatus[],

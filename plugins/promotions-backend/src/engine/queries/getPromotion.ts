@@ -23,7 +23,7 @@ import { pipelineName } from './getRun';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 
 /**
- * A promotion with its steps, and with what followed from it.
+ * Returns a promotion with its steps, stage run and outcome.
  *
  * @throws NotFoundError
  */
@@ -36,7 +36,7 @@ export async function getPromotion(
   const pipeline =
     found && (await store.getPipeline(found.promotion.pipelineId));
   if (!found || !pipeline) {
-    throw new NotFoundError(`There is no promotion ${promotionId}.`);
+    throw new NotFoundError(`Promotion ${promotionId} not found.`);
   }
   const { promotion, plan, steps } = found;
   const load = async (ids: string[]): Promise<Freight[]> =>
@@ -98,7 +98,7 @@ async function approvedSteps(
     : undefined;
 }
 
-/** What its steps ask people now. */
+/** Returns the decisions of the promotion's running approval steps. */
 async function asksOf(
   access: PipelineAccess,
   promotion: Promotion,

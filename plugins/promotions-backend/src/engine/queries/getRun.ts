@@ -15,8 +15,8 @@ import {
 import { PipelineAccess, readSnapshotIfDeclared } from '../changePipeline';
 
 /**
- * A run with the tasks of all its rounds. Its permissions are what is possible
- * now, for whoever may.
+ * Returns a run with the tasks of all its rounds. `permissions` lists the
+ * actions that are possible now, regardless of the caller.
  *
  * @throws NotFoundError
  */
@@ -95,16 +95,19 @@ async function findPipeline(
   return pipeline;
 }
 
-/** What names the pipeline of something that is shown by itself. */
+/**
+ * Returns the fields that identify a pipeline in the details of a promotion,
+ * run or task.
+ */
 export function pipelineName(pipeline: PipelineSummary): PipelineName {
   const { id, entityRef, name, title } = pipeline;
   return { id, entityRef, name, title };
 }
 
 function noRun(runId: string): Error {
-  return new NotFoundError(`There is no stage run ${runId}.`);
+  return new NotFoundError(`Stage run ${runId} not found.`);
 }
 
 function noTask(taskId: string): Error {
-  return new NotFoundError(`There is no task ${taskId}.`);
+  return new NotFoundError(`Task ${taskId} not found.`);
 }

@@ -1,14 +1,14 @@
 import { EngineHealth } from '@promotions/backstage-plugin-promotions-common';
 import { Store } from '../../database/Store';
 
-/** Milliseconds; what waits for longer is a sign that the engine does not keep up. */
+/** Default queue lag above which the engine is reported as `behind`. */
 const BEHIND_MS = 60_000;
 
 /**
- * How far the engine is behind: numbers alone, which say nothing of what waits.
- * It is `down` where the database does not answer.
+ * Reports the engine's queue lag, as counts and durations that reveal nothing
+ * about pipelines. The status is `down` if the database is unavailable.
  *
- * @param askedSenders - names of senders whose controllers are asked
+ * @param polledSenders - names of the senders whose controllers are polled
  */
 export async function readHealth(
   store: Pick<Store, 'readLag' | 'readAsked'>,
@@ -52,8 +52,8 @@ export async function readHealth(
 }
 
 /**
- * Those of them whose controllers cannot be asked, with the milliseconds for
- * which it has been so.
+ * Returns the given senders whose controllers cannot be polled, mapped to how
+ * long they have been failing, in milliseconds.
  */
 export async function unaskedFor(
   store: Pick<Store, 'readAsked'>,

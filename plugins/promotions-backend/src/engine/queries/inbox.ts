@@ -24,11 +24,10 @@ import { otherMembers, withoutStatus } from '../lookUp';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 
 /**
- * What the pipeline waits for that the actor may decide about now, and has not
- * yet: of promotions that are pending, of what a policy would promote, and of
- * steps that are under way.
+ * Returns the pipeline's open approvals that the actor can give: for pending
+ * promotions, candidates for automatic promotion, and running steps.
  *
- * @param stages - those that the actor may approve in
+ * @param stages - the stages in which the actor may approve
  */
 export async function inboxOf(
   access: PipelineAccess,
@@ -53,7 +52,7 @@ export async function inboxOf(
   );
 }
 
-/** As {@link inboxOf}, of a pipeline that has been read. */
+/** Like {@link inboxOf}, for a snapshot that is already loaded. */
 export function inboxIn(
   snapshot: EngineSnapshot,
   stages: string[],
@@ -102,7 +101,7 @@ function atGates(
   });
 }
 
-/** What steps ask, whatever the gates of their stage ask by now. */
+/** Approvals requested by steps, regardless of the stage's current gates. */
 function atSteps(
   snapshot: EngineSnapshot,
   stages: string[],
@@ -132,7 +131,10 @@ function atSteps(
   });
 }
 
-/** Of a task the one that brought the freight, if it is known still. */
+/**
+ * For a task, returns the promotion that brought the freight, if it is still in
+ * the snapshot.
+ */
 export function promotionOf(
   { tasks, promotions }: EngineSnapshot,
   { work }: StepApproval,
@@ -161,7 +163,9 @@ function isForAtStep(
   );
 }
 
-/** Freight that was found to wait for people when the pipeline was last looked at. */
+/**
+ * Returns the freight that was waiting at an approval gate in the last pass.
+ */
 function waiting(
   snapshot: EngineSnapshot,
   stages: string[],

@@ -5,8 +5,8 @@ import {
 import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * Freight that the stages name and that is not on the page of freight beside
- * them, so that a reader need not ask for it one by one.
+ * Returns the freight that the stages refer to but the page omits, so that
+ * clients need not fetch each separately.
  */
 export function namedFreight(
   stages: BoardStage[],

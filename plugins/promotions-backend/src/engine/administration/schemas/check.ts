@@ -2,12 +2,12 @@ import { InputError } from '@backstage/errors';
 import { z } from 'zod';
 import { errorsOf, sentenceOf } from './parse';
 
-/** @throws InputError that names the key which is wrong */
+/** @throws InputError that names the invalid key */
 export function check<T>(key: string, schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (!result.success) {
     throw new InputError(
-      `The configuration is wrong: ${errorsOf(key, result.error)
+      `Invalid configuration: ${errorsOf(key, result.error)
         .map(sentenceOf)
         .join('; ')}`,
     );

@@ -1,7 +1,7 @@
 import { createZodV4FilterPredicateSchema } from '@backstage/filter-predicates';
 import { predicateProblem } from './entityFilter';
 
-/** A filter predicate of the catalog over what is stored of entities. */
+/** A catalog filter predicate over the stored fields of an entity. */
 export const entities = createZodV4FilterPredicateSchema()
   .superRefine((predicate, context) => {
     const message =

@@ -4,8 +4,8 @@ import {
 } from '../../../database/pipelines/storedEntity';
 
 /**
- * What is wrong with a predicate over entities. One that looks at what is not
- * stored would find nothing there, and under `$not` select everything.
+ * Validates an entity predicate. A field that is not stored would never match,
+ * and under `$not` would select every entity.
  */
 export function predicateProblem(predicate: unknown): string | undefined {
   if (typeof predicate !== 'object' || predicate === null) {

@@ -9,7 +9,7 @@ import { ownedCluster } from '../../../outbound/clusters';
 import { host } from './host';
 import { errorsOf, Parsed } from './parse';
 
-/** What an administrator says about an environment. */
+/** The editable fields of an environment. */
 export type EnvironmentFields = Pick<
   Environment,
   'name' | 'title' | 'description' | 'color' | 'entityRef' | 'owners' | 'owns'
@@ -78,7 +78,7 @@ const environmentSchema = z.strictObject({
     .prefault({}),
 });
 
-/** @param path - where it stands, before the places of what is wrong */
+/** @param path - prefix for the paths of errors */
 export function parseEnvironment(
   value: unknown,
   path = '',

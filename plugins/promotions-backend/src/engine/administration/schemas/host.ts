@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** A host that an administrator names. */
+/** A hostname, with an optional wildcard and port. */
 export const host = z
   .string()
   .regex(

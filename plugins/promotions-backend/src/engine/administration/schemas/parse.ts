@@ -16,7 +16,7 @@ import {
 import { z } from 'zod';
 import { entities } from './entities';
 
-/** What an administrator says about a policy. */
+/** The editable fields of a policy. */
 export type PolicyFields = Pick<
   Policy,
   | 'name'
@@ -31,7 +31,7 @@ export type PolicyFields = Pick<
   | 'gates'
 >;
 
-/** What an administrator says about a freeze. */
+/** The editable fields of a freeze. */
 export type FreezeFields = Pick<
   Freeze,
   | 'name'
@@ -44,12 +44,15 @@ export type FreezeFields = Pick<
   | 'windows'
 >;
 
-/** What was read, or what is wrong with its place; there are no lines. */
+/** The parsed value, or errors with a path and no line number. */
 export type Parsed<T> =
   | { value: T; problems?: undefined }
   | { problems: DocumentError[]; value?: undefined };
 
-/** Requirements of freezes are called `freeze/<name>`, those of policies `<policy>/<gate>`. */
+/**
+ * Requirement IDs are `freeze/<name>` for freezes and `<policy>/<gate>` for
+ * policies.
+ */
 const RESERVED = 'freeze';
 
 const environmentName = z.string().regex(NAME_PATTERN, NAME_HELP);
@@ -59,7 +62,7 @@ const scope = {
   entities,
   stages: z
     .array(z.string().min(1).max(200))
-    .min(1, 'must name at least one stage. Leave it out to select all stages')
+    .min(1, 'must name at least one stage. Omit it to select all stages')
     .max(100)
     .default(['*']),
   labels: z.record(z.string(), z.string()).default({}),
@@ -152,9 +155,7 @@ const freezeScopeSchema = freezeSchema.omit({
   windows: true,
 });
 
-/**
- * @param path - where it stands, before the places of what is wrong
- */
+/** @param options - `path` is the prefix for the paths of errors */
 export function parsePolicy(
   value: unknown,
   options: Pick<ParseGatesOptions, 'registry'> & { path?: string },
@@ -170,7 +171,7 @@ export function parsePolicy(
     : { problems: [...errorsOf(path, fields.error), ...(errors ?? [])] };
 }
 
-/** As {@link parsePolicy}. */
+/** @param path - prefix for the paths of errors */
 export function parseFreeze(value: unknown, path = ''): Parsed<FreezeFields> {
   const fields = freezeSchema.safeParse(value);
   const { windows, errors } = parseTimeWindows(
@@ -182,13 +183,15 @@ export function parseFreeze(value: unknown, path = ''): Parsed<FreezeFields> {
     : { problems: [...errorsOf(path, fields.error), ...(errors ?? [])] };
 }
 
-/** What a freeze applies to, read as {@link parseFreeze} reads it. */
+/**
+ * Parses only the scope of a freeze, in the same way as {@link parseFreeze}.
+ */
 export function parseFreezeScope(value: unknown): Parsed<FreezeScope> {
   const { data, error } = freezeScopeSchema.safeParse(value);
   return data ? { value: data } : { problems: errorsOf('', error) };
 }
 
-/** What a schema found, each with its place below the path. */
+/** Converts Zod issues to document errors, with paths prefixed by `path`. */
 export function errorsOf(path: string, error?: z.ZodError): DocumentError[] {
   return (error?.issues ?? []).map(issue => ({
     path: issue.path.reduce<string>(
@@ -201,7 +204,7 @@ export function errorsOf(path: string, error?: z.ZodError): DocumentError[] {
   }));
 }
 
-/** What is wrong, as one sentence that begins with its place. */
+/** Formats an error as `path: message`. */
 export function sentenceOf({ path, message }: DocumentError): string {
   return path ? `${path}: ${message}` : message;
 }

@@ -10,7 +10,10 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookUp';
 
-/** Lets freight into a stage past upstream and soak (not past its gates). */
+/**
+ * Exempts freight from a stage's upstream and soak requirements, but not from
+ * its gates.
+ */
 export async function clearFreight(
   access: PipelineAccess,
   pipelineId: string,

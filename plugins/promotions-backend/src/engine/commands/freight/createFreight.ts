@@ -19,18 +19,17 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookUp';
 
-/** Freight, and whether it is new. */
 export interface MadeFreight {
   freight: Freight;
   created: boolean;
 }
 
 /**
- * Makes freight, or gives back the one that there is: its id is the hash of
+ * Creates freight, or returns the existing one: its ID is the hash of its
  * origin and artifacts.
  *
- * @throws InputError for an origin that the pipeline does not have, or artifacts without a name
- * @throws ConflictError when the alias is taken
+ * @throws InputError for an unknown origin, or an artifact without a name
+ * @throws ConflictError if the alias is taken
  */
 export async function createFreight(
   access: PipelineAccess,
@@ -43,11 +42,11 @@ export async function createFreight(
 }
 
 /**
- * As {@link createFreight}, for freight that came at once: policies see all of
- * it, and take the newest.
+ * Like {@link createFreight}, for several in one write, so that policies see
+ * all of them and pick the newest.
  *
- * @param requests - in the order in which they came
- * @param told - what else the timeline is to say
+ * @param requests - oldest first
+ * @param entries - additional timeline entries
  */
 export async function createAllFreight(
   access: PipelineAccess,
@@ -61,7 +60,7 @@ export async function createAllFreight(
     const result: MadeFreight[] = [];
     let next = tell(snapshot, ...told.map(entry => ({ at, ...entry })));
     for (const [index, request] of requests.entries()) {
-      // A millisecond apart, so that their order is kept.
+      // One millisecond apart, to preserve their order.
       const cameAt = now.getTime() - (requests.length - 1 - index);
       const made = await makeFreight(access, next, request, {
         createdAt: new Date(cameAt).toISOString(),
@@ -123,18 +122,18 @@ function findOrigin(snapshot: PipelineSnapshot, name?: string): string {
   const names = origins.map(origin => origin.name).join(', ');
   if (name === undefined) {
     throw new InputError(
-      `origin: the pipeline has several origins, so name one of ${names}.`,
+      `origin: required, because the pipeline has several origins. Use one of ${names}.`,
     );
   }
   if (!origins.some(origin => origin.name === name)) {
     throw new InputError(
-      `origin: the pipeline has no origin ${name}; it has ${names}.`,
+      `origin: unknown origin ${name}. Available origins: ${names}.`,
     );
   }
   return name;
 }
 
-/** @throws InputError when two artifacts of one kind have the same name */
+/** @throws InputError if two artifacts of one kind have the same name */
 function nameArtifacts(
   artifacts: CreateFreightRequest['artifacts'],
 ): Artifact[] {
@@ -146,7 +145,7 @@ function nameArtifacts(
       throw new InputError(
         `artifacts[${index}].name: ${
           name
-            ? `two artifacts of kind ${artifact.kind} are called ${name}; give one of them another name.`
+            ? `two ${artifact.kind} artifacts are named ${name}. Rename one of them.`
             : 'the artifact needs a name.'
         }`,
       );
@@ -156,7 +155,10 @@ function nameArtifacts(
   });
 }
 
-/** A generated alias that nothing in the pipeline has, also not what is too old for the snapshot. */
+/**
+ * Generates an alias that is unused in the pipeline, including by freight that
+ * is too old for the snapshot.
+ */
 async function aliasFor(
   { store }: PipelineAccess,
   { freight, pipelineId }: PipelineSnapshot,
@@ -179,7 +181,7 @@ async function assertAliasIsFree(
 ) {
   if (await access.store.getFreight(pipelineId, alias)) {
     throw new ConflictError(
-      `alias: ${alias} is taken by other freight of the pipeline.`,
+      `alias: ${alias} is already used by other freight in the pipeline.`,
     );
   }
 }

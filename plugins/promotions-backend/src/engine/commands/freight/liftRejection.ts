@@ -8,7 +8,7 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight } from '../../lookUp';
 
-/** @throws NotFoundError when there is no such rejection */
+/** @throws NotFoundError if the rejection does not exist */
 export async function liftRejection(
   access: PipelineAccess,
   pipelineId: string,
@@ -26,7 +26,7 @@ export async function liftRejection(
         throw new NotFoundError(
           `${freightVersion(
             freight,
-          )} has no rejection of its own${about}. Name the version and the stage that were rejected.`,
+          )} has no rejection of its own${about}. Specify the version and stage that were rejected.`,
         );
       }
       const at = now.toISOString();

@@ -10,7 +10,7 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookUp';
 
-/** Keeps freight out of one stage and its environment, or out of all. */
+/** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(
   access: PipelineAccess,
   pipelineId: string,
@@ -34,7 +34,8 @@ export async function rejectFreight(
         return { result: undefined };
       }
       const at = now.toISOString();
-      // It replaces an earlier one for the same stage, and must not narrow that.
+      // Replaces an earlier rejection for the same stage, and must not narrow
+      // it.
       const earlier = freight.status.rejections.find(it => it.stage === stage);
       const environments = [
         ...new Set([

@@ -13,10 +13,10 @@ import { Actor } from '../../callers';
 import { freightNamed, withoutStatus } from '../../lookUp';
 
 /**
- * Changes alias, metadata or labels; artifacts never change.
+ * Updates the alias, metadata or labels. Artifacts are immutable.
  *
- * @throws NotFoundError when there is no such freight
- * @throws ConflictError for an alias that other freight has
+ * @throws NotFoundError if the freight does not exist
+ * @throws ConflictError if other freight has the alias
  */
 export async function updateFreight(
   access: PipelineAccess,
@@ -33,13 +33,13 @@ export async function updateFreight(
       const known = freightNamed(snapshot, idOrAlias);
       if (!known) {
         throw new NotFoundError(
-          `The pipeline has no freight with the id or alias ${idOrAlias}.`,
+          `No freight with the ID or alias ${idOrAlias} in the pipeline.`,
         );
       }
       const holder = freightNamed(snapshot, alias);
       if (holder && holder !== known) {
         throw new ConflictError(
-          `alias: ${alias} is taken by other freight of the pipeline.`,
+          `alias: ${alias} is already used by other freight in the pipeline.`,
         );
       }
       const result: Freight = { ...withoutStatus(known), ...request };
@@ -52,7 +52,9 @@ export async function updateFreight(
           message:
             result.alias === known.alias
               ? `The details of ${freightVersion(known)} were changed.`
-              : `The alias of ${freightVersion(known)} is ${result.alias} now.`,
+              : `The alias of ${freightVersion(known)} was changed to ${
+                  result.alias
+                }.`,
           data: { ...request },
         }),
         result,

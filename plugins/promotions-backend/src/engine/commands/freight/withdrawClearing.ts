@@ -9,10 +9,10 @@ import { Actor } from '../../callers';
 import { findFreight } from '../../lookUp';
 
 /**
- * Takes a clearing back; freight that has entered since stays there. The stage
- * may be gone since: what was said about it can still be undone.
+ * Withdraws a clearing. Freight that has already entered the stage stays. Also
+ * works if the stage has been removed.
  *
- * @throws NotFoundError when there is no such clearing
+ * @throws NotFoundError if the clearing does not exist
  */
 export async function withdrawClearing(
   access: PipelineAccess,

@@ -50,15 +50,19 @@ import {
 import { planChangedError } from '../../approvals/reviewedPlans';
 
 /**
- * Approves, or rejects, what one approval gate, or a step under way, asks
- * about. What follows from it, such as the start of the promotion that waited
- * for it, happens in the same change.
+ * Approves or rejects freight at an approval gate or a running approval step.
+ * Consequences, such as the start of a waiting promotion, happen in the same
+ * write.
  *
- * @returns the decision as it is then
- * @throws InputError for a stage, freight or gate that there is not, or a gate that asks nobody
- * @throws NotAllowedError for a service, and for somebody whom the gate does not name, or who asks for the promotion
- * @throws ConflictError where the plan has changed, the freight can never enter the stage, a step asks about another set, or the pipeline is archived
- * @throws ServiceUnavailableError while it is not known whom the gate asks
+ * @returns the updated decision
+ * @throws InputError for an unknown stage, freight or gate, or a gate that
+ * takes no approvals
+ * @throws NotAllowedError for a service, a user who is not an approver, or a
+ * forbidden self-approval
+ * @throws ConflictError if the plan has changed, the freight can never enter
+ * the stage, the step is waiting on a different set, or the pipeline is
+ * archived
+ * @throws ServiceUnavailableError if the approvers cannot be resolved
  */
 export async function approve(
   access: PipelineAccess,
@@ -68,7 +72,7 @@ export async function approve(
 ): Promise<Decision> {
   if (actor.kind === 'service') {
     throw new NotAllowedError(
-      `Only people can approve, and ${actor.ref} is a service. Use the credentials of a user.`,
+      `Only users can approve, and ${actor.ref} is a service. Use user credentials.`,
     );
   }
   const { decision } = request;
@@ -91,7 +95,7 @@ export async function approve(
         asApproval(stage, findGate(snapshot, stage, request.gate));
       assertActive(snapshot);
       if (!asked) {
-        // A promotion that runs keeps the document as of its creation.
+        // A running promotion keeps the document from when it was created.
         assertRequested(stage, freight);
       }
       const unknown = notKnown(snapshot, gate);
@@ -167,8 +171,8 @@ export async function approve(
 }
 
 /**
- * A step asks under the name of the first member, which may have come back with
- * others since the person looked.
+ * A step's approval is keyed by the first member of the set, which may have
+ * been promoted again with other members since the user reviewed it.
  *
  * @throws ConflictError
  */
@@ -185,10 +189,10 @@ function assertSameSet(
     !others.every(other => named.includes(other))
   ) {
     throw new ConflictError(
-      `The step now asks about ${setNameIn(
+      `The step now requests approval for ${setNameIn(
         snapshot,
         set,
-      )}. Look at it again before you decide.`,
+      )}. Review it again before you decide.`,
     );
   }
 }

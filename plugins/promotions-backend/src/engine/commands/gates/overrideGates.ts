@@ -38,10 +38,11 @@ import {
 } from '../../approvals/reviewedPlans';
 
 /**
- * Passes over gates and freezes for freight, or a set, in one stage. Each override
- * is bound to the gate and the plan as they are now.
+ * Overrides gates and freezes for freight, or a set, in one stage. Each
+ * override is bound to the current gate and plan.
  *
- * @throws InputError for what there is not, for availability, and for a reason or an expiry that cannot be
+ * @throws InputError for an unknown stage, freight or gate, an availability
+ * requirement, or an invalid reason or expiry
  * @throws ConflictError if the plan has changed since the caller reviewed it
  */
 export async function overrideGates(
@@ -71,13 +72,15 @@ interface Overriding {
   actor: Actor;
   now: Date;
   maxDurationMs: number;
-  /** What the request calls the gates. */
+  /** Name of the request field that lists the gates, for error messages. */
   field?: string;
-  /** The one promotion that it is for. */
+  /** Limits the override to this promotion. */
   promotionId?: string;
 }
 
-/** As {@link overrideGates}, to be written with whatever else is decided. */
+/**
+ * Like {@link overrideGates}, but returns the change for the caller to write.
+ */
 export function withGatesOverridden(
   snapshot: EngineSnapshot,
   options: Overriding,
@@ -108,7 +111,9 @@ function overrideMember(
   const { field = 'gates' } = options;
   const reason = request.reason.trim();
   if (reason === '') {
-    throw new InputError('reason: say why the gates are overridden.');
+    throw new InputError(
+      'reason: required. Explain why the gates are overridden.',
+    );
   }
   const expiresAt = expiryOf(request.expiresAt, maxDurationMs, now);
   const fingerprints = fingerprintsOf(snapshot, stage, request.gates, field);
@@ -157,7 +162,7 @@ function overrideMember(
         overrides: fresh.map(({ id }) => id),
         reason,
         expiresAt,
-        // As it was: what the override passes over.
+        // The decision before the override, to record what was bypassed.
         decision: createDecider({ ...snapshot, together }, now)(stage, freight),
       },
     }),
@@ -173,7 +178,7 @@ function fingerprintsOf(
   list: string,
 ): Map<string, string> {
   if (gates.length === 0) {
-    throw new InputError(`${list}: name at least one gate or freeze.`);
+    throw new InputError(`${list}: must name at least one gate or freeze.`);
   }
   return new Map(
     gates.map((id, index) => {
@@ -196,7 +201,7 @@ function expiryOf(text: string, maxDurationMs: number, now: Date): string {
   }
   if (at - now.getTime() > maxDurationMs) {
     throw new InputError(
-      `expiresAt: is too far ahead. An override lasts at most ${formatDuration(
+      `expiresAt: is too far in the future. An override lasts at most ${formatDuration(
         maxDurationMs,
       )}.`,
     );

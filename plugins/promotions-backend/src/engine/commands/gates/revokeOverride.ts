@@ -7,21 +7,23 @@ import {
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 
-/** @throws NotFoundError where there is none that counts */
+/**
+ * @throws NotFoundError if the override does not exist or is no longer active
+ */
 export async function revokeOverride(
   access: PipelineAccess,
   pipelineId: string,
   overrideId: string,
   actor: Actor,
 ): Promise<void> {
-  // It may be of freight that is too old to be read without being named.
+  // Its freight may be too old for the snapshot unless requested by ID.
   const override = await access.store.getOverride(pipelineId, overrideId);
   await changePipeline(
     access,
     pipelineId,
     (snapshot, now) => {
       if (!snapshot.overrides.some(({ id }) => id === overrideId)) {
-        throw new NotFoundError(`There is no override ${overrideId}.`);
+        throw new NotFoundError(`Override ${overrideId} not found.`);
       }
       const { stage, freight, gate } = override!;
       return {

@@ -15,10 +15,11 @@ import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookUp';
 
 /**
- * Takes one's own approval or rejection back, also where the gate is gone.
+ * Withdraws the caller's own approval or rejection, even if the gate has been
+ * removed.
  *
- * @returns the decision as it is then
- * @throws NotFoundError where there is none
+ * @returns the updated decision
+ * @throws NotFoundError if the caller has none
  */
 export async function withdrawApproval(
   access: PipelineAccess,

@@ -15,8 +15,8 @@ import { EngineSnapshot } from '../../changePipeline';
 import { Actor } from '../../callers';
 
 /**
- * A person who promotes something else than what the policy would promote sets
- * a hold for that origin; promoting the candidate clears it.
+ * Sets a hold on the origin when a user promotes freight other than the
+ * candidate for automatic promotion. Promoting the candidate lifts the hold.
  */
 export function holdAfter(
   snapshot: EngineSnapshot,
@@ -25,7 +25,7 @@ export function holdAfter(
   actor: Actor,
   now: Date,
 ): EngineSnapshot {
-  // Where nothing is promoted on its own there is nothing to keep back.
+  // Without automatic promotion, there is nothing to hold.
   const isAutomatic =
     !stage.promotion.manual &&
     snapshot.autoPromotion[stage.name]?.enabled === true;
@@ -50,7 +50,7 @@ export function holdAfter(
     : resume(snapshot, key, actor, now);
 }
 
-/** Sets it, and tells. One that is there is replaced. */
+/** Sets or replaces a hold, and adds a timeline entry. */
 export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
   const { stage, origin, by, at, reason } = set;
   return tell(withHolds(snapshot, [set]), {
@@ -64,7 +64,7 @@ export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
   });
 }
 
-/** Lifts it, and tells. */
+/** Lifts a hold, and adds a timeline entry. */
 export function resume(
   snapshot: EngineSnapshot,
   { stage, origin }: Pick<Hold, 'stage' | 'origin'>,

@@ -3,7 +3,7 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { resume } from './holds';
 
-/** @throws NotFoundError when there is no such hold */
+/** @throws NotFoundError if the hold does not exist */
 export async function liftHold(
   access: PipelineAccess,
   pipelineId: string,

@@ -9,10 +9,10 @@ import { assertActive, findStage } from '../../lookUp';
 import { hold } from './holds';
 
 /**
- * Keeps policies from promoting an origin's freight into a stage. One that is
- * there is replaced.
+ * Stops automatic promotion of an origin's freight to a stage. Replaces an
+ * existing hold.
  *
- * @throws InputError for an origin that the stage does not take freight of
+ * @throws InputError if the stage does not accept the origin
  */
 export async function setHold(
   access: PipelineAccess,
@@ -26,9 +26,9 @@ export async function setHold(
     const origins = stage.freight.map(({ origin }) => origin);
     if (!origins.includes(request.origin)) {
       throw new InputError(
-        `origin: ${stage.name} takes no freight of ${
+        `origin: ${stage.name} does not accept freight from ${
           request.origin
-        }; it takes that of ${origins.join(', ')}.`,
+        }. Accepted origins: ${origins.join(', ')}.`,
       );
     }
     const result: Hold = {

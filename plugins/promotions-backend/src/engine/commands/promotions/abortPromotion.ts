@@ -11,10 +11,10 @@ import { Actor } from '../../callers';
 import { endedEntry } from './endedEntry';
 
 /**
- * Asks for a promotion to be ended. A pending one ends at once, a running one
- * as soon as its step lets it.
+ * Aborts a promotion. A pending one ends immediately, a running one as soon as
+ * its step allows.
  *
- * @throws ConflictError when it has ended already
+ * @throws ConflictError if it has already ended
  */
 export async function abortPromotion(
   access: PipelineAccess,
@@ -23,7 +23,7 @@ export async function abortPromotion(
 ): Promise<Promotion> {
   const found = await access.store.getPromotion(promotionId);
   if (!found) {
-    throw new NotFoundError(`There is no promotion ${promotionId}.`);
+    throw new NotFoundError(`Promotion ${promotionId} not found.`);
   }
   return changePipeline(access, found.promotion.pipelineId, (snapshot, now) => {
     const promotion = snapshot.promotions.find(p => p.id === promotionId);
@@ -60,7 +60,7 @@ export async function abortPromotion(
               stage: promotion.stage,
               freight: promotion.freight[0],
               promotionId,
-              message: `The abort of the promotion to ${promotion.stage} was requested.`,
+              message: `An abort of the promotion to ${promotion.stage} was requested.`,
             },
       ),
       result: { ...promotion, ...abort },

@@ -5,9 +5,8 @@ import { assertPlanUnchanged } from '../../approvals/reviewedPlans';
 import { withGatesOverridden } from '../gates/overrideGates';
 
 /**
- * The pipeline with what the request overrides, where it does: for as long as
- * the promotion is open, which may have to wait for people, time or another
- * promotion.
+ * Applies the request's overrides, if any. They last while the promotion is
+ * open, because it may still wait for approvals, time or another promotion.
  */
 export function breakGlass(
   { configured }: PipelineAccess,

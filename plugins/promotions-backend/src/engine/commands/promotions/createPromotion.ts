@@ -48,12 +48,15 @@ import { holdAfter } from '../holds/holds';
 import { rollbackIntent } from './rollbackIntent';
 
 /**
- * Asks for freight to be promoted into a stage. The road is the same for
- * everybody; see domain.md, Promotion.
+ * Requests the promotion of freight to a stage. The same rules apply to every
+ * caller.
  *
- * @throws PromotionRefusedError when the decision is not Eligible; of a request, when it is Blocked
- * @throws InputError for a stage or freight that the pipeline does not have
- * @throws ConflictError when the idempotency key was used for something else, the stage does not run what is to be replaced, or the pipeline is archived
+ * @throws PromotionRefusedError if the verdict is not Eligible, or with
+ * `request`, if it is Blocked
+ * @throws InputError for an unknown stage or freight
+ * @throws ConflictError if the idempotency key was used for a different
+ * request, the stage does not run the freight to be replaced, or the pipeline
+ * is archived
  */
 export async function createPromotion(
   access: PipelineAccess,
@@ -62,7 +65,7 @@ export async function createPromotion(
   actor: Actor,
   givenKey?: string,
 ): Promise<CreatePromotionResponse> {
-  // Of the one who gave it: nobody can use up the keys of others.
+  // Scope the key to the caller, so that callers cannot collide.
   const idempotencyKey = givenKey && `${actor.ref} ${givenKey}`;
   const decideOn = async (
     before: EngineSnapshot,
@@ -79,7 +82,7 @@ export async function createPromotion(
         (await promotionOfId(access, doneBy));
     const existing = retried ?? openPromotion(before, wanted);
     const promotionId = existing?.id ?? ulid(now.getTime());
-    // What was asked for once is not overridden again.
+    // A retried request does not create its overrides again.
     const snapshot = retried
       ? before
       : breakGlass(access, before, { request, actor, now, promotionId });
@@ -87,7 +90,7 @@ export async function createPromotion(
       snapshot,
       stage,
       members,
-      // A member may be running in a promotion of somebody else.
+      // A member may be running in another user's promotion.
       requestedBy: existing ? undefined : actor.ref,
       now,
       actor: actor.ref,
@@ -210,8 +213,8 @@ function create(options: {
         : `The promotion of ${setName(members)} to ${
             stage.name
           } was requested. It starts as soon as ${
-            others.length > 0 ? 'all of them' : 'the version'
-          } may enter.`,
+            others.length > 0 ? 'all of them are' : 'the version is'
+          } eligible.`,
     data: { reason, decision, rollback: created.promotion.rollback },
   });
   return {
@@ -229,7 +232,8 @@ function create(options: {
 }
 
 /**
- * A request may wait for time and for people; for anything else it is refused.
+ * With `request`, a promotion may wait for time or approvals. Otherwise it must
+ * be eligible.
  *
  * @throws PromotionRefusedError
  */

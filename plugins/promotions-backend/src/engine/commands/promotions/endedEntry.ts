@@ -8,7 +8,10 @@ import {
   setNameIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** That a promotion has ended, whether or not it had begun. */
+/**
+ * Builds the timeline entry for a promotion that ended, whether or not it had
+ * started.
+ */
 export function endedEntry(
   snapshot: Pick<PipelineSnapshot, 'freight'>,
   promotion: Promotion,
@@ -17,7 +20,8 @@ export function endedEntry(
   const { phase, actor, at, message } = end;
   const versions = setNameIn(snapshot, promotion.freight);
   const what = `the promotion of ${versions} to ${promotion.stage}`;
-  // Whether the release succeeds is told by what follows.
+  // Only the steps have succeeded; later entries report the outcome of the
+  // release.
   const ended =
     phase === 'Succeeded'
       ? `The steps of ${what} succeeded.`

@@ -12,14 +12,14 @@ import { PipelineAccess } from '../../changePipeline';
 
 interface Wanted {
   stage: string;
-  /** Id, or those of a set. */
+  /** A freight ID, or the IDs of a set. */
   freight: string | string[];
 }
 
 /**
- * What an earlier request with the same key has made.
+ * Returns the promotion created by an earlier request with the same key.
  *
- * @throws ConflictError when that was for something else
+ * @throws ConflictError if that request was for a different promotion
  */
 export async function promotionOfKey(
   { store }: PipelineAccess,
@@ -39,7 +39,7 @@ export async function promotionOfKey(
   return sameKey;
 }
 
-/** Also one that has ended, which a snapshot need not have. */
+/** Reads from the store, because a snapshot may omit ended promotions. */
 export async function promotionOfId(
   { store }: PipelineAccess,
   id: string | undefined,
@@ -47,7 +47,7 @@ export async function promotionOfId(
   return id ? (await store.getPromotion(id))?.promotion : undefined;
 }
 
-/** One that was requested, and has not ended. */
+/** Returns the matching promotion that has not ended, if any. */
 export function openPromotion(
   { promotions }: PipelineSnapshot,
   wanted: Wanted,
@@ -65,8 +65,9 @@ function isWanted(promotion: Promotion, { stage, freight }: Wanted): boolean {
 }
 
 /**
- * Freight waits in one promotion at a time: else a member could go without its
- * set, by approvals and overrides that were given for the set.
+ * Freight may be in only one pending promotion per stage. Otherwise a member
+ * could be promoted without its set, using approvals and overrides given for
+ * the set.
  *
  * @throws ConflictError
  */
@@ -82,9 +83,9 @@ export function assertNonePending(
     );
     if (pending) {
       throw new ConflictError(
-        `${memberName(member)} already waits for ${stage} in the promotion ${
+        `${memberName(member)} is already pending for ${stage} in promotion ${
           pending.id
-        }. Abort that first.`,
+        }. Abort that promotion first.`,
       );
     }
   }

@@ -21,12 +21,12 @@ import { checksAfter } from '../../healthChecks';
 import { endedEntry } from './endedEntry';
 
 /**
- * Ends a promotion for the worker that holds it: freight whose steps have
- * succeeded becomes current in the stage.
+ * Ends a promotion on behalf of its lease owner. If the steps succeeded, the
+ * freight becomes current in the stage.
  *
- * @param healthChecks - what is watched from its success on, for as long as
- * its freight is in the stage
- * @throws LeaseLostError when the worker does not hold it any more
+ * @param healthChecks - conditions to watch after success, while the freight is
+ * in the stage
+ * @throws LeaseLostError if the worker has lost its lease
  */
 export async function finishPromotion(
   access: PipelineAccess,
@@ -47,7 +47,8 @@ export async function finishPromotion(
     withPinnedInputs(await readFacts(access.store, ofPromotion(stored)));
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const at = now.toISOString();
-    // As it is now: the abort may have come while the steps ran.
+    // Use the current record: an abort may have been requested while the steps
+    // ran.
     const known = snapshot.promotions.find(p => p.id === id);
     const after = withPromotionUpdates(snapshot, [
       {
@@ -106,7 +107,10 @@ function isInFirstRound(
   );
 }
 
-/** What the stage runs already has not entered it again: its stay goes on. */
+/**
+ * Freight that is already current does not enter the stage again, so it keeps
+ * its entry time.
+ */
 function enter(
   snapshot: EngineSnapshot,
   { id: promotionId, stage, freight: promoted }: Promotion,

@@ -9,10 +9,11 @@ import {
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
- * Decides at the time of the request whether a promotion is a rollback. One that
- * is not can never replace a newer version, however long it waits.
+ * Decides at request time whether a promotion is a rollback. One that is not
+ * can never replace a newer version, however long it waits.
  *
- * @throws ConflictError if it would be one although the request rules that out
+ * @throws ConflictError if it would be a rollback and the request sets
+ * `rollback` to false
  */
 export function rollbackIntent(
   snapshot: PipelineSnapshot,
@@ -45,7 +46,7 @@ export function rollbackIntent(
     throw new ConflictError(
       `${stage} has or is receiving the newer version ${freightVersion(
         from[0],
-      )}. To go back, set rollback to true.`,
+      )}. To roll back, set rollback to true.`,
     );
   }
   return from.length > 0

@@ -8,9 +8,9 @@ import { Actor } from '../../callers';
 import { assertPossible, changeRun } from './changeRun';
 
 /**
- * Ends the tasks under way, and the run with them.
+ * Aborts a run and its running tasks.
  *
- * @throws ConflictError where it has ended already
+ * @throws ConflictError if the run has already ended
  */
 export async function abortRun(
   access: PipelineAccess,

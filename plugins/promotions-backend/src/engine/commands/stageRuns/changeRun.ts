@@ -16,8 +16,7 @@ import {
 import { findRun } from '../../queries/getRun';
 
 /**
- * Changes a run. The pass sees it at once: it makes the tasks, or draws
- * conclusions.
+ * Changes a run. The pass in the same write creates its tasks or concludes it.
  *
  * @param decide - may return a changed `snapshot` to apply its changes to
  * @throws NotFoundError
@@ -33,7 +32,7 @@ export async function changeRun(
 ): Promise<StageRun> {
   const { run: stored, pipelineId } = await findRun(access, runId);
   await changePipeline(access, pipelineId, (snapshot, now) => {
-    // What the snapshot does not have is over, and does not change any more.
+    // A run that is not in the snapshot has ended and no longer changes.
     const run = snapshot.runs.find(({ id }) => id === runId) ?? stored;
     const changes = decide(snapshot, leadingRun(snapshot, run), now);
     const { snapshot: base = snapshot, runs, tasksUpdated, timeline } = changes;

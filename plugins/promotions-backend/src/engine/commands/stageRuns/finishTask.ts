@@ -17,14 +17,14 @@ import {
 import { checksWith } from '../../healthChecks';
 
 /**
- * Ends a task for the worker that holds it. What follows for its run, and for
- * what waits for that, is written in the same transaction.
+ * Ends a task on behalf of its lease owner. The consequences for its run, and
+ * for anything waiting on that, are written in the same transaction.
  *
- * @param phase - that its steps ended with
- * @param healthChecks - what is watched from its success on, for as long as
- * its freight is in the stage
- * @throws LeaseLostError when the worker does not hold it any more, also
- * because it was ended from outside
+ * @param phase - the result of the task's steps
+ * @param healthChecks - conditions to watch after success, while the freight is
+ * in the stage
+ * @throws LeaseLostError if the worker has lost its lease, or the task was
+ * ended externally
  */
 export async function finishTask(
   access: PipelineAccess,

@@ -21,7 +21,7 @@ import { writesToEnvironment } from '../../work/knownWrites';
 import { assertPossible, changeRun } from './changeRun';
 
 /**
- * Runs a phase of a run again, and those after it. If the freight could be
+ * Reruns a phase of a run and all later phases. If the freight could be
  * promoted to the stage now, this authorizes the tasks of the current document.
  *
  * @param permitted - the stage for which the caller's permission was checked
@@ -79,7 +79,7 @@ export async function rerun(
   });
 }
 
-/** The freight of the run, and whatever was promoted together with it. */
+/** Returns the run's freight, and the freight that was promoted with it. */
 function membersOf({ freight, current }: EngineSnapshot, run: StageRun) {
   return freight.filter(
     ({ id }) =>
