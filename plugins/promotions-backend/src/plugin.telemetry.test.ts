@@ -38,7 +38,7 @@ spec:
         - { uses: fail, blocking: false }
 `;
 
-/** What is told to people is not waited for. */
+/** Discards notifications. */
 const notifications = createServiceFactory({
   service: notificationService,
   deps: {},
@@ -94,7 +94,7 @@ async function send(event: object, secret = SECRET): Promise<number> {
   return status;
 }
 
-/** Adds up what was measured until now. */
+/** Accumulates collected measurements. */
 class Totals {
   readonly #byKey = new Map<string, number>();
 
@@ -119,7 +119,7 @@ class Totals {
   }
 }
 
-it('the backend measures what it does, and hands the trace of a promotion to all that it calls', async () => {
+it("records metrics and propagates a promotion's trace to all outbound calls", async () => {
   const [{ id, document: state }] = (await client.listPipelines({})).items;
   expect(state.errors).toEqual([]);
   const freight = await client.createFreight(id, {
@@ -180,7 +180,7 @@ it('the backend measures what it does, and hands the trace of a promotion to all
       0,
     );
   }
-  // What answers there is no Argo CD.
+  // The test server is not Argo CD, so polling fails.
   expect(server.asked.map(({ path }) => path.split('?')[0])).toContain(
     '/api/v1/applications',
   );
@@ -190,12 +190,12 @@ it('the backend measures what it does, and hands the trace of a promotion to all
   });
   expect(totals.of('promotions.open Pending')).toBe(0);
   expect(totals.of('promotions.open Running')).toBe(0);
-  // Nobody was in the way, and nothing is old.
+  // The test causes no conflicts and archives nothing.
   const rare = [COUNTERS.conflicts.name, COUNTERS.history.name];
   const all = [COUNTERS, HISTOGRAMS, GAUGES]
     .flatMap(metrics => Object.values(metrics))
     .map(({ name }) => name)
-    // These are counted only every few minutes.
+    // These are only computed every few minutes.
     .filter(name => !name.startsWith('promotions.delivery.'));
   expect([...totals.names(), ...rare]).toEqual(expect.arrayContaining(all));
 

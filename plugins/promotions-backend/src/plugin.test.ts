@@ -3,8 +3,8 @@ import request from 'supertest';
 import { describePostgres } from '@promotions/testkit/databases';
 import { startBackend } from '@promotions/testkit/backend';
 
-describe('the plugin', () => {
-  it('starts in a backend, answers, and offers its actions', async () => {
+describe('promotionsPlugin', () => {
+  it('starts, serves its API and registers its actions', async () => {
     const backend = await startBackend();
     try {
       const get = (path: string) =>
@@ -28,8 +28,8 @@ describe('the plugin', () => {
   });
 });
 
-describePostgres('the plugin on several replicas', databases => {
-  it('starts, shares a queue in a schema of its own, and stops', async () => {
+describePostgres('promotionsPlugin with several replicas', databases => {
+  it('starts, shares a queue in a separate schema, and stops', async () => {
     const first = await databases.createEmpty();
     const second = await first.replica();
     const backends = await Promise.all([

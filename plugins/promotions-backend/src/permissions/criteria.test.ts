@@ -17,7 +17,7 @@ function conditional(conditions: PermissionCriteria<any>): PolicyDecision {
   };
 }
 
-describe('what a decision allows whatever there is', () => {
+describe('alwaysAllows', () => {
   const known = ({ rule: name }: { rule: string }) =>
     ({ YES: true, NO: false }[name]);
 
@@ -33,11 +33,11 @@ describe('what a decision allows whatever there is', () => {
     [{ allOf: [yes, { not: no }] }, true],
     [{ not: { anyOf: [no, unknown] } }, false],
     [{ not: { allOf: [no, unknown] } }, true],
-  ])('of %j is %s', (criteria, expected) => {
+  ])('for %j returns %s', (criteria, expected) => {
     expect(allowsWhatever(conditional(criteria), known)).toBe(expected);
   });
 
-  it('is everything, or nothing, without conditions', () => {
+  it('returns the result of an unconditional decision', () => {
     const allows = (result: AuthorizeResult.ALLOW | AuthorizeResult.DENY) =>
       allowsWhatever({ result }, known);
 
@@ -46,7 +46,7 @@ describe('what a decision allows whatever there is', () => {
   });
 });
 
-describe('owners that filters name', () => {
+describe('ownersIn', () => {
   const owned = (...owners: string[]) => ({ owners });
 
   it.each<[PermissionCriteria<{ owners: string[] }>, string[] | undefined]>([
@@ -57,7 +57,7 @@ describe('owners that filters name', () => {
     [{ anyOf: [owned('a'), { not: owned('b') }] }, undefined],
     [{ allOf: [owned('a'), { not: owned('b') }] }, ['a']],
     [{ allOf: [{ not: owned('b') }] }, undefined],
-  ])('in %j are %j', (criteria, expected) => {
+  ])('for %j returns %j', (criteria, expected) => {
     expect(ownersIn(criteria)).toEqual(expected);
   });
 });

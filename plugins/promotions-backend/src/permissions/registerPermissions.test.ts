@@ -13,7 +13,7 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import { Store } from '../database/Store';
 import { registerPermissions } from './registerPermissions';
 
-describeSqlite('the permissions of the plugin', databases => {
+describeSqlite('registerPermissions', databases => {
   async function setUp() {
     const { database } = await databases.create();
     const store = await Store.create({ database });
@@ -62,7 +62,7 @@ describeSqlite('the permissions of the plugin', databases => {
     return { app, id, apply };
   }
 
-  it('are known to the permission backend, with rules that it can describe', async () => {
+  it('exposes permissions and rule schemas to the permission backend', async () => {
     const { app } = await setUp();
 
     const { body } = await request(app).get(
@@ -86,7 +86,7 @@ describeSqlite('the permissions of the plugin', databases => {
     ]);
   });
 
-  it('are decided about one pipeline by its reference', async () => {
+  it('evaluates conditions for a pipeline ref', async () => {
     const { apply, id } = await setUp();
     const isOwner = (ref: string, ...claims: string[]) =>
       apply('promotions-pipeline', ref, 'IS_ENTITY_OWNER', { claims });
@@ -96,7 +96,7 @@ describeSqlite('the permissions of the plugin', databases => {
     expect(await isOwner('unknown', 'group:default/team-a')).toBe('DENY');
   });
 
-  it('are decided about one stage by its reference', async () => {
+  it('evaluates conditions for a stage ref', async () => {
     const { apply, id } = await setUp();
     const has = (ref: string, name: string) =>
       apply('promotions-stage', ref, 'HAS_STAGE', { names: [name] });

@@ -25,7 +25,7 @@ describe('IS_ENTITY_OWNER', () => {
     expect(pipelineRule.apply(stage.pipeline, { claims })).toBe(expected);
   });
 
-  it('is met by nobody where the entity has no owner', () => {
+  it('does not match an entity without owners', () => {
     const pipeline = { ...stage.pipeline, owners: [] };
 
     expect(pipelineRule.apply(pipeline, { claims: [''] })).toBe(false);
@@ -52,7 +52,7 @@ describe('HAS_STAGE', () => {
     expect(promotionsStageRules.hasStage.apply(stage, params)).toBe(expected);
   });
 
-  it('takes a dot for a dot', () => {
+  it('matches a dot literally', () => {
     const other = { ...stage, name: 'prod-eux1' };
     const params = { names: ['prod-eu.1'] };
 

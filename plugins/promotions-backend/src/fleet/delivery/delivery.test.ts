@@ -18,7 +18,7 @@ import {
 } from './__testUtils__/deliveryWorld';
 import { startDelivery } from './startDelivery';
 
-/** As the backend does; its job runs once. */
+/** Starts delivery as the backend does, running its job once. */
 function start({ api }: DeliveryWorld, logger = mockServices.logger.mock()) {
   return startDelivery({
     ...api,
@@ -34,7 +34,10 @@ function start({ api }: DeliveryWorld, logger = mockServices.logger.mock()) {
 }
 
 describeEachDatabase('delivery metrics', databases => {
-  /** 1.0 is good; 3.0 brings 2.0 along, fails and is taken back; 4.0 has no time. */
+  /**
+   * 1.0 is good; 3.0 includes 2.0, fails and is rolled back; 4.0 has no commit
+   * time.
+   */
   async function setUp() {
     const world = await deliveryWorld(await databases.create());
     const [cart] = world.pipelines;
@@ -54,7 +57,7 @@ describeEachDatabase('delivery metrics', databases => {
     return world;
   }
 
-  it('count from the oldest commit, never from the build, and without rollbacks', async () => {
+  it('measures lead time from the oldest commit, not the build, and excludes rollbacks', async () => {
     const world = await setUp();
 
     expect((await world.metrics()).total).toEqual({
@@ -88,7 +91,7 @@ describeEachDatabase('delivery metrics', databases => {
     );
   });
 
-  it('are filled in after an upgrade, also from the archive', async () => {
+  it('backfills deployments after an upgrade, including archived ones', async () => {
     const world = await setUp();
     world.api.pass(DAY);
     await world.archive();
@@ -103,7 +106,7 @@ describeEachDatabase('delivery metrics', databases => {
     expect(await world.deployments()).toEqual(recorded);
   });
 
-  it('are filled in around a pipeline that cannot be read, and for that one later', async () => {
+  it('skips an unreadable pipeline during backfill and retries it later', async () => {
     const world = await setUp();
     const { knex } = world.api;
     const [cart, till] = world.pipelines;
@@ -127,7 +130,7 @@ describeEachDatabase('delivery metrics', databases => {
     expect(await world.deployments()).toEqual(recorded);
   });
 
-  it('take no more queries for more components', async () => {
+  it('uses the same number of queries for more components', async () => {
     const world = await deliveryWorld(await databases.create());
     for (const pipeline of world.pipelines) {
       await pipeline.promote('prod', await pipeline.build());
@@ -140,7 +143,7 @@ describeEachDatabase('delivery metrics', databases => {
     }
   });
 
-  it('leave out hidden components and stages, however much is deployed there', async () => {
+  it('excludes hidden components and stages, however many deployments they have', async () => {
     const world = await setUp();
     const [cart, till] = world.pipelines;
     const before = [await world.metrics(), await world.deployments()];
@@ -170,7 +173,7 @@ describeEachDatabase('delivery metrics', databases => {
     ]).toEqual(before);
   });
 
-  it('are told to the metrics service', async () => {
+  it('reports gauges to the metrics service', async () => {
     const world = await setUp();
     const collector = new Collector();
     collector.install();
@@ -196,7 +199,7 @@ describeEachDatabase('delivery metrics', databases => {
     }
   });
 
-  it('refuse what is no range, and say why', async () => {
+  it('rejects an invalid range with the reason', async () => {
     const { api } = await deliveryWorld(await databases.create());
     for (const [path, why] of [
       ['metrics?from=2030-01-01T00:00:00Z', 'must begin before its end'],

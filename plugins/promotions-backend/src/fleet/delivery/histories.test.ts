@@ -18,102 +18,102 @@ const FILTERS: Array<[object, (one: NaiveDeployment) => boolean]> = [
   [{ system: 'system:default/shop' }, one => one.name !== 'wiki'],
 ];
 
-/** Days, weeks and four weeks; the first begins and ends amid the history. */
+/**
+ * Periods of a day, a week and four weeks. The first range starts and ends
+ * within the history.
+ */
 const VIEWS = [
   ['environment', '2026-12-09T07:00:00.000Z', '2026-12-30T12:00:00.000Z'],
   ['owner', '2026-12-01T00:00:00.000Z', '2027-03-01T00:00:00.000Z'],
   ['system', '2026-06-01T00:00:00.000Z', '2027-06-01T00:00:00.000Z'],
 ] as const;
 
-describeEachDatabase(
-  'a random history that is deleted afterwards',
-  databases => {
-    it.each([1, 4])(
-      'has the metrics that its timeline told (seed %i)',
-      async seed => {
-        const world = await deliveryWorld(await databases.create());
-        await liveAtRandom(world, seed, 45);
-        const naive = await naiveDeployments(world);
-        world.api.pass(400 * DAY);
-        await world.archive();
-        await world.api.store.deleteArchived(
-          world.api.state.now.toISOString(),
-          9999,
-        );
-        const all = { from: VIEWS[2][1], to: VIEWS[2][2] };
+describeEachDatabase('a random history that is later deleted', databases => {
+  it.each([1, 4])(
+    'has the metrics computed from its timeline (seed %i)',
+    async seed => {
+      const world = await deliveryWorld(await databases.create());
+      await liveAtRandom(world, seed, 45);
+      const naive = await naiveDeployments(world);
+      world.api.pass(400 * DAY);
+      await world.archive();
+      await world.api.store.deleteArchived(
+        world.api.state.now.toISOString(),
+        9999,
+      );
+      const all = { from: VIEWS[2][1], to: VIEWS[2][2] };
 
-        const listed = await world.deployments({
-          ...all,
-          sort: 'oldest',
-          limit: 7,
-        });
-        expect(
-          listed.map(one => [
-            one.promotionId,
-            one.kind === 'rollback',
-            !!one.failure,
-            one.leadTimeMs,
-            one.restoreTimeMs,
-          ]),
-        ).toEqual(
-          naive.map(one => [
-            one.promotionId,
-            one.rollback,
-            one.failed,
-            one.leadTimeMs,
-            one.restoreTimeMs,
-          ]),
-        );
-        // The history has all that is to be compared.
-        expect(new Set(listed.map(one => one.archived)).size).toBe(2);
-        const { leadTime, restoreTime, rollbacks } = naiveFigures(naive, all);
-        expect([
-          leadTime.measured,
-          leadTime.unknown,
-          restoreTime.measured,
-          rollbacks,
-        ]).not.toContain(0);
+      const listed = await world.deployments({
+        ...all,
+        sort: 'oldest',
+        limit: 7,
+      });
+      expect(
+        listed.map(one => [
+          one.promotionId,
+          one.kind === 'rollback',
+          !!one.failure,
+          one.leadTimeMs,
+          one.restoreTimeMs,
+        ]),
+      ).toEqual(
+        naive.map(one => [
+          one.promotionId,
+          one.rollback,
+          one.failed,
+          one.leadTimeMs,
+          one.restoreTimeMs,
+        ]),
+      );
+      // Verify that the history covers every case being compared.
+      expect(new Set(listed.map(one => one.archived)).size).toBe(2);
+      const { leadTime, restoreTime, rollbacks } = naiveFigures(naive, all);
+      expect([
+        leadTime.measured,
+        leadTime.unknown,
+        restoreTime.measured,
+        rollbacks,
+      ]).not.toContain(0);
 
-        for (const [filter, meets] of FILTERS) {
-          const meant = naive.filter(meets);
-          for (const [groupBy, from, to] of VIEWS) {
-            const told = await world.metrics({ ...filter, groupBy, from, to });
-            expect(told.total).toEqual(naiveFigures(meant, { from, to }));
-            expect([...told.periods.map(one => one.from), to]).toEqual([
-              from,
-              ...told.periods.map(one => one.to),
-            ]);
-            for (const period of told.periods) {
-              const range = { from: period.from, to: period.to };
-              expect(period).toEqual({
-                ...range,
-                ...naiveFigures(meant, range),
-              });
-            }
-            const groups = [...new Set(meant.map(one => one[groupBy]))]
-              .map(key => ({
-                key,
-                ...naiveFigures(
-                  meant.filter(one => one[groupBy] === key),
-                  told,
-                ),
-              }))
-              .filter(group => group.deployments + group.rollbacks > 0);
-            expect(new Set(told.groups)).toEqual(new Set(groups));
+      for (const [filter, meets] of FILTERS) {
+        const meant = naive.filter(meets);
+        for (const [groupBy, from, to] of VIEWS) {
+          const told = await world.metrics({ ...filter, groupBy, from, to });
+          expect(told.total).toEqual(naiveFigures(meant, { from, to }));
+          expect([...told.periods.map(one => one.from), to]).toEqual([
+            from,
+            ...told.periods.map(one => one.to),
+          ]);
+          for (const period of told.periods) {
+            const range = { from: period.from, to: period.to };
+            expect(period).toEqual({
+              ...range,
+              ...naiveFigures(meant, range),
+            });
           }
+          const groups = [...new Set(meant.map(one => one[groupBy]))]
+            .map(key => ({
+              key,
+              ...naiveFigures(
+                meant.filter(one => one[groupBy] === key),
+                told,
+              ),
+            }))
+            .filter(group => group.deployments + group.rollbacks > 0);
+          expect(new Set(told.groups)).toEqual(new Set(groups));
         }
+      }
 
-        for (const sort of ['leadTime', 'restoreTime'] as const) {
-          const slowest = await world.deployments({ ...all, sort, limit: 4 });
-          expect(slowest.map(one => one[`${sort}Ms`] ?? -1)).toEqual(
-            naive.map(one => one[`${sort}Ms`] ?? -1).sort((a, b) => b - a),
-          );
-        }
-        expect(
-          await world.deployments({ ...all, failed: true, rollbacks: false }),
-        ).toHaveLength(naiveFigures(naive, all).failures);
-      },
-      120_000,
-    );
-  },
-);
+      for (const sort of ['leadTime', 'restoreTime'] as const) {
+        const slowest = await world.deployments({ ...all, sort, limit: 4 });
+        expect(slowest.map(one => one[`${sort}Ms`] ?? -1)).toEqual(
+          naive.map(one => one[`${sort}Ms`] ?? -1).sort((a, b) => b - a),
+        );
+      }
+      expect(
+        await world.deployments({ ...all, failed: true, rollbacks: false }),
+      ).toHaveLength(naiveFigures(naive, all).failures);
+    },
+    120_000,
+  );
+});

@@ -27,7 +27,7 @@ const components = [
 ];
 const stages = [declared('dev', []), declared('prod', [])];
 
-describeEachDatabase('the matrix', databases => {
+describeEachDatabase('matrix', databases => {
   /** `cart` runs 3.0 and 1.0; `web` is being promoted to dev. */
   async function setUp() {
     const api = await matrixApi(await databases.create(), {
@@ -50,7 +50,7 @@ describeEachDatabase('the matrix', databases => {
     return { ...api, ids };
   }
 
-  describe('as it is', () => {
+  describe('queries', () => {
     let api: Awaited<ReturnType<typeof setUp>>;
     beforeAll(async () => {
       api = await setUp();
@@ -61,7 +61,7 @@ describeEachDatabase('the matrix', databases => {
       api.state.hidden.clear();
     });
 
-    it('tells versions, since when, and how far behind the first stage', async () => {
+    it('returns versions, their start time and their lag behind the first stage', async () => {
       const { items, columns } = await api.matrix('environment=prod');
       expect(columns).toEqual([{ name: 'prod' }]);
       expect(items[1]).toMatchObject({ name: 'cart', owner: A, system: SHOP });
@@ -89,11 +89,11 @@ describeEachDatabase('the matrix', databases => {
       ['name=%25', 'cart'],
       ['order=owner', 'cart web api docs'],
       ['order=system', 'api cart web docs'],
-    ])('lists for %s: %s', async (query, names) => {
+    ])('filters by %s: %s', async (query, names) => {
       expect((await api.names(query)).join(' ')).toBe(names);
     });
 
-    it('says what is wrong with a query', async () => {
+    it('rejects an invalid query', async () => {
       const { nextCursor } = await api.matrix('limit=1');
       const ask = (query: string) => api.call('get', `/fleet/matrix?${query}`);
       await ask('owner=a').expect(400, /owner: must be an entity reference/);
@@ -102,11 +102,11 @@ describeEachDatabase('the matrix', databases => {
       await ask(`cursor=${toCursor(['name', '\0', ''])}`).expect(400);
       await ask(`order=owner&cursor=${nextCursor}`).expect(
         400,
-        /another order/,
+        /different sort order/,
       );
     });
 
-    it('offers what there is to filter by', async () => {
+    it('returns the filter options', async () => {
       expect(await api.choices()).toEqual({
         environments: [{ name: 'dev' }, { name: 'prod' }],
         owners: [A, B],
@@ -117,7 +117,7 @@ describeEachDatabase('the matrix', databases => {
       });
     });
 
-    it('tells nothing of what the catalog hides', async () => {
+    it('omits entities that the catalog hides', async () => {
       api.state.hidden.set(ADA, 'component:default/api');
       expect(await api.names('limit=2')).toEqual(['cart', 'docs']);
       expect(await api.choices()).toMatchObject({
@@ -129,7 +129,7 @@ describeEachDatabase('the matrix', databases => {
       expect(await api.matrix('limit=3')).not.toHaveProperty('nextCursor');
     });
 
-    it('tells nothing of pipelines that the policy hides', async () => {
+    it('omits pipelines that the policy hides', async () => {
       api.state.policy = ({ name }) =>
         name === pipelineReadPermission.name
           ? createPromotionsPipelineConditionalDecision(
@@ -144,7 +144,7 @@ describeEachDatabase('the matrix', databases => {
       });
     });
 
-    it('tells nothing of hidden stages, not even through filters or distances', async () => {
+    it('does not reveal hidden stages through rows, filters or lag', async () => {
       api.state.policy = ({ name }) =>
         name === stageReadPermission.name
           ? createPromotionsStageConditionalDecision(
@@ -160,7 +160,7 @@ describeEachDatabase('the matrix', databases => {
     });
   });
 
-  it('hides a stage that has moved to a hidden environment before its row is made anew', async () => {
+  it('hides a stage that moved to a hidden environment before its row is rebuilt', async () => {
     const api = await setUp();
     await api.declare('docs', components[2], {
       stages: [declared('dev', []), declared('prod', [])],
@@ -177,7 +177,7 @@ describeEachDatabase('the matrix', databases => {
         .map(({ name }) => name);
     expect(await seen()).toEqual(['dev', 'prod']);
 
-    // As in a fleet whose rows take longer than a page waits.
+    // Simulate a fleet that cannot catch up within the timeout.
     jest.spyOn(api.fleet.projector, 'catchUpWithin').mockResolvedValue(false);
     await api
       .call('post', '/environments')
@@ -192,7 +192,7 @@ describeEachDatabase('the matrix', databases => {
     expect(await seen()).toEqual([]);
   });
 
-  it('has stages and origins share a cell, with the worst state and what waits', async () => {
+  it('combines stages and origins in one cell, with the worst state and waiting freight', async () => {
     const api = await setUp();
     await api
       .call('post', '/environments')
@@ -240,7 +240,7 @@ describeEachDatabase('the matrix', databases => {
     });
   });
 
-  it('skips and repeats nothing while versions move and pipelines come', async () => {
+  it('paginates without gaps or duplicates while versions and pipelines change', async () => {
     const api = await setUp();
     let page = await api.matrix('order=owner&limit=1');
     const rows = [...page.items];
@@ -254,7 +254,7 @@ describeEachDatabase('the matrix', databases => {
     expect(rows.map(row => row.name)).toEqual(['cart', 'web', 'api', 'docs']);
   });
 
-  it('gives a thousand rows for as many queries and questions as one', async () => {
+  it('uses as many queries and permission checks for 1000 rows as for one', async () => {
     const api = await setUp();
     const docs = await api.knex('pipelines').where({ name: 'docs' }).first();
     const copies = Array.from({ length: FEW }, (_, n) => ({

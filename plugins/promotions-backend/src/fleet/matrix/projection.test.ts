@@ -61,7 +61,7 @@ async function deploy(
   await api.settle();
 }
 
-/** What the matrix has to say, worked out from the board. */
+/** Computes the expected matrix stages from the board. */
 function stagesOn({ stages, freight }: Board) {
   const place = (id: string) => freight.findIndex(one => one.id === id);
   const [first] = stages.flatMap(stage => stage.current);
@@ -113,8 +113,8 @@ async function doAnything(
   await api.settle();
 }
 
-describeEachDatabase('the rows of the matrix', databases => {
-  it('say what the board says, after every step of a random history', async () => {
+describeEachDatabase('matrix rows', databases => {
+  it('match the board after every step of a random history', async () => {
     const api = await setUp(await databases.create());
     const random = new Random(1);
     const states = new Set<string>();
@@ -138,7 +138,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     );
   }, 60_000);
 
-  it('follow a condition that expires', async () => {
+  it('update when a condition expires', async () => {
     const api = await setUp(await databases.create());
     await api.promote(api.id, 'dev', '1.0');
     await report(api, 'True');
@@ -150,7 +150,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     expect(await api.names('state=unhealthy')).toEqual([]);
   });
 
-  it('follow a target that drifts', async () => {
+  it('update when a target drifts', async () => {
     const api = await setUp(await databases.create());
     await api.promote(api.id, 'prod', '1.0');
     await deploy(api, 1, { revision: '1.0' });
@@ -159,7 +159,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     expect(await api.names('state=drifted')).toHaveLength(1);
   });
 
-  it('follow the entity and its document, until it is archived', async () => {
+  it('track the entity and its document until the pipeline is archived', async () => {
     const { store, state, matrix, names, choices } = await setUp(
       await databases.create(),
     );
@@ -190,7 +190,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     expect((await choices()).environments).toEqual([]);
   });
 
-  it('follow environments, also configured ones, which change no pipeline', async () => {
+  it('update when stored or configured environments change', async () => {
     const api = await setUp(await databases.create());
     const last = async () => (await api.matrix()).columns[1].name;
     expect(await last()).toBe('prod');
@@ -204,7 +204,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     expect(await last()).toBe('live');
   });
 
-  it('are made for a database that has none yet', async () => {
+  it('are built for a database that has none', async () => {
     const api = await setUp(await databases.create());
     await api.promote(api.id, 'dev', '1.0');
     const before = await api.matrix();
@@ -213,7 +213,7 @@ describeEachDatabase('the rows of the matrix', databases => {
     expect(await api.matrix()).toEqual(before);
   });
 
-  it('are not taken back by a replica that was slow', async () => {
+  it('are not overwritten by a slow replica', async () => {
     const api = await setUp(await databases.create());
     const slow = new ProjectionStore(api.store.database);
     const [old] = await slow.read([api.id]);
@@ -228,8 +228,8 @@ describeEachDatabase('the rows of the matrix', databases => {
   });
 });
 
-describePostgres('the rows of the matrix with two replicas', databases => {
-  it('are the same at both, and wait for no pipeline that is locked', async () => {
+describePostgres('matrix rows with two replicas', databases => {
+  it('are the same on both and do not wait for locked pipelines', async () => {
     const database = await databases.create();
     const one = await setUp(database);
     const other = await matrixApi(await database.replica(), { pipeline: null });
@@ -246,7 +246,7 @@ describePostgres('the rows of the matrix with two replicas', databases => {
     });
   });
 
-  it('are said to be out of date while the other stands still in writing them', async () => {
+  it('are marked as stale while the other replica blocks their update', async () => {
     const api = await setUp(await databases.create());
     await api.matrix();
     await api.start(api.id, 'dev', '1.0');

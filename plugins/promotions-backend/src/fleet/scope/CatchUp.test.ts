@@ -1,6 +1,6 @@
 import { CatchUp } from './CatchUp';
 
-describe('catching up', () => {
+describe('CatchUp', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
@@ -12,7 +12,7 @@ describe('catching up', () => {
     return { work, ends };
   }
 
-  it('lets only the first reader wait for a long round', async () => {
+  it('makes only the first reader wait for a long round', async () => {
     const { work, ends } = setUp();
     const answers: boolean[] = [];
     const ask = () => work.catchUpWithin(2000).then(it => answers.push(it));
@@ -37,12 +37,12 @@ describe('catching up', () => {
     expect(answers[3]).toBe(true);
   });
 
-  it('does not call a round complete that was stopped', async () => {
+  it('rejects a round that was stopped', async () => {
     const { work, ends } = setUp();
     const round = work.catchUp();
     await jest.advanceTimersByTimeAsync(0);
     ends[0]();
     await work.stop();
-    await expect(round).rejects.toThrow('stopping');
+    await expect(round).rejects.toThrow('shutting down');
   });
 });

@@ -26,7 +26,7 @@ function registered({ engine, store, authorizer, auditor }: TestApi) {
   registerActions(actions, { engine, store, authorizer, auditor });
   return {
     actions,
-    /** As it is called for a user. */
+    /** Invokes an action as a user. */
     act: async (action: string, input: object, user = ADA) => {
       const { output } = await actions.invoke({
         id: `test:${action}`,
@@ -38,7 +38,7 @@ function registered({ engine, store, authorizer, auditor }: TestApi) {
   };
 }
 
-describeSqlite('the actions for agents', databases => {
+describeSqlite('actions', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       pipeline: {
@@ -56,7 +56,7 @@ describeSqlite('the actions for agents', databases => {
     return { api, actions, act, freight, pipeline: api.id };
   }
 
-  it('say what they do, and whether it can be undone or done again', async () => {
+  it('declare whether they are read-only, destructive and idempotent', async () => {
     const { actions } = await setUp();
 
     const { actions: listed } = await actions.list();
@@ -79,7 +79,7 @@ describeSqlite('the actions for agents', databases => {
     ]);
   });
 
-  it('read without a trace: nothing is written, nothing is audited', async () => {
+  it('write nothing for reads and dry runs, and do not audit reads', async () => {
     const { api, act, pipeline, freight } = await setUp();
     const before = await api.store.readSnapshot(pipeline);
 
@@ -113,7 +113,7 @@ describeSqlite('the actions for agents', databases => {
     ]);
   });
 
-  it('create freight once, audited with who it was', async () => {
+  it('create freight once and audit the actor', async () => {
     const { api, act, pipeline } = await setUp();
     const built = {
       pipeline,
@@ -140,7 +140,7 @@ describeSqlite('the actions for agents', databases => {
     ).resolves.toMatchObject({ outcome: 'created' });
   });
 
-  it('promote and approve as the API does, audited with who it was', async () => {
+  it('promote and approve like the API and audit the actor', async () => {
     const { api, act, pipeline, freight } = await setUp();
     const wanted = { pipeline, stage: 'prod', freight: freight.alias };
 
@@ -183,7 +183,7 @@ describeSqlite('the actions for agents', databases => {
     ]);
   });
 
-  it('give one promotion for one idempotency key', async () => {
+  it('create one promotion per idempotency key', async () => {
     const { act, pipeline, freight } = await setUp();
     const wanted = {
       pipeline,
@@ -199,7 +199,7 @@ describeSqlite('the actions for agents', databases => {
     expect(again.promotion.id).toBe(first.promotion.id);
   });
 
-  it('ask the permissions of who invokes them', async () => {
+  it('check the permissions of the invoker', async () => {
     const { api, act, pipeline, freight } = await setUp();
     const wanted = { pipeline, stage: 'prod', freight: freight.id };
     const approval = { ...wanted, gate: 'release', decision: 'approve' };
@@ -234,7 +234,7 @@ describeSqlite('the actions for agents', databases => {
     });
   });
 
-  it('take no other input than the API', async () => {
+  it('validate input like the API', async () => {
     const { act, pipeline, freight } = await setUp();
     const wanted = { pipeline, stage: 'dev', freight: freight.id };
 
@@ -259,7 +259,7 @@ describeSqlite('the actions for agents', databases => {
     }
   });
 
-  it('tell nothing of stages and entities that may not be seen', async () => {
+  it('do not reveal hidden stages and entities', async () => {
     const world = await hiddenWorld(await databases.create());
     const { act } = registered(world.api);
     const { id: pipeline, young, secrets } = world;

@@ -18,7 +18,7 @@ const page = (name: string) =>
   fs.readFileSync(path.join(__dirname, '../../../../../docs', name), 'utf8');
 const notificationsPage = page('integrations/notifications.md');
 
-/** Paths of all keys that `config.d.ts` declares with a value of their own. */
+/** Returns the paths of all leaf keys in `config.d.ts`. */
 function declaredKeys(): string[] {
   const source = ts.createSourceFile(
     'config.d.ts',
@@ -50,7 +50,7 @@ function declaredKeys(): string[] {
   return keys;
 }
 
-/** A configuration in which that key alone has a value. */
+/** Returns a configuration with only this key set. */
 function withValue(key: string, value: unknown) {
   return new ConfigReader(
     key
@@ -61,9 +61,9 @@ function withValue(key: string, value: unknown) {
 
 const keys = declaredKeys();
 
-describe('the configuration that is declared', () => {
+describe('declared configuration', () => {
   it.each(keys)('is read: %s', key => {
-    // Nothing that has a meaning anywhere.
+    // A value that is invalid for every key.
     const config = withValue(key, [{ no: 'sense' }]);
     expect(() => {
       readConfig(config);
@@ -71,7 +71,7 @@ describe('the configuration that is declared', () => {
     }).toThrow(key);
   });
 
-  it('causes no warning, nor do the keys of modules', () => {
+  it('causes no warnings, including for module keys', () => {
     const all = [...keys, 'promotions.git.cache', 'promotions.spinnaker.url'];
     expect(all.flatMap(key => warnOfSuspiciousKeys(withValue(key, 1)))).toEqual(
       [],
@@ -96,7 +96,7 @@ describe('the configuration that is declared', () => {
     ).toEqual([expect.stringMatching(/^promotions.freezes: .*Europe\/London/)]);
   });
 
-  it('has every limit that is read', () => {
+  it('includes every limit that is read', () => {
     const read = [
       ...Object.keys(LIMITS).map(key => `promotions.limits.${key}`),
       ...Object.keys(OUTBOX).map(key => `promotions.outbox.${key}`),
@@ -106,7 +106,7 @@ describe('the configuration that is declared', () => {
     expect(keys).toEqual(expect.arrayContaining(read));
   });
 
-  it('has every kind of notification, and so has the page for administrators', () => {
+  it('lists every notification kind, as does the notifications page', () => {
     const [, kinds] = /kinds\?: Array<([^>]+)>/.exec(declared) ?? [];
     expect([...kinds.matchAll(/'([\w-]+)'/g)].map(([, kind]) => kind)).toEqual(
       NOTIFICATION_KINDS,

@@ -5,7 +5,7 @@ const read = (promotions: Record<string, any>) =>
   readLimits(new ConfigReader(promotions));
 
 describe('limits', () => {
-  it('all have defaults', () => {
+  it('have defaults', () => {
     expect(readLimits(undefined)).toMatchObject({
       limits: { passes: 4, lease: 20_000, freight: 5_000, logLines: 10_000 },
       outbox: { batch: 100, leaseMs: 60_000, giveUpAfterMs: 86_400_000 },
@@ -20,11 +20,11 @@ describe('limits', () => {
         ],
       },
     });
-    // Nothing is deleted for good unless somebody says so.
+    // Nothing is permanently deleted by default.
     expect(readLimits(undefined).history).not.toHaveProperty('archiveFor');
   });
 
-  it('are changed one by one, times in any form that Backstage knows', () => {
+  it('can be set individually, with durations in any Backstage format', () => {
     expect(
       read({
         limits: { promotions: 20, lease: { minutes: 1 } },
@@ -51,7 +51,7 @@ describe('limits', () => {
     ],
     [
       { limits: { passes: 'many' } },
-      'promotions.limits.passes: must be a whole number',
+      'promotions.limits.passes: must be an integer',
     ],
     [
       { limits: { lease: 20 } },
@@ -94,9 +94,7 @@ describe('limits', () => {
       { notifications: { of: [] } },
       'promotions.notifications.of: not a valid setting',
     ],
-  ])('that cannot be meant end the start: %j', (promotions, message) => {
-    expect(() => read(promotions)).toThrow(
-      `The configuration is wrong: ${message}`,
-    );
+  ])('reject invalid values: %j', (promotions, message) => {
+    expect(() => read(promotions)).toThrow(`Invalid configuration: ${message}`);
   });
 });

@@ -4,15 +4,15 @@ import { readQueue } from './queue';
 const read = (promotions: object) =>
   readQueue(new ConfigReader(JSON.parse(JSON.stringify(promotions))));
 
-describe('the configuration of the queue', () => {
-  it('may be left out', () => {
+describe('readQueue', () => {
+  it('has defaults', () => {
     expect(readQueue(undefined)).toEqual({
       queue: { listen: true, pollMs: 500 },
       health: { behindAfterMs: 60_000 },
     });
   });
 
-  it('says where its tables are, and how replicas hear of each other', () => {
+  it('reads the schema, listen and poll settings', () => {
     expect(
       read({
         queue: { schema: 'work', listen: false, poll: '2s' },
@@ -32,9 +32,7 @@ describe('the configuration of the queue', () => {
     [{ queue: { poll: '1ms' } }, 'promotions.queue.poll'],
     [{ queue: { size: 5 } }, 'promotions.queue.size'],
     [{ health: { behindAfter: 'soon' } }, 'promotions.health.behindAfter'],
-  ])('names the key that is wrong in %j', (promotions, key) => {
-    expect(() => read(promotions)).toThrow(
-      `The configuration is wrong: ${key}: `,
-    );
+  ])('names the invalid key in %j', (promotions, key) => {
+    expect(() => read(promotions)).toThrow(`Invalid configuration: ${key}: `);
   });
 });

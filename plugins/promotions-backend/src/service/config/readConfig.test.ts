@@ -12,8 +12,8 @@ const component = (name: string, owner = 'group:default/team-payments') => ({
   spec: { owner },
 });
 
-describe('the configuration', () => {
-  it('has a default for everything, which grants nothing', () => {
+describe('readConfig', () => {
+  it('has defaults that grant nothing', () => {
     const config = readConfig(new ConfigReader({}));
     expect(config).toMatchObject({
       documents: { refreshIntervalMs: 60_000, maxBytes: 1_048_576 },
@@ -29,7 +29,7 @@ describe('the configuration', () => {
     });
   });
 
-  it('reads durations as Backstage writes them', () => {
+  it("reads durations in Backstage's formats", () => {
     expect(
       read({
         documents: { refreshInterval: { seconds: 3 } },
@@ -83,11 +83,11 @@ describe('the configuration', () => {
           { name: 'a', autoRollback: true },
         ],
       },
-      'promotions.policies[1].name: a is used twice',
+      'promotions.policies[1].name: duplicate name a',
     ],
     [
       { autoPromotion: [{ name: 'a' }] },
-      'promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and write `autoPromotion: true`',
+      'promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true`',
     ],
     [
       {
@@ -222,20 +222,20 @@ describe('the configuration', () => {
     ],
     [
       { secrets: { token: ' long-enough' } },
-      'promotions.secrets.token: must not begin or end with white space',
+      'promotions.secrets.token: must not start or end with whitespace',
     ],
     [
       {
         secrets: { token: 'long-enough' },
         grants: [{ name: 'a', secrets: ['token', 'other'] }],
       },
-      'promotions.grants[0].secrets[1]: there is no secret called other in promotions.secrets',
+      'promotions.grants[0].secrets[1]: secret other not found in promotions.secrets',
     ],
-  ])('tells the key that is wrong: %j', (promotions, message) => {
+  ])('names the invalid key: %j', (promotions, message) => {
     expect(() => read(promotions)).toThrow(message);
   });
 
-  it('does not tell the value of a secret that is wrong', () => {
+  it('does not reveal the value of an invalid secret', () => {
     expect(() => read({ secrets: { token: 's3cret ' } })).toThrow(
       expect.objectContaining({
         message: expect.not.stringContaining('s3cret'),
@@ -243,7 +243,7 @@ describe('the configuration', () => {
     );
   });
 
-  it('has secrets by name, and who is granted them', () => {
+  it('reads secrets and their grants', () => {
     const config = read({
       secrets: { token: 'long-enough', other_1: 'long-enough-too' },
       grants: [{ name: 'a', secrets: ['token'] }],
@@ -258,7 +258,7 @@ describe('the configuration', () => {
   });
 });
 
-describe('policies and freezes of the configuration', () => {
+describe('configured policies and freezes', () => {
   const config = read({
     policies: [
       {
@@ -269,7 +269,7 @@ describe('policies and freezes of the configuration', () => {
       { name: 'dev', stages: ['dev', 'dev-*'], autoPromotion: true },
       {
         name: 'careful',
-        description: 'Production asks people.',
+        description: 'Production requires approval.',
         labels: { risk: 'high' },
         autoRollback: true,
         rollbackGracePeriod: '5m',
@@ -281,7 +281,7 @@ describe('policies and freezes of the configuration', () => {
     freezes: [
       {
         name: 'winter',
-        reason: 'Nobody is here.',
+        reason: 'Winter break.',
         stages: ['prod'],
         windows: [{ from: '2026-12-24T00:00:00Z', to: '2027-01-02T00:00:00Z' }],
       },
@@ -293,7 +293,7 @@ describe('policies and freezes of the configuration', () => {
     labels: Record<string, string> = {},
   ) => rulesFor({ ...config, entity, stage: { name, labels } });
 
-  it('are read with every default filled in, and named by where they are from', () => {
+  it('get defaults and an ID based on their source', () => {
     expect(config.policies[1]).toEqual({
       id: 'config:dev',
       source: 'configuration',
@@ -309,7 +309,7 @@ describe('policies and freezes of the configuration', () => {
         id: 'config:winter',
         source: 'configuration',
         name: 'winter',
-        reason: 'Nobody is here.',
+        reason: 'Winter break.',
         stages: ['prod'],
         labels: {},
         windows: [
@@ -358,7 +358,7 @@ describe('policies and freezes of the configuration', () => {
   });
 });
 
-it('warns of policies by which a name or a label switches something on', () => {
+it('warns about policies that enable automation by stage name or label', () => {
   const { policies } = readConfig(
     new ConfigReader({
       promotions: {
@@ -373,7 +373,7 @@ it('warns of policies by which a name or a label switches something on', () => {
     }),
   );
   expect(warnOfPolicies(policies)).toEqual([
-    expect.stringMatching(/^The policy by-label .* `environments`\.$/),
-    expect.stringMatching(/^The policy by-name /),
+    expect.stringMatching(/^Policy by-label .* `environments`\.$/),
+    expect.stringMatching(/^Policy by-name /),
   ]);
 });

@@ -7,8 +7,8 @@ function read(promotions: object) {
   return readConfig(new ConfigReader({ promotions: promotions as never }));
 }
 
-describe('the configuration of senders and events', () => {
-  it('has defaults: everything is signed, and nothing is heard but requests', () => {
+describe('sender and event configuration', () => {
+  it('defaults to signed requests and no topics', () => {
     const { senders, events, documents } = read({
       senders: [{ name: 'ci', secrets: [SECRET] }],
     });
@@ -35,7 +35,7 @@ describe('the configuration of senders and events', () => {
     expect(documents.pushTopics).toContain('github.push');
   });
 
-  it('has senders of every format, topics and limits', () => {
+  it('reads senders of every format, topics and limits', () => {
     const mapping = {
       kind: 'HelmRelease',
       name: '*-prod',
@@ -77,7 +77,7 @@ describe('the configuration of senders and events', () => {
     expect(events.topics).toHaveLength(2);
   });
 
-  it('says where controllers can be asked, for which no secret is needed', () => {
+  it('reads polling settings, which need no secret', () => {
     const { senders } = read({
       senders: [
         {
@@ -117,10 +117,7 @@ describe('the configuration of senders and events', () => {
   });
 
   it.each<[object, string]>([
-    [
-      { format: 'promotions' },
-      'ask: works only with the formats flux and argocd',
-    ],
+    [{ format: 'promotions' }, 'ask: requires the format flux or argocd'],
     [{ ask: { url: 'argocd' } }, 'ask.url'],
     [
       { ask: { url: 'https://a:b@argocd.example.com' } },
@@ -139,7 +136,7 @@ describe('the configuration of senders and events', () => {
       "ask.every: must be a duration such as '30s' or { minutes: 5 }",
     ],
     [{ ask: { url: 'https://a.example.com', often: 1 } }, 'ask: '],
-  ])('names what is wrong with asking: %j', (sender, message) => {
+  ])('rejects invalid polling settings: %j', (sender, message) => {
     const senders = [
       {
         name: 'a',
@@ -154,7 +151,7 @@ describe('the configuration of senders and events', () => {
   it.each<[object, string]>([
     [
       { senders: [{ name: 'a' }] },
-      'promotions.senders[0].secrets: a needs a secret, or a topic',
+      'promotions.senders[0].secrets: a needs a secret, a topic',
     ],
     [
       { senders: [{ name: 'a', secrets: [SECRET], auth: 'none' }] },
@@ -214,7 +211,7 @@ describe('the configuration of senders and events', () => {
     ],
     [
       { events: { topics: [{ topic: 't', sender: 'nobody' }] } },
-      'promotions.events.topics[0].sender: there is no sender called nobody',
+      'promotions.events.topics[0].sender: sender nobody not found',
     ],
     [
       {
@@ -226,7 +223,7 @@ describe('the configuration of senders and events', () => {
           ],
         },
       },
-      'promotions.events.topics[1].topic: t is listed twice',
+      'promotions.events.topics[1].topic: duplicate topic t',
     ],
     [{ events: { skew: '2h' } }, 'promotions.events.skew: must be between'],
     [{ events: { burst: 1 } }, 'promotions.events.burst: not a valid setting'],
@@ -234,7 +231,7 @@ describe('the configuration of senders and events', () => {
       { documents: { pushTopics: 'github.push' } },
       'promotions.documents.pushTopics',
     ],
-  ])('names what is wrong: %j', (promotions, message) => {
+  ])('rejects invalid settings: %j', (promotions, message) => {
     expect(() => read(promotions)).toThrow(message);
   });
 });

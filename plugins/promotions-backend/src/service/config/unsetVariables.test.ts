@@ -6,7 +6,7 @@ import { readLimits } from './limits';
 import { senders } from './senders';
 import { namingUnsetVariables } from './unsetVariables';
 
-describe('an error of the configuration', () => {
+describe('a configuration error', () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'promotions-config-'));
@@ -35,7 +35,7 @@ describe('an error of the configuration', () => {
     );
   };
 
-  it('names the environment variables that are not set, and no others', async () => {
+  it('names only the relevant unset environment variables', async () => {
     const message = await errorOf(`
 integrations: { github: [{ host: github.com, token: '\${UNSET_ELSEWHERE}' }] }
 promotions:
@@ -51,9 +51,9 @@ promotions:
     expect(message).not.toMatch(/UNSET_ELSEWHERE|UNSET_AUTH/);
   });
 
-  it('is as it was where all are set', async () => {
+  it('is unchanged if all variables are set', async () => {
     const message = await errorOf('promotions: { limits: { passes: none } }');
-    expect(message).toMatch(/^The configuration is wrong: [^]*passes/);
+    expect(message).toMatch(/^Invalid configuration: [^]*passes/);
     expect(message).not.toContain('environment variables');
   });
 });

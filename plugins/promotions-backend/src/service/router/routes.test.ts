@@ -9,12 +9,12 @@ import { expectAnswer } from './__testUtils__/expectAnswer';
 
 const artifact = { kind: 'generic', name: 'app', version: '1.0.0' };
 
-describeEachDatabase('the REST API', databases => {
+describeEachDatabase('REST API', databases => {
   async function setUp(options?: Parameters<typeof createTestApi>[1]) {
     return createTestApi(await databases.create(), options);
   }
 
-  it('gives pipelines, one and all', async () => {
+  it('lists and gets pipelines', async () => {
     const { call, id } = await setUp();
 
     const list = await call('get', '/pipelines');
@@ -26,7 +26,7 @@ describeEachDatabase('the REST API', databases => {
     expect(one.body).toMatchObject({ id, name: 'podinfo', state: 'Active' });
   });
 
-  it('finds pipelines by entity, however it is written, and by state', async () => {
+  it('filters pipelines by entity, case-insensitively, and by state', async () => {
     const { call } = await setUp();
     const count = async (query: string) =>
       (await call('get', `/pipelines?${query}`)).body.items.length;
@@ -38,7 +38,7 @@ describeEachDatabase('the REST API', databases => {
     expect((await call('get', '/pipelines?entityRef=:')).status).toBe(400);
   });
 
-  it('creates freight once, and gives it back when asked again', async () => {
+  it('creates freight once and returns it on a repeated request', async () => {
     const { call, id } = await setUp();
     const body = { artifacts: [artifact], labels: { team: 'a' } };
 
@@ -51,7 +51,7 @@ describeEachDatabase('the REST API', databases => {
     expect(first.body.createdBy).toBe(ADA);
   });
 
-  it('gives freight with its status, by id, by alias and in pages', async () => {
+  it('gets freight by ID or alias, and lists it in pages', async () => {
     const { call, id, freight } = await setUp();
     const old = await freight('1.0.0');
     const made = await freight('1.1.0');
@@ -76,7 +76,7 @@ describeEachDatabase('the REST API', databases => {
     );
   });
 
-  it('changes an alias, unless it is taken', async () => {
+  it('changes an alias unless it is taken', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
     const other = await freight('1.1.0');
@@ -90,7 +90,7 @@ describeEachDatabase('the REST API', databases => {
     expect(changed.body).toMatchObject({ id: made.id, alias: 'brave-otter' });
   });
 
-  it('promotes: 201 when created, 200 with the same one when asked again', async () => {
+  it('returns 201 for a new promotion and 200 for a repeated request', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
     const body = { stage: 'dev', freight: made.alias, reason: 'Try it.' };
@@ -121,7 +121,7 @@ describeEachDatabase('the REST API', databases => {
     expect(list.body.items).toHaveLength(1);
   });
 
-  it('lists with each promotion what its steps pushed and opened', async () => {
+  it('lists each promotion with its commits and change requests', async () => {
     const { call, id, freight, knex } = await setUp();
     const path = `/pipelines/${id}/promotions`;
     const promote = async (version: string) => {
@@ -171,7 +171,7 @@ describeEachDatabase('the REST API', databases => {
     });
   });
 
-  it('gives the promotion of an idempotency key back, and refuses it for another', async () => {
+  it('replays an idempotency key and rejects its reuse for another request', async () => {
     const { call, id, freight } = await setUp();
     const one = await freight('1.0.0');
     const two = await freight('1.1.0');
@@ -189,7 +189,7 @@ describeEachDatabase('the REST API', databases => {
     expect((await promote(two.id)).status).toBe(409);
   });
 
-  it('answers a dry run with the decision and creates nothing', async () => {
+  it('returns the decision for a dry run and creates nothing', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
 
@@ -209,7 +209,7 @@ describeEachDatabase('the REST API', databases => {
     expect(list.body.items).toEqual([]);
   });
 
-  it('refuses with 409 and the decision what is not eligible', async () => {
+  it('returns 409 and the decision for ineligible freight', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
 
@@ -237,7 +237,7 @@ describeEachDatabase('the REST API', databases => {
     ).not.toThrow();
   });
 
-  it('aborts a promotion, and tells when it has ended', async () => {
+  it('aborts a promotion and returns 409 if it has ended', async () => {
     const { call, id, freight, store } = await setUp();
     const first = await freight('1.0.0');
     const second = await freight('1.1.0');
@@ -264,7 +264,7 @@ describeEachDatabase('the REST API', databases => {
     );
   });
 
-  it('decides about one stage, one freight or both', async () => {
+  it('returns decisions by stage, by freight or by both', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
     await freight('1.1.0');
@@ -282,7 +282,7 @@ describeEachDatabase('the REST API', databases => {
     expect((await decisions('')).status).toBe(400);
   });
 
-  it('clears and rejects freight, takes the rejection back, and keeps a timeline', async () => {
+  it('clears and rejects freight, lifts the rejection, and records a timeline', async () => {
     const { call, id, freight } = await setUp();
     const made = await freight('1.0.0');
     const verdict = async () =>
@@ -330,7 +330,7 @@ describeEachDatabase('the REST API', databases => {
     ]);
   });
 
-  it('lifts a hold that a promotion by hand has set', async () => {
+  it('lifts a hold set by a manual promotion', async () => {
     const { call, id, freight, pass, state } = await setUp();
     const old = await freight('1.0.0');
     pass(1000);
@@ -352,7 +352,7 @@ describeEachDatabase('the REST API', databases => {
     expect((await call('delete', path)).status).toBe(404);
   });
 
-  it('gives a board, with the permissions of who asks', async () => {
+  it("returns a board with the caller's permissions", async () => {
     const { call, id, freight } = await setUp();
     await freight('1.0.0');
 
@@ -367,7 +367,7 @@ describeEachDatabase('the REST API', databases => {
     expect(board.body.stages).toHaveLength(3);
   });
 
-  it('has the document read anew', async () => {
+  it('refreshes the document', async () => {
     const { call, id, state } = await setUp();
 
     const refreshed = await call('post', `/pipelines/${id}/refresh`);
@@ -376,7 +376,7 @@ describeEachDatabase('the REST API', databases => {
     expect(state.refreshed).toEqual([id]);
   });
 
-  it('serves its own description, the schema of documents and its health', async () => {
+  it('serves the OpenAPI document, the pipeline schema and its health', async () => {
     const { call } = await setUp();
 
     const openApi = await call('get', '/openapi.json');
@@ -388,7 +388,7 @@ describeEachDatabase('the REST API', databases => {
     expect(health.body).toMatchObject({ status: 'ok' });
   });
 
-  it('names every field that is wrong', async () => {
+  it('names every invalid field', async () => {
     const { call, id } = await setUp();
 
     const response = await call('post', `/pipelines/${id}/freight`).send({
@@ -404,7 +404,7 @@ describeEachDatabase('the REST API', databases => {
     );
   });
 
-  it('takes services for services', async () => {
+  it('identifies service callers', async () => {
     const { app, id } = await setUp();
 
     const created = await request(app)
@@ -415,7 +415,7 @@ describeEachDatabase('the REST API', databases => {
     expect(created.body.createdBy).toBe('service:external:test-service');
   });
 
-  it('audits every write, also one that is refused', async () => {
+  it('audits every write, including refused ones', async () => {
     const { call, id, freight, state } = await setUp();
     const made = await freight('1.0.0');
 
@@ -448,7 +448,7 @@ describeEachDatabase('the REST API', databases => {
     ]);
   });
 
-  it('audits a write that is not understood, but not what it says', async () => {
+  it('audits an invalid write without its content', async () => {
     const { call, id, state } = await setUp();
 
     const { status } = await call('post', `/pipelines/${id}/promotions`).send({

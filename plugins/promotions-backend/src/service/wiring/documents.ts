@@ -4,7 +4,10 @@ import { createTemplates } from '../../catalog/templates/createTemplates';
 import { Core } from './core';
 import { Watching } from './watching';
 
-/** Where pipelines come from: templates, and the documents of entities. */
+/**
+ * Creates the components that load pipelines from templates and entity
+ * documents.
+ */
 export function createDocuments(parts: Core & Watching) {
   const { services, registry, config, logger, now, queue } = parts;
   const { environments, store, integrations, outbounds, watched } = parts;

@@ -3,12 +3,12 @@ import { Documents } from './documents';
 import { Watching } from './watching';
 import { Workers } from './workers';
 
-/** Everything that the backend consists of, except for its API. */
+/** All backend components except the API. */
 export type Parts = Core & Workers & Watching & Documents;
 
 /**
- * Forwards the engine's writes to the parts that depend on the engine. Writes
- * from before they exist are not forwarded; the scan at startup finds them.
+ * Forwards the engine's writes to the components that depend on it. Writes made
+ * before those exist are picked up by the startup scan.
  */
 export function createEngineListener(
   getParts: () => Parts | undefined,
@@ -20,7 +20,7 @@ export function createEngineListener(
         return;
       }
       const { now, queue, histories, outbox, watcher } = parts;
-      // What is due now was put into the queue by the write itself.
+      // Work that is already due was enqueued by the write itself.
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
       }
@@ -34,9 +34,9 @@ export function createEngineListener(
     stageTouched: (pipelineId, stage) => {
       const parts = getParts();
       parts?.watched.refresh(pipelineId).catch(error => {
-        // It is looked at again at the next round.
+        // The next periodic sync retries.
         parts.logger.warn(
-          `What to watch of pipeline ${pipelineId} could not be read`,
+          `Failed to refresh the watches of pipeline ${pipelineId}`,
           error,
         );
       });

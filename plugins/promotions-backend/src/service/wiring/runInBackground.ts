@@ -10,7 +10,7 @@ import { Api } from './serveApi';
 import { Watching } from './watching';
 import { Workers } from './workers';
 
-/** Starts work and jobs with the backend, and stops them with it. */
+/** Starts workers and scheduled jobs on startup, and stops them on shutdown. */
 export function runInBackground(
   parts: Core & Workers & Watching & Documents & Api,
 ) {
@@ -83,15 +83,16 @@ export function runInBackground(
     await jobs.watch();
   });
   lifecycle.addShutdownHook(async () => {
-    // What it sends through stops now as well; what is left is sent by
-    // other replicas, or at the next start.
+    // Stop the outbox first, because the services it sends through are stopping
+    // too. Other replicas or the next start deliver the rest.
     const sent = outbox.stop();
     histories.stop();
     comparer.stop();
     previewer.stop();
     await forges.stop();
     await engine.drainEvents();
-    // The worker ends what the queue waits for, and gives it back.
+    // Stop concurrently: the queue waits for jobs that the worker has to end
+    // and release.
     await Promise.all([watcher.stop(), queue.stop(), worker.stop()]);
     await sent;
   });

@@ -6,7 +6,7 @@ import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import { actionsRegistryServiceRef } from '../../alpha';
 import { metricsRef, tracingRef } from '../../lib/telemetry';
 
-/** What the plugin needs of Backstage. */
+/** The Backstage services that the plugin depends on. */
 export const serviceRefs = {
   actionsRegistry: actionsRegistryServiceRef,
   auditor: coreServices.auditor,

@@ -6,7 +6,10 @@ import { Watcher } from '../../integrations/watcher/Watcher';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
 import { Core } from './core';
 
-/** What learns of the world outside: events, probes, subscriptions and forges. */
+/**
+ * Creates the components that observe external systems: events, probes,
+ * subscriptions and forges.
+ */
 export function createWatching(parts: Core) {
   const { services, registry, config, logger, now, telemetry, queue } = parts;
   const { store, outbounds, access, engine } = parts;

@@ -4,7 +4,7 @@ import { StepWorker } from '../../execution/worker/StepWorker';
 import { WorkRef } from '../../database/Store';
 import { WorkHandler, WorkHandlers } from '../../queue/WorkQueue';
 
-/** What is done about the work that the queue tells of. */
+/** Creates a queue handler for each kind of work. */
 export function workHandlers({
   engine,
   worker,
@@ -22,7 +22,7 @@ export function workHandlers({
   return {
     pipeline: {
       concurrency: limits.passes,
-      // When to look at it next is written with what the pass decides.
+      // Reconciling stores the next wake-up time along with its result.
       run: async id => {
         await engine.reconcile(id);
         return undefined;

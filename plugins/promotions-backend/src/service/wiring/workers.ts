@@ -5,7 +5,7 @@ import { StepWorker } from '../../execution/worker/StepWorker';
 import { Previewer } from '../../execution/preview/Previewer';
 import { Core } from './core';
 
-/** What runs steps, sends what has happened, and archives it. */
+/** Creates the step worker, previewer, outbox sender and history archiver. */
 export function createWorkers(parts: Core) {
   const { services, registry, config, logger, now, telemetry, store } = parts;
   const { outbounds, access, engine, uiBaseUrl } = parts;

@@ -22,7 +22,10 @@ const COMPONENTS = [
   { name: 'wiki', owner: 'group:default/b', system: undefined },
 ];
 
-/** dev → prod. Both take any version and have a target; prod has tests, too. */
+/**
+ * dev → prod. Both accept any version and have a target, and prod also has
+ * tests.
+ */
 function devAndProd(): Pipeline {
   const base = linearPipeline();
   const [dev, , prod] = base.stages;
@@ -35,7 +38,7 @@ function devAndProd(): Pipeline {
   return { ...base, stages: [dev, prod] };
 }
 
-/** Three components whose history the engine makes. */
+/** Creates three components whose history is produced by the real engine. */
 export async function deliveryWorld(database: TestDatabase) {
   const entities = COMPONENTS.map(({ name, owner, system }) => {
     const entity = component(name, owner);
@@ -51,7 +54,7 @@ export async function deliveryWorld(database: TestDatabase) {
   const driverOf = (id: string) => {
     /** Oldest first. */
     const versions: Array<{ freight: string; committedAt?: number }> = [];
-    /** When tests passed, by promotion. */
+    /** When the tests passed, by promotion ID. */
     const passedAt = new Map<string | undefined, number>();
     const runIn = async (stage: string) =>
       (await store.listRuns(id, { stage, limit: 1 })).items.at(0);
@@ -59,7 +62,7 @@ export async function deliveryWorld(database: TestDatabase) {
       id,
       versions,
       passedAt,
-      /** The next version, an hour later. */
+      /** Advances the clock by an hour and builds the next version. */
       async build(commitAgoMs?: number) {
         api.pass(HOUR);
         const number = versions.length + 1;
@@ -96,7 +99,7 @@ export async function deliveryWorld(database: TestDatabase) {
         await api.finish(id, stage, outcome);
         await api.settle();
       },
-      /** The target tells of what the stage has. */
+      /** Reports the stage's current version from its target. */
       async report(stage: string, phase: Outcome = 'Succeeded') {
         const run = await runIn(stage);
         const index = versions.findIndex(one => one.freight === run?.freight);
@@ -116,7 +119,7 @@ export async function deliveryWorld(database: TestDatabase) {
           await api.settle();
         }
       },
-      /** Ends the tests of prod, if they run. */
+      /** Finishes the running tests in prod, if any. */
       async test(outcome?: Outcome) {
         const run = await runIn('prod');
         for (const task of run ? await store.listTasks(run.id) : []) {
@@ -147,7 +150,7 @@ export async function deliveryWorld(database: TestDatabase) {
     pipelines,
     metrics: (query: Query = {}, user?: string): Promise<DeliveryMetrics> =>
       get('/fleet/metrics', query, user),
-    /** All that is over, but for the newest of each stage. */
+    /** Archives all finished records except the newest of each stage. */
     archive: () =>
       new Historian({
         store,
@@ -155,7 +158,7 @@ export async function deliveryWorld(database: TestDatabase) {
         now: () => state.now,
         logger: mockServices.logger.mock(),
       }).run(),
-    /** Of all pages. */
+    /** Returns the deployments of all pages. */
     async deployments(query: Query = {}, user?: string) {
       const all: Deployment[] = [];
       let cursor: string | undefined;
@@ -175,7 +178,10 @@ export async function deliveryWorld(database: TestDatabase) {
 
 export type DeliveryWorld = Awaited<ReturnType<typeof deliveryWorld>>;
 
-/** Versions are skipped, fail, recover, are overtaken and are taken back. */
+/**
+ * Generates a random history in which versions are skipped, fail, recover, are
+ * superseded and are rolled back.
+ */
 export async function liveAtRandom(
   { api, pipelines }: DeliveryWorld,
   seed: number,

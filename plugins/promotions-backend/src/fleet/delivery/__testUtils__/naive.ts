@@ -1,4 +1,7 @@
-/* The definitions of the manual once more, from the timeline and without any code of the product. */
+/*
+ * Reference implementation of the documented metrics, computed from the
+ * timeline without product code.
+ */
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
 import { DAY, DeliveryWorld } from './deliveryWorld';
 
@@ -6,7 +9,7 @@ type Driver = DeliveryWorld['pipelines'][number];
 
 const timeOf = (entry?: TimelineEntry) => entry && Date.parse(entry.at);
 
-/** @param timeline - of one stage, oldest first */
+/** @param timeline - entries of one stage, oldest first */
 function deploymentsIn(
   timeline: TimelineEntry[],
   { versions, passedAt }: Driver,
@@ -25,7 +28,7 @@ function deploymentsIn(
       isReport(one) &&
       one.freight === entry.freight &&
       one.data?.phase === 'Succeeded';
-    // The target may never have left it.
+    // The target may still be running this version from before.
     const wasThere = timeline
       .slice(0, start)
       .filter(isReport)
@@ -37,7 +40,7 @@ function deploymentsIn(
       at: Date.parse(entry.at),
       number: versions.findIndex(({ freight }) => freight === entry.freight),
       liveAt,
-      // The timeline tells only of the first time that a version is verified.
+      // The timeline only records the first verification of a version.
       goodAt:
         timeOf(during.find(({ kind }) => kind === 'stage.verified')) ??
         (entry.stage === 'dev' ? liveAt : passedAt.get(entry.promotionId)),
@@ -93,7 +96,7 @@ export type NaiveDeployment = Awaited<
   ReturnType<typeof naiveDeployments>
 >[number];
 
-/** Of a range that is over. */
+/** Computes the figures for a range that has ended. */
 export function naiveFigures(
   all: NaiveDeployment[],
   range: { from: string; to: string },

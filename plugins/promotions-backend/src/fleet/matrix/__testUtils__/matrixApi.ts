@@ -38,7 +38,7 @@ export function service(
   };
 }
 
-/** The API, with short ways to move versions and to read the matrix. */
+/** The test API with helpers for promoting versions and reading the matrix. */
 export async function matrixApi(...args: Parameters<typeof createTestApi>) {
   const api = await createTestApi(...args);
   const matrix = async (query = ''): Promise<MatrixPage> =>

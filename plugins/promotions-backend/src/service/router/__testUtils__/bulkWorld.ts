@@ -12,7 +12,10 @@ import {
   withSteps,
 } from '@promotions/testkit/api';
 
-/** The API, with short ways to ship an image, to find it and to plan. */
+/**
+ * The test API with helpers for shipping an image, searching versions and
+ * planning bulk actions.
+ */
 export async function bulkWorld(database: TestDatabase, gates: Gate[] = []) {
   const pipeline = withSteps();
   pipeline.stages = pipeline.stages.map(stage => ({

@@ -25,7 +25,10 @@ const entities = {
 
 type Name = keyof typeof entities;
 
-/** Three pipelines with `dev` and `prod`. Ben sees neither `pay` nor any `prod`. */
+/**
+ * Three pipelines with `dev` and `prod`. Ben cannot see `pay` or any `prod`
+ * stage.
+ */
 export async function calendarWorld(database: TestDatabase) {
   const api = await createTestApi(database, {
     entities: Object.values(entities),
@@ -59,7 +62,7 @@ export async function calendarWorld(database: TestDatabase) {
     api,
     ids,
     declare,
-    /** Creates one, or replaces that of the id. */
+    /** Creates a freeze, or updates the one with the given ID. */
     async freeze(more: object, id?: string): Promise<string> {
       const call = id
         ? api.call('put', `/freezes/${id}`)

@@ -1,7 +1,9 @@
 import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Response } from 'supertest';
 
-/** The status, and exactly what the operation says that it answers with it. */
+/**
+ * Asserts the status, and that the body exactly matches the operation's schema.
+ */
 export function expectAnswer(
   response: Response,
   operation: Operation,

@@ -29,7 +29,7 @@ import {
 import { WorkRef } from '../../../database/Store';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';
 
-/** As a permission policy answers by a rule. */
+/** Returns a conditional decision with a single rule. */
 export function where(
   resourceType: string,
   rule: string,
@@ -43,7 +43,7 @@ export function where(
   };
 }
 
-/** Stages that Ben may see, in pipelines of his team. */
+/** Stages that Ben may see in his team's pipelines. */
 export const VISIBLE = [
   'dev',
   'prod',
@@ -56,8 +56,8 @@ export const VISIBLE = [
 ];
 
 /**
- * Ben may do everything, where he may see it: the pipelines of his team, and
- * of those not the stages `vault` and, until it was removed, `attic`.
+ * Ben may do everything except administration, but only sees his team's
+ * pipelines, without the stages `vault` and (since removed) `attic`.
  */
 export const bensPolicy: Policy = (permission, user) => {
   if (user !== BEN) {
@@ -78,13 +78,13 @@ export const bensPolicy: Policy = (permission, user) => {
     : ALLOW;
 };
 
-/** A task of one step that only warns where it fails. */
+/** A non-blocking task with one step. */
 function telling(name: string): TaskDefinition {
   const [step] = declared('any', []).promotion.steps;
   return { id: 'tell', name, steps: [step], blocking: false };
 }
 
-/** Everything that could tell of `vault` hangs off it somewhere. */
+/** References `vault` in every way that could leak it. */
 function pipeline(): Pipeline {
   const late = declared('late', ['vault']);
   late.freight[0].sources.requiredSoakTime = 3_600_000;
@@ -137,7 +137,7 @@ function pipeline(): Pipeline {
       declared('sign', ['dev'], [asking('sign-off')]),
       mirror,
       late,
-      // Nothing is deployed there: what may enter it passes.
+      // A control-flow stage: eligible freight passes through.
       declared('hall', ['dev'], [{ kind: 'lock', name: 'alone', lock: 'db' }], {
         targets: [],
         promotion: { vars: {}, steps: [], manual: false },
@@ -147,8 +147,8 @@ function pipeline(): Pipeline {
 }
 
 /**
- * Pipelines with everything in them that Ben may not learn of, and all that he
- * may not learn: names, aliases, ids and what people have said.
+ * Creates pipelines full of data that is hidden from Ben, and lists what must
+ * not leak: names, aliases, IDs and user-written text.
  */
 export async function hiddenWorld(database: TestDatabase) {
   const ours = component('podinfo', 'group:default/team-a');
@@ -249,7 +249,7 @@ export async function hiddenWorld(database: TestDatabase) {
         message,
       },
     ]);
-  /** The newest run of the stage, with its one task ended. */
+  /** Fails the only task of the stage's latest run. */
   const followed = async (stageName: string, said: string) => {
     const { items } = await store.listRuns(id, { stage: stageName, limit: 1 });
     const [task] = await store.listTasks(items[0].id);
@@ -258,7 +258,7 @@ export async function hiddenWorld(database: TestDatabase) {
     return { runId: items[0].id, taskId: task.id };
   };
 
-  // Theirs holds the lock, and asks for an approval.
+  // The other team's pipeline holds the lock and waits for an approval.
   const heron = await make(secret.id, '7.7.7', 'hidden-heron');
   const theirPromotions = [
     await promote(secret.id, 'prod', heron),
@@ -266,7 +266,7 @@ export async function hiddenWorld(database: TestDatabase) {
   ];
   await make(haunted.id, '6.6.6', 'pale-ghost');
 
-  // Ours has been in every stage.
+  // Our pipeline has activity in every stage.
   const old = await make(id, '1.0.0', 'old-otter');
   const young = await make(id, '1.1.0', 'young-yak');
   const inAttic = await promote(id, 'attic', old);
@@ -344,7 +344,7 @@ export async function hiddenWorld(database: TestDatabase) {
     { stage: 'dev', origin: 'app', reason: 'Wait until all is well.' },
     ada,
   );
-  // An administrator's rules, of which the timelines of the stages are told.
+  // Administrator rules, which appear in the timelines of the stages.
   const nextYear = { windows: [{ from: '2028-01-01T00:00:00Z' }] };
   await engine.createFreeze(
     {
@@ -380,7 +380,7 @@ export async function hiddenWorld(database: TestDatabase) {
     late: await promote(id, 'late', old, true),
   };
   await api.settle();
-  // Some of it was moved into the archive.
+  // Some records are archived.
   const archived = {
     pipeline_id: id,
     at: state.now.getTime() - 1000,
@@ -401,7 +401,7 @@ export async function hiddenWorld(database: TestDatabase) {
                 id: 'upstream',
                 kind: 'upstream',
                 status: 'Unmet',
-                message: 'vault has not verified it.',
+                message: 'Not yet verified in vault.',
                 who: ['vault'],
                 details: { verified: ['dev'], missing: ['vault'] },
               },
@@ -417,7 +417,7 @@ export async function hiddenWorld(database: TestDatabase) {
       record: JSON.stringify({ message: 'Archived in the dark.' }),
     },
   ]);
-  // The attic is cleared out: no document has that stage any more.
+  // Remove the stage `attic` from the document.
   await store.savePipelineDocument(
     goodDocument({ pipeline: pipeline(), entity: toStoredEntity(ours) }),
     state.now,
@@ -432,7 +432,7 @@ export async function hiddenWorld(database: TestDatabase) {
     old,
     /** Promotions that Ben may see. */
     waiting,
-    /** What followed in a stage that Ben may see. */
+    /** The run and task in a stage that Ben may see. */
     inDev,
     hidden: {
       pipelines: [secret.id, haunted.id],
@@ -442,7 +442,7 @@ export async function hiddenWorld(database: TestDatabase) {
       tasks: [inVaultRun.taskId],
       freight: heron,
     },
-    /** What no answer to Ben may have in it. */
+    /** Strings that must not appear in any response to Ben. */
     secrets: [
       'vault',
       'attic',

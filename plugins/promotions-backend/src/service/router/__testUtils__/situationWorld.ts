@@ -17,7 +17,7 @@ import type { Situation } from './situations';
 
 const HOUR = 3_600_000;
 
-/** Promotes to `prod` of the pipeline that is looked at, and of no other. */
+/** Promotes automatically to `prod`, only in the pipeline under test. */
 const OURS = automatic('ours', {
   stages: ['prod'],
   entities: { 'metadata.name': 'podinfo' },
@@ -25,7 +25,7 @@ const OURS = automatic('ours', {
 
 const person = (ref: string): Actor => ({ ref, kind: 'person' });
 
-/** What situations are made with. */
+/** Operations for setting up a scenario. */
 export interface SituationWorld {
   pass(ms: number): Promise<void>;
   reject(stage?: string): Promise<void>;
@@ -38,11 +38,11 @@ export interface SituationWorld {
   ): Promise<void>;
   override(gate: string): Promise<void>;
   hold(): Promise<void>;
-  /** Another pipeline promotes to its `prod`, and holds the lock `db`. */
+  /** Starts a promotion in another pipeline, which holds the lock `db`. */
   lock(): Promise<void>;
-  /** It has ended. */
+  /** Finishes that promotion. */
   unlock(): Promise<void>;
-  /** The freight fails in a stage. */
+  /** Fails the freight in a stage. */
   fail(stage: string): Promise<void>;
   answerChecks(open: boolean): Promise<void>;
 }
@@ -62,7 +62,7 @@ function people(): Entity[] {
   ];
 }
 
-/** Gates as they are, but that checks ask the server of the tests. */
+/** Points a check gate at the test server. */
 function asked(gate: Gate, server: TestServer): Gate {
   return gate.kind === 'check'
     ? { ...gate, config: { url: `${server.url}/calendar` } }
@@ -89,8 +89,8 @@ function pipelineOf(situation: Situation, server: TestServer): Pipeline {
 }
 
 /**
- * A pipeline in a situation; with a policy that promotes to `prod` on its own,
- * or without. Both are the same otherwise.
+ * Creates a pipeline in the given scenario, with or without automatic promotion
+ * to `prod`.
  */
 export async function inSituation(
   database: TestDatabase,
@@ -164,7 +164,7 @@ export async function inSituation(
     reject: async stage => {
       await engine.rejectFreight(
         id,
-        { stage, freight, reason: 'It is bad.' },
+        { stage, freight, reason: 'Known bug.' },
         ada,
       );
     },
@@ -191,7 +191,7 @@ export async function inSituation(
           stage: 'prod',
           freight,
           gates: [gate],
-          reason: 'It burns.',
+          reason: 'Urgent fix.',
           expiresAt: new Date(state.now.getTime() + HOUR).toISOString(),
         },
         ada,
@@ -238,7 +238,7 @@ export async function inSituation(
     api,
     id,
     freight,
-    /** As an agent that acts for Ada. */
+    /** Invokes an action as Ada. */
     act: async (action: string, input: object) => {
       const { output } = await actions.invoke({
         id: `test:${action}`,

@@ -12,25 +12,25 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
 /**
- * What keeps freight out of `prod`, whose upstream is `dev`, or lets it in. It
- * is noon of a Tuesday.
+ * A scenario that allows or blocks promotion from `dev` to `prod`. The time is
+ * noon on a Tuesday.
  */
 export interface Situation {
   name: string;
   verdict: Verdict;
-  /** Of `prod`. */
+  /** Gates of `prod`. */
   gates?: Gate[];
-  /** Changes `prod` in other ways. */
+  /** Modifies the `prod` stage. */
   stage?: (stage: Stage) => Stage;
   policies?: Policy[];
   freezes?: Freeze[];
-  /** What happens while the freight cannot enter yet, for want of `dev`. */
+  /** Runs before `dev` verifies the freight. */
   before?: (world: SituationWorld) => Promise<unknown>;
-  /** `dev` does not verify the freight. */
+  /** Skips verification in `dev`. */
   unverified?: boolean;
-  /** What happens once `dev` has verified the freight. */
+  /** Runs after `dev` verifies the freight. */
   after?: (world: SituationWorld) => Promise<unknown>;
-  /** Why a policy does not promote what is Eligible all the same. */
+  /** Why automatic promotion is skipped although the freight is eligible. */
   skipped?: 'hold';
 }
 
@@ -106,14 +106,14 @@ const upstream =
   });
 
 export const situations: Situation[] = [
-  { name: 'nothing is asked but the upstream', verdict: 'Eligible' },
+  { name: 'only the upstream is required', verdict: 'Eligible' },
   {
     name: 'the upstream has not verified it',
     verdict: 'Blocked',
     unverified: true,
   },
   {
-    name: 'it was cleared, though not verified',
+    name: 'it is cleared but not verified',
     verdict: 'Eligible',
     unverified: true,
     after: world => world.clear(),
@@ -133,7 +133,7 @@ export const situations: Situation[] = [
     },
   },
   {
-    name: 'it soaks',
+    name: 'it is still soaking',
     verdict: 'Waiting',
     stage: upstream({ requiredSoakTime: HOUR }),
     after: world => world.pass(HOUR / 2),
@@ -145,12 +145,12 @@ export const situations: Situation[] = [
     after: world => world.pass(HOUR),
   },
   {
-    name: 'nobody has reported the condition',
+    name: 'the condition has not been reported',
     verdict: 'Blocked',
     gates: [healthy()],
   },
   {
-    name: 'the condition is as asked',
+    name: 'the condition is met',
     verdict: 'Eligible',
     gates: [healthy()],
     after: world => world.report('True'),
@@ -162,7 +162,7 @@ export const situations: Situation[] = [
     after: world => world.report('True'),
   },
   {
-    name: 'the condition was as asked, and has expired',
+    name: 'the condition was met but has expired',
     verdict: 'Blocked',
     gates: [healthy({ for: 10 * MINUTE })],
     after: async world => {
@@ -176,17 +176,17 @@ export const situations: Situation[] = [
     gates: [expression("freight.version == '2.0.0'")],
   },
   {
-    name: 'the expression cannot be told',
+    name: 'the expression cannot be evaluated',
     verdict: 'Blocked',
     gates: [expression('freight.metadata.risk < 3')],
   },
   {
-    name: 'nobody has approved it',
+    name: 'it has no approval',
     verdict: 'Waiting',
     gates: [asking('release')],
   },
   {
-    name: 'one of two has approved it',
+    name: 'it has one of two approvals',
     verdict: 'Waiting',
     gates: [asking('release', { count: 2 })],
     after: world => world.approve('release', 'user:default/rita'),
@@ -208,7 +208,7 @@ export const situations: Situation[] = [
     },
   },
   {
-    name: 'somebody rejects it at the gate',
+    name: 'an approver rejects it',
     verdict: 'Blocked',
     gates: [asking('release', { count: 2 })],
     after: async world => {
@@ -217,12 +217,12 @@ export const situations: Situation[] = [
     },
   },
   {
-    name: 'the group that is asked is unknown',
+    name: 'the approver group is unknown',
     verdict: 'Blocked',
     gates: [asking('release', { from: ['group:default/nobody'] })],
   },
   {
-    name: 'the window is shut',
+    name: 'the window is closed',
     verdict: 'Waiting',
     gates: [officeHours(18)],
   },
@@ -232,18 +232,18 @@ export const situations: Situation[] = [
     gates: [officeHours(11)],
   },
   {
-    name: 'a freeze keeps everything out',
+    name: 'a freeze is active',
     verdict: 'Waiting',
     freezes: [frozen],
   },
   {
-    name: 'an administrator passes over the freeze',
+    name: 'the freeze is overridden',
     verdict: 'Eligible',
     freezes: [frozen],
     after: world => world.override('freeze/holidays'),
   },
   {
-    name: 'the override of the freeze is over',
+    name: 'the freeze override has expired',
     verdict: 'Waiting',
     freezes: [frozen],
     gates: [alone],
@@ -254,7 +254,7 @@ export const situations: Situation[] = [
     },
   },
   {
-    name: 'it has to wait',
+    name: 'a wait gate has not elapsed',
     verdict: 'Waiting',
     gates: [{ kind: 'wait', name: 'slow', duration: HOUR }],
     after: world => world.pass(MINUTE),
@@ -267,18 +267,18 @@ export const situations: Situation[] = [
   },
   { name: 'the lock is free', verdict: 'Eligible', gates: [alone] },
   {
-    name: 'what it depends on was never promoted',
+    name: 'a dependency was never promoted',
     verdict: 'Blocked',
     gates: [needs],
   },
   {
-    name: 'what it depends on is being promoted',
+    name: 'a dependency is being promoted',
     verdict: 'Waiting',
     gates: [needs],
     before: world => world.lock(),
   },
   {
-    name: 'what it depends on is there',
+    name: 'a dependency has been promoted',
     verdict: 'Eligible',
     gates: [needs],
     before: async world => {
@@ -287,18 +287,18 @@ export const situations: Situation[] = [
     },
   },
   {
-    name: 'the check has not answered',
+    name: 'the check has no result',
     verdict: 'Waiting',
     gates: [calendar],
   },
   {
-    name: 'the check says no',
+    name: 'the check fails',
     verdict: 'Blocked',
     gates: [calendar],
     after: world => world.answerChecks(false),
   },
   {
-    name: 'the check says yes',
+    name: 'the check passes',
     verdict: 'Eligible',
     gates: [calendar],
     after: world => world.answerChecks(true),
@@ -311,7 +311,7 @@ export const situations: Situation[] = [
     before: world => world.fail('test'),
   },
   {
-    name: 'a policy asks for an approval that the document does not',
+    name: 'a policy requires an approval that the document does not',
     verdict: 'Waiting',
     policies: [
       automatic('careful', {
@@ -322,14 +322,14 @@ export const situations: Situation[] = [
     ],
   },
   {
-    name: 'several gates of several classes are open',
+    name: 'several gates of different kinds are unmet',
     verdict: 'Blocked',
     gates: [officeHours(18), healthy(), asking('release'), calendar, alone],
     freezes: [frozen],
     before: world => world.reject('prod'),
   },
   {
-    name: 'the stage is held',
+    name: 'the stage is on hold',
     verdict: 'Eligible',
     before: world => world.hold(),
     skipped: 'hold',

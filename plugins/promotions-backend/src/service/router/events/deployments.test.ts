@@ -22,7 +22,9 @@ const SECRET = 'a secret of the cluster';
 const TOKEN = 'a-token-of-argo-cd';
 const PATH = '/events/deployments';
 
-/** `dev`, and `prod` with three targets, of which so many have to succeed. */
+/**
+ * `dev`, and `prod` with three targets of which `requiredTargets` must succeed.
+ */
 function threeTargets(requiredTargets: number): Pipeline {
   const [dev, , prod] = withSteps().stages;
   return {
@@ -42,7 +44,7 @@ function threeTargets(requiredTargets: number): Pipeline {
   };
 }
 
-/** The API, and whoever sends events to it. */
+/** The test API with helpers for sending events. */
 async function open(
   database: TestDatabase,
   options: Parameters<typeof createTestApi>[1] = {},
@@ -88,7 +90,7 @@ async function open(
 
 type Opened = Awaited<ReturnType<typeof open>>;
 
-/** Kinds, oldest first. */
+/** Returns the kinds of the timeline entries, oldest first. */
 async function timeline({ store, id }: TestApi): Promise<string[]> {
   const { items } = await store.listTimeline(id, { limit: 100 });
   return items.map(({ kind }) => kind).reverse();
@@ -103,8 +105,8 @@ async function verifiedIn({ store, id }: TestApi, stage: string) {
     );
 }
 
-describeEachDatabase('deployments through the whole backend', databases => {
-  /** Freight 1.0.0 runs in dev and prod, and nothing is reported of it. */
+describeEachDatabase('deployment events, end to end', databases => {
+  /** Promotes freight 1.0.0 to dev and prod, with no report from prod yet. */
   async function inProd(requiredTargets: number): Promise<Opened> {
     const api = await open(await databases.create(), {
       pipeline: threeTargets(requiredTargets),
@@ -127,7 +129,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     change: object = {},
   ) => api.send({ stage: 'prod', target, phase, ...change });
 
-  it('promote onwards in the pass after them', async () => {
+  it('trigger the next promotion in the following pass', async () => {
     const api = await inProd(1);
     expect(await verifiedIn(api, 'dev')).toEqual(['1.0.0']);
     expect(await verifiedIn(api, 'prod')).toEqual([]);
@@ -141,7 +143,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     [2, ['us', 'eu']],
     [3, ['us', 'eu', 'ap']],
   ])(
-    'are through when %i of three targets have succeeded, whatever comes twice',
+    'verify the stage when %i of three targets succeed, ignoring duplicates',
     async (required, targets) => {
       const api = await inProd(required);
       const [last, ...before] = [...targets].reverse();
@@ -158,7 +160,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     },
   );
 
-  it('fail when so many targets failed that enough cannot succeed any more, and recover', async () => {
+  it('fail the run when too many targets fail, and recover', async () => {
     const api = await inProd(2);
     const run = async () =>
       (await api.store.readSnapshot(api.id))?.runs.find(
@@ -179,7 +181,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     expect(await run()).toBe('Succeeded');
   });
 
-  it('may come in any order: what is older than what is known changes nothing', async () => {
+  it('are ignored if they are older than the stored state', async () => {
     const api = await inProd(1);
     const at = (seconds: number) => ({
       at: new Date(api.state.now.getTime() + seconds * 1000).toISOString(),
@@ -199,7 +201,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     ).toHaveLength(2);
   });
 
-  it('of a revision that nobody knows are drift where people make the freight', async () => {
+  it('mark an unknown revision as drift if freight is created manually', async () => {
     const api = await inProd(1);
     await report(api, 'eu', 'Succeeded', { revision: '9.9.9' });
     await api.send({ revision: '2.0.0' });
@@ -213,7 +215,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     expect(await verifiedIn(api, 'dev')).toEqual(['1.0.0']);
   });
 
-  it('sent 100 times at once to two replicas change one thing once', async () => {
+  it('apply once when sent 100 times concurrently to two replicas', async () => {
     const database = await databases.create();
     const first = await open(database);
     const second = await open(
@@ -239,7 +241,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     expect([freight.length, targets.length]).toEqual([1, 1]);
   });
 
-  it('that were answered survive the end of the process before a pass has seen them', async () => {
+  it('survive a restart after being accepted but before being processed', async () => {
     const database = await databases.create();
     const before = await open(database);
     const answers = await Promise.all(
@@ -247,7 +249,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     );
     expect(answers.map(({ status }) => status)).toEqual([202, 202, 202]);
 
-    // Nothing of the first process is left but what it has stored.
+    // Only the stored state of the first process remains.
     const after = await open(
       databases.client === 'pg' ? await database.replica() : database,
     );
@@ -260,7 +262,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     ]);
   });
 
-  it('are not lost by a pass that ends in the middle', async () => {
+  it('are not lost when a pass is interrupted', async () => {
     const api = await open(await databases.create());
     await api.send();
     const { applyChanges } = api.store;
@@ -274,7 +276,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
     expect(await verifiedIn(api, 'dev')).toEqual(['1.0.0']);
   });
 
-  it('make freight with an alias of its own, also where older freight has it', async () => {
+  it('create freight with unique aliases, even beyond the snapshot limit', async () => {
     const database = await databases.create();
     const api = await open(database);
     await api.send();
@@ -292,7 +294,7 @@ describeEachDatabase('deployments through the whole backend', databases => {
       { ref: 'user:default/ada', kind: 'person' },
     );
     const { readSnapshot } = api.store;
-    // As if there were more than a snapshot shows.
+    // Simulate more freight than a snapshot includes.
     api.store.readSnapshot = (id, options) =>
       readSnapshot.call(api.store, id, { ...options, freightLimit: 1 });
     for (let number = 1; number < 6; number++) {
@@ -320,7 +322,7 @@ describeEachDatabase('a sender', databases => {
     };
   }
 
-  it('may be the notification controller of Flux, signed as its generic-hmac provider does', async () => {
+  it("can be Flux's notification controller with a generic-hmac signature", async () => {
     const { post, at, events } = await setUp();
     const headers = {
       'X-Promotions-Sender': 'flux',
@@ -345,7 +347,7 @@ describeEachDatabase('a sender', databases => {
     expect(await events()).toEqual(['flux dev v1.2.3 Succeeded']);
   });
 
-  it('may be Argo CD, which cannot sign, where an administrator lets it send the secret', async () => {
+  it('can be Argo CD with token authentication', async () => {
     const { post, at, events } = await setUp();
     const body = application({ at });
     const send = (headers: Record<string, string>) =>
@@ -366,7 +368,7 @@ describeEachDatabase('a sender', databases => {
       { ...right, Authorization: TOKEN },
       { ...right, Authorization: '' },
       { 'X-Promotions-Sender': 'argocd' },
-      // Others have to sign.
+      // Other senders must sign.
       { ...right, 'X-Promotions-Sender': 'flux', 'X-Signature': '' },
     ]) {
       expect((await send(wrong)).status).toBe(401);
@@ -374,7 +376,7 @@ describeEachDatabase('a sender', databases => {
     expect(await events()).toEqual([`argocd dev ${body.revision} Succeeded`]);
   });
 
-  it('is sent away with all others when more comes than may in all', async () => {
+  it('is rate limited when the total limit is exceeded', async () => {
     const { send, at, post } = await setUp({
       eventLimits: { total: { perSecond: 1, burst: 2 } },
     });
@@ -385,17 +387,17 @@ describeEachDatabase('a sender', databases => {
     expect([other.status, other.get('Retry-After')]).toEqual([429, '1']);
   });
 
-  it('is asked to come again when nothing can be taken in, and told when', async () => {
+  it('gets 503 and Retry-After when events cannot be stored', async () => {
     const { send, store } = await setUp();
     store.takeEvents = async () => {
-      throw new Error('The database is away.');
+      throw new Error('The database is unavailable.');
     };
     const answer = await send();
     expect([answer.status, answer.get('Retry-After')]).toEqual([503, '1']);
-    expect(answer.text).not.toContain('The database is away');
+    expect(answer.text).not.toContain('The database is unavailable');
   });
 
-  it('is held to the limits that an administrator has set', async () => {
+  it('is subject to the configured limits', async () => {
     const { send, post, state } = await setUp({
       eventLimits: {
         skewMs: 1000,

@@ -33,7 +33,7 @@ describeEachDatabase('a deployment event', databases => {
         .post(PATH)
         .set({ 'Content-Type': 'application/json', ...headers })
         .send(body);
-    /** Signed as it ought to be, with changes. */
+    /** Sends a correctly signed event with the given changes. */
     const send = (
       change: object = {},
       sender = 'cluster',
@@ -48,7 +48,7 @@ describeEachDatabase('a deployment event', databases => {
         body,
       );
     };
-    /** Once what is due has been looked at. */
+    /** Returns the target after all due work has run. */
     const targetOf = async () => {
       await api.settle();
       return (await api.store.readSnapshot(api.id))?.targets.find(
@@ -58,7 +58,7 @@ describeEachDatabase('a deployment event', databases => {
     return { ...api, made: freight, event, post, send, targetOf };
   }
 
-  it('that is signed is accepted, and seen in its stage', async () => {
+  it('is accepted if signed, and appears in its stage', async () => {
     const { send, targetOf, made } = await setUp();
 
     const response = await send();
@@ -73,7 +73,7 @@ describeEachDatabase('a deployment event', databases => {
     });
   });
 
-  it('may be signed with either secret, and with longer hashes', async () => {
+  it('can be signed with either secret and with longer hashes', async () => {
     const { event, post, send } = await setUp();
     const body = JSON.stringify({ ...event, id: 'e3' });
 
@@ -91,7 +91,7 @@ describeEachDatabase('a deployment event', databases => {
     }
   });
 
-  it('changes nothing when it comes again, nor when an older one comes late', async () => {
+  it('changes nothing if it is a duplicate or arrives out of order', async () => {
     const { send, targetOf, state, store, id } = await setUp();
     await send();
     const before = await targetOf();
@@ -106,7 +106,7 @@ describeEachDatabase('a deployment event', databases => {
     expect(await targetOf()).toEqual(before);
   });
 
-  it('is of the bytes that were signed', async () => {
+  it('is verified against the exact bytes of the body', async () => {
     const { event, post, targetOf } = await setUp();
     const signed = JSON.stringify(event);
     const sent = JSON.stringify(event, null, 1);
@@ -135,7 +135,7 @@ describeEachDatabase('a deployment event', databases => {
     ['no signature', { 'X-Promotions-Sender': 'cluster' }],
     ['no sender', { 'X-Signature': 'right' }],
     [
-      'a sender that there is not',
+      'an unknown sender',
       { 'X-Promotions-Sender': 'nobody', 'X-Signature': 'right' },
     ],
     [
@@ -143,7 +143,7 @@ describeEachDatabase('a deployment event', databases => {
       { 'X-Promotions-Sender': '__proto__', 'X-Signature': 'right' },
     ],
     [
-      'a signature of another sender',
+      "another sender's signature",
       { 'X-Promotions-Sender': 'other', 'X-Signature': 'right' },
     ],
     [
@@ -154,8 +154,8 @@ describeEachDatabase('a deployment event', databases => {
       'a signature that is too short',
       { 'X-Promotions-Sender': 'cluster', 'X-Signature': 'sha256=00' },
     ],
-    ['a token of a user instead', { Authorization: 'Bearer mock-user-token' }],
-  ])('is refused with %s, and nothing is seen of it', async (_, headers) => {
+    ['a user token instead', { Authorization: 'Bearer mock-user-token' }],
+  ])('is rejected with %s and has no effect', async (_, headers) => {
     const { event, post, targetOf } = await setUp();
     const body = JSON.stringify(event);
     const right = sign(body, 'present');
@@ -169,11 +169,13 @@ describeEachDatabase('a deployment event', databases => {
     const response = await post(given, body);
 
     expect(response.status).toBe(401);
-    expect(response.body.error.message).toContain('The signature');
+    expect(response.body.error.message).toContain(
+      'Missing or invalid signature',
+    );
     expect(await targetOf()).toBeUndefined();
   });
 
-  it('is refused when `at` is further than five minutes from now, and taken at five', async () => {
+  it('is rejected if `at` is more than five minutes from now', async () => {
     const { send, state } = await setUp();
     const at = (seconds: number) =>
       new Date(state.now.getTime() + seconds * 1000).toISOString();
@@ -184,7 +186,7 @@ describeEachDatabase('a deployment event', databases => {
     expect((await send({ id: 'd', at: at(300) })).status).toBe(202);
   });
 
-  it('tells a sender that is not granted the pipeline nothing else of it', async () => {
+  it('reveals nothing about the pipeline to an unauthorized sender', async () => {
     const { send, state, id, declare } = await setUp();
     await declare('another', component('podinfo'));
     state.granted.delete('cluster');
@@ -196,7 +198,7 @@ describeEachDatabase('a deployment event', databases => {
         { pipeline: id, stage: 'prod', target: 'moon' },
         { pipeline: id, revision: '' },
         { pipeline: id, id: 'e2', revision: 'unknown' },
-        // Of several pipelines, which a granted sender would be told.
+        // Ambiguous pipeline, which only an authorized sender would learn.
         {},
       ].map(change => send(change)),
     );
@@ -207,7 +209,7 @@ describeEachDatabase('a deployment event', databases => {
     expect(answers[0].text).not.toMatch(/podinfo/);
   });
 
-  it('is refused by 403 from a sender that may not speak for the entity', async () => {
+  it('returns 403 if the sender may not report on the entity', async () => {
     const { send, state, targetOf } = await setUp();
     state.granted.delete('cluster');
 
@@ -218,16 +220,16 @@ describeEachDatabase('a deployment event', databases => {
   });
 
   it.each([
-    ['no such entity', { entityRef: 'component:default/other' }],
-    ['no such pipeline of the entity', { pipeline: 'other' }],
-    ['no such id', { entityRef: undefined, pipeline: 'unknown' }],
-  ])('is refused by 404: %s', async (_, change) => {
+    ['unknown entity', { entityRef: 'component:default/other' }],
+    ['unknown pipeline name', { pipeline: 'other' }],
+    ['unknown pipeline ID', { entityRef: undefined, pipeline: 'unknown' }],
+  ])('returns 404: %s', async (_, change) => {
     const { send } = await setUp();
 
     expect((await send(change)).status).toBe(404);
   });
 
-  it('finds its pipeline by entity and name, and by id', async () => {
+  it('finds its pipeline by entity and name, or by ID', async () => {
     const { send, id } = await setUp();
 
     for (const change of [
@@ -240,7 +242,7 @@ describeEachDatabase('a deployment event', databases => {
     }
   });
 
-  it('has to say which pipeline it means where the entity has several', async () => {
+  it('must name the pipeline if the entity has several', async () => {
     const { send, declare } = await setUp();
     await declare('second', component('podinfo'));
 
@@ -248,7 +250,7 @@ describeEachDatabase('a deployment event', databases => {
     expect((await send({ pipeline: 'second' })).status).toBe(202);
   });
 
-  it('goes to no pipeline that is archived', async () => {
+  it('returns 404 for an archived pipeline', async () => {
     const { send, store, state } = await setUp();
     await store.archivePipelines('component:default/podinfo', [], state.now);
 
@@ -262,7 +264,7 @@ describeEachDatabase('a deployment event', databases => {
     ['an unknown target', { target: 'moon' }],
     ['a stage called __proto__', { stage: '__proto__' }],
     ['a target called constructor', { target: 'constructor' }],
-  ])('is understood but impossible with %s', async (_, change) => {
+  ])('returns 422 for %s', async (_, change) => {
     const { send } = await setUp();
 
     const response = await send(change);
@@ -275,15 +277,15 @@ describeEachDatabase('a deployment event', databases => {
   });
 
   it.each([
-    ['a phase that nobody knows', { phase: 'Rolling' }],
-    ['a key that nobody knows', { cluster: 'eu' }],
-    ['an entity reference that is none', { entityRef: '::' }],
-    ['no pipeline at all', { entityRef: undefined }],
+    ['an unknown phase', { phase: 'Rolling' }],
+    ['an unknown key', { cluster: 'eu' }],
+    ['an invalid entity reference', { entityRef: '::' }],
+    ['no pipeline', { entityRef: undefined }],
     ['a null character', { id: 'a\u0000b' }],
-    ['half a surrogate pair', { message: '\ud800' }],
-    ['a pipeline that is a path', { pipeline: '../../x' }],
-    ['a script for a link', { url: 'data:text/html,alert(1)' }],
-  ])('is not understood with %s', async (_, change) => {
+    ['a lone surrogate', { message: '\ud800' }],
+    ['a path as the pipeline', { pipeline: '../../x' }],
+    ['a script as the URL', { url: 'data:text/html,alert(1)' }],
+  ])('returns 400 for %s', async (_, change) => {
     const { send } = await setUp();
 
     const response = await send(change);
@@ -294,19 +296,19 @@ describeEachDatabase('a deployment event', databases => {
 
   it.each([
     ['nothing', Buffer.alloc(0)],
-    ['no JSON', Buffer.from('{')],
+    ['invalid JSON', Buffer.from('{')],
     ['null', Buffer.from('null')],
-    ['bytes that are no UTF-8', Buffer.from([0x22, 0xff, 0xfe, 0x22])],
-    ['a prototype', Buffer.from('{"__proto__":{"id":"e1"}}')],
-    ['hostile depth', Buffer.from('['.repeat(30_000) + ']'.repeat(30_000))],
-  ])('is not understood when the body is %s', async (_, body) => {
+    ['invalid UTF-8', Buffer.from([0x22, 0xff, 0xfe, 0x22])],
+    ['an object with __proto__', Buffer.from('{"__proto__":{"id":"e1"}}')],
+    ['too deeply nested', Buffer.from('['.repeat(30_000) + ']'.repeat(30_000))],
+  ])('returns 400 if the body is %s', async (_, body) => {
     const { post } = await setUp();
 
     const response = await post(
       {
         'X-Promotions-Sender': 'cluster',
         'X-Signature': sign(body, 'present'),
-        // So that the test client sends the bytes as they are.
+        // Makes the test client send the bytes unchanged.
         'Content-Type': 'application/octet-stream',
       },
       body,
@@ -315,7 +317,7 @@ describeEachDatabase('a deployment event', databases => {
     expect(response.status).toBe(400);
   });
 
-  it('never breaks the route, whatever the body and the headers are', async () => {
+  it('never causes a server error for any body or headers', async () => {
     const { post, event } = await setUp({
       senders: {
         cluster: ['present'],
@@ -349,7 +351,7 @@ describeEachDatabase('a deployment event', databases => {
       fc.asyncProperty(
         body,
         fc.constantFrom('cluster', 'flux', 'argocd'),
-        // The test client would write JSON in its own way.
+        // Avoid JSON, which the test client would serialize again.
         fc.constantFrom(
           'application/octet-stream',
           'text/xml',
@@ -371,7 +373,7 @@ describeEachDatabase('a deployment event', databases => {
     );
   }, 60_000);
 
-  it('must not be larger than 64 KiB, nor compressed', async () => {
+  it('is rejected if it is larger than 64 KiB or compressed', async () => {
     const { post, event } = await setUp();
     const body = JSON.stringify({ ...event, message: 'a'.repeat(64 * 1024) });
     const headers = {
@@ -385,7 +387,7 @@ describeEachDatabase('a deployment event', databases => {
     expect([large.status, packed.status]).toEqual([413, 415]);
   });
 
-  it('is limited in number for each sender, and told when to come again', async () => {
+  it('is rate limited per sender, with Retry-After', async () => {
     const { send, pass } = await setUp({
       eventLimits: { perSender: { perSecond: 1, burst: 2 } },
     });
@@ -401,7 +403,7 @@ describeEachDatabase('a deployment event', databases => {
     expect((await send({ id: 'c' })).status).toBe(202);
   });
 
-  it('of a sender is not held up by wrong signatures in its name', async () => {
+  it("is not blocked by invalid signatures sent in the sender's name", async () => {
     const { post, send, pass, state } = await setUp({
       eventLimits: { perSender: { perSecond: 1, burst: 2 } },
     });
@@ -431,7 +433,7 @@ describeEachDatabase('a deployment event', databases => {
     expect(await wrong(1)).toBe(401);
   });
 
-  it('is audited by its sender', async () => {
+  it('is audited with its sender', async () => {
     const { send, state } = await setUp();
 
     await send();

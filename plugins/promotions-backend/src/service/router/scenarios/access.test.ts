@@ -109,7 +109,7 @@ describeSqlite('who may do what', databases => {
     expect(promote.body.error).toEqual({
       name: 'NotAllowedError',
       message:
-        'You may not do this in stage dev: you need the permission promotions.promotion.create there.',
+        'Permission denied: requires promotions.promotion.create in stage dev.',
     });
     expect(await store.countFreight(id)).toBe(1);
     expect(
