@@ -8,20 +8,20 @@ async function answerTo(body: object) {
   return request(app).get('/').buffer(true).parse(text);
 }
 
-/** As it is written. */
+/** Returns the raw response text. */
 function text(
   response: Response,
   done: (error: Error | null, body: string) => void,
 ) {
   let all = '';
-  // While it is parsed it is a stream, whatever its type says.
+  // The response is a stream during parsing, despite its type.
   const stream = response as unknown as NodeJS.ReadableStream;
   stream.setEncoding('utf8');
   stream.on('data', part => (all += part));
   stream.on('end', () => done(null, all));
 }
 
-describe('an answer', () => {
+describe('sendJson', () => {
   const items = (count: number) =>
     Array.from({ length: count }, (_, n) => ({
       n,
@@ -32,14 +32,14 @@ describe('an answer', () => {
   it.each([
     ['short', 3],
     ['long', 5_000],
-  ])('that is %s is the JSON of its body', async (_, count) => {
+  ])('sends a %s body as JSON', async (_, count) => {
     const body = { at: 'now', gone: undefined, items: items(count), last: [] };
     const { body: written, headers } = await answerTo(body);
     expect(written).toBe(JSON.stringify(body));
     expect(headers['content-type']).toBe('application/json; charset=utf-8');
   });
 
-  it('is written in parts where it is long', async () => {
+  it('streams a long body in chunks', async () => {
     const { headers } = await answerTo({ items: items(5_000) });
     expect(headers['transfer-encoding']).toBe('chunked');
     const short = await answerTo({ items: items(3) });

@@ -22,7 +22,7 @@ spec:
 `;
 
 describe('a backend on MySQL or MariaDB', () => {
-  it('says which databases it needs, before any query', async () => {
+  it('names the supported databases before running any query', async () => {
     const database = databaseOf(knexFactory({ client: 'mysql2' }));
     await expect(startBackend({ database })).rejects.toThrow(
       'Promotions needs PostgreSQL or SQLite',
@@ -31,7 +31,7 @@ describe('a backend on MySQL or MariaDB', () => {
 });
 
 describePostgres('a backend', databases => {
-  it('names the key for the queue if its role may not create schemas', async () => {
+  it('names the queue schema setting if its role cannot create schemas', async () => {
     const { knex } = await databases.createEmpty();
     const connection = { ...knex.client.connectionSettings };
     const user = `limited_${connection.database}`;

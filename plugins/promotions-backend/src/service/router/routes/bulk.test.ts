@@ -10,7 +10,7 @@ import { downTo } from '../../../database/__testUtils__/migrations';
 import { termsFound } from '../../../database/versions/VersionStore';
 import { bulkWorld } from '../__testUtils__/bulkWorld';
 
-describeEachDatabase('many pipelines at once', databases => {
+describeEachDatabase('version search and bulk actions', databases => {
   const setUp = async (gates?: Gate[]) =>
     bulkWorld(await databases.create(), gates);
   const dev = { environment: 'dev' };
@@ -18,7 +18,7 @@ describeEachDatabase('many pipelines at once', databases => {
   const bad = { search: 'proxy:bad' };
   const one = (pattern: RegExp) => [expect.stringMatching(pattern)];
 
-  it('tells where an image runs, ran and waits', async () => {
+  it('finds where an image is running, has run and is waiting', async () => {
     const { add, ship, post, where } = await setUp([approvalGate('ok')]);
     await ship(await add('1', 'bad'));
     const freight = await ship(await add('2', 'bad'));
@@ -34,7 +34,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(await where('bbbbbbb')).toEqual(['4']);
   });
 
-  it('shows what runs, however many newer versions are found', async () => {
+  it('includes running freight regardless of how many newer versions match', async () => {
     const { add, ship, where } = await setUp();
     await ship(await add('1', 'bad'));
     for (let n = 2; n < 14; n++) {
@@ -43,7 +43,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect((await where('proxy')).slice(9)).toEqual(['4', '1, runs dev']);
   });
 
-  it('pages over what the caller may see, without a query a row', async () => {
+  it('paginates visible pipelines without a query per row', async () => {
     const { api, add, get } = await setUp();
     let queries = 0;
     api.knex.on(
@@ -74,7 +74,7 @@ describeEachDatabase('many pipelines at once', databases => {
     );
   });
 
-  it('finds freight of an earlier release, by an index', async () => {
+  it('finds freight from an earlier release using an index', async () => {
     const { api, database, add, where } = await setUp();
     await add('1', 'bad');
     await downTo(api.knex, '20261225000003_freight_terms.js');
@@ -95,7 +95,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(JSON.stringify(steps)).toContain('freight_terms_term_idx');
   });
 
-  it('goes back past all versions with the bad image, under any tag', async () => {
+  it('rolls back past all versions with the bad image, under any tag', async () => {
     const { add, ship, plan, post } = await setUp();
     const good = await ship(await add('1', 'good', 'b'));
     await ship(await add('2', 'candidate'));
@@ -112,13 +112,13 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(await plan('rollBack', bad)).toEqual(one(/^nothing dev 1/));
   });
 
-  it('does not keep quiet about a bad version on its way', async () => {
+  it('reports a bad version that is being promoted', async () => {
     const { add, plan, post } = await setUp();
     await post('promotions', { stage: 'dev', freight: await add('1', 'bad') });
     expect(await plan('rollBack', bad)).toEqual(one(/^refused dev.*Abort it/));
   });
 
-  it('tells of a bad version that is requested, or that only a target has', async () => {
+  it('reports a bad version that is pending or only reported by a target', async () => {
     const { api, add, ship, post, plan, where } = await setUp([
       approvalGate('ok'),
     ]);
@@ -138,11 +138,11 @@ describeEachDatabase('many pipelines at once', databases => {
     ]);
     expect(await plan('rollBack', bad)).toEqual([
       ...one(/^refused staging.*pending/),
-      ...one(/^refused prod.*last report of prod/),
+      ...one(/^refused prod.*last reported by prod/),
     ]);
   });
 
-  it('finds what a replica of an earlier release adds meanwhile', async () => {
+  it('finds freight added by a replica of an earlier release', async () => {
     const { api, add, where } = await setUp();
     await add('1', 'bad');
     await api.knex('freight_terms').delete();
@@ -150,7 +150,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(await where('proxy:bad')).toEqual(['1']);
   });
 
-  it('rejects versions that are older than the limit of freight', async () => {
+  it('rejects versions beyond the freight limit', async () => {
     const { api, add, plan } = await setUp();
     await add('1', 'bad');
     await add('2', 'good', 'b');
@@ -160,7 +160,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(await plan('reject', bad)).toEqual(['go 1']);
   });
 
-  it('does not name a pipeline after the place of a hidden document', async () => {
+  it('does not name a pipeline after the location of a hidden document', async () => {
     const { api, get } = await setUp();
     const { id, entityRef } = await api.store.savePipelineDocument(
       brokenDocument({ ref: 'url:https://git.example.com/hidden.yaml' }),
@@ -176,7 +176,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(items).toMatchObject([{ pipeline: { name: entityRef } }]);
   });
 
-  it('decides each row by gates, failures and permissions', async () => {
+  it('evaluates gates, failures and permissions for each row', async () => {
     const { api, add, ship, plan, post } = await setUp([approvalGate('ok')]);
     const freight = await add('1', 'bad');
     expect(await plan('promote', dev)).toEqual(['go dev 1']);
@@ -205,7 +205,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(await plan('reject', bad)).toEqual(one(/^refused.*freight.reject/));
   });
 
-  it('does not replace a fix that came after the plan', async () => {
+  it('does not replace a fix that was promoted after planning', async () => {
     const { add, ship, post } = await setUp();
     const back = { stage: 'dev', freight: await ship(await add('1', 'good')) };
     const replaces = await ship(await add('2', 'bad'));
@@ -217,7 +217,7 @@ describeEachDatabase('many pipelines at once', databases => {
     await post('promotions', { ...back, replaces: fix }).expect(201);
   });
 
-  it('does not replace what the caller has not seen', async () => {
+  it('does not replace freight that the caller has not seen', async () => {
     const { add, ship, post } = await setUp();
     const seen = [await ship(await add('1', 'good'))];
     const next = { stage: 'dev', freight: await add('2', 'next') };
@@ -228,7 +228,7 @@ describeEachDatabase('many pipelines at once', databases => {
     await post('promotions', { ...next, seen: [fix] }).expect(201);
   });
 
-  it('promotes again only what the caller has seen arrive', async () => {
+  it('promotes current freight again only if the caller has seen it', async () => {
     const { add, ship, post } = await setUp();
     const freight = await ship(await add('1', 'good'));
     const again = { stage: 'dev', freight };
@@ -241,7 +241,7 @@ describeEachDatabase('many pipelines at once', databases => {
     await post('promotions', { ...again, seen: [freight] }).expect(201);
   });
 
-  it('does not queue a rollback behind a fix that is on its way', async () => {
+  it('does not queue a rollback behind a fix in progress', async () => {
     const { add, ship, post, plan } = await setUp();
     const freight = await ship(await add('1', 'good', 'b'));
     const replaces = await ship(await add('2', 'bad'));
@@ -278,7 +278,7 @@ describeEachDatabase('many pipelines at once', databases => {
     expect(body.promotion.phase).toBe('Running');
   });
 
-  it('rejects once when asked twice', async () => {
+  it('records a repeated rejection once', async () => {
     const { api, add, post, plan } = await setUp();
     const body = { freight: await add('1', 'bad'), reason: 'Leaks.' };
     await post('rejections', body).expect(204);
@@ -290,9 +290,9 @@ describeEachDatabase('many pipelines at once', databases => {
   });
 
   it.each([
-    ['action=promote', 'give an environment'],
-    ['action=promote&search=1', 'only reject and rollBack'],
-  ])('refuses a plan for %s', async (query, message) => {
+    ['action=promote', 'environment or search is required'],
+    ['action=promote&search=1', 'only supported for reject and rollBack'],
+  ])('returns 400 for %s', async (query, message) => {
     const { api } = await setUp();
     const { body } = await api
       .call('get', `/fleet/plan?pipeline=${api.id}&${query}`)

@@ -25,11 +25,11 @@ const released = ({ days }: Calendar) =>
     .filter(day => day.deployments > 0)
     .map(day => `${day.date}: ${day.deployments}`);
 
-// It is Tuesday, 1 December 2026, 12:00 UTC.
-describeEachDatabase('the calendar', databases => {
+// The test clock is Tuesday, 1 December 2026, 12:00 UTC.
+describeEachDatabase('calendar', databases => {
   const setUp = async () => calendarWorld(await databases.create());
 
-  it('shows equal windows of documents and policies once, and follows changes', async () => {
+  it('merges identical windows of documents and policies, and reflects changes', async () => {
     const { api, declare, calendar } = await setUp();
     await declare('cart', mondays('office'));
     await declare('pay', mondays('hours'));
@@ -64,7 +64,7 @@ describeEachDatabase('the calendar', databases => {
     ]);
   });
 
-  it('keeps freezes as they held, after they were changed and ended', async () => {
+  it('keeps the history of updated and ended freezes', async () => {
     const { api, freeze, calendar } = await setUp();
     const id = await freeze({ selection: { entityRefs: ['component:pay'] } });
     api.pass(HOUR);
@@ -89,7 +89,7 @@ describeEachDatabase('the calendar', databases => {
     expect((await calendar('month=2026-11')).rules).toEqual([]);
   });
 
-  it('leaves out the oldest ended freezes, not what holds, where there are too many', async () => {
+  it('drops the oldest ended freezes, not active rules, at the limit', async () => {
     const { api, declare, freeze, calendar } = await setUp();
     await declare('cart', mondays('office'));
     const holding = await api.store.getFreeze(await freeze({}));
@@ -108,7 +108,7 @@ describeEachDatabase('the calendar', databases => {
     expect([rules[0].endedAt, moreRules]).toEqual([iso('12-01T15:00'), 2]);
   });
 
-  it('plans requests that only wait for time, and moves them for a freeze', async () => {
+  it('plans requests that only wait for time, and reschedules them for a freeze', async () => {
     const { api, declare, request, freeze, calendar } = await setUp();
     await declare('cart', mondays('office'));
     await declare('shop', mondays('office'), asking('release'));
@@ -130,7 +130,7 @@ describeEachDatabase('the calendar', databases => {
     ]);
   });
 
-  it('counts releases on the day of the time zone, without a query for each', async () => {
+  it('counts releases per day in the time zone, without a query per pipeline', async () => {
     const { api, ids, request, calendar } = await setUp();
     for (const [name, stage] of [
       ['cart', 'dev'],
@@ -154,7 +154,7 @@ describeEachDatabase('the calendar', databases => {
     expect(await cost('type=service')).toBe(await cost('owner=group:money'));
   });
 
-  it('refuses months and time zones that do not exist', async () => {
+  it('rejects invalid months and time zones', async () => {
     const { api } = await setUp();
     const refusal = async (query: string) =>
       (await api.call('get', `/fleet/calendar?${query}`).expect(400)).text;

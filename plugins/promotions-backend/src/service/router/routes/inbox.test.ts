@@ -22,8 +22,8 @@ import { where } from '../__testUtils__/hiddenWorld';
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];
 const TEAM = 'group:default/team-a';
 
-describeEachDatabase('the inbox', databases => {
-  /** Six pipelines with two stages, each of which waits for two approvals. */
+describeEachDatabase('inbox', databases => {
+  /** Six pipelines with two stages, each waiting for two approvals. */
   async function setUp() {
     const entities = names.map((name, index) =>
       component(name, index % 2 === 0 ? TEAM : undefined),
@@ -76,7 +76,7 @@ describeEachDatabase('the inbox', databases => {
     `${name} prod first,second`,
   ]);
 
-  it('has each thing that waits once, oldest first, in pages of any size', async () => {
+  it('lists each waiting item once, oldest first, for any page size', async () => {
     const { walk } = await setUp();
 
     for (const limit of [1, 2, 3, 100]) {
@@ -84,7 +84,7 @@ describeEachDatabase('the inbox', databases => {
     }
   });
 
-  it('has what is in pipelines that may be read, for one question each', async () => {
+  it('lists only readable pipelines, with one permission request per page', async () => {
     const { walk, state } = await setUp();
     state.policy = permission =>
       isPermission(permission, pipelineReadPermission)
@@ -99,7 +99,7 @@ describeEachDatabase('the inbox', databases => {
     expect(await walk(1)).toHaveLength(6);
   });
 
-  describe('where 300 pipelines of others wait too, for longer', () => {
+  describe("with 300 older waits in other teams' pipelines", () => {
     async function setUpCrowd() {
       const mine = component('mine', TEAM);
       const others = Array.from({ length: 300 }, (_, n) =>
@@ -118,7 +118,7 @@ describeEachDatabase('the inbox', databases => {
         { waits: [{ kind: 'approval', ...wait }], wakeAt: null },
         state.now,
       );
-      // The others are the same: made one by one, they would take long.
+      // Copy the rows, because creating each pipeline would be slow.
       const rest = others.slice(1).map(({ metadata: { name } }) => name);
       const copy = async (
         table: string,
@@ -169,13 +169,13 @@ describeEachDatabase('the inbox', databases => {
       return { state, ask, calls, opened };
     }
 
-    it('opens what it shows and nothing else', async () => {
+    it('opens only the pipelines that it returns', async () => {
       const { state, ask, calls, opened } = await setUpCrowd();
       const [listed, ...read] = calls;
       const ofTeam = (type: string) =>
         where(type, 'IS_ENTITY_OWNER', { claims: [TEAM] });
 
-      // All may be seen, of which one may be approved.
+      // The caller may see all pipelines but approve in only one.
       state.policy = permission =>
         isPermission(permission, gateApprovePermission)
           ? ofTeam(RESOURCE_TYPE_PROMOTIONS_STAGE)
@@ -185,7 +185,7 @@ describeEachDatabase('the inbox', databases => {
       read.forEach(spy => expect(spy).toHaveBeenCalledTimes(1));
       expect(opened).toHaveBeenCalledTimes(1);
 
-      // One may be seen: the store looks for no other.
+      // The caller may see one pipeline, so the store queries only that one.
       [...calls, opened].forEach(spy => spy.mockClear());
       state.policy = permission =>
         isPermission(permission, pipelineReadPermission)
@@ -197,7 +197,7 @@ describeEachDatabase('the inbox', databases => {
     });
   });
 
-  it('is empty for who may approve nowhere, without a look at anything', async () => {
+  it('is empty, without a query, for a caller who may not approve anywhere', async () => {
     const { walk, state, store } = await setUp();
     const looked = jest.spyOn(store, 'listWaits');
     state.policy = permission =>

@@ -23,7 +23,7 @@ import { WorkRef } from '../../../database/Store';
 
 const [step] = declared('any', []).promotion.steps;
 
-/** Freight that enters dev is verified there by one task. */
+/** One task verifies freight in dev. */
 const pipeline: Pipeline = {
   name: 'podinfo',
   origins: [{ name: 'app', subscriptions: [], creation: 'Automatic' }],
@@ -39,7 +39,7 @@ const pipeline: Pipeline = {
   ],
 };
 
-/** Everybody may read; Ben may do nothing else. */
+/** Everyone may read, and Ben may only read. */
 const benOnlyReads: Policy = (permission, user) =>
   user !== BEN ||
   isPermission(permission, pipelineReadPermission) ||
@@ -80,7 +80,7 @@ async function withRun(databases: TestDatabases) {
         message,
       })),
     );
-  /** Somebody has looked into a log, and found what there was then. */
+  /** Resolves after the next read of a log. */
   const looked = () =>
     new Promise<void>(resolve => {
       const listLog = store.listLog.bind(store);
@@ -105,8 +105,8 @@ async function withRun(databases: TestDatabases) {
   };
 }
 
-describeSqlite('runs by API', databases => {
-  it('are listed newest first, page by page, of a stage or a freight', async () => {
+describeSqlite('run routes', databases => {
+  it('list runs newest first, in pages, by stage or freight', async () => {
     const { enter, get, id, freight, runId } = await withRun(databases);
     const newer = await enter('2.0.0');
 
@@ -130,7 +130,7 @@ describeSqlite('runs by API', databases => {
     expect((await get(`/pipelines/${id}/runs?freight=none`)).status).toBe(404);
   });
 
-  it('are told with their tasks, and with what the caller may do about them now', async () => {
+  it("return a run with its tasks and the caller's available actions", async () => {
     const { get, id, runId, task, state, finishTask } = await withRun(
       databases,
     );
@@ -149,7 +149,7 @@ describeSqlite('runs by API', databases => {
     const bens = await get(`/runs/${runId}`, BEN);
     expect(bens.body.permissions).toEqual({ rerun: [], abort: false });
 
-    await finishTask(smoke.id, 'Failed', 'It smokes.');
+    await finishTask(smoke.id, 'Failed', 'Smoke test failed.');
     expect((await get(`/runs/${runId}`)).body.permissions).toEqual({
       rerun: ['verification'],
       abort: false,
@@ -161,13 +161,13 @@ describeSqlite('runs by API', databases => {
     expect((await get(`/tasks/${smoke.id}`)).body).toMatchObject({
       id: smoke.id,
       state: 'Failed',
-      message: 'It smokes.',
+      message: 'Smoke test failed.',
       pipeline: { id },
       steps: [{ id: 'notice', uses: 'compose-output' }],
     });
   });
 
-  it('are part of the promotion that brought the freight, and of the board', async () => {
+  it('include the run in its promotion and in the board', async () => {
     const { get, id, promotionId, runId, task } = await withRun(databases);
     const smoke = await task();
 
@@ -184,7 +184,7 @@ describeSqlite('runs by API', databases => {
     expect(board.body.stages[1].tasks).toEqual([]);
   });
 
-  it('are run again by who may promote into the stage, which is audited', async () => {
+  it('require the promote permission for a rerun, and audit it', async () => {
     const { post, runId, task, state, finishTask } = await withRun(databases);
     state.policy = benOnlyReads;
     await finishTask((await task()).id, 'Failed');
@@ -214,7 +214,7 @@ describeSqlite('runs by API', databases => {
     ).toBe(400);
   });
 
-  it('are aborted by who may abort promotions into the stage, which is audited', async () => {
+  it('require the abort permission for an abort, and audit it', async () => {
     const { post, runId, task, state } = await withRun(databases);
     state.policy = (permission, user) =>
       isPermission(permission, promotionAbortPermission) && user === BEN
@@ -239,7 +239,7 @@ describeSqlite('runs by API', databases => {
     ]);
   });
 
-  it('of a stage that the document has no more go by what the stage was', async () => {
+  it('use the recorded stage if the document no longer has it', async () => {
     const { get, post, runId, id, store, state, knex } = await withRun(
       databases,
     );
@@ -275,8 +275,8 @@ describeSqlite('runs by API', databases => {
   });
 });
 
-describeSqlite('logs by API', databases => {
-  it('are told page by page, and go on where they were left', async () => {
+describeSqlite('log routes', databases => {
+  it('return pages and resume from a cursor', async () => {
     const { get, promotionId, task, write, finishTask } = await withRun(
       databases,
     );
@@ -318,7 +318,7 @@ describeSqlite('logs by API', databases => {
     ).toEqual([]);
   });
 
-  it('can be waited for: until a line comes', async () => {
+  it('long-poll until a line is written', async () => {
     const { call, task, write, looked } = await withRun(databases);
     const work: WorkRef = { kind: 'task', id: (await task()).id };
     const found = looked();
@@ -332,7 +332,7 @@ describeSqlite('logs by API', databases => {
     expect(await waiting).toEqual(['At last.']);
   });
 
-  it('can be waited for: until the work has ended', async () => {
+  it('long-poll until the work ends', async () => {
     const { call, task, finishTask, looked } = await withRun(databases);
     const { id } = await task();
     const found = looked();
@@ -346,7 +346,7 @@ describeSqlite('logs by API', databases => {
     expect(await waiting).toEqual({ items: [], ended: true });
   });
 
-  it('are waited for as long as asked, and no longer than twenty seconds', async () => {
+  it('wait for the requested time, at most 20 seconds', async () => {
     const { get, task } = await withRun(databases);
     const path = `/tasks/${(await task()).id}/log`;
 
@@ -357,7 +357,7 @@ describeSqlite('logs by API', databases => {
     expect((await get(`${path}?wait=21`)).status).toBe(400);
   });
 
-  it('of what there is not, or may not be seen, are not found', async () => {
+  it('return the same 404 for hidden and unknown resources', async () => {
     const { get, promotionId, task, state, runId } = await withRun(databases);
     const { id } = await task();
     state.policy = permission =>
@@ -376,8 +376,8 @@ describeSqlite('logs by API', databases => {
   });
 });
 
-describeSqlite('health by API', databases => {
-  it('tells anybody how much waits, and for how long, and nothing else', async () => {
+describeSqlite('health route', databases => {
+  it('reports queue sizes and ages without authentication', async () => {
     const { call } = await withRun(databases);
 
     const { status, body } = await call('get', '/health', null);

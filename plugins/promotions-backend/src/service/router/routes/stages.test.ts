@@ -3,7 +3,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 import { expectAnswer } from '../__testUtils__/expectAnswer';
 
-describeEachDatabase('one stage, over the REST API', databases => {
+describeEachDatabase('stage routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create());
     const at = (path: string) => `/pipelines/${api.id}/stages/${path}`;
@@ -15,11 +15,11 @@ describeEachDatabase('one stage, over the REST API', databases => {
     };
   }
 
-  it('is held, and let go', async () => {
+  it('set and lift a hold', async () => {
     const { call, at } = await setUp();
 
     const held = await call('put', at('dev/holds/app')).send({
-      reason: 'We look at it.',
+      reason: 'Investigating.',
     });
 
     expectAnswer(held, operations.setHold, 200);
@@ -27,15 +27,15 @@ describeEachDatabase('one stage, over the REST API', databases => {
       stage: 'dev',
       origin: 'app',
       by: ADA,
-      reason: 'We look at it.',
+      reason: 'Investigating.',
     });
-    // A hold needs no reason, and so no body.
+    // The reason is optional, so the body is too.
     expect((await call('put', at('dev/holds/app'))).status).toBe(200);
     expect((await call('delete', at('dev/holds/app'))).status).toBe(204);
     expect((await call('delete', at('dev/holds/app'))).status).toBe(404);
   });
 
-  it('is not held for what it does not take, nor where there is none', async () => {
+  it('reject a hold for an unknown origin or stage, or with an invalid body', async () => {
     const { call, at } = await setUp();
 
     expect((await call('put', at('dev/holds/other'))).status).toBe(400);
@@ -46,7 +46,7 @@ describeEachDatabase('one stage, over the REST API', databases => {
     ).toBe(400);
   });
 
-  it('has conditions reported, and tells what they were', async () => {
+  it('accept condition reports and list their transitions', async () => {
     const { call, at, report, pass } = await setUp();
 
     const first = await report({ status: 'True', message: 'All is well.' });
@@ -75,7 +75,7 @@ describeEachDatabase('one stage, over the REST API', databases => {
     ).toBe(404);
   });
 
-  it('tells of the conditions of each origin too, which nobody else reports', async () => {
+  it('list transitions of per-origin conditions, which cannot be reported', async () => {
     const { call, at, report } = await setUp();
 
     const path = at('dev/conditions/RolledBack:app/transitions');
@@ -88,25 +88,21 @@ describeEachDatabase('one stage, over the REST API', databases => {
 
   it.each<[string, object, string]>([
     ['without a status', {}, 'body.status'],
-    ['with a status of two lines', { status: 'a\nb' }, 'body.status'],
+    ['with a multi-line status', { status: 'a\nb' }, 'body.status'],
     ['with a status of 100 kB', { status: 'a'.repeat(100_000) }, 'body.status'],
     [
       'with a message of 100 kB',
       { message: 'a'.repeat(100_000) },
       'body.message',
     ],
-    [
-      'with a page of its own for a link',
-      { url: 'data:text/html,hello' },
-      'body.url',
-    ],
-    ['that is over at once', { ttl: '0s' }, 'body.ttl'],
-    ['that lives for no time that anybody knows', { ttl: 'soon' }, 'body.ttl'],
-    ['that lives for 100 kB', { ttl: `${'1'.repeat(100_000)}h` }, 'body.ttl'],
-    ['with a number for a time to live', { ttl: 10 }, 'body.ttl'],
-    ['of a target that there is not', { target: 'moon' }, 'target'],
-    ['about freight that there is not', { freight: 'gone' }, 'freight'],
-  ])('has no condition reported %s', async (_what, body, field) => {
+    ['with a data URL', { url: 'data:text/html,hello' }, 'body.url'],
+    ['with a zero TTL', { ttl: '0s' }, 'body.ttl'],
+    ['with an invalid TTL', { ttl: 'soon' }, 'body.ttl'],
+    ['with a TTL of 100 kB', { ttl: `${'1'.repeat(100_000)}h` }, 'body.ttl'],
+    ['with a numeric TTL', { ttl: 10 }, 'body.ttl'],
+    ['for an unknown target', { target: 'moon' }, 'target'],
+    ['for unknown freight', { freight: 'gone' }, 'freight'],
+  ])('reject a condition %s', async (_what, body, field) => {
     const { report, store, id } = await setUp();
     const before = await store.readSnapshot(id);
 
@@ -126,7 +122,7 @@ describeEachDatabase('one stage, over the REST API', databases => {
     );
   });
 
-  it('has conditions that only promotions report', async () => {
+  it('reject reserved and invalid condition types', async () => {
     const { report } = await setUp();
 
     for (const type of [

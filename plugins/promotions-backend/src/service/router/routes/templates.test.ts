@@ -6,7 +6,7 @@ import {
   user,
 } from '../../../catalog/templates/__testUtils__/service';
 
-describeEachDatabase('the calls about templates', databases => {
+describeEachDatabase('template routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       pipeline: null,
@@ -34,7 +34,7 @@ describeEachDatabase('the calls about templates', databases => {
     };
   }
 
-  it('refuse to change a version, and what cannot be rolled out', async () => {
+  it('reject changes to a published version, and invalid rollouts', async () => {
     const { publish, rollOut } = await setUp();
 
     expect((await publish(service(1))).status).toBe(200);
@@ -48,7 +48,7 @@ describeEachDatabase('the calls about templates', databases => {
     await rollOut({ version: 1, assign: null }).expect(400);
   });
 
-  it('tell who would change and how, and who would break, and change nothing', async () => {
+  it('preview changed and broken components without changing anything', async () => {
     const { preview, pipelines, rollOut, wave } = await setUp();
     const before = await pipelines();
 
@@ -77,7 +77,7 @@ describeEachDatabase('the calls about templates', databases => {
     });
   });
 
-  it('show the progress, leave who breaks on the last good version, and lead back', async () => {
+  it('report progress, keep broken components on their last good version, and roll back', async () => {
     const { api, rollOut, summary, wave, pipelines } = await setUp();
     const [, tiny] = await pipelines();
     const good = await api.store.getPipelineDocument(tiny.id);
@@ -108,7 +108,7 @@ describeEachDatabase('the calls about templates', databases => {
     });
   });
 
-  it('put a stage into the environment that owns what was filled in', async () => {
+  it('assign a stage to the environment that owns its substituted target', async () => {
     const { api, pipelines } = await setUp();
     await api
       .call('post', '/environments')
@@ -127,7 +127,7 @@ describeEachDatabase('the calls about templates', databases => {
     ]);
   });
 
-  it('stay closed under a permission policy that does not know templates', async () => {
+  it('deny access under a permission policy that predates templates', async () => {
     const { api, publish, rollOut } = await setUp();
     api.state.policy = ({ name }) =>
       name === 'promotions.policy.manage' ? DENY : ALLOW;
@@ -141,7 +141,7 @@ describeEachDatabase('the calls about templates', databases => {
     expect(answers.map(({ status }) => status)).toEqual([403, 403, 403]);
   });
 
-  it('tell nothing of hidden components and stages', async () => {
+  it('do not reveal hidden components and stages', async () => {
     const { api, summary, preview } = await setUp();
     api.state.hidden.set(ADA, 'component:default/tiny');
     api.state.policy = ({ name }) =>

@@ -31,7 +31,7 @@ const inStages = (...names: string[]) =>
 const ownedBy = (...claims: string[]) =>
   where(RESOURCE_TYPE_PROMOTIONS_PIPELINE, 'IS_ENTITY_OWNER', { claims });
 
-/** Everybody may read; the rest is as told. */
+/** Everyone may read. `rest` decides all other permissions. */
 const readersMay =
   (rest: Policy): Policy =>
   (permission, user) =>
@@ -40,12 +40,12 @@ const readersMay =
       ? ALLOW
       : rest(permission, user);
 
-describeSqlite('who may do what', databases => {
+describeSqlite('authorization', databases => {
   async function setUp(options?: Parameters<typeof createTestApi>[1]) {
     return createTestApi(await databases.create(), options);
   }
 
-  it('tells nobody anything who is not signed in', async () => {
+  it('returns 401 without credentials', async () => {
     const { call, id } = await setUp();
 
     const response = await call('get', `/pipelines/${id}`, null);
@@ -53,7 +53,7 @@ describeSqlite('who may do what', databases => {
     expect(response.status).toBe(401);
   });
 
-  it('takes no cookie and no bad token for a user', async () => {
+  it('rejects cookies and invalid tokens', async () => {
     const { app, id } = await setUp();
     const get = () => request(app).get(`/pipelines/${id}/board`);
 
@@ -69,7 +69,7 @@ describeSqlite('who may do what', databases => {
     expect([cookie.status, invalid.status]).toEqual([401, 401]);
   });
 
-  it('does not tell a pipeline that may not be read from one that there is not', async () => {
+  it('returns the same 404 for hidden and unknown pipelines', async () => {
     const { call, id, state, freight } = await setUp();
     const made = await freight('1.0.0');
     const promotion = await call('post', `/pipelines/${id}/promotions`).send({
@@ -92,7 +92,7 @@ describeSqlite('who may do what', databases => {
     }
   });
 
-  it('refuses with 403 what may be seen but not done, and does not do it', async () => {
+  it('returns 403 and changes nothing if the caller may only read', async () => {
     const { call, id, state, freight, store } = await setUp();
     const made = await freight('1.0.0');
     state.policy = readersMay(() => DENY);
@@ -117,7 +117,7 @@ describeSqlite('who may do what', databases => {
     ).toEqual([]);
   });
 
-  it('lets somebody promote to some stages only', async () => {
+  it('can limit promotions to some stages', async () => {
     const { call, id, state, freight } = await setUp();
     const made = await freight('1.0.0');
     state.policy = readersMay(() => inStages('dev', 'stag*'));
@@ -134,7 +134,7 @@ describeSqlite('who may do what', databases => {
     expect(await promote('prod')).toBe(403);
   });
 
-  it('goes by labels and owners as well, together and not', async () => {
+  it('combines label and owner conditions', async () => {
     const { call, id, state, freight } = await setUp();
     const made = await freight('1.0.0');
     const rule = (name: string, params: Record<string, string | string[]>) => ({
@@ -175,7 +175,7 @@ describeSqlite('who may do what', databases => {
     expect(await promote('dev', BEN)).toBe(403);
   });
 
-  it('wants the permission in every stage from who rejects for the whole pipeline', async () => {
+  it('requires the permission in every stage for a pipeline-wide rejection', async () => {
     const { call, id, state, freight } = await setUp();
     const made = await freight('1.0.0');
     const reject = async (stage?: string) =>
@@ -199,7 +199,7 @@ describeSqlite('who may do what', databases => {
     expect(await reject()).toBe(204);
   });
 
-  it('shows on the board what the caller may do, for one question', async () => {
+  it("returns the board's permissions with one permission request", async () => {
     const { call, id, state } = await setUp();
     state.questions.length = 0;
     state.policy = permission => {
@@ -260,7 +260,7 @@ describeSqlite('who may do what', databases => {
       return api;
     }
 
-    it('have what the caller may read, page by page, without gaps or doubles', async () => {
+    it('paginate readable pipelines without gaps or duplicates', async () => {
       const { call, state } = await setUpMany();
       state.policy = () => ownedBy('group:default/ours');
       const seen: string[] = [];
@@ -279,7 +279,7 @@ describeSqlite('who may do what', databases => {
       expect([...seen].sort()).toEqual(['a', 'd', 'g']);
     });
 
-    it('tell nothing of what the caller may not read, in their cursors neither', async () => {
+    it('do not reveal hidden pipelines, even in cursors', async () => {
       const many = Array.from({ length: 15 }, (_, index) =>
         component(`secret-${10 + index}`),
       );
@@ -294,7 +294,7 @@ describeSqlite('who may do what', databases => {
       expect(page.body).toEqual({ items: [] });
     });
 
-    it('look in the store for what the caller may see, not for everything', async () => {
+    it('query the store only for readable entities', async () => {
       const { call, state, store } = await setUpMany();
       const listed = jest.spyOn(store, 'listPipelines');
       const rule = (name: string, claims: string[]) => ({
@@ -321,7 +321,7 @@ describeSqlite('who may do what', databases => {
         [{ anyOf: [theirs, ours] }, [['a', 'd', 'g'], refs]],
         [{ allOf: [ours, { not: theirs }] }, [['a', 'd', 'g'], refs]],
         [{ allOf: [ours, theirs] }, [[], expect.anything()]],
-        // What is not there has to be looked for everywhere.
+        // A negation cannot narrow the query.
         [{ not: ours }, [['b', 'c', 'e', 'f'], undefined]],
       ] as const) {
         state.policy = () => decided(conditions);
@@ -331,7 +331,7 @@ describeSqlite('who may do what', databases => {
       expect(await list()).toEqual([[], []]);
     });
 
-    it('ask the permission backend once for a request', async () => {
+    it('call the permission backend once per request', async () => {
       const { call, state } = await setUpMany();
       state.policy = () => ownedBy('group:default/nobody');
       state.questions.length = 0;

@@ -9,7 +9,7 @@ import { describeSqlite } from '@promotions/testkit/databases';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { ADA, createTestApi, declared, DENY } from '@promotions/testkit/api';
 
-describeSqlite('the client and the REST API', databases => {
+describeSqlite('PromotionsClient against the REST API', databases => {
   let server: Server | undefined;
 
   afterEach(() => {
@@ -27,7 +27,7 @@ describeSqlite('the client and the REST API', databases => {
     return { ...api, client };
   }
 
-  it('understand each other in every call', async () => {
+  it('supports pipelines, freight, promotions, gates and rules', async () => {
     const { client, id, state } = await setUp();
 
     const pipelines = await client.listPipelines({
@@ -111,7 +111,7 @@ describeSqlite('the client and the REST API', databases => {
     ]);
     const frozen = {
       name: 'holidays',
-      reason: 'Nobody is there.',
+      reason: 'Holiday break.',
       windows: [{ from: '2027-01-01T00:00:00Z' }],
     };
     const freeze = await client.createFreeze(frozen);
@@ -147,7 +147,7 @@ describeSqlite('the client and the REST API', databases => {
     const [override] = await client.overrideGates(id, {
       ...wanted,
       gates: [gate],
-      reason: 'It burns.',
+      reason: 'Urgent fix.',
       expiresAt: new Date(state.now.getTime() + 60_000).toISOString(),
     });
     await client.revokeOverride(id, override.id);
@@ -164,7 +164,7 @@ describeSqlite('the client and the REST API', databases => {
     expect((await client.getBoard(id)).freightTotal).toBe(2);
   });
 
-  it('understand each other about runs and tasks', async () => {
+  it('supports runs and tasks', async () => {
     const [step] = declared('any', []).promotion.steps;
     const verified = declared('dev', [], [], {
       targets: [],
@@ -202,7 +202,7 @@ describeSqlite('the client and the REST API', databases => {
     expect((await client.getTaskLog(task.id)).ended).toBe(true);
   });
 
-  it('tell refusals by their status', async () => {
+  it('throws errors with their status code', async () => {
     const { client, id, state } = await setUp();
     state.policy = () => DENY;
 

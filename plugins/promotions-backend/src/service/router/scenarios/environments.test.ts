@@ -1,8 +1,8 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 
-describeEachDatabase('environments by API', databases => {
-  it('are made, changed and deleted, and stages belong to them at once', async () => {
+describeEachDatabase('environment routes', databases => {
+  it('create, update and delete environments, and assign stages immediately', async () => {
     const { call, id, state } = await createTestApi(await databases.create());
     const environmentOf = async () => {
       const { body } = await call('get', `/pipelines/${id}/board`, ADA);
@@ -53,7 +53,7 @@ describeEachDatabase('environments by API', databases => {
     expect(await environmentOf()).toMatchObject({ name: 'dev' });
   });
 
-  it('say what is wrong with them', async () => {
+  it('report validation errors', async () => {
     const { call } = await createTestApi(await databases.create());
     const { status, body } = await call('post', '/environments', ADA).send({
       name: 'production',

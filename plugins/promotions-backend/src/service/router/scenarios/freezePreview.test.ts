@@ -16,7 +16,7 @@ const others = (length: number) =>
     (_, n) => `component:default/${`${n}`.padStart(63, 'x')}`,
   );
 
-describeEachDatabase('a freeze of what was chosen', databases => {
+describeEachDatabase('a freeze with a selection', databases => {
   const setUp = async () => calendarWorld(await databases.create());
 
   it.each<[string, object, string[]]>([
@@ -54,7 +54,7 @@ describeEachDatabase('a freeze of what was chosen', databases => {
       { selection: { entityRefs: [...others(1999), 'component:shop'] } },
       ['shop dev', 'shop prod'],
     ],
-  ])('holds and wakes what its preview shows: %s', async (_, scope, hit) => {
+  ])('freezes and wakes what its preview shows: %s', async (_, scope, hit) => {
     const { api, ids, freeze } = await setUp();
     await api
       .call('post', '/environments')
@@ -82,13 +82,13 @@ describeEachDatabase('a freeze of what was chosen', databases => {
           .filter(stage => stage.freezes.length > 0)
           .map(stage => `${name} ${stage.name}`),
       );
-      // It names components that the reader may not know of.
+      // The selection may name components that are hidden from the reader.
       expect(text).not.toContain('entityRefs');
     }
     expect(frozen).toEqual(hit);
   });
 
-  it('previews what is hidden like what does not exist', async () => {
+  it('previews hidden entities like unknown ones', async () => {
     const { api } = await setUp();
     const entityRefs = ['cart', 'pay', 'none'].map(
       name => `component:default/${name}`,
@@ -104,7 +104,7 @@ describeEachDatabase('a freeze of what was chosen', databases => {
     });
   });
 
-  it('says what is wrong with a selection', async () => {
+  it('rejects an invalid selection', async () => {
     const { api } = await setUp();
     for (const [selection, message] of [
       [{ entityRefs: [] }, 'must not be empty'],

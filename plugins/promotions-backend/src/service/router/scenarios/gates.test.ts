@@ -11,7 +11,7 @@ import { expectAnswer } from '../__testUtils__/expectAnswer';
 
 const HOUR = 3_600_000;
 
-describeEachDatabase('gates, over the REST API', databases => {
+describeEachDatabase('gate API', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       pipeline: {
@@ -49,7 +49,7 @@ describeEachDatabase('gates, over the REST API', databases => {
           stage: 'dev',
           freight: made.id,
           gates: ['release'],
-          reason: 'It burns.',
+          reason: 'Urgent fix.',
           expiresAt: new Date(api.state.now.getTime() + HOUR).toISOString(),
           ...body,
         }),
@@ -60,7 +60,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     };
   }
 
-  it('keeps a request pending until people have approved it, and starts it then', async () => {
+  it('keeps a request pending until it is approved, then starts it', async () => {
     const { call, at, made, approve } = await setUp();
     const wanted = { stage: 'dev', freight: made.id };
 
@@ -91,7 +91,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     expectAnswer(first, operations.approve, 200);
     expect(first.body).toMatchObject({ verdict: 'Waiting' });
     expect((await call('get', '/inbox', BEN)).body.items).toEqual([]);
-    // One's own request is not one's own to approve.
+    // Requesters cannot approve their own request.
     expect((await approve(ADA)).status).toBe(403);
     const second = await approve('user:default/rita');
     expect(second.body).toMatchObject({ verdict: 'Eligible' });
@@ -99,7 +99,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     expect(body).toMatchObject({ phase: 'Running' });
   });
 
-  it('counts who approves twice once, and takes what they said back', async () => {
+  it('counts a repeated approval once and withdraws it', async () => {
     const { call, at, made, approve, kinds } = await setUp();
 
     await approve(BEN);
@@ -121,17 +121,17 @@ describeEachDatabase('gates, over the REST API', databases => {
   });
 
   it.each<[string, object, number]>([
-    ['a gate that there is not', { gate: 'other' }, 400],
-    ['a gate that asks nobody', { gate: 'alone' }, 400],
-    ['freight that there is not', { freight: 'gone' }, 400],
-    ['freight that the stage takes no more', { stage: 'prod' }, 400],
-    ['a stage that there is not', { stage: 'moon' }, 400],
-    ['neither yes nor no', { decision: 'maybe' }, 400],
+    ['an unknown gate', { gate: 'other' }, 400],
+    ['a gate that is not an approval gate', { gate: 'alone' }, 400],
+    ['unknown freight', { freight: 'gone' }, 400],
+    ['freight that the stage no longer accepts', { stage: 'prod' }, 400],
+    ['an unknown stage', { stage: 'moon' }, 400],
+    ['an invalid decision', { decision: 'maybe' }, 400],
     ['an alias of 100 kB', { freight: 'a'.repeat(100_000) }, 400],
     ['a gate of 100 kB', { gate: 'a'.repeat(100_000) }, 400],
     ['a comment of 100 kB', { comment: 'a'.repeat(100_000) }, 400],
-    ['a field that it does not know', { by: ADA }, 400],
-  ])('refuses an approval of %s', async (_what, body, status) => {
+    ['an unknown field', { by: ADA }, 400],
+  ])('rejects an approval with %s', async (_what, body, status) => {
     const { approve, kinds } = await setUp();
     const before = await kinds();
 
@@ -145,7 +145,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     expect(await kinds()).toEqual(before);
   });
 
-  it('passes over gates for a while, and takes that back', async () => {
+  it('overrides gates temporarily and revokes the override', async () => {
     const { call, at, override, made } = await setUp();
     const decision = async () =>
       (await call('get', at(`/decisions?stage=dev&freight=${made.id}`))).body
@@ -154,7 +154,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     const made1 = await override();
     expectAnswer(made1, operations.overrideGates, 201);
     expect(await decision()).toMatchObject({ verdict: 'Eligible' });
-    // The same again is the one that there is.
+    // Repeating the request returns the existing override.
     expect((await override()).body).toEqual(made1.body);
 
     const path = at(`/overrides/${made1.body[0].id}`);
@@ -164,22 +164,26 @@ describeEachDatabase('gates, over the REST API', databases => {
   });
 
   it.each<[string, object, string]>([
-    ['of nothing', { gates: [] }, 'body.gates'],
-    ['of a gate that there is not', { gates: ['other'] }, 'gates[0]'],
+    ['without gates', { gates: [] }, 'body.gates'],
+    ['of an unknown gate', { gates: ['other'] }, 'gates[0]'],
     ['of the upstream', { gates: ['release', 'upstream'] }, 'gates[1]'],
     ['of a rejection', { gates: ['rejected'] }, 'gates[0]'],
     ['without a reason', { reason: '  ' }, 'body.reason'],
-    ['that is over', { expiresAt: '2020-01-01T00:00:00Z' }, 'expiresAt'],
-    ['for ever', { expiresAt: '9999-12-31T00:00:00Z' }, 'expiresAt'],
-    ['until some day', { expiresAt: 'some day' }, 'body.expiresAt'],
     [
-      'until a very exact instant',
+      'that has already expired',
+      { expiresAt: '2020-01-01T00:00:00Z' },
+      'expiresAt',
+    ],
+    ['that lasts too long', { expiresAt: '9999-12-31T00:00:00Z' }, 'expiresAt'],
+    ['with an invalid expiry', { expiresAt: 'some day' }, 'body.expiresAt'],
+    [
+      'with an oversized expiry',
       { expiresAt: `2026-12-01T12:00:00.${'0'.repeat(100_000)}Z` },
       'body.expiresAt',
     ],
-    ['of far too much', { gates: Array(51).fill('release') }, 'body.gates'],
+    ['of too many gates', { gates: Array(51).fill('release') }, 'body.gates'],
   ])(
-    'refuses an override %s, and names the field',
+    'rejects an override %s, and names the field',
     async (_what, body, field) => {
       const { override, kinds } = await setUp();
       const before = await kinds();
@@ -195,7 +199,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     },
   );
 
-  it('takes a clearing back', async () => {
+  it('withdraws a clearing', async () => {
     const { call, at, made } = await setUp();
     const wanted = { stage: 'dev', freight: made.id };
     await call('post', at('/clearings')).send(wanted);
@@ -205,7 +209,7 @@ describeEachDatabase('gates, over the REST API', databases => {
     expect((await call('delete', path)).status).toBe(404);
   });
 
-  it('audits approvals and overrides with what is worth finding again', async () => {
+  it('audits the details of approvals and overrides', async () => {
     const { approve, override, state, made, id } = await setUp();
 
     await approve(BEN, { decision: 'reject', comment: 'No.' });
@@ -232,7 +236,7 @@ describeEachDatabase('gates, over the REST API', databases => {
           stage: 'dev',
           freight: made.id,
           gates: ['release'],
-          reason: 'It burns.',
+          reason: 'Urgent fix.',
           expiresAt: '2026-12-01T13:00:00.000Z',
         },
       },

@@ -10,7 +10,7 @@ import {
   VISIBLE,
 } from '../__testUtils__/hiddenWorld';
 
-/** One call of an operation. */
+/** A request for an operation. */
 interface Asked {
   params?: Record<string, string>;
   query?: Record<string, string>;
@@ -19,12 +19,12 @@ interface Asked {
 
 type OperationId = keyof typeof operations;
 
-/** Operations that are no list of anything, or whose caller is no user. */
+/** Operations that users do not call. */
 const UNASKED: OperationId[] = ['receiveDeploymentEvent'];
 
 /**
- * Calls of every operation, with what Ben may name. An operation that has none
- * fails the test: whoever adds one says here how it is asked.
+ * Requests for every operation, using only names that Ben may know. A new
+ * operation must be added here, or the test fails.
  */
 function askedOf({
   id,
@@ -268,7 +268,7 @@ function addressOf(path: string, { params = {}, query = {} }: Asked): string {
   return `${address}?${new URLSearchParams(query)}`;
 }
 
-/** The answer, and where it has a cursor all that come after it. */
+/** Sends a request and returns the responses of all pages. */
 async function ask(
   { api }: HiddenWorld,
   { method, path }: Operation,
@@ -289,7 +289,7 @@ async function ask(
   }
 }
 
-/** As text, with what stands in cursors. */
+/** Returns the response text together with its decoded cursors. */
 function told({ text, body }: { text: string; body: any }): string {
   const cursors = [body?.nextCursor, body?.nextFreightCursor].filter(Boolean);
   return [
@@ -298,317 +298,340 @@ function told({ text, body }: { text: string; body: any }): string {
   ].join('\n');
 }
 
-describeSqlite('who may see some entities and some stages', databases => {
-  const setUp = async () => hiddenWorld(await databases.create());
+describeSqlite(
+  'a user who may see only some entities and stages',
+  databases => {
+    const setUp = async () => hiddenWorld(await databases.create());
 
-  it('learns nothing of the others by any call', async () => {
-    const world = await setUp();
-    const leaks: string[] = [];
-    const answered = new Set<string>();
+    it('learns nothing about the others from any operation', async () => {
+      const world = await setUp();
+      const leaks: string[] = [];
+      const answered = new Set<string>();
 
-    for (const [id, calls] of Object.entries(askedOf(world))) {
-      const operation: Operation = operations[id as OperationId];
-      for (const asked of calls) {
-        for (const answer of await ask(world, operation, asked, BEN)) {
-          if (answer.status < 300) {
-            answered.add(id);
+      for (const [id, calls] of Object.entries(askedOf(world))) {
+        const operation: Operation = operations[id as OperationId];
+        for (const asked of calls) {
+          for (const answer of await ask(world, operation, asked, BEN)) {
+            if (answer.status < 300) {
+              answered.add(id);
+            }
+            const text = told(answer);
+            leaks.push(
+              ...world.secrets
+                .filter(secret => text.includes(secret))
+                .map(
+                  secret =>
+                    `${id} ${JSON.stringify(asked)} leaks ${secret}: ${text
+                      .split(secret)[0]
+                      .slice(-120)}…`,
+                ),
+            );
           }
-          const text = told(answer);
-          leaks.push(
-            ...world.secrets
-              .filter(secret => text.includes(secret))
-              .map(
-                secret =>
-                  `${id} ${JSON.stringify(asked)} tells of ${secret}: ${text
-                    .split(secret)[0]
-                    .slice(-120)}…`,
-              ),
+        }
+      }
+
+      expect(leaks).toEqual([]);
+      // Errors reveal little, so check that most operations succeeded.
+      expect(
+        Object.values<Operation>(operations)
+          .filter(
+            ({ tag, id }) => tag !== 'administration' && !answered.has(id),
+          )
+          .map(({ id }) => id)
+          .sort(),
+      ).toEqual(['confirmPipeline', ...UNASKED, 'revokeOverride']);
+    });
+
+    it('would see all hidden data with full access', async () => {
+      const world = await setUp();
+      const texts: string[] = [];
+      const calls = askedOf(world);
+      const lists: OperationId[] = [
+        'listPipelines',
+        'getBoard',
+        'getDecisions',
+        'listTimeline',
+        'listFreight',
+        'listPromotions',
+        'listRuns',
+        'listArchive',
+        'listInbox',
+      ];
+
+      for (const id of lists) {
+        for (const asked of calls[id]) {
+          texts.push(
+            ...(await ask(world, operations[id], asked, ADA)).map(told),
           );
         }
       }
-    }
-
-    expect(leaks).toEqual([]);
-    // What is refused tells little, so most must have been answered.
-    expect(
-      Object.values<Operation>(operations)
-        .filter(({ tag, id }) => tag !== 'administration' && !answered.has(id))
-        .map(({ id }) => id)
-        .sort(),
-    ).toEqual(['confirmPipeline', ...UNASKED, 'revokeOverride']);
-  });
-
-  it('would learn of all of it if they might see it', async () => {
-    const world = await setUp();
-    const texts: string[] = [];
-    const calls = askedOf(world);
-    const lists: OperationId[] = [
-      'listPipelines',
-      'getBoard',
-      'getDecisions',
-      'listTimeline',
-      'listFreight',
-      'listPromotions',
-      'listRuns',
-      'listArchive',
-      'listInbox',
-    ];
-
-    for (const id of lists) {
-      for (const asked of calls[id]) {
-        texts.push(...(await ask(world, operations[id], asked, ADA)).map(told));
-      }
-    }
-    for (const id of world.hidden.pipelines) {
-      const board = { params: { id } };
-      texts.push(
-        ...(await ask(world, operations.getBoard, board, ADA)).map(told),
-      );
-    }
-
-    const all = texts.join('\n');
-    expect(world.secrets.filter(secret => !all.includes(secret))).toEqual([]);
-  });
-
-  it('is answered about them as about what there is not', async () => {
-    const world = await setUp();
-    const { id, young, hidden } = world;
-    const pairs: Array<[OperationId, (name: string) => Asked, string]> = [];
-    const both = (
-      operation: OperationId,
-      make: (name: string) => Asked,
-      name: string,
-    ) => pairs.push([operation, make, name]);
-    for (const stage of ['vault', 'attic']) {
-      both(
-        'getDecisions',
-        s => ({ params: { id }, query: { stage: s } }),
-        stage,
-      );
-      both(
-        'getChanges',
-        s => ({ params: { id }, query: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'previewPromotion',
-        s => ({ params: { id }, body: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'listTimeline',
-        s => ({ params: { id }, query: { stage: s } }),
-        stage,
-      );
-      both(
-        'listPromotions',
-        s => ({ params: { id }, query: { stage: s } }),
-        stage,
-      );
-      both('listRuns', s => ({ params: { id }, query: { stage: s } }), stage);
-      both(
-        'createPromotion',
-        s => ({ params: { id }, body: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'clearFreight',
-        s => ({ params: { id }, body: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'withdrawClearing',
-        s => ({ params: { id }, query: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'rejectFreight',
-        s => ({
-          params: { id },
-          body: { stage: s, freight: young, reason: 'No.' },
-        }),
-        stage,
-      );
-      both(
-        'liftRejection',
-        s => ({ params: { id }, query: { stage: s, freight: young } }),
-        stage,
-      );
-      both(
-        'approve',
-        s => ({
-          params: { id },
-          body: { stage: s, freight: young, gate: 'keys', decision: 'approve' },
-        }),
-        stage,
-      );
-      both(
-        'withdrawApproval',
-        s => ({
-          params: { id },
-          query: { stage: s, freight: young, gate: 'keys' },
-        }),
-        stage,
-      );
-      both(
-        'overrideGates',
-        s => ({
-          params: { id },
-          body: {
-            stage: s,
-            freight: young,
-            gates: ['keys'],
-            reason: 'Because.',
-            expiresAt: '2026-12-01T13:00:00Z',
-          },
-        }),
-        stage,
-      );
-      both(
-        'setHold',
-        s => ({ params: { id, stage: s, origin: 'app' } }),
-        stage,
-      );
-      both(
-        'liftHold',
-        s => ({ params: { id, stage: s, origin: 'app' } }),
-        stage,
-      );
-      both(
-        'reportCondition',
-        s => ({
-          params: { id, stage: s, type: 'Healthy' },
-          body: { status: 'True' },
-        }),
-        stage,
-      );
-      both(
-        'listConditionTransitions',
-        s => ({ params: { id, stage: s, type: 'Healthy' } }),
-        stage,
-      );
-    }
-    for (const promotion of hidden.promotions) {
-      both('getPromotion', p => ({ params: { promotionId: p } }), promotion);
-      both('abortPromotion', p => ({ params: { promotionId: p } }), promotion);
-      both('getPromotionLog', p => ({ params: { promotionId: p } }), promotion);
-    }
-    for (const run of hidden.runs) {
-      both('getRun', r => ({ params: { runId: r } }), run);
-      both('rerun', r => ({ params: { runId: r }, body: {} }), run);
-      both('abortRun', r => ({ params: { runId: r } }), run);
-    }
-    for (const task of hidden.tasks) {
-      both('getTask', t => ({ params: { taskId: t } }), task);
-      both('getTaskLog', t => ({ params: { taskId: t } }), task);
-    }
-    for (const override of hidden.overrides) {
-      both(
-        'revokeOverride',
-        o => ({ params: { id, overrideId: o } }),
-        override,
-      );
-    }
-    for (const pipeline of hidden.pipelines) {
-      both('getPipeline', p => ({ params: { id: p } }), pipeline);
-      both('getBoard', p => ({ params: { id: p } }), pipeline);
-      both('listFreight', p => ({ params: { id: p } }), pipeline);
-      both('listRuns', p => ({ params: { id: p } }), pipeline);
-      both('listArchive', p => ({ params: { id: p } }), pipeline);
-      both(
-        'createPromotion',
-        p => ({ params: { id: p }, body: { stage: 'prod', freight: young } }),
-        pipeline,
-      );
-    }
-
-    for (const [operation, make, name] of pairs) {
-      const nowhere = 'nowhere';
-      const answers = [];
-      for (const each of [name, nowhere]) {
-        const [{ status, body }] = await ask(
-          world,
-          operations[operation],
-          make(each),
-          BEN,
+      for (const id of world.hidden.pipelines) {
+        const board = { params: { id } };
+        texts.push(
+          ...(await ask(world, operations.getBoard, board, ADA)).map(told),
         );
-        const { request: _request, ...rest } = body;
-        answers.push({
-          operation,
-          status,
-          text: JSON.stringify(rest).replaceAll(each, 'it'),
-        });
       }
-      expect(answers[0]).toEqual(answers[1]);
-    }
-  });
 
-  it('may do, where they see it, what they may do', async () => {
-    const { api, id, young } = await setUp();
+      const all = texts.join('\n');
+      expect(world.secrets.filter(secret => !all.includes(secret))).toEqual([]);
+    });
 
-    const inbox = await api.call('get', '/inbox', BEN);
-    expect(
-      inbox.body.items.map((item: any) => [item.stage, item.gates]),
-    ).toEqual([['sign', ['sign-off']]]);
+    it('gets the same responses for hidden and unknown resources', async () => {
+      const world = await setUp();
+      const { id, young, hidden } = world;
+      const pairs: Array<[OperationId, (name: string) => Asked, string]> = [];
+      const both = (
+        operation: OperationId,
+        make: (name: string) => Asked,
+        name: string,
+      ) => pairs.push([operation, make, name]);
+      for (const stage of ['vault', 'attic']) {
+        both(
+          'getDecisions',
+          s => ({ params: { id }, query: { stage: s } }),
+          stage,
+        );
+        both(
+          'getChanges',
+          s => ({ params: { id }, query: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'previewPromotion',
+          s => ({ params: { id }, body: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'listTimeline',
+          s => ({ params: { id }, query: { stage: s } }),
+          stage,
+        );
+        both(
+          'listPromotions',
+          s => ({ params: { id }, query: { stage: s } }),
+          stage,
+        );
+        both('listRuns', s => ({ params: { id }, query: { stage: s } }), stage);
+        both(
+          'createPromotion',
+          s => ({ params: { id }, body: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'clearFreight',
+          s => ({ params: { id }, body: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'withdrawClearing',
+          s => ({ params: { id }, query: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'rejectFreight',
+          s => ({
+            params: { id },
+            body: { stage: s, freight: young, reason: 'No.' },
+          }),
+          stage,
+        );
+        both(
+          'liftRejection',
+          s => ({ params: { id }, query: { stage: s, freight: young } }),
+          stage,
+        );
+        both(
+          'approve',
+          s => ({
+            params: { id },
+            body: {
+              stage: s,
+              freight: young,
+              gate: 'keys',
+              decision: 'approve',
+            },
+          }),
+          stage,
+        );
+        both(
+          'withdrawApproval',
+          s => ({
+            params: { id },
+            query: { stage: s, freight: young, gate: 'keys' },
+          }),
+          stage,
+        );
+        both(
+          'overrideGates',
+          s => ({
+            params: { id },
+            body: {
+              stage: s,
+              freight: young,
+              gates: ['keys'],
+              reason: 'Because.',
+              expiresAt: '2026-12-01T13:00:00Z',
+            },
+          }),
+          stage,
+        );
+        both(
+          'setHold',
+          s => ({ params: { id, stage: s, origin: 'app' } }),
+          stage,
+        );
+        both(
+          'liftHold',
+          s => ({ params: { id, stage: s, origin: 'app' } }),
+          stage,
+        );
+        both(
+          'reportCondition',
+          s => ({
+            params: { id, stage: s, type: 'Healthy' },
+            body: { status: 'True' },
+          }),
+          stage,
+        );
+        both(
+          'listConditionTransitions',
+          s => ({ params: { id, stage: s, type: 'Healthy' } }),
+          stage,
+        );
+      }
+      for (const promotion of hidden.promotions) {
+        both('getPromotion', p => ({ params: { promotionId: p } }), promotion);
+        both(
+          'abortPromotion',
+          p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+        both(
+          'getPromotionLog',
+          p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+      }
+      for (const run of hidden.runs) {
+        both('getRun', r => ({ params: { runId: r } }), run);
+        both('rerun', r => ({ params: { runId: r }, body: {} }), run);
+        both('abortRun', r => ({ params: { runId: r } }), run);
+      }
+      for (const task of hidden.tasks) {
+        both('getTask', t => ({ params: { taskId: t } }), task);
+        both('getTaskLog', t => ({ params: { taskId: t } }), task);
+      }
+      for (const override of hidden.overrides) {
+        both(
+          'revokeOverride',
+          o => ({ params: { id, overrideId: o } }),
+          override,
+        );
+      }
+      for (const pipeline of hidden.pipelines) {
+        both('getPipeline', p => ({ params: { id: p } }), pipeline);
+        both('getBoard', p => ({ params: { id: p } }), pipeline);
+        both('listFreight', p => ({ params: { id: p } }), pipeline);
+        both('listRuns', p => ({ params: { id: p } }), pipeline);
+        both('listArchive', p => ({ params: { id: p } }), pipeline);
+        both(
+          'createPromotion',
+          p => ({ params: { id: p }, body: { stage: 'prod', freight: young } }),
+          pipeline,
+        );
+      }
 
-    const approved = await api
-      .call('post', `/pipelines/${id}/approvals`, BEN)
-      .send({
-        stage: 'sign',
-        freight: young,
-        gate: 'sign-off',
-        decision: 'approve',
-      });
-    expect([approved.status, approved.body.verdict]).toEqual([200, 'Eligible']);
-    expect((await api.call('get', '/inbox', BEN)).body.items).toEqual([]);
-  });
+      for (const [operation, make, name] of pairs) {
+        const nowhere = 'nowhere';
+        const answers = [];
+        for (const each of [name, nowhere]) {
+          const [{ status, body }] = await ask(
+            world,
+            operations[operation],
+            make(each),
+            BEN,
+          );
+          const { request: _request, ...rest } = body;
+          answers.push({
+            operation,
+            status,
+            text: JSON.stringify(rest).replaceAll(each, 'it'),
+          });
+        }
+        expect(answers[0]).toEqual(answers[1]);
+      }
+    });
 
-  it('is told of what was archived, without what they may not see', async () => {
-    const { api, id } = await setUp();
-    const archive = async (user: string) =>
-      (await api.call('get', `/pipelines/${id}/archive`, user)).body.items;
+    it('can act in visible stages', async () => {
+      const { api, id, young } = await setUp();
 
-    expect(await archive(BEN)).toMatchObject([
-      {
-        id: 'AR1',
-        stage: 'dev',
-        record: {
-          message: 'A promotion was requested.',
-          data: {
-            decision: {
-              requirements: [
-                {
-                  status: 'Unmet',
-                  message: 'Blocked by a stage that you cannot view.',
-                },
-              ],
+      const inbox = await api.call('get', '/inbox', BEN);
+      expect(
+        inbox.body.items.map((item: any) => [item.stage, item.gates]),
+      ).toEqual([['sign', ['sign-off']]]);
+
+      const approved = await api
+        .call('post', `/pipelines/${id}/approvals`, BEN)
+        .send({
+          stage: 'sign',
+          freight: young,
+          gate: 'sign-off',
+          decision: 'approve',
+        });
+      expect([approved.status, approved.body.verdict]).toEqual([
+        200,
+        'Eligible',
+      ]);
+      expect((await api.call('get', '/inbox', BEN)).body.items).toEqual([]);
+    });
+
+    it('sees archived records without hidden data', async () => {
+      const { api, id } = await setUp();
+      const archive = async (user: string) =>
+        (await api.call('get', `/pipelines/${id}/archive`, user)).body.items;
+
+      expect(await archive(BEN)).toMatchObject([
+        {
+          id: 'AR1',
+          stage: 'dev',
+          record: {
+            message: 'A promotion was requested.',
+            data: {
+              decision: {
+                requirements: [
+                  {
+                    status: 'Unmet',
+                    message: 'Blocked by a stage that you cannot view.',
+                  },
+                ],
+              },
             },
           },
         },
-      },
-    ]);
-    expect(await archive(ADA)).toHaveLength(2);
-  });
-
-  it('is told that something is missing which they may not see', async () => {
-    const { api, id, young } = await setUp();
-
-    const { body } = await api.call(
-      'get',
-      `/pipelines/${id}/decisions?stage=late&freight=${young}`,
-      BEN,
-    );
-
-    expect(body.items[0]).toMatchObject({
-      verdict: 'Blocked',
-      requirements: expect.arrayContaining([
-        {
-          id: 'upstream',
-          kind: 'upstream',
-          status: 'Unmet',
-          message: 'Blocked by a stage that you cannot view.',
-        },
-      ]),
+      ]);
+      expect(await archive(ADA)).toHaveLength(2);
     });
-  });
-});
+
+    it('sees that a hidden requirement is unmet', async () => {
+      const { api, id, young } = await setUp();
+
+      const { body } = await api.call(
+        'get',
+        `/pipelines/${id}/decisions?stage=late&freight=${young}`,
+        BEN,
+      );
+
+      expect(body.items[0]).toMatchObject({
+        verdict: 'Blocked',
+        requirements: expect.arrayContaining([
+          {
+            id: 'upstream',
+            kind: 'upstream',
+            status: 'Unmet',
+            message: 'Blocked by a stage that you cannot view.',
+          },
+        ]),
+      });
+    });
+  },
+);

@@ -10,10 +10,10 @@ function lost(code: string): never {
   });
 }
 
-describeSqlite('a connection within Backstage', databases => {
+describeSqlite('a connection to another Backstage service', databases => {
   const setUp = async () => createTestApi(await databases.create());
 
-  it('that was closed while it was idle is nobody’s error', async () => {
+  it('is retried if it was closed while idle', async () => {
     const { call, id, state } = await setUp();
     let asked = 0;
     state.policy = () => {
@@ -29,7 +29,7 @@ describeSqlite('a connection within Backstage', databases => {
   });
 
   it.each(['ECONNRESET', 'ECONNREFUSED'])(
-    'that stays away with %s is told in plain words, without an address',
+    'that keeps failing with %s returns 503 without the address',
     async code => {
       const { call, id, state } = await setUp();
       state.policy = () => lost(code);
@@ -37,7 +37,7 @@ describeSqlite('a connection within Backstage', databases => {
       expect([status, body.error.message]).toEqual([
         503,
         expect.stringMatching(
-          /^Another part of Backstage did not answer\. Try again in a moment\./,
+          /^A Backstage service is unavailable\. Try again shortly\./,
         ),
       ]);
       expect(text).not.toMatch(/localhost|ECONN/);

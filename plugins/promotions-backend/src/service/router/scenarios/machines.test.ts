@@ -16,7 +16,7 @@ import { startBackend } from '@promotions/testkit/backend';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';
 import { Store } from '../../../database/Store';
 
-/** Tokens as the manual has them, with what each may do. */
+/** The tokens from the manual, with their permissions. */
 const MACHINES = {
   build: 'promotions.pipeline.read, promotions.freight.create',
   monitor:
@@ -26,8 +26,8 @@ const MACHINES = {
 
 const tokenOf = (name: string) => `token-of-${name}-0123456789`;
 
-describeSqlite('a machine with a restricted token', databases => {
-  it('does what the token is for, and nothing else', async () => {
+describeSqlite('a service with a restricted token', databases => {
+  it('can only do what the token allows', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
     const entity = component('podinfo', 'group:default/team-a');
@@ -41,7 +41,7 @@ describeSqlite('a machine with a restricted token', databases => {
         authServiceFactory,
         httpAuthServiceFactory,
         permissionsServiceFactory,
-        // As the client of the catalog does, it asks for a token first.
+        // Request a token first, as the real catalog client does.
         createServiceFactory({
           service: catalogServiceRef,
           deps: { auth: coreServices.auth },

@@ -17,7 +17,7 @@ import {
 } from '@promotions/testkit/api';
 
 describeSqlite('an approver who may not promote', databases => {
-  /** One version waits for anybody in prod, and for somebody else in vault. */
+  /** One version waits for any approver in prod, and for Ada in vault. */
   async function setUp(...denied: Permission[]) {
     const entity = component('shop');
     const api = await createTestApi(await databases.create(), {
@@ -69,7 +69,7 @@ describeSqlite('an approver who may not promote', databases => {
     return { ...api, id, waiting, other, preview };
   }
 
-  it('sees the changes to files of what waits for them, until they have decided', async () => {
+  it('can preview freight that awaits their approval, until they decide', async () => {
     const { preview, waiting, engine, id } = await setUp();
     expect(await preview('prod', waiting.id)).toBe(200);
     expect(await preview('prod', waiting.alias)).toBe(200);
@@ -87,19 +87,19 @@ describeSqlite('an approver who may not promote', databases => {
     expect(await preview('prod', waiting.id)).toBe(403);
   });
 
-  it('sees none of other versions, other stages, or where others are asked', async () => {
+  it("cannot preview other versions, other stages or others' approvals", async () => {
     const { preview, waiting, other } = await setUp();
     expect(await preview('prod', other.id)).toBe(403);
     expect(await preview('dev', waiting.id)).toBe(403);
     expect(await preview('vault', waiting.id)).toBe(403);
   });
 
-  it('sees none without the permission to approve', async () => {
+  it('cannot preview without the permission to approve', async () => {
     const { preview, waiting } = await setUp(gateApprovePermission);
     expect(await preview('prod', waiting.id)).toBe(403);
   });
 
-  it('is not told of a hidden stage', async () => {
+  it('cannot detect a hidden stage', async () => {
     const { preview, waiting } = await setUp(stageReadPermission);
     expect(await preview('prod', waiting.id)).toBe(
       await preview('nowhere', waiting.id),

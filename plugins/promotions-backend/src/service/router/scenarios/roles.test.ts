@@ -35,7 +35,7 @@ const RITA = 'user:default/rita';
 const ROOT = 'user:default/root';
 const EVE = 'user:default/eve';
 
-/** Groups of the users, as their tokens have them. */
+/** Ownership claims of each user. */
 const claimsOf: Record<string, string[]> = {
   [ADA]: [ADA, 'group:default/team-a'],
   [BEN]: [BEN, 'group:default/team-b'],
@@ -47,9 +47,9 @@ const claimsOf: Record<string, string[]> = {
 const { isEntityOwner, hasStage, hasStageLabel } = promotionsStageConditions;
 
 /**
- * A policy as an administrator writes one: owners promote up to staging,
- * release managers to what is of high risk; release managers approve there, and
- * owners elsewhere; administrators break glass, freeze, and make policies.
+ * A realistic policy. Owners promote up to staging and approve in low-risk
+ * stages. Release managers promote and approve in high-risk stages.
+ * Administrators override gates and manage freezes and policies.
  */
 const policy: Policy = (permission, user) => {
   const claims = claimsOf[user!];
@@ -98,7 +98,7 @@ const policy: Policy = (permission, user) => {
   return { result: AuthorizeResult.DENY };
 };
 
-describeSqlite('people with different roles', databases => {
+describeSqlite('users with different roles', databases => {
   async function setUp() {
     const gate = asking('release', {
       from: ['owner', RITA],
@@ -154,7 +154,7 @@ describeSqlite('people with different roles', databases => {
             stage,
             freight,
             gates: ['release'],
-            reason: 'It burns.',
+            reason: 'Urgent fix.',
             expiresAt: tomorrow.toISOString(),
           })
         ).status,
@@ -164,7 +164,7 @@ describeSqlite('people with different roles', databases => {
             stage: 'prod',
             freight,
             override: ['release'],
-            reason: 'It burns.',
+            reason: 'Urgent fix.',
           })
         ).status,
       clear: async (user: string, stage: string) =>
@@ -211,23 +211,23 @@ describeSqlite('people with different roles', databases => {
     ]).toEqual([403, 403, 403, 403, 201, 201, 201]);
   });
 
-  it('approve: with the permission, and only where the gate asks them', async () => {
+  it('approve only with the permission and as approvers of the gate', async () => {
     const { approve, promote, state } = await setUp();
 
     // Rita has no permission in staging, Ada none in production.
     expect(await approve(RITA, 'staging')).toBe(403);
     expect(await approve(ADA, 'prod')).toBe(403);
     expect(await approve(RITA, 'prod')).toBe(200);
-    // Nobody approves what they ask for themselves.
+    // Requesters cannot approve their own request.
     expect(await promote(ADA, 'staging')).toBe(201);
     expect(await approve(ADA, 'staging')).toBe(403);
-    // The permission alone is not enough: the gate asks neither of them.
+    // The permission alone is not enough: neither is an approver of the gate.
     state.policy = () => ALLOW;
     expect(await approve(BEN, 'prod')).toBe(403);
     expect(await approve(ROOT, 'prod')).toBe(403);
   });
 
-  it('clear freight and hold stages without signing off a gate', async () => {
+  it('clear freight and hold stages without being able to approve', async () => {
     const { clear, hold, approve } = await setUp();
 
     expect([await clear(ADA, 'prod'), await hold(ADA, 'prod')]).toEqual([
@@ -239,7 +239,7 @@ describeSqlite('people with different roles', databases => {
     ]);
   });
 
-  it('break glass and freeze as administrators only', async () => {
+  it('override gates and create freezes only as administrators', async () => {
     const { override, freeze, call } = await setUp();
 
     for (const user of [ADA, RITA, EVE]) {
@@ -259,7 +259,7 @@ describeSqlite('people with different roles', databases => {
     ]);
   });
 
-  it('promote past a gate only where they may break glass', async () => {
+  it('promote past a gate only with both permissions', async () => {
     const { breakGlass, state } = await setUp();
 
     // Rita may only promote, and Root only override.
@@ -270,7 +270,7 @@ describeSqlite('people with different roles', databases => {
     expect(await breakGlass(RITA)).toBe(201);
   });
 
-  it('are shown on the board what they may do', async () => {
+  it('see their permissions on the board', async () => {
     const { board } = await setUp();
 
     expect(await board(ADA)).toEqual({
@@ -290,7 +290,7 @@ describeSqlite('people with different roles', databases => {
     });
   });
 
-  it('are told in their inbox what they may approve, and nothing else', async () => {
+  it('see only what they may approve in their inbox', async () => {
     const { promote, call } = await setUp();
     await promote(RITA, 'prod');
     await promote(ADA, 'staging');
@@ -299,12 +299,12 @@ describeSqlite('people with different roles', databases => {
         (item: any) => item.stage,
       );
 
-    // Each asked for the one that they could have approved.
+    // Each requested the promotion that they could otherwise approve.
     expect([await inbox(ADA), await inbox(RITA)]).toEqual([[], []]);
     expect([await inbox(BEN), await inbox(ROOT)]).toEqual([[], []]);
   });
 
-  it('find in their inbox what others have asked for', async () => {
+  it('see the requests of others in their inbox', async () => {
     const { promote, approve, call, state } = await setUp();
     state.policy = (permission, user) =>
       isPermission(permission, promotionCreatePermission)

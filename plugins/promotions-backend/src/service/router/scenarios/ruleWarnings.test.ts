@@ -63,7 +63,7 @@ describeEachDatabase('warnings', databases => {
         'Time zone `BST` is ambiguous and is read as `Asia/Dhaka`. Did you mean `Europe/London`?',
       ],
     ],
-  ])('of the freeze %j', async (fields, warnings) => {
+  ])('for the freeze %j', async (fields, warnings) => {
     const { call } = await start();
     const { body } = await call('post', '/freezes')
       .send({
@@ -95,7 +95,7 @@ describeEachDatabase('warnings', databases => {
   it.each([
     ['prod/eu', [expect.stringMatching(/^Overlaps with `production`/)]],
     ['test', undefined],
-  ])('of an environment that owns %s', async (path, warnings) => {
+  ])('for an environment that owns %s', async (path, warnings) => {
     const { call } = await start();
     const { body } = await call('post', '/environments')
       .send({ name: 'mine', owns: { repositories: [{ url, paths: [path] }] } })

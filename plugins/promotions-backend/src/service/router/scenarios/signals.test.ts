@@ -6,8 +6,8 @@ import { readConfig } from '../../config';
 import { createOutboxSender } from '../../../integrations/outbox/createOutboxSender';
 import { hiddenWorld } from '../__testUtils__/hiddenWorld';
 
-describeSqlite('signals of what somebody may not see', databases => {
-  it('say of pipelines no more than that something has changed, each on its own channel', async () => {
+describeSqlite('signals for hidden pipelines', databases => {
+  it('contain only the pipeline ID, on a channel per pipeline', async () => {
     const { api, id, hidden, brokenId } = await hiddenWorld(
       await databases.create(),
     );
@@ -42,7 +42,7 @@ describeSqlite('signals of what somebody may not see', databases => {
         .map(pipelineId => JSON.stringify(signalsChannel(pipelineId)))
         .sort(),
     );
-    // Who watches a channel knows the id already.
+    // A subscriber of the channel already knows the ID.
     for (const { channel, message } of sent) {
       expect(Object.keys(message)).toEqual(['pipelineId']);
       expect(channel).toBe(signalsChannel(String(message.pipelineId)));

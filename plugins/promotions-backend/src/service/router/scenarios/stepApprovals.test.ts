@@ -16,8 +16,11 @@ import {
 } from '@promotions/testkit/api';
 import { where } from '../__testUtils__/hiddenWorld';
 
-describeEachDatabase('what steps ask people', databases => {
-  /** A promotion of Ada's into dev whose step waits, as its worker has left it. */
+describeEachDatabase('a step approval', databases => {
+  /**
+   * Creates promotions by Ada whose step is waiting for approval, with the
+   * lease released.
+   */
   async function setUp(message = 'Is the door closed?') {
     const entity = component('podinfo', 'group:default/team-a');
     const ask = {
@@ -89,7 +92,7 @@ describeEachDatabase('what steps ask people', databases => {
     return { ...api, ids, approve };
   }
 
-  it('is answered by who has the permission, and wakes the step', async () => {
+  it('wakes the step when a user with the permission approves', async () => {
     const { approve, store, ids, state, call } = await setUp();
     const before = await call('get', `/promotions/${ids.dev}`, BEN);
     expect(before.body).toMatchObject({
@@ -107,7 +110,7 @@ describeEachDatabase('what steps ask people', databases => {
     expect(woken).toContainEqual({ kind: 'promotion', id: ids.dev });
   });
 
-  it('wakes the step also where somebody looks at it at that very moment', async () => {
+  it('wakes the step even if a worker holds its lease at that moment', async () => {
     const { approve, store, ids, state } = await setUp();
     const work = { kind: 'promotion', id: ids.dev } as const;
     const lease = await store.claimWork(work, 'looking', state.now, 20_000);
@@ -116,7 +119,7 @@ describeEachDatabase('what steps ask people', databases => {
       wakeAt: new Date(state.now.getTime() + 60_000).toISOString(),
     };
     await approve('dev', BEN);
-    // It had been asked before, and stores what it was told then.
+    // The worker saves the state that it read before the approval.
     await store.saveSteps(work, lease!.fence, [waiting]);
     await store.releaseWork(work, lease!.fence, waiting.wakeAt);
     expect(await store.claimableWork(state.now, 9)).toContainEqual(work);
@@ -124,7 +127,7 @@ describeEachDatabase('what steps ask people', databases => {
     expect(again!.steps[0]).not.toHaveProperty('wakeAt');
   });
 
-  it('is answered neither by who lacks the permission nor by who asked', async () => {
+  it('cannot be given without the permission or by the requester', async () => {
     const { approve, state, call, ids } = await setUp();
     expect((await approve('dev', ADA)).status).toBe(403);
     state.policy = (permission, user) =>
@@ -137,7 +140,7 @@ describeEachDatabase('what steps ask people', databases => {
     expect((await call('get', '/inbox', BEN)).body.items).toEqual([]);
   });
 
-  it('tells nothing of stages that somebody may not see', async () => {
+  it('does not reveal hidden stages', async () => {
     const { approve, state, call, ids, id } = await setUp();
     state.policy = (permission, user) =>
       user === BEN && isPermission(permission, stageReadPermission)

@@ -6,28 +6,33 @@ import { inSituation } from '../__testUtils__/situationWorld';
 
 const ULID = /\b[0-7][0-9A-HJKMNP-TV-Z]{25}\b/g;
 
-/** What comes of asking for a promotion, and of asking to keep it. */
+/**
+ * Expected results of promoting directly, through an action, and as a request.
+ */
 const OUTCOMES = {
   Eligible: { promoted: 201, agent: 201, kept: 200, phase: 'Running' },
   Waiting: { promoted: 409, agent: 409, kept: 201, phase: 'Pending' },
   Blocked: { promoted: 409, agent: 409, kept: 409, phase: undefined },
 };
 
-/** A decision without the ids that each pipeline has of its own. */
+/**
+ * Replaces generated IDs, so that decisions of different pipelines can be
+ * compared.
+ */
 function told(decision: unknown) {
   return JSON.parse(
     JSON.stringify(decision ?? null).replace(ULID, 'id'),
   ) as any;
 }
 
-describeSqlite('the page, the API, policies and agents', databases => {
+describeSqlite('the board, the API, policies and agents', databases => {
   const open = { now: true };
   let server: TestServer;
   beforeAll(async () => {
     server = await TestServer.start(() => ({
       headers: {
         'content-type': 'application/json',
-        // It is kept with the answer, and would differ.
+        // A fixed date, because it is stored with the check result.
         date: 'Tue, 01 Dec 2026 12:00:00 GMT',
       },
       body: JSON.stringify({ open: open.now }),
@@ -35,13 +40,13 @@ describeSqlite('the page, the API, policies and agents', databases => {
   });
   afterAll(() => server.stop());
 
-  it('are asked about enough', () => {
+  it('are tested with enough scenarios', () => {
     expect(situations.length).toBeGreaterThan(30);
     expect(new Set(situations.map(({ verdict }) => verdict)).size).toBe(3);
   });
 
   it.each(situations.map(situation => [situation.name, situation] as const))(
-    'find the same verdict where %s',
+    'reach the same verdict when %s',
     async (_name, situation) => {
       const { api, id, freight, act } = await inSituation(
         await databases.create(),
@@ -97,7 +102,7 @@ describeSqlite('the page, the API, policies and agents', databases => {
         phase: kept.body.promotion?.phase,
       }).toEqual(OUTCOMES[situation.verdict]);
 
-      // A policy, in the same situation.
+      // The same scenario with automatic promotion.
       const other = await inSituation(await databases.create(), situation, {
         automatic: true,
         server,

@@ -9,7 +9,7 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { run, task, write } from '@promotions/testkit/fixtures';
 import { ADA, createTestApi, DENY, TestApi } from '@promotions/testkit/api';
 
-/** As the document has it: the walk is over what is published. */
+/** From the OpenAPI document, so that the test covers the published API. */
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';
 
 interface DescribedOperation {
@@ -36,7 +36,7 @@ async function describedOperations(
   );
 }
 
-/** Requests that are right, for every call. */
+/** Returns a valid request for an operation. */
 function rightRequest(
   operationId: string,
   given: { id: string; freight: string; promotionId: string },
@@ -59,7 +59,7 @@ function rightRequest(
   };
   const freeze = {
     name: 'holidays',
-    reason: 'Nobody is there.',
+    reason: 'Holiday break.',
     windows: [{ schedule: '0 9 * * 1-5', duration: '8h' }],
   };
   const policy = {
@@ -130,9 +130,9 @@ function addressOf(path: string, params: Record<string, string>): string {
   return path.replace(/\{(\w+)\}/g, (_, name) => params[name]);
 }
 
-/** Everything that is in the database. */
+/** Returns all rows of the database. */
 async function contents({ knex, fleet }: TestApi): Promise<string[]> {
-  // Any reader may bring what is derived up to date.
+  // Catch up first, because any read may update derived tables.
   await fleet.projector.catchUp();
   const tables: Array<{ name: string }> =
     knex.client.config.client === 'pg'
@@ -156,14 +156,14 @@ function decoded(value: string): string {
   }
 }
 
-/** What is hostile elsewhere may be a type of condition like any other. */
+/** Some hostile values are valid condition types. */
 function isType(parameter: string, value: string): boolean {
   return (
     parameter === 'type' && /^(?!constructor)[A-Za-z]\w{0,62}$/.test(value)
   );
 }
 
-/** How a status is told in what fails. */
+/** Classifies a status for readable failure output. */
 function outcomeOf(status: number): 'answered' | 'refused' | 'broken' {
   if (status >= 500) {
     return 'broken';
@@ -171,7 +171,7 @@ function outcomeOf(status: number): 'answered' | 'refused' | 'broken' {
   return status >= 400 ? 'refused' : 'answered';
 }
 
-describeEachDatabase('the published calls', databases => {
+describeEachDatabase('published operations', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       senders: { cluster: ['s3cret'] },
@@ -201,11 +201,11 @@ describeEachDatabase('the published calls', databases => {
     return { api, given, described: await describedOperations(api) };
   }
 
-  // What writes nothing may be asked of one and the same.
+  // Tests that write nothing share one setup.
   let once: ReturnType<typeof setUp> | undefined;
   const shared = () => (once ??= setUp());
 
-  it('are all of the table', async () => {
+  it('match the table of operations', async () => {
     const { described } = await setUp();
 
     expect(described.map(each => each.operationId).sort()).toEqual(
@@ -215,7 +215,7 @@ describeEachDatabase('the published calls', databases => {
     );
   });
 
-  it('are closed to who is not signed in: nothing is read, nothing is written', async () => {
+  it('neither read nor write without credentials', async () => {
     const { api, given, described } = await setUp();
     const before = await contents(api);
 
@@ -228,7 +228,7 @@ describeEachDatabase('the published calls', databases => {
         operationId,
         isPublic ? 200 : 401,
       ]);
-      // An error repeats the address that was asked for.
+      // An error echoes the request URL.
       expect(response.text.replace(query, '')).not.toMatch(
         /podinfo|1\.0\.0|user:default/,
       );
@@ -237,7 +237,7 @@ describeEachDatabase('the published calls', databases => {
     expect(await contents(api)).toEqual(before);
   });
 
-  it('are closed by a policy that denies all: nothing is read, nothing is written', async () => {
+  it('neither read nor write under a policy that denies everything', async () => {
     const { api, given, described } = await setUp();
     const before = await contents(api);
     api.state.policy = () => DENY;
@@ -254,7 +254,7 @@ describeEachDatabase('the published calls', databases => {
       listInbox: 200,
     };
     for (const { path, method, operationId, tags } of described.filter(
-      // The description says nothing of any pipeline.
+      // The OpenAPI document contains no pipeline data.
       ({ security, operationId: id }) => !security && id !== 'getOpenApi',
     )) {
       const { params, query, body } = rightRequest(operationId, given);
@@ -273,20 +273,20 @@ describeEachDatabase('the published calls', databases => {
   const hostile: Array<[string, string]> = [
     ['nothing', ''],
     ['a null character', '%00'],
-    ['a null character within', 'a%00b'],
+    ['an embedded null character', 'a%00b'],
     ['SQL', "' OR 1=1; DROP TABLE freight; --"],
     ['a prototype', '__proto__'],
     ['a constructor', 'constructor'],
-    ['a way up', '..%2f..%2fetc%2fpasswd'],
-    ['half a percent sign', '%'],
-    ['bytes that are no UTF-8', '%ff%fe'],
-    ['half a surrogate pair', '%ed%a0%80'],
+    ['a path traversal', '..%2f..%2fetc%2fpasswd'],
+    ['a lone percent sign', '%'],
+    ['invalid UTF-8', '%ff%fe'],
+    ['a lone surrogate', '%ed%a0%80'],
     ['a number', '-1'],
     ['a huge number', '99999999999999999999'],
-    ['no number', 'NaN'],
-    ['much', 'a'.repeat(4000)],
+    ['the text NaN', 'NaN'],
+    ['a long string', 'a'.repeat(4000)],
     ['emoji', '%F0%9F%9A%80'],
-    ['text from right to left', '%E2%80%AE%D7%90'],
+    ['right-to-left text', '%E2%80%AE%D7%90'],
     ['wildcards', '%25_%25'],
     ['a template', '${{ secrets.x }}'],
     [
@@ -306,13 +306,13 @@ describeEachDatabase('the published calls', databases => {
       Buffer.from('[1,"a"]').toString('base64url'),
     ],
     [
-      'a cursor of a number that is none',
+      'a cursor with an infinite number',
       Buffer.from('[1e999,"a"]').toString('base64url'),
     ],
   ];
 
   it.each(hostile)(
-    'answer %s with no error of their own, wherever it stands, and write nothing',
+    'handle %s in any parameter without a server error or a write',
     async (_, value) => {
       const { api, given, described } = await shared();
       const before = await contents(api);
@@ -340,7 +340,7 @@ describeEachDatabase('the published calls', databases => {
         }
       }
 
-      // No call that writes takes any of them; some that read may.
+      // Every write must be refused. Some reads may succeed.
       expect(
         outcomes.filter(outcome => !/^get answered| refused/.test(outcome)),
       ).toEqual([]);
@@ -353,34 +353,31 @@ describeEachDatabase('the published calls', databases => {
       what,
       decoded(value),
     ]),
-    ['nothing at all', null],
+    ['a null value', null],
     ['a number', 1e308],
     ['an object', { a: { b: [] } }],
     ['a list', [[[[]]]]],
-    ['a yes', true],
+    ['a boolean', true],
     ['a null character', 'a\u0000b'],
-    ['half a surrogate pair', '\ud800'],
-  ])(
-    'answer %s with no error of their own as any field of a body',
-    async (_, value) => {
-      const { api, given, described } = await setUp();
-      const outcomes: string[] = [];
+    ['a lone surrogate', '\ud800'],
+  ])('handle %s in any body field without a server error', async (_, value) => {
+    const { api, given, described } = await setUp();
+    const outcomes: string[] = [];
 
-      for (const { path, method, operationId } of described) {
-        const { params, query, body = {} } = rightRequest(operationId, given);
-        for (const field of Object.keys(body)) {
-          const { status } = await api
-            .call(method, addressOf(path, params) + query)
-            .send({ ...body, [field]: value });
-          outcomes.push(`${outcomeOf(status)}: ${operationId} ${field}`);
-        }
+    for (const { path, method, operationId } of described) {
+      const { params, query, body = {} } = rightRequest(operationId, given);
+      for (const field of Object.keys(body)) {
+        const { status } = await api
+          .call(method, addressOf(path, params) + query)
+          .send({ ...body, [field]: value });
+        outcomes.push(`${outcomeOf(status)}: ${operationId} ${field}`);
       }
+    }
 
-      expect(outcomes.filter(outcome => /^broken/.test(outcome))).toEqual([]);
-    },
-  );
+    expect(outcomes.filter(outcome => /^broken/.test(outcome))).toEqual([]);
+  });
 
-  it('answer what is given twice, or as an object, as not valid', async () => {
+  it('reject repeated, nested and invalid query parameters', async () => {
     const { api } = await setUp();
 
     for (const query of [
@@ -406,45 +403,45 @@ describeEachDatabase('the published calls', databases => {
     ['a list', '[]'],
     ['a number', '1'],
     ['text', '"a"'],
-    ['no JSON', '{'],
+    ['invalid JSON', '{'],
     ['a prototype', '{"__proto__":{"stage":"dev","freight":"a"}}'],
     [
-      'a prototype within',
+      'a nested prototype',
       '{"artifacts":[{"kind":"generic","version":"1"}],"metadata":{"a":{"__proto__":{"x":1}}}}',
     ],
     [
-      'a null character within',
+      'a nested null character',
       '{"artifacts":[{"kind":"generic","version":"1"}],"metadata":{"a":["\\u0000"]}}',
     ],
     [
-      'half a surrogate pair as a key',
+      'a lone surrogate as a key',
       '{"artifacts":[{"kind":"generic","version":"1"}],"metadata":{"\\ud800":1}}',
     ],
     [
       'wrong types',
       '{"stage":{},"freight":[],"reason":1,"dryRun":"yes","artifacts":{},"alias":null}',
     ],
-    ['hostile depth', `${'['.repeat(50_000)}${']'.repeat(50_000)}`],
+    ['deeply nested arrays', `${'['.repeat(50_000)}${']'.repeat(50_000)}`],
     [
-      'metadata of hostile depth',
+      'deeply nested metadata',
       `{"artifacts":[{"kind":"generic","version":"1"}],"metadata":${'{"a":'.repeat(
         5_000,
       )}1${'}'.repeat(5_000)}}`,
     ],
-    ['far too much', `{"a":"${'a'.repeat(1024 * 1024)}"}`],
+    ['1 MiB', `{"a":"${'a'.repeat(1024 * 1024)}"}`],
     [
       'a text of 200 KB',
       `{"freight":"a","stage":"dev","reason":"${'a'.repeat(200_000)}"}`,
     ],
   ];
 
-  it.each(bodies)('refuse a body of %s and write nothing', async (_, body) => {
+  it.each(bodies)('reject a body of %s and write nothing', async (_, body) => {
     const { api, given, described } = await shared();
     const before = await contents(api);
 
     for (const { path, method, operationId } of described.filter(
       ({ requestBody, operationId: called }) =>
-        // A hold needs no reason, and a freeze without a scope hits everything.
+        // An empty body is valid for a hold and for a freeze preview.
         requestBody &&
         !(['setHold', 'previewFreeze'].includes(called) && body === ''),
     )) {
@@ -463,7 +460,7 @@ describeEachDatabase('the published calls', databases => {
     expect(await contents(api)).toEqual(before);
   });
 
-  it('refuse hostile headers', async () => {
+  it('reject hostile headers', async () => {
     const { api, given } = await setUp();
     const server: Server = createServer(api.app).listen(0);
     const { port } = server.address() as AddressInfo;

@@ -14,19 +14,22 @@ import {
 } from '@promotions/testkit/api';
 import { where } from '../__testUtils__/hiddenWorld';
 
-/** Names of hidden stages that are words of sentences as well. */
+/** Hidden stage names that are also common words in messages. */
 const WORDS =
   'a and are as be by deployment failed for freight from has in is it live no nobody not of on or promotion promotions stage the there to verification verified waiting was'.split(
     ' ',
   );
 
-/** What people write is nobody's to change. */
+/** User-written text must never be changed. */
 const reason = 'Nobody is there, so it is not for the live stage.';
 
 const ada = { ref: ADA, kind: 'person' } as const;
 
-describeSqlite('sentences about stages that somebody may see', databases => {
-  /** A pipeline in which about everything has been said of `dev` and `prod`. */
+describeSqlite('messages about visible stages', databases => {
+  /**
+   * Creates a pipeline with nearly every kind of message about `dev` and
+   * `prod`.
+   */
   async function setUp() {
     const [tell] = declared('any', []).promotion.steps;
     const task = { id: 'smoke', steps: [tell], blocking: true };
@@ -120,7 +123,7 @@ describeSqlite('sentences about stages that somebody may see', databases => {
     return { ...api, old, young };
   }
 
-  it('are whole, whatever the other stages are called', async () => {
+  it('are not redacted, whatever the hidden stages are named', async () => {
     const { call, id, old, young, store } = await setUp();
     const { items } = await store.listRuns(id, { stage: 'dev', limit: 1 });
     const broken: string[] = [];
