@@ -24,8 +24,8 @@ spec:
 
 afterAll(closeAll);
 
-describeSqlite('the pipelines of the catalog', databases => {
-  it('are those that entities refer to by url, by dir, and several at once', async () => {
+describeSqlite('PipelineCatalog', databases => {
+  it('reads documents referenced by url, by dir, and as a list', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     web.files.set('/a/promotions.yaml', good('a'));
     web.files.set('/b/deploy/pipe.yaml', good('b'));
@@ -62,7 +62,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     ]);
   });
 
-  it('keep the last good document when the new one is broken, and tell all errors with their places', async () => {
+  it('keeps the last valid document and reports all errors with their positions', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
     web.files.set('/p.yaml', good('podinfo'));
     entities.push(
@@ -96,7 +96,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     });
   });
 
-  it('keep the last good document when the new one exceeds the budget', async () => {
+  it('keeps the last valid document when the new one exceeds the budget', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
     web.files.set('/p.yaml', good('podinfo'));
     const ref = `url:${web.url('/p.yaml')}`;
@@ -117,7 +117,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     expect(inForce?.pipeline?.stages.map(s => s.name)).toEqual(['dev', 'prod']);
   });
 
-  it('are read from the disk beside an entity that is declared there', async () => {
+  it('reads from disk for an entity that is declared in a local file', async () => {
     const { entities, pipelines, list } = await setUp(databases);
     const folder = await mkdtemp(join(tmpdir(), 'promotions-files-'));
     const file = join(folder, 'promotions.yaml');
@@ -141,7 +141,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     expect(await read()).toEqual(['shop', 'Broken', undefined]);
   });
 
-  it('tell that a document is missing, does not answer, or is referred to in a way that cannot be', async () => {
+  it('reports a missing document, a timeout and invalid references', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     const declared = (path: string) => ({
       'backstage.io/managed-by-location': `url:${web.url(path)}`,
@@ -171,19 +171,19 @@ describeSqlite('the pipelines of the catalog', databases => {
     );
     expect(messages).toEqual({
       'component:default/missing': expect.stringContaining(
-        'There is no document at',
+        'Document not found at',
       ),
       'component:default/odd': expect.stringContaining(
-        'neither with dir: nor with url:',
+        'must start with dir: or url:',
       ),
       'component:default/spy': expect.stringContaining(
-        'read neither from a URL nor from a file',
+        'not read from a URL or a file',
       ),
       'component:default/curious': expect.stringContaining(
-        'leads out of the folder',
+        "points outside the entity's directory",
       ),
       'component:default/homeless': expect.stringContaining(
-        'read neither from a URL nor from a file',
+        'not read from a URL or a file',
       ),
     });
     web.hang();
@@ -193,11 +193,11 @@ describeSqlite('the pipelines of the catalog', databases => {
     };
     await pipelines.syncAll();
     expect((await list()).map(p => p.document.errors[0].message)).toEqual([
-      expect.stringContaining('did not answer within 2 s'),
+      expect.stringContaining('timed out after 2 s'),
     ]);
   });
 
-  it('refuse a document that is too large without taking it all in', async () => {
+  it('rejects an oversized document without reading all of it', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     web.files.set('/big.yaml', `# ${'x'.repeat(10 * 1024 * 1024)}`);
     entities.push(
@@ -211,7 +211,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     );
   });
 
-  it('are read in the encodings of YAML, and in no other', async () => {
+  it('accepts only the encodings of YAML', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     const text = good('p').replace('name: p', 'name: p, title: Café');
     const files = {
@@ -248,12 +248,12 @@ describeSqlite('the pipelines of the catalog', databases => {
         line: 4,
         column: 32,
         message:
-          'The file is not UTF-8: this is the byte E9, as in Windows-1252. Save the file as UTF-8.',
+          'The file is not valid UTF-8: found byte E9, possibly Windows-1252. Save it as UTF-8.',
       },
     });
   });
 
-  it('refuse two pipelines of one entity with one name', async () => {
+  it('rejects duplicate pipeline names in one entity', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     web.files.set('/1.yaml', good('same'));
     web.files.set('/2.yaml', good('same'));
@@ -271,7 +271,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     ]);
   });
 
-  it('are archived when their entity goes, but not when the catalog does not answer', async () => {
+  it('archives the pipelines of a removed entity, but not while the catalog is down', async () => {
     const { web, entities, pipelines, list, fail, store } = await setUp(
       databases,
     );
@@ -300,7 +300,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     ]);
   });
 
-  it('are not read again while nothing has changed, but follow a change of the entity', async () => {
+  it('skips unchanged documents, but picks up entity changes', async () => {
     const { web, entities, pipelines, store, list } = await setUp(databases);
     web.files.set('/p.yaml', good('podinfo'));
     const annotations = {
@@ -321,7 +321,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     });
   });
 
-  it('cost a few statements for all of them while nothing changes', async () => {
+  it('uses a few statements in total when nothing has changed', async () => {
     const { web, entities, pipelines, knex, list, store } = await setUp(
       databases,
     );
@@ -346,7 +346,7 @@ describeSqlite('the pipelines of the catalog', databases => {
       // Edited pipelines to compare after the page.
       'select',
       'select',
-      // Which entities have a template.
+      // Entities that use a template.
       'select',
       // Renames, and pipelines to compare with the others.
       'select',
@@ -360,7 +360,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     }
   });
 
-  it('are compared with each other in the same statements, however many are new', async () => {
+  it('compares any number of new pipelines with the same number of statements', async () => {
     const statements = async (count: number) => {
       const { store, knex, templates } = await setUp(databases);
       for (let n = 0; n < count; n++) {
@@ -381,7 +381,7 @@ describeSqlite('the pipelines of the catalog', databases => {
     expect(await statements(30)).toBe(await statements(2));
   });
 
-  it('are read again where another replica has found them broken', async () => {
+  it('rereads a document that another replica marked as broken', async () => {
     const { web, entities, pipelines, list, store } = await setUp(databases);
     web.files.set('/p.yaml', good('podinfo'));
     entities.push(

@@ -36,7 +36,7 @@ function pushes(options: {
   return { subject, asked, read, logger, push };
 }
 
-describe('a push to a repository', () => {
+describe('RepositoryPushes', () => {
   it.each([
     ['GitHub', { repository: { html_url: 'https://github.com/Team/shop' } }],
     [
@@ -55,16 +55,16 @@ describe('a push to a repository', () => {
       },
     ],
     [
-      'anything else',
+      'a generic publisher',
       { url: 'https://user:secret@github.com/Team/shop.git?x#y' },
     ],
-  ])('is understood as %s tells of it', async (_, payload) => {
+  ])('reads the repository URL from the payload of %s', async (_, payload) => {
     const { asked, push } = pushes({});
     await push(payload);
     expect(asked).toEqual(['https://github.com/Team/shop/']);
   });
 
-  it('is understood as Bitbucket Data Center tells of it', async () => {
+  it('reads the repository URL from the payload of Bitbucket Data Center', async () => {
     const { asked, push } = pushes({});
     const href = 'https://bb.example.com/projects/T/repos/shop/browse';
     await push({ repository: { links: { self: [{ href }] } } });
@@ -75,7 +75,7 @@ describe('a push to a repository', () => {
     ['T', 'projects/T'],
     ['~ada', 'users/ada'],
   ])(
-    'is understood where Bitbucket Data Center leaves the links out: %s',
+    'handles a Bitbucket Data Center payload without links: %s',
     async (key, owner) => {
       const { asked, push } = pushes({
         bitbucketServers: ['https://a.example.com', 'https://b.example.com/bb'],
@@ -100,13 +100,13 @@ describe('a push to a repository', () => {
     [{ repository: { html_url: 'file:///etc/passwd' } }],
     [{ repository: { html_url: 7 } }],
     [{ repository: 'constructor' }],
-  ])('that names no repository is passed over: %j', async payload => {
+  ])('ignores a payload without a repository: %j', async payload => {
     const { asked, push } = pushes({});
     await push(payload);
     expect(asked).toEqual([]);
   });
 
-  it('reads an entity once more at the most while it is being read', async () => {
+  it('queues at most one more read of an entity', async () => {
     let go = () => {};
     const waiting = new Promise<void>(resolve => {
       go = resolve;
@@ -127,7 +127,7 @@ describe('a push to a repository', () => {
     expect(read).toHaveLength(3);
   });
 
-  it('whose documents cannot be read is told, and the next one is heard', async () => {
+  it('logs a failed read and handles the next push', async () => {
     const { push, read, logger } = pushes({
       entities: () => ['component:default/shop'],
       read: async () => {
@@ -141,10 +141,10 @@ describe('a push to a repository', () => {
   });
 });
 
-describeEachDatabase('documents after a push', databases => {
+describeEachDatabase('document sync after a push', databases => {
   afterEach(closeAll);
 
-  it('are read at once, and only those of the repository', async () => {
+  it('immediately reads only the documents of that repository', async () => {
     const { web, store, entities, pipelines, list } = await setUp(databases);
     for (const name of ['shop', 'shopping']) {
       web.files.set(`/team/${name}/promotions.yaml`, good(name));

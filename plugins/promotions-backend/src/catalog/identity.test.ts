@@ -8,7 +8,7 @@ import {
 
 afterAll(closeAll);
 
-describeSqlite('a pipeline stays the same one', databases => {
+describeSqlite('pipeline identity within an entity', databases => {
   const ofFiles = async (...paths: string[]) => {
     const fixture = await setUp(databases);
     const { web, entities, pipelines, list } = fixture;
@@ -22,7 +22,9 @@ describeSqlite('a pipeline stays the same one', databases => {
     return {
       ...fixture,
       entity: entities[0],
-      /** The pipelines after the files were read: name to id and state. */
+      /**
+       * Syncs the files, and returns the ID and state of each pipeline by name.
+       */
       read: async (files: Record<string, string>) => {
         Object.entries(files).forEach(([path, text]) =>
           web.files.set(path, text),
@@ -40,7 +42,7 @@ describeSqlite('a pipeline stays the same one', databases => {
   const file = (...names: string[]) =>
     names.map(name => good(name)).join('---\n');
 
-  it('when documents are added before it, and when they change places', async () => {
+  it('is kept when documents are inserted or reordered', async () => {
     const { read } = await ofFiles('/p.yaml');
     const { a } = await read({ '/p.yaml': file('a') });
     const second = await read({ '/p.yaml': file('b', 'a') });
@@ -50,13 +52,13 @@ describeSqlite('a pipeline stays the same one', databases => {
     );
   });
 
-  it('when its only document gets another name', async () => {
+  it('is kept when the only document is renamed', async () => {
     const { read } = await ofFiles('/p.yaml');
     const { a } = await read({ '/p.yaml': file('a') });
     expect(await read({ '/p.yaml': file('z') })).toEqual({ z: a });
   });
 
-  it('when its document is gone, and the file breaks: what is gone stays gone', async () => {
+  it('does not restore a removed pipeline when the file breaks', async () => {
     const { read } = await ofFiles('/p.yaml');
     await read({ '/p.yaml': file('a', 'b') });
     expect(Object.keys(await read({ '/p.yaml': file('a') }))).toEqual(['a']);
@@ -68,7 +70,7 @@ describeSqlite('a pipeline stays the same one', databases => {
     ).toEqual(['a', 'b']);
   });
 
-  it('when a file breaks: all that it holds is told so, and stays in force', async () => {
+  it('marks all pipelines of a broken file and keeps their documents active', async () => {
     const { read, store, list } = await ofFiles('/p.yaml');
     await read({ '/p.yaml': file('a', 'b') });
     const after = await read({ '/p.yaml': `${file('a', 'b')}---\nx: 1\n` });
@@ -83,7 +85,7 @@ describeSqlite('a pipeline stays the same one', databases => {
     }
   });
 
-  it('when another file claims its name, also while it is broken or unchanged', async () => {
+  it('is kept when another file claims the name, even if its own is broken or unchanged', async () => {
     const { read, list } = await ofFiles('/1.yaml', '/2.yaml');
     const first = await read({ '/1.yaml': file('a'), '/2.yaml': file('b') });
     const claimed = await read({ '/1.yaml': 'a: b: c', '/2.yaml': file('a') });
@@ -97,7 +99,7 @@ describeSqlite('a pipeline stays the same one', databases => {
       ),
     ]);
     await read({ '/1.yaml': file('a'), '/2.yaml': file('b') });
-    // The second file is as it was, and its name is another's now.
+    // The second file is unchanged, but the first now has its name.
     await read({ '/1.yaml': file('b') });
     expect(
       (await list()).map(({ name, state }) => [name, state]).sort(),
@@ -107,7 +109,7 @@ describeSqlite('a pipeline stays the same one', databases => {
     ]);
   });
 
-  it('when two entities refer to one file: each has its own', async () => {
+  it('is separate for two entities that reference one file', async () => {
     const { web, entities, pipelines, list } = await ofFiles('/p.yaml');
     web.files.set('/p.yaml', file('a'));
     entities.push({
@@ -123,7 +125,7 @@ describeSqlite('a pipeline stays the same one', databases => {
     expect(new Set(all.map(({ id }) => id)).size).toBe(2);
   });
 
-  it('when its entity no longer refers to it, it is archived', async () => {
+  it('archives a pipeline that the entity no longer references', async () => {
     const { read, entity, pipelines, list } = await ofFiles(
       '/1.yaml',
       '/2.yaml',
@@ -138,7 +140,7 @@ describeSqlite('a pipeline stays the same one', databases => {
     expect(await list()).toEqual([]);
   });
 
-  it('when it is read by several at once', async () => {
+  it('is kept under concurrent syncs', async () => {
     const { web, pipelines, list } = await ofFiles('/p.yaml');
     web.files.set('/p.yaml', file('a', 'b'));
     await Promise.all([pipelines.syncAll(), pipelines.syncAll()]);
@@ -151,15 +153,15 @@ describeSqlite('a pipeline stays the same one', databases => {
     expect((await list()).map(({ name }) => name).sort()).toEqual(['a', 'b']);
   });
 
-  it('when its address or credentials do not belong into an annotation, they are not shown', async () => {
+  it('rejects invalid URLs in the annotation without exposing credentials', async () => {
     const { entity, pipelines, list } = await ofFiles('/p.yaml');
     entity.metadata.annotations!['promotions/pipeline-ref'] =
       'url:https://ada:secret@example.com/p.yaml, url:nothing';
     await pipelines.syncAll();
     const all = await list();
     expect(all.map(({ document }) => document.errors[0].message)).toEqual([
-      expect.stringContaining('has a name or password in it'),
-      expect.stringContaining('is not an address'),
+      expect.stringContaining('contains a username or password'),
+      expect.stringContaining('Invalid URL'),
     ]);
     expect(JSON.stringify(all)).not.toContain('secret');
   });

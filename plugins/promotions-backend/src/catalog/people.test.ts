@@ -14,7 +14,7 @@ const user = (name: string): Entity => ({
   spec: {},
 });
 
-/** A group with users and groups below it. */
+/** A group with members and child groups. */
 const group = (
   name: string,
   members: string[],
@@ -87,8 +87,8 @@ function setUp(entities: Entity[], timeoutMs = 50) {
   };
 }
 
-describe('people of approval gates', () => {
-  it('are members of the groups that are named, and of those below', async () => {
+describe('CatalogPeople', () => {
+  it('resolves the members of named groups and their child groups', async () => {
     const { people, calls } = setUp([
       group('release', ['ada'], ['release-eu', 'release-us']),
       group('release-eu', ['rita'], ['release-berlin']),
@@ -115,11 +115,11 @@ describe('people of approval gates', () => {
       },
       unknownUsers: [],
     });
-    // One question a level, however many groups are in it.
+    // One request per level, regardless of the number of groups.
     expect(calls.map(refs => refs.length)).toEqual([1, 2, 1]);
   });
 
-  it('are the owners of the entity, and the members of owning groups', async () => {
+  it("resolves the entity's owners and the members of owning groups", async () => {
     const { people } = setUp([group('payments', ['ada'])]);
     expect(
       await people.directoryFor(
@@ -133,7 +133,7 @@ describe('people of approval gates', () => {
     });
   });
 
-  it('are told as unknown where the catalog does not have them', async () => {
+  it('reports users that are not in the catalog', async () => {
     const { people } = setUp([user('ada')]);
     expect(
       await people.directoryFor({}, [
@@ -143,7 +143,7 @@ describe('people of approval gates', () => {
     ).toMatchObject({ members: {}, unknownUsers: ['user:default/gone'] });
   });
 
-  it('end where groups lie within each other in a circle', async () => {
+  it('handles cycles of groups', async () => {
     const { people } = setUp([
       group('a', ['ada'], ['b']),
       group('b', ['ben'], ['c', 'a']),
@@ -159,13 +159,13 @@ describe('people of approval gates', () => {
     ]);
   });
 
-  it('are not asked about where the gates name nobody', async () => {
+  it('does not query the catalog if the gates name no approvers', async () => {
     const { people, calls } = setUp([]);
     await people.directoryFor(ownedBy('group:default/payments'), [asking()]);
     expect(calls).toEqual([]);
   });
 
-  it('are asked for again after the time that is configured, and not before', async () => {
+  it('caches results for the configured time', async () => {
     const { people, calls, pass } = setUp([group('release', ['ada'])]);
     const gates = [asking('group:default/release', 'group:default/none')];
     await people.directoryFor({}, gates);
@@ -177,7 +177,7 @@ describe('people of approval gates', () => {
     expect(calls).toHaveLength(2);
   });
 
-  it('are asked for once by many that need them at once', async () => {
+  it('shares one request between concurrent callers', async () => {
     const { people, calls } = setUp([group('release', ['ada'])]);
     const gates = [asking('group:default/release')];
     await Promise.all(
@@ -186,7 +186,7 @@ describe('people of approval gates', () => {
     expect(calls).toHaveLength(1);
   });
 
-  it('are those known last for some minutes while the catalog is down, and then nobody', async () => {
+  it('serves stale results for some minutes while the catalog is down, then reports it unavailable', async () => {
     const { people, calls, state, pass } = setUp([group('release', ['ada'])]);
     const gates = [asking('group:default/release')];
     const before = await people.directoryFor({}, gates);
@@ -194,14 +194,14 @@ describe('people of approval gates', () => {
     pass(31);
     expect(await people.directoryFor({}, gates)).toEqual(before);
     expect(await people.directoryFor({}, gates)).toEqual(before);
-    // What is down is not asked for every decision.
+    // A failing catalog is not queried for every decision.
     expect(calls).toHaveLength(2);
     pass(600);
     expect(await people.directoryFor({}, gates)).toEqual({
       owners: [],
       members: {},
       unknownUsers: [],
-      unavailable: 'The catalog does not answer.',
+      unavailable: 'The catalog is unavailable.',
     });
     state.failing = false;
     pass(6);
@@ -209,7 +209,7 @@ describe('people of approval gates', () => {
   });
 
   it.each(['failing', 'hanging'] as const)(
-    'are not known, and nobody is waited for again and again, where the catalog is %s from the start',
+    'reports the catalog unavailable and backs off if it is %s from the start',
     async how => {
       const { people, calls, state, pass } = setUp([group('release', ['ada'])]);
       const ask = () =>
@@ -221,7 +221,7 @@ describe('people of approval gates', () => {
         owners: ['group:default/release'],
         members: {},
         unknownUsers: [],
-        unavailable: 'The catalog does not answer.',
+        unavailable: 'The catalog is unavailable.',
       };
       expect(await ask()).toEqual(unknown);
       expect(await ask()).toEqual(unknown);
@@ -232,7 +232,7 @@ describe('people of approval gates', () => {
     },
   );
 
-  it('are not waited for by what goes on without them while the catalog hangs', async () => {
+  it('does not block callers while a retry hangs', async () => {
     const { people, state, pass } = setUp([group('release', ['ada'])], 60_000);
     const gates = [asking('group:default/release')];
     state.failing = true;
@@ -240,11 +240,11 @@ describe('people of approval gates', () => {
     pass(6);
     state.hanging = true;
     expect(await people.directoryFor({}, gates)).toMatchObject({
-      unavailable: 'The catalog does not answer.',
+      unavailable: 'The catalog is unavailable.',
     });
   });
 
-  it('are not known where the groups are deeper than anybody can mean', async () => {
+  it('rejects groups that are nested too deeply', async () => {
     const { people } = setUp(
       Array.from({ length: 30 }, (_, n) => group(`g${n}`, [], [`g${n + 1}`])),
     );

@@ -3,7 +3,7 @@ import { runnerOf } from '../execution/worker/__testUtils__/work';
 import { createRegistry } from './registry';
 
 describe('createRegistry', () => {
-  it('knows what modules add', () => {
+  it('registers the extensions of modules', () => {
     const registry = createRegistry();
     const runner = runnerOf('git-push', () => ({ status: 'Succeeded' }));
     registry.addStepRunner(
@@ -15,12 +15,12 @@ describe('createRegistry', () => {
     expect(registry.steps.get('nope')).toBeUndefined();
   });
 
-  it('refuses two of one name, and names both', () => {
+  it('rejects a duplicate name and describes both extensions', () => {
     const registry = createRegistry();
     const one = { uses: 'git', description: 'One', schema: z.unknown() };
     const other = { ...one, description: 'Other' };
     const message =
-      'are called \'git\': "One" and "Other". Remove one of the modules that provide them.';
+      'are named \'git\': "One" and "Other". Remove one of the modules that provide them.';
     const step = { ...one, schema: { config: z.unknown() }, run: jest.fn() };
     registry.addStepRunner(step);
     expect(() =>
@@ -37,11 +37,11 @@ describe('createRegistry', () => {
   });
 
   it.each(['', 'task:deploy', 'two words', '-x', 'x'.repeat(101), '__proto__'])(
-    'refuses %j as a name, which no document could use',
+    'rejects the invalid name %j',
     uses => {
       const registry = createRegistry();
       const one = { uses, description: 'One', schema: z.unknown() };
-      const message = `is called '${uses}' ("One"), which is not a valid name.`;
+      const message = `Invalid name '${uses}' for one of the`;
       expect(() =>
         registry.addStepRunner(runnerOf(uses, () => ({}), one as never)),
       ).toThrow(message);
@@ -55,22 +55,25 @@ describe('createRegistry', () => {
   );
 
   it.each([
-    [{ errorThreshold: 0 }, '0 for defaults.errorThreshold'],
-    [{ errorThreshold: NaN }, 'NaN for defaults.errorThreshold'],
-    [{ timeout: -1 }, '-1 for defaults.timeout'],
-    [{ timeout: 0.5 }, '0.5 for defaults.timeout'],
+    [{ errorThreshold: 0 }, "defaults.errorThreshold in step runner 'odd': 0"],
+    [
+      { errorThreshold: NaN },
+      "defaults.errorThreshold in step runner 'odd': NaN",
+    ],
+    [{ timeout: -1 }, "defaults.timeout in step runner 'odd': -1"],
+    [{ timeout: 0.5 }, "defaults.timeout in step runner 'odd': 0.5"],
   ])(
-    'refuses a step by whose defaults %j it would never end well',
+    'rejects a step runner with the invalid defaults %j',
     (defaults, message) => {
       expect(() =>
         createRegistry().addStepRunner(
           runnerOf('odd', () => ({}), { defaults }),
         ),
-      ).toThrow(`The step runner 'odd' has ${message}, which must be`);
+      ).toThrow(`Invalid ${message} is not a positive integer.`);
     },
   );
 
-  it('keeps kinds apart that have one name', () => {
+  it('allows the same name for different kinds of extension', () => {
     const registry = createRegistry();
     const one = { uses: 'http', description: 'One', schema: z.unknown() };
     registry.addConditionSource({ ...one, probe: jest.fn() });

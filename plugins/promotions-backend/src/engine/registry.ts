@@ -9,8 +9,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 
 /**
- * Everything that pipelines can use, by the names that documents use. Built-in
- * ones are registered like those of any module.
+ * The extensions that pipelines can use, keyed by their names in documents.
+ * Built-in ones are registered in the same way as those of modules.
  */
 export interface Registry extends PromotionsExtensionPoint {
   readonly steps: ReadonlyMap<string, StepRunner>;
@@ -20,13 +20,15 @@ export interface Registry extends PromotionsExtensionPoint {
   readonly forges: readonly ForgeProvider[];
 }
 
-/** As documents write it; what begins with `task:` is a bundle. */
+/**
+ * A valid `uses` name. It excludes colons, because `task:` refers to a bundle.
+ */
 const NAME = /^[A-Za-z][\w.-]{0,99}$/;
 
 /**
- * An empty registry. What no document could use, or would never end, throws
- * an InputError, and a second one of a name a ConflictError that names both, so
- * that the backend does not start.
+ * Creates an empty registry. Registering an invalid name or invalid defaults
+ * throws an InputError, and a duplicate name a ConflictError, so that the
+ * backend fails to start.
  */
 export function createRegistry(
   discoverNow: Registry['discoverNow'] = async () => {},
@@ -54,7 +56,7 @@ export function createRegistry(
     addForge: forge => {
       if (forges.some(({ name }) => name === forge.name)) {
         throw new ConflictError(
-          `Two forges are called '${forge.name}'. Remove one of the modules that provide them.`,
+          `Two forges are named '${forge.name}'. Remove one of the modules that provide them.`,
         );
       }
       forges.push(forge);
@@ -73,26 +75,26 @@ function add<T extends { uses: string; description: string }>(
   for (const one of added) {
     if (!NAME.test(one.uses)) {
       throw new InputError(
-        `One of the ${kind} is called '${one.uses}' ("${one.description}"), which is not a valid name. Use letters, digits, dashes, dots and underscores, and start with a letter.`,
+        `Invalid name '${one.uses}' for one of the ${kind} ("${one.description}"). Use letters, digits, dashes, dots and underscores, and start with a letter.`,
       );
     }
     const other = known.get(one.uses);
     if (other) {
       throw new ConflictError(
-        `Two ${kind} are called '${one.uses}': "${other.description}" and "${one.description}". Remove one of the modules that provide them.`,
+        `Two ${kind} are named '${one.uses}': "${other.description}" and "${one.description}". Remove one of the modules that provide them.`,
       );
     }
     known.set(one.uses, one);
   }
 }
 
-/** Without a bound a step that fails would be tried for ever. */
+/** Without finite limits, a failing step would be retried forever. */
 function checkDefaults({ uses, defaults = {} }: StepRunner): void {
   for (const key of ['errorThreshold', 'timeout'] as const) {
     const value = defaults[key];
     if (value !== undefined && !(Number.isInteger(value) && value > 0)) {
       throw new InputError(
-        `The step runner '${uses}' has ${value} for defaults.${key}, which must be a whole number above 0.`,
+        `Invalid defaults.${key} in step runner '${uses}': ${value} is not a positive integer.`,
       );
     }
   }

@@ -6,7 +6,7 @@ import {
   linearPipeline,
 } from '@promotions/testkit/engine';
 
-/** Traces that can be told apart. */
+/** Telemetry that returns numbered traces. */
 function numbered() {
   const asked: string[] = [];
   return {
@@ -47,7 +47,7 @@ describeSqlite('the trace of a promotion', databases => {
     return { ...fixture, telemetry, traceOf };
   }
 
-  it('is kept with it, and is that of all tasks that follow', async () => {
+  it('is stored with it and shared by its tasks', async () => {
     const { engine, store, id, telemetry, traceOf, freight, event } =
       await setUp();
     const version = await freight('1.0.0');
@@ -76,7 +76,7 @@ describeSqlite('the trace of a promotion', databases => {
     expect(telemetry.asked).toEqual(['person']);
   });
 
-  it('is one of its own where a policy promotes', async () => {
+  it('is created for an automatic promotion', async () => {
     const { engine, id, telemetry, traceOf, promotions, freight } = await setUp(
       ['dev'],
     );
@@ -89,7 +89,7 @@ describeSqlite('the trace of a promotion', databases => {
     expect(telemetry.asked).toEqual(['policy']);
   });
 
-  it('is one of its own for tasks of freight that came without a promotion', async () => {
+  it('is created for the tasks of freight that arrived without a promotion', async () => {
     const { engine, store, id, telemetry, clock } = await setUp();
     await engine.acceptEvent(
       {

@@ -1,7 +1,7 @@
 import { TraceContext } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineChanges, Store } from '../database/Store';
 
-/** Where the trace of work comes from. */
+/** Creates trace contexts for promotions. */
 export interface Traces {
   traceOf(
     promotion: { stage: string; trigger: string },
@@ -10,9 +10,9 @@ export interface Traces {
 }
 
 /**
- * Gives each promotion that is created a trace, and each task that of the
- * promotion which brought its freight. What was decided is decided without it,
- * since a trace is not something that anything depends on.
+ * Assigns a trace to each new promotion, and to each new task the trace of the
+ * promotion that brought its freight. Runs after the decision, which must not
+ * depend on traces.
  */
 export async function withTraces(
   access: { store: Pick<Store, 'getPromotion'>; telemetry?: Traces },
@@ -40,7 +40,7 @@ export async function withTraces(
   const tasks = [];
   for (const created of appended.tasks) {
     const { task, plan } = created;
-    // Freight that came without a promotion has one for all that follows.
+    // Without a promotion, the tasks of a run share one trace.
     const key = task.promotionId ?? task.runId;
     if (!known.has(key)) {
       const promotion =

@@ -1,14 +1,14 @@
 import { APPROVAL_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineChanges } from '../database/Store';
 
-/** Kinds of steps that wait for something of their pipeline. */
+/** Steps that wait for a change in their own pipeline. */
 export const WAITING_STEPS = {
   approval: APPROVAL_STEP,
   condition: 'wait-for-condition',
   deployment: 'wait-for-deployment',
 } as const;
 
-/** Which of them the changes may concern. */
+/** Returns the kinds of waiting steps that the changes may unblock. */
 export function wokenSteps({
   approvals,
   conditions,

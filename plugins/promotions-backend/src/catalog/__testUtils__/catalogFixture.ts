@@ -14,7 +14,7 @@ import { createTemplates } from '../templates/createTemplates';
 import { noEnvironments } from '../../outbound/environments/Environments';
 import { PipelineCatalog, PipelineCatalogOptions } from '../PipelineCatalog';
 
-/** A document of a pipeline that is good. */
+/** Returns a valid pipeline document. */
 export const good = (name: string, stages = ['dev', 'prod']) => `
 apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -26,7 +26,7 @@ ${stages
   .join('\n')}
 `;
 
-/** Files over HTTP, with ETags; what is asked for is noted. */
+/** Serves files over HTTP with ETags, and records the responses. */
 async function serve() {
   const files = new Map<string, string | Buffer>();
   const answers: Array<{ path: string; status: number }> = [];
@@ -63,7 +63,6 @@ async function serve() {
   };
 }
 
-/** A component of the catalog. */
 export function component(
   name: string,
   annotations: Record<string, string>,
@@ -84,7 +83,7 @@ export function closeAll() {
   closing.splice(0).forEach(close => close());
 }
 
-/** A catalog, files over HTTP and a store, all real but the catalog. */
+/** Sets up a mock catalog, a real HTTP file server and a real store. */
 export async function setUp(databases: TestDatabases) {
   const web = await serve();
   closing.push(web.close);
@@ -134,7 +133,7 @@ export async function setUp(databases: TestDatabases) {
       saved.push(summary.id);
     },
   };
-  /** As a process that has just started has them. */
+  /** Creates the template services with empty caches, as after a restart. */
   const startTemplates = (
     more: Partial<Parameters<typeof createTemplates>[0]> = {},
   ) =>

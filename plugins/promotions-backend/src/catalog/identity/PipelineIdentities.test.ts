@@ -29,7 +29,7 @@ function writingTo(path: string) {
 
 afterAll(closeAll);
 
-describeEachDatabase('the comparison of pipelines', databases => {
+describeEachDatabase('pipeline comparison', databases => {
   /** A fleet with one pipeline, `shop`, that was edited and awaits comparison. */
   async function withEdit() {
     const fixture = await setUp(databases);
@@ -53,7 +53,7 @@ describeEachDatabase('the comparison of pipelines', databases => {
     return { ...fixture, id, save, unchecked };
   }
 
-  it('does not ask for the confirmation of a pipeline that only awaits it', async () => {
+  it('does not require confirmation of a pipeline that only awaits comparison', async () => {
     const { store, id } = await withEdit();
     const snapshot = await store.readSnapshot(id);
     expect(snapshot?.unchecked).toBe(true);

@@ -14,7 +14,7 @@ const fromTemplate = (version: number): Declaration => ({
 });
 const status = (code: number) => ({ statusCode: code });
 
-describeEachDatabase('the identity of a pipeline', databases => {
+describeEachDatabase('pipeline identity', databases => {
   let world: Awaited<ReturnType<typeof identityWorld>>;
   let database: Awaited<ReturnType<typeof databases.create>>;
   beforeEach(async () => {
@@ -132,7 +132,7 @@ describeEachDatabase('the identity of a pipeline', databases => {
     expect(await world.sync({ name: 'store' })).toMatchObject([{ id }]);
   });
 
-  it('pauses automatic promotion until a person continues the earlier pipeline', async () => {
+  it('pauses automatic promotion until a user continues the earlier pipeline', async () => {
     const id = await world.establish();
     const newId = await moveBoth({ namespace: 'eu' });
     const admin = world.as('admin');
@@ -168,7 +168,7 @@ describeEachDatabase('the identity of a pipeline', databases => {
     ).rejects.toThrow();
   });
 
-  it('asks for a confirmation if the earlier pipeline leaves after the new one arrived', async () => {
+  it('requires confirmation if the earlier pipeline is removed after the new one is added', async () => {
     const id = await world.establish();
     world.files.set(fileUrl('store', 'promotions.yaml'), document());
     await world.sync({}, { repository: 'store', namespace: 'eu' });
@@ -188,7 +188,7 @@ describeEachDatabase('the identity of a pipeline', databases => {
     expect([pipeline.id, pipeline.unconfirmed]).toEqual([newId, undefined]);
   });
 
-  it('does not let the editor shed a hold, even without the held stage', async () => {
+  it('does not let the editor escape a hold, even by removing the held stage', async () => {
     const id = await world.establish();
     const devOnly = document('shop', ['dev']);
     world.files.set(fileUrl('shop', 'promotions.yaml'), devOnly);
@@ -207,7 +207,7 @@ describeEachDatabase('the identity of a pipeline', databases => {
   });
 
   it.each(['shop', 'other'])(
-    'is not taken over by a component called %s that claims its document while it is missing',
+    'is not taken over by a component named %s that claims its document while it is missing',
     async name => {
       const id = await world.establish();
       const [claimed] = await world.sync({
@@ -267,7 +267,7 @@ describeEachDatabase('the identity of a pipeline', databases => {
     await world.untilDeployed(mail.id, 'first');
   });
 
-  it('is continued once by replicas that see a rename together', async () => {
+  it('is continued once when replicas see a rename concurrently', async () => {
     const id = await world.establish();
     const replica = await identityWorld(database.database);
     try {

@@ -4,7 +4,7 @@ import { component } from '../__testUtils__/catalogFixture';
 import { user } from './__testUtils__/service';
 import { TemplateProcessor } from './TemplateProcessor';
 
-it('marks who uses a template in the catalog, also while Promotions is down', async () => {
+it('annotates entities that use a template, even while Promotions is down', async () => {
   const items = [{ template: 'service', entities: { 'spec.type': 'service' } }];
   const logger = mockServices.logger.mock();
   const listTemplateAssignments = jest.fn(async () => ({ items }));

@@ -18,7 +18,7 @@ const PIA = 'user:default/pia';
 
 afterEach(closeAll);
 
-describeEachDatabase('pipelines of templates', databases => {
+describeEachDatabase('TemplatedPipelines', databases => {
   async function published() {
     const world = await setUp(databases);
     const { library, pipelines } = world.templates;
@@ -32,7 +32,7 @@ describeEachDatabase('pipelines of templates', databases => {
   }
 
   it.each(['documents', 'templates'])(
-    'keep id and history from a document over two versions and back, %s first',
+    'keeps ID and history from a document through two versions and back, %s first',
     async first => {
       const { web, entities, pipelines, wave, list, library, store, knex } =
         await published();
@@ -72,9 +72,9 @@ describeEachDatabase('pipelines of templates', databases => {
   it.each([
     ['one file', ['/both.yaml'], {}],
     ['two files', ['/jobs.yaml', '/shop.yaml'], {}],
-    ['a wrong parameter', ['/both.yaml'], { replicas: 0 }],
+    ['an invalid parameter', ['/both.yaml'], { replicas: 0 }],
   ])(
-    'go on with the pipeline of the same name, and give it back: %s',
+    'continues the pipeline of the same name, and hands it back: %s',
     async (_, files, parameters) => {
       const { web, entities, pipelines, wave, list } = await published();
       web.files.set('/both.yaml', `${good('jobs')}---${good('shop')}`);
@@ -101,7 +101,7 @@ describeEachDatabase('pipelines of templates', databases => {
     },
   );
 
-  it('come back after a replica that was behind has archived them', async () => {
+  it('restores pipelines that a lagging replica archived', async () => {
     const { entities, wave, list, store } = await published();
     entities.push(user('shop'));
     await wave();
@@ -113,7 +113,7 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await list()).toMatchObject([{ id, state: 'Active' }]);
   });
 
-  it('change once when two replicas run the same wave', async () => {
+  it('applies a change once when two replicas run the same wave', async () => {
     const { entities, library, wave, list, store, startTemplates, on } =
       await published();
     entities.push(user('a'), user('b'));
@@ -130,7 +130,7 @@ describeEachDatabase('pipelines of templates', databases => {
     }
   });
 
-  it('are archived with their assignment, but not while the catalog is down', async () => {
+  it('archives pipelines when the assignment is removed, but not while the catalog is down', async () => {
     const { entities, library, wave, list, fail, pipelines } =
       await published();
     entities.push(
@@ -157,7 +157,7 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await list()).toMatchObject([{ id: before[0].id }]);
   });
 
-  it('go on after a restart where the wave was, and turn back in its middle', async () => {
+  it('resumes a wave after a restart, and reverses one midway', async () => {
     const { entities, library, wave, on, startTemplates, saved } =
       await published();
     entities.push(...Array.from({ length: 40 }, (_, n) => user(`s${n}`)));
@@ -184,7 +184,7 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await library.all()).toMatchObject([{ isFinished: true }]);
   });
 
-  it('are in force at once in a large wave, and due a few at a time', async () => {
+  it('applies a large wave immediately, but spreads out the evaluations', async () => {
     const { entities, startTemplates, knex } = await published();
     entities.push(...Array.from({ length: 110 }, (_, n) => user(`s${n}`)));
     const now = new Date('2026-12-01T12:00:00Z');
@@ -205,7 +205,7 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await knex('outbox').where({ kind: 'signal' })).toHaveLength(100);
   });
 
-  it('reach only what their own entity is granted', async () => {
+  it('limits each pipeline to the grants of its own entity', async () => {
     const { entities, startTemplates, list } = await setUp(databases);
     entities.push(user('a'), user('b'));
     const registry = createRegistry();
@@ -237,7 +237,7 @@ describeEachDatabase('pipelines of templates', databases => {
     expect(await grantedTo('b')).toEqual(['Broken', 'Active']);
   });
 
-  it('follow a roll-out of the configuration, which is checked at the start', async () => {
+  it('applies a configured rollout and validates it at startup', async () => {
     const { entities, startTemplates, on } = await published();
     entities.push(user('shop'));
     const start = (templates: JsonObject) =>
@@ -252,9 +252,11 @@ describeEachDatabase('pipelines of templates', databases => {
     await expect(
       library.setRollout('service', { version: 1 }, PIA),
     ).rejects.toThrow(/Change it there/);
-    expect(() => start({ rollouts })).toThrow(/rollouts.service.*no version 3/);
+    expect(() => start({ rollouts })).toThrow(
+      /rollouts.service.*Version 3 not found/,
+    );
     expect(() => start({ documents: [service(1), service(1)] })).toThrow(
-      /twice/,
+      /Duplicate template/,
     );
     expect(() => start({ documents: [service(1, '- { name: dev }')] })).toThrow(
       /documents\[0\].*Line 10/,

@@ -50,7 +50,7 @@ export function releaseActions(setup: TestEngine) {
       }
     },
 
-    /** Ends the running promotion as if its steps had got part of the way. */
+    /** Ends the running promotion as if its steps had partly completed. */
     async interrupt(
       stage: string,
       phase: 'Failed' | 'Aborted',

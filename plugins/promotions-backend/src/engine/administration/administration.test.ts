@@ -17,7 +17,7 @@ import {
 
 const HOUR = 3_600_000;
 
-/** Shuts the stages of all pipelines from now on, for an hour. */
+/** A freeze of all stages of all pipelines, for the next hour. */
 function freezeNow(
   setup: TestEngine,
   options: Partial<FreezeRequest> = {},
@@ -43,8 +43,8 @@ const promote = (setup: TestEngine, freight: string, request = true) =>
     ADA,
   );
 
-describeEachDatabase('a freeze', databases => {
-  it('that is made while a promotion waits keeps it out, and lets it in when it is deleted', async () => {
+describeEachDatabase('freezes', databases => {
+  it('block a pending promotion until they are deleted', async () => {
     const setup = await createTestEngine(databases);
     const first = await setup.freight('1.0.0');
     const second = await setup.freight('2.0.0');
@@ -63,7 +63,7 @@ describeEachDatabase('a freeze', databases => {
     expect((await setup.promotions())[0]).toMatchObject({ phase: 'Running' });
   });
 
-  it('lets in what waits when its window shuts, without anybody doing anything', async () => {
+  it('release a pending promotion automatically when their window ends', async () => {
     const setup = await createTestEngine(databases);
     await setup.engine.createFreeze(freezeNow(setup), RITA);
     const freight = await setup.freight('1.0.0');
@@ -74,7 +74,7 @@ describeEachDatabase('a freeze', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('lets in what waits when it is changed so that it means something else', async () => {
+  it('release a pending promotion when their scope changes', async () => {
     const setup = await createTestEngine(databases);
     const freeze = await setup.engine.createFreeze(freezeNow(setup), RITA);
     const freight = await setup.freight('1.0.0');
@@ -95,7 +95,7 @@ describeEachDatabase('a freeze', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('is meant for entities that its predicate selects', async () => {
+  it('apply only to entities that their predicate selects', async () => {
     const setup = await createTestEngine(databases, {
       document: {
         entity: { kind: 'Component', metadata: { name: 'podinfo' } },
@@ -110,7 +110,7 @@ describeEachDatabase('a freeze', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('wakes the pipelines that it is meant for, and no others', async () => {
+  it('wake only the pipelines that they apply to', async () => {
     const setup = await createTestEngine(databases);
     const { store, clock } = setup;
     const other = linearPipeline();
@@ -143,7 +143,7 @@ describeEachDatabase('policies', databases => {
     autoPromotion: true,
   };
 
-  it('promote as soon as they are made, and no more when they are deleted', async () => {
+  it('promote as soon as they are created, and stop when they are deleted', async () => {
     const setup = await createTestEngine(databases);
     await setup.freight('1.0.0');
     const policy = await setup.engine.createPolicy(AUTOMATIC, RITA);
@@ -164,7 +164,7 @@ describeEachDatabase('policies', databases => {
     expect(await setup.promotions()).toHaveLength(1);
   });
 
-  it('that overlap: the first that matches decides and is named, configuration first, then position, then age', async () => {
+  it('apply the first match: by configuration, then position, then age', async () => {
     const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('never-prod', { stages: ['prod'], autoPromotion: false }),
@@ -206,7 +206,7 @@ describeEachDatabase('policies', databases => {
     ]);
   });
 
-  it('all add their gates, also where another one decides about promotion', async () => {
+  it('all add their gates, even if another one controls automatic promotion', async () => {
     const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('first', {
@@ -239,7 +239,7 @@ describeEachDatabase('policies', databases => {
     );
   });
 
-  it('are listed in the order in which they are asked, those of the configuration on the first page', async () => {
+  it('are listed in order of precedence, with configured ones on the first page', async () => {
     const setup = await createTestEngine(databases, {
       policies: [aPolicy('configured', { autoPromotion: true })],
     });
@@ -259,8 +259,8 @@ describeEachDatabase('policies', databases => {
   });
 });
 
-describeEachDatabase('rules of administrators', databases => {
-  it('of the configuration are changed there alone', async () => {
+describeEachDatabase('policies and freezes', databases => {
+  it('cannot be changed through the API if they are configured', async () => {
     const setup = await createTestEngine(databases, {
       policies: [aPolicy('ours', { autoPromotion: true })],
       freezes: [aFreeze('winter', { stages: ['nowhere'] })],
@@ -284,7 +284,7 @@ describeEachDatabase('rules of administrators', databases => {
     ).rejects.toMatchObject(conflict);
   });
 
-  it('have names of their own', async () => {
+  it('require unique names', async () => {
     const setup = await createTestEngine(databases);
     const { engine } = setup;
     await engine.createFreeze(freezeNow(setup), RITA);
@@ -305,7 +305,7 @@ describeEachDatabase('rules of administrators', databases => {
     );
   });
 
-  it('that there are not are told so', async () => {
+  it('throw NotFoundError for an unknown ID', async () => {
     const setup = await createTestEngine(databases);
     const { engine } = setup;
     const gone = { name: 'NotFoundError' };
@@ -316,7 +316,7 @@ describeEachDatabase('rules of administrators', databases => {
     ).rejects.toMatchObject(gone);
   });
 
-  it('that somebody has just deleted are neither changed nor deleted', async () => {
+  it('throw NotFoundError after a concurrent delete', async () => {
     const setup = await createTestEngine(databases);
     const { engine, store } = setup;
     const gone = { name: 'NotFoundError' };
@@ -325,7 +325,7 @@ describeEachDatabase('rules of administrators', databases => {
     const policy = await engine.createPolicy(careful, RITA);
     await engine.deleteFreeze(freeze.id, RITA);
     await engine.deletePolicy(policy.id, RITA);
-    // They were there when they were looked for.
+    // Simulate a read that happened before the delete.
     jest.spyOn(store, 'getFreeze').mockResolvedValue(freeze);
     jest.spyOn(store, 'getPolicy').mockResolvedValue(policy);
 
@@ -355,8 +355,8 @@ describeEachDatabase('rules of administrators', databases => {
     [{ entities: { 'spec.foo': 'x' } }, 'entities: cannot select by spec.foo'],
     [{ name: 'Two words' }, 'name: Use lower-case letters'],
     [{ stages: [] }, 'stages: must name at least one stage'],
-    [{ position: 0.5 }, 'position: must be a whole number'],
-  ])('are refused with the field that is wrong: %j', async (wrong, message) => {
+    [{ position: 0.5 }, 'position: must be an integer'],
+  ])('report the invalid field of a policy: %j', async (wrong, message) => {
     const setup = await createTestEngine(databases);
     await expect(
       setup.engine.createPolicy(
@@ -378,7 +378,7 @@ describeEachDatabase('rules of administrators', databases => {
       'windows[0].schedule',
     ],
     [{ reason: ' ' }, 'reason: must not be blank'],
-  ])('say which field of a freeze is wrong: %j', async (wrong, message) => {
+  ])('report the invalid field of a freeze: %j', async (wrong, message) => {
     const setup = await createTestEngine(databases);
     await expect(
       setup.engine.createFreeze(freezeNow(setup, wrong), RITA),

@@ -8,7 +8,7 @@ import {
   TestEngine,
 } from '@promotions/testkit/engine';
 
-/** What the timeline of the pipeline was told of rules, oldest first. */
+/** Returns the timeline entries for one kind of rule, oldest first. */
 async function toldOf(what: string, { store, id }: TestEngine) {
   const { items } = await store.listTimeline(id, { limit: 100 });
   return items
@@ -23,8 +23,8 @@ const CLOSING = {
   windows: [{ from: '2026-01-01T00:00:00Z' }],
 };
 
-describeEachDatabase('the timeline of a pipeline', databases => {
-  it('has who froze its stages, for which ones and why, and who ended that', async () => {
+describeEachDatabase('timeline entries for rules', databases => {
+  it('records who created, changed and ended a freeze, per stage and with the reason', async () => {
     const setup = await createTestEngine(databases);
     const { engine, advanceSeconds } = setup;
     const { id } = await engine.createFreeze(
@@ -63,7 +63,7 @@ describeEachDatabase('the timeline of a pipeline', databases => {
         'The freeze closing no longer applies to prod.',
       ],
     ]);
-    // In one go, in whatever order the stages are.
+    // Written together, so their order is unspecified.
     expect(moved).toHaveLength(2);
     expect(moved).toEqual(
       expect.arrayContaining([
@@ -83,7 +83,7 @@ describeEachDatabase('the timeline of a pipeline', databases => {
     );
   });
 
-  it('has what policies do to its stages', async () => {
+  it('records the effect of a policy on each stage', async () => {
     const setup = await createTestEngine(databases);
     const { engine, advanceSeconds } = setup;
     const policy = await engine.createPolicy(
@@ -129,7 +129,7 @@ describeEachDatabase('the timeline of a pipeline', databases => {
     ]);
   });
 
-  it('has nothing of what is meant for others, or was refused', async () => {
+  it('omits rules for other pipelines and rejected requests', async () => {
     const setup = await createTestEngine(databases);
     const { engine, store, clock } = setup;
     const { id: other } = await store.savePipelineDocument(
@@ -154,7 +154,7 @@ describeEachDatabase('the timeline of a pipeline', databases => {
     expect(await toldOf('freeze', { ...setup, id: other })).toHaveLength(1);
   });
 
-  it('is sent on, as all that happens, and pages hear of it at once', async () => {
+  it('queues the entry and a signal in the outbox', async () => {
     const setup = await createTestEngine(databases);
     const { engine, store, clock, id } = setup;
     const earlier = await store.claimOutbox('w', clock.now, 1000, 100);

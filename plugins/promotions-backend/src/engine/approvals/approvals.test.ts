@@ -22,7 +22,7 @@ import {
 import { CatalogPeople } from '../../catalog/people';
 import { Actor } from '../callers';
 
-/** Asks for freight in dev, and lets it wait. */
+/** Requests a promotion to dev that may wait. */
 async function request(setup: TestEngine, freight: string, actor = ADA) {
   const { promotion } = await setup.engine.createPromotion(
     setup.id,
@@ -53,8 +53,8 @@ const withGates = (...gates: Gate[]) => ({
   pipeline: linearPipeline({ dev: gates }),
 });
 
-describeEachDatabase('a request for a promotion', databases => {
-  it('waits for people, and starts with the approval that was missing', async () => {
+describeEachDatabase('a promotion request', databases => {
+  it('waits for approvals and starts with the last one', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release', { count: 2 })),
@@ -89,7 +89,7 @@ describeEachDatabase('a request for a promotion', databases => {
     );
   });
 
-  it('is refused while something else has to change, and the refusal names it', async () => {
+  it('is refused with the reason while it is blocked', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -107,7 +107,7 @@ describeEachDatabase('a request for a promotion', databases => {
     expect(await setup.promotions()).toEqual([]);
   });
 
-  it('stays pending when something comes to be unmet, and says so', async () => {
+  it('stays pending with the reason when a requirement becomes unmet', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -120,7 +120,7 @@ describeEachDatabase('a request for a promotion', databases => {
     ]);
   });
 
-  it('starts at once where nothing keeps it', async () => {
+  it('starts immediately if nothing blocks it', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
@@ -137,7 +137,7 @@ describeEachDatabase('approving', databases => {
     },
   };
 
-  it('is for those whom the gate names, nested groups included; others learn who may', async () => {
+  it("is limited to the gate's approvers, including nested groups, and names them to others", async () => {
     const setup = await createTestEngine(databases, {
       ...withGates(approvalGate('release', { ...RELEASE, count: 2 })),
       people,
@@ -155,7 +155,7 @@ describeEachDatabase('approving', databases => {
   });
 
   it.each(['approve', 'reject'] as const)(
-    'is for people: a service that would %s is told so, also where the gate names nobody',
+    'refuses a service that tries to %s, even if the gate names no approvers',
     async decision => {
       const setup = await createTestEngine(
         databases,
@@ -167,14 +167,14 @@ describeEachDatabase('approving', databases => {
         {
           name: 'NotAllowedError',
           message:
-            'Only people can approve, and service:ci is a service. Use the credentials of a user.',
+            'Only users can approve, and service:ci is a service. Use user credentials.',
         },
       );
       expect((await setup.store.readSnapshot(setup.id))!.approvals).toEqual([]);
     },
   );
 
-  it('what one asked for oneself is refused, however the reference is written', async () => {
+  it('refuses self-approval regardless of the case of the user ref', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -183,11 +183,11 @@ describeEachDatabase('approving', databases => {
     await request(setup, freight, { ref: 'user:default/Ada', kind: 'person' });
     await expect(say(setup, freight, ADA)).rejects.toMatchObject({
       name: 'NotAllowedError',
-      message: expect.stringContaining('You asked for'),
+      message: expect.stringContaining('does not allow self-approval'),
     });
   });
 
-  it('what one asked for oneself is refused, whoever else may', async () => {
+  it('refuses self-approval but accepts another user', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -196,13 +196,13 @@ describeEachDatabase('approving', databases => {
     await request(setup, freight, ADA);
     await expect(say(setup, freight, ADA)).rejects.toMatchObject({
       name: 'NotAllowedError',
-      message: expect.stringContaining('You asked for'),
+      message: expect.stringContaining('does not allow self-approval'),
     });
     await say(setup, freight, RITA);
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('what one asked for oneself counts where the gate allows it', async () => {
+  it('counts self-approval if the gate allows it', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release', { preventSelfApproval: false })),
@@ -213,7 +213,7 @@ describeEachDatabase('approving', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('one may reject what one asked for oneself', async () => {
+  it('lets the requester reject', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -225,7 +225,7 @@ describeEachDatabase('approving', databases => {
     ).toMatchObject({ verdict: 'Blocked' });
   });
 
-  it('is possible before anybody asks, and does not count for those who ask then', async () => {
+  it("is possible before a request, but does not count for the approver's own request", async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -245,7 +245,7 @@ describeEachDatabase('approving', databases => {
     });
   });
 
-  it('again changes nothing', async () => {
+  it('is idempotent', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release', { count: 2 })),
@@ -260,7 +260,7 @@ describeEachDatabase('approving', databases => {
     expect(await setup.store.readSnapshot(setup.id)).toEqual(before);
   });
 
-  it('again counts anew once the first has expired', async () => {
+  it('renews an expired approval', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release', { count: 2, expiresAfter: 60_000 })),
@@ -293,7 +293,7 @@ describeEachDatabase('approving', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Pending' }]);
   });
 
-  it('and rejecting replace each other: the latest decision of a person counts', async () => {
+  it("replaces the user's earlier rejection", async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -316,7 +316,7 @@ describeEachDatabase('approving', databases => {
     );
   });
 
-  it('at one gate says nothing about another', async () => {
+  it('applies to one gate only', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release'), approvalGate('security')),
@@ -333,7 +333,7 @@ describeEachDatabase('approving', databases => {
     ]);
   });
 
-  it('is kept with the decision as it was then', async () => {
+  it('records the decision at that time in the timeline', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -360,7 +360,7 @@ describeEachDatabase('approving', databases => {
     });
   });
 
-  it('a gate that a policy adds goes by the name of both', async () => {
+  it("identifies a policy's gate by policy and gate name", async () => {
     const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('careful', {
@@ -372,7 +372,7 @@ describeEachDatabase('approving', databases => {
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     await expect(say(setup, freight, RITA)).rejects.toThrow(
-      'gate: dev has no gate or freeze release; it has careful/release.',
+      'gate: unknown gate or freeze release in dev. Available: careful/release.',
     );
     await say(setup, freight, RITA, { gate: 'careful/release' });
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
@@ -382,8 +382,8 @@ describeEachDatabase('approving', databases => {
     ['stage', { stage: 'nowhere' }, 'InputError'],
     ['freight', { freight: 'never-heard-of' }, 'InputError'],
     ['gate', { gate: 'nothing' }, 'InputError'],
-    ['gate that asks nobody', { gate: 'slow' }, 'InputError'],
-  ])('an unknown %s is refused', async (_, wrong, name) => {
+    ['approval gate', { gate: 'slow' }, 'InputError'],
+  ])('refuses an unknown %s', async (_, wrong, name) => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release'), {
@@ -408,7 +408,7 @@ describeEachDatabase('approving', databases => {
     ).rejects.toMatchObject({ name });
   });
 
-  it('freight that the stage takes no more is refused, as in an archived pipeline', async () => {
+  it('refuses freight that the stage no longer accepts, and an archived pipeline', async () => {
     const pipeline = linearPipeline({ dev: [approvalGate('release')] });
     pipeline.origins.push({
       name: 'other',
@@ -426,7 +426,7 @@ describeEachDatabase('approving', databases => {
     );
     await expect(say(setup, freight.id, RITA)).rejects.toMatchObject({
       name: 'ConflictError',
-      message: expect.stringContaining('no longer takes versions of other'),
+      message: expect.stringContaining('no longer accepts versions of other'),
     });
 
     const { entityRef } = (await setup.store.getPipeline(setup.id))!;
@@ -446,7 +446,7 @@ describeEachDatabase('withdrawing', databases => {
       actor,
     );
 
-  it('takes one’s own approval back, and nobody else’s', async () => {
+  it("removes only the caller's own approval", async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release', { count: 2 })),
@@ -479,7 +479,7 @@ describeEachDatabase('withdrawing', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('stops nothing that has started', async () => {
+  it('does not stop a running promotion', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -493,8 +493,8 @@ describeEachDatabase('withdrawing', databases => {
   });
 });
 
-describeEachDatabase('freight that is too old to be looked at', databases => {
-  it('is decided about with all that was said about it', async () => {
+describeEachDatabase('freight that is too old for the snapshot', databases => {
+  it('is evaluated with its approvals', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(approvalGate('release')),
@@ -524,7 +524,7 @@ describeEachDatabase('freight that is too old to be looked at', databases => {
   });
 });
 
-describeSqlite('while the catalog does not answer', databases => {
+describeSqlite('while the catalog is unavailable', databases => {
   const withCatalog = async () => {
     const setup = await createTestEngine(
       databases,
@@ -560,19 +560,19 @@ describeSqlite('while the catalog does not answer', databases => {
     return { ...setup, state };
   };
 
-  it('nobody decides, and what waits for people is looked at when it answers again', async () => {
+  it('refuses approvals, and reevaluates waiting promotions when it recovers', async () => {
     const setup = await withCatalog();
     const freight = await setup.freight('1.0.0');
     await request(setup, freight);
     expect(await setup.promotions()).toMatchObject([
       {
         phase: 'Pending',
-        message: expect.stringContaining('The catalog does not answer.'),
+        message: expect.stringContaining('The catalog is unavailable.'),
       },
     ]);
     await expect(say(setup, freight, RITA)).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
-      message: expect.stringContaining('The catalog does not answer.'),
+      message: expect.stringContaining('The catalog is unavailable.'),
     });
     expect(await setup.engine.inboxOf(setup.id, ['dev'], RITA)).toEqual([]);
     expect(await setup.store.nextWakeAt()).toBe(
@@ -590,7 +590,7 @@ describeSqlite('while the catalog does not answer', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('what is decided is decided for when it has answered, not for when it was asked', async () => {
+  it("evaluates at the time of the catalog's response, not of the request", async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({
         dev: [
@@ -618,7 +618,7 @@ describeSqlite('while the catalog does not answer', databases => {
     expect(await setup.promotions()).toEqual([]);
   });
 
-  it('a promotion that runs ends, events are taken in, and boards are shown', async () => {
+  it('still finishes promotions, accepts events and serves boards', async () => {
     const setup = await withCatalog();
     setup.state.down = false;
     const freight = await setup.freight('1.0.0');

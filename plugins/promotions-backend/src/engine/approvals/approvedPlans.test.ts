@@ -134,7 +134,7 @@ describeEachDatabase('an approval', databases => {
     });
   });
 
-  it('drops stored plans that nothing refers to', async () => {
+  it('drops unreferenced stored plans', async () => {
     const dev = await setUp(databases);
     for (const value of ['a', 'b', 'c']) {
       await dev.edit(writing(value));
@@ -225,7 +225,7 @@ describeSqlite('a changed plan', databases => {
     ]);
   });
 
-  it('is noticed if it is made while the backend is upgraded', async () => {
+  it('is detected if it is made during an upgrade', async () => {
     const { database, knex } = await databases.create();
     const start = async (value: string) => {
       const shop = JSON.stringify({
@@ -359,7 +359,7 @@ describeSqlite('a changed plan', databases => {
   });
 });
 
-describeEachDatabase('a promotion that waits at a step', databases => {
+describeEachDatabase('a promotion waiting at an approval step', databases => {
   const ask = { id: 'ask', uses: 'wait-for-approval' };
   const asking = (value: string): Stage => ({
     promotion: {
@@ -372,7 +372,7 @@ describeEachDatabase('a promotion that waits at a step', databases => {
   });
   const READS = '${{ freight.alias }} ${{ freight.metadata }}';
 
-  it('gets the grants of the entity as it is now', async () => {
+  it('uses the grants of the current entity', async () => {
     const outboundFor = jest.fn((_entity: object) => createMockOutbound());
     const stage = asking('${{ entity.metadata.name }}');
     const dev = await setUp(databases, stage, { worker: { outboundFor } });
@@ -394,7 +394,7 @@ describeEachDatabase('a promotion that waits at a step', databases => {
     }
   });
 
-  it('shows and runs the inputs of its start, and its own changes', async () => {
+  it('shows and uses the inputs from its start, plus its own changes', async () => {
     const dev = await setUp(databases, asking(READS), { worker: {} });
     const { engine, id, about } = dev;
     try {

@@ -10,7 +10,7 @@ import { askedApproval } from './askedApproval';
 
 const SAM = { ref: 'user:default/sam', kind: 'person' as const };
 
-describeSqlite('who is wanted', databases => {
+describeSqlite('pendingApproval', databases => {
   const people = {
     owners: ['group:default/team'],
     members: {
@@ -52,7 +52,7 @@ describeSqlite('who is wanted', databases => {
     };
   }
 
-  it('are those whom the gates name, with owners in the place of owner, but not who asks', async () => {
+  it("returns the gates' approvers with owners resolved, and excludes the requester", async () => {
     const { wanted } = await asked();
     expect(await wanted()).toMatchObject({
       requirements: [{ who: ['group:default/team', 'group:default/release'] }],
@@ -61,18 +61,18 @@ describeSqlite('who is wanted', databases => {
     });
   });
 
-  it('is who asks as well where that may approve it', async () => {
+  it('includes the requester if self-approval is allowed', async () => {
     const { wanted } = await asked({ preventSelfApproval: false });
     expect((await wanted())?.except).toEqual([]);
   });
 
-  it('is nobody who has spoken', async () => {
+  it('excludes users who have already decided', async () => {
     const { wanted, approve } = await asked({ count: 2 });
     await approve(RITA);
     expect((await wanted())?.except).toEqual([RITA.ref, ADA.ref]);
   });
 
-  it('is nobody once it is approved, or the promotion was given up', async () => {
+  it('returns undefined once the promotion is approved or aborted', async () => {
     const done = await asked();
     await done.approve(RITA);
     expect(await done.wanted()).toBeUndefined();
@@ -84,7 +84,7 @@ describeSqlite('who is wanted', databases => {
     expect(await over.wanted()).toBeUndefined();
   });
 
-  it('is told by the outbox, as soon as it begins to wait', async () => {
+  it('queues a notification as soon as the wait begins', async () => {
     const { store } = await asked();
     const entries = await store.claimOutbox('test', new Date(), 1_000, 100);
     expect(entries.filter(({ kind }) => kind === 'notification')).toMatchObject(

@@ -8,7 +8,7 @@ describeSqlite('a rejection at a mandatory gate', databases => {
   it.each([
     ['this version', false],
     ['an earlier version', true],
-  ])('by %s outlasts a renamed stage', async (_name, isUpgrade) => {
+  ])('by %s survives a stage rename', async (_name, isUpgrade) => {
     const { database, knex } = await databases.create();
     const start = (name: string) =>
       startBackend({

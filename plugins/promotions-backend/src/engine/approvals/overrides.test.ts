@@ -53,7 +53,7 @@ const withGates = (...gates: Gate[]) => ({
 });
 
 describeEachDatabase('an override', databases => {
-  it('lets freight past the gate at once, and says who, why and until when', async () => {
+  it('bypasses the gate immediately, and records the user, reason and expiry', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await promote(setup, freight);
@@ -82,7 +82,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('of all that is in the way comes with the promotion in one go, or not at all', async () => {
+  it('is created atomically with a promotion', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(SLOW, approvalGate('release')),
@@ -101,7 +101,7 @@ describeEachDatabase('an override', databases => {
       /is not ready for dev\. release: /,
     );
     await expect(breakGlass(['slow', 'release'])).rejects.toThrow(
-      'reason: say why the gates are overridden.',
+      'reason: required. Explain why the gates are overridden.',
     );
     await expect(breakGlass(['upstream'], 'It burns.')).rejects.toThrow(
       /^override\[0\]: .* Clear the version for the stage\.$/,
@@ -125,7 +125,7 @@ describeEachDatabase('an override', databases => {
     );
   });
 
-  describe('that comes with a promotion', () => {
+  describe('created with a promotion', () => {
     const days = 24 * 3600;
     const VERY_SLOW: Gate = { ...SLOW, duration: 6 * days * 1000 };
 
@@ -153,7 +153,7 @@ describeEachDatabase('an override', databases => {
       return { setup, freight, ask, overrides };
     }
 
-    it('counts until that has ended, however late people approve', async () => {
+    it('lasts until the promotion ends, even if approval comes late', async () => {
       const { setup, freight, ask, overrides } = await requested();
       const { promotion } = await ask();
       expect(await overrides()).toMatchObject([{ promotionId: promotion!.id }]);
@@ -183,14 +183,14 @@ describeEachDatabase('an override', databases => {
       expect(await overrides()).toEqual([]);
     });
 
-    it('ends with a promotion that is aborted before it begins', async () => {
+    it('ends when the promotion is aborted before it starts', async () => {
       const { setup, ask, overrides } = await requested();
       const { promotion } = await ask();
       await setup.engine.abortPromotion(promotion!.id, RITA);
       expect(await overrides()).toEqual([]);
     });
 
-    it('is made and told once, however often the request is repeated', async () => {
+    it('is created and recorded once for repeated requests', async () => {
       const { setup, ask, overrides } = await requested();
       const { promotion } = await ask();
       const before = await overrides();
@@ -207,7 +207,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('starts what was requested before', async () => {
+  it('starts a promotion that is already pending', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     const { promotion } = await promote(setup, freight);
@@ -223,7 +223,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('is kept with the decision as it was before', async () => {
+  it('records the previous decision in the timeline', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await overrideSlowGate(setup, freight);
@@ -238,7 +238,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('counts for one freight and one stage only', async () => {
+  it('applies to one freight and one stage only', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [SLOW], staging: [SLOW] }),
     });
@@ -256,7 +256,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('that expires while the promotion waits for something else lets nothing in', async () => {
+  it('has no effect if it expires while the promotion waits for another gate', async () => {
     const setup = await createTestEngine(
       databases,
       withGates(SLOW, approvalGate('release')),
@@ -279,7 +279,7 @@ describeEachDatabase('an override', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('does not count for a gate that has changed since', async () => {
+  it('does not apply to a gate that has changed since', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await overrideSlowGate(setup, freight);
@@ -303,7 +303,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('is over when it is revoked', async () => {
+  it('ends when it is revoked', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     const [{ id }] = await overrideSlowGate(setup, freight);
@@ -317,7 +317,7 @@ describeEachDatabase('an override', databases => {
     expect(await setup.timelineKinds()).toContain('gate.overrideRevoked');
   });
 
-  it('is revoked also where its freight is too old to be looked at', async () => {
+  it('can be revoked if its freight is too old for the snapshot', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const { store } = setup;
     const old = await setup.freight('1.0.0');
@@ -340,7 +340,7 @@ describeEachDatabase('an override', databases => {
     expect(items.map(({ kind }) => kind)).toContain('gate.overrideRevoked');
   });
 
-  it('passes over freezes and over gates of policies', async () => {
+  it('bypasses freezes and policy gates', async () => {
     const setup = await createTestEngine(databases, {
       policies: [aPolicy('careful', { gates: [approvalGate('release')] })],
       freezes: [
@@ -360,7 +360,7 @@ describeEachDatabase('an override', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('asked for again is the same one', async () => {
+  it('is idempotent', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     const expiresAt = after(setup, MINUTE);
@@ -377,7 +377,7 @@ describeEachDatabase('an override', databases => {
   });
 
   it.each(['origin', 'rejected', 'upstream', 'soak'])(
-    'never passes %s',
+    'never bypasses %s',
     async gate => {
       const setup = await createTestEngine(databases, withGates(SLOW));
       const freight = await setup.freight('1.0.0');
@@ -394,27 +394,27 @@ describeEachDatabase('an override', databases => {
   );
 
   it.each<[string, (setup: TestEngine) => Partial<OverrideRequest>, string]>([
-    ['without a reason', () => ({ reason: ' ' }), 'reason: say why'],
+    ['without a reason', () => ({ reason: ' ' }), 'reason: required'],
     [
       'that has expired',
       setup => ({ expiresAt: after(setup, 0) }),
       'expiresAt: must be a time in the future',
     ],
     [
-      'until nobody knows when',
+      'with an invalid expiry',
       () => ({ expiresAt: 'soon' }),
       'expiresAt: must be a time in the future',
     ],
     [
-      'for longer than is allowed',
+      'longer than the maximum',
       setup => ({ expiresAt: after(setup, 7 * 86_400_000 + 1) }),
       'An override lasts at most 7d',
     ],
-    ['of nothing', () => ({ gates: [] }), 'gates: name at least one'],
+    ['of no gates', () => ({ gates: [] }), 'gates: must name at least one'],
     [
-      'of a gate that there is not',
+      'of an unknown gate',
       () => ({ gates: ['fast'] }),
-      'gates[0]: dev has no gate or freeze fast; it has slow.',
+      'gates[0]: unknown gate or freeze fast in dev. Available: slow.',
     ],
   ])('%s is refused', async (_, wrong, message) => {
     const setup = await createTestEngine(databases, withGates(SLOW));
@@ -427,7 +427,7 @@ describeEachDatabase('an override', databases => {
     });
   });
 
-  it('shows on the board as long as it counts', async () => {
+  it('appears on the board while it is active', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');
     await overrideSlowGate(setup, freight, { expiresAt: after(setup, MINUTE) });

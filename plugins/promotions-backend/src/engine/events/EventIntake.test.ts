@@ -37,7 +37,7 @@ async function setUp(
   databases: TestDatabases,
   options: {
     limits?: IntakeOptions['limits'];
-    /** Stands between the intake and the store. */
+    /** Overrides methods of the store. */
     store?: (real: IntakeStore) => Partial<IntakeStore>;
   } = {},
 ) {
@@ -81,8 +81,8 @@ async function setUp(
   };
 }
 
-describeEachDatabase('the intake of events', databases => {
-  it('writes what comes together by one transaction, in the order in which it came', async () => {
+describeEachDatabase('EventIntake', databases => {
+  it('writes concurrent events in one transaction, in arrival order', async () => {
     const { take, calls, pending, taken, id } = await setUp(databases);
     const outcomes = await Promise.all(
       [5, 3, 4].map(number => take(anEvent(number))),
@@ -97,7 +97,7 @@ describeEachDatabase('the intake of events', databases => {
     expect(taken).toEqual([[id, ['dev']]]);
   });
 
-  it('answers only what is committed', async () => {
+  it('responds only after the commit', async () => {
     let commit = () => {};
     const committed = new Promise<void>(resolve => {
       commit = resolve;
@@ -120,7 +120,7 @@ describeEachDatabase('the intake of events', databases => {
     expect(answers).toEqual([202]);
   });
 
-  it('takes in the same id once, however often it comes at once', async () => {
+  it('stores concurrent duplicates once', async () => {
     const { take, pending, taken } = await setUp(databases);
     const outcomes = await Promise.all(
       Array.from({ length: 100 }, () => take(anEvent(1))),
@@ -134,7 +134,7 @@ describeEachDatabase('the intake of events', databases => {
     expect(taken).toHaveLength(1);
   });
 
-  it('judges by the document in force, which it reads again only when it is another', async () => {
+  it('validates against the active document, and rereads it only after a change', async () => {
     const { take, calls, store } = await setUp(databases);
     await take(anEvent(1));
     calls.length = 0;
@@ -154,7 +154,7 @@ describeEachDatabase('the intake of events', databases => {
     expect((await take(anEvent(3, toQa))).status).toBe(202);
   });
 
-  it('judges each event of a batch by itself', async () => {
+  it('validates each event of a batch separately', async () => {
     const { take, id, store, pending } = await setUp(databases);
     const { id: other } = await store.savePipelineDocument(
       goodDocument({
@@ -200,7 +200,7 @@ describeEachDatabase('the intake of events', databases => {
     ]);
   });
 
-  it('sends away what it has no room for, and what waits too long', async () => {
+  it('rejects events when the queue is full or they time out', async () => {
     const stuck = new Promise<never>(() => {});
     const { take } = await setUp(databases, {
       limits: { waiting: 2, batch: 1, timeoutMs: 200 },
@@ -215,7 +215,7 @@ describeEachDatabase('the intake of events', databases => {
     }
   });
 
-  it('asks for an event again that the database would not take, and then takes it', async () => {
+  it('asks the sender to retry after a database error', async () => {
     let down = true;
     const { take, pending } = await setUp(databases, {
       store: real => ({
@@ -233,7 +233,7 @@ describeEachDatabase('the intake of events', databases => {
     expect(await pending()).toHaveLength(1);
   });
 
-  it('lets no event that cannot be stored keep others from being', async () => {
+  it('stores the rest of a batch when one event is invalid', async () => {
     const { take, pending } = await setUp(databases, {
       store: real => ({
         takeEvents: (events, now) => {
@@ -253,7 +253,7 @@ describeEachDatabase('the intake of events', databases => {
     expect(await pending()).toHaveLength(1);
   });
 
-  it('is drained when all that came is committed', async () => {
+  it('drains when all events are committed', async () => {
     const { take, intake, pending } = await setUp(databases, {
       limits: { batch: 2 },
     });

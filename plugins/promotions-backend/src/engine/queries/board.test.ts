@@ -28,7 +28,7 @@ async function countQueries(
   size: { stages: number; freight: number },
 ): Promise<{
   queries: number;
-  /** By who looks at it once more. */
+  /** Queries for a second read. */
   queriesAgain: number;
   shown: number;
   named: string[];
@@ -78,7 +78,7 @@ async function countQueries(
 }
 
 describeEachDatabase('the board', databases => {
-  it('takes as many queries for much as for little', async () => {
+  it('uses the same number of queries regardless of size', async () => {
     const little = await countQueries(databases, { stages: 2, freight: 5 });
     const much = await countQueries(databases, { stages: 20, freight: 500 });
     expect(much).toEqual({
@@ -92,7 +92,7 @@ describeEachDatabase('the board', databases => {
     expect(much.queries).toBeLessThanOrEqual(10);
   });
 
-  it('shows freight page by page, also what is too old to be decided about', async () => {
+  it('paginates freight, including freight that is too old for the snapshot', async () => {
     const setup = await createTestEngine(databases);
     const { store, engine, id } = setup;
     for (let n = 0; n < 5; n++) {
@@ -126,7 +126,7 @@ describeEachDatabase('the board', databases => {
     expect(shown[4].status.clearedFor).toHaveProperty('prod');
   });
 
-  it('brings what the stages run along, however old it is', async () => {
+  it("includes the stages' current freight regardless of its age", async () => {
     const { named } = await countQueries(databases, {
       stages: 3,
       freight: 100,

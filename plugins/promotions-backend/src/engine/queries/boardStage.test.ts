@@ -11,8 +11,8 @@ import {
 } from '@promotions/testkit/engine';
 import { Actor } from '../callers';
 
-describeEachDatabase('a stage of the board', databases => {
-  it('shows gates and freezes with where they come from', async () => {
+describeEachDatabase('a board stage', databases => {
+  it('shows gates and freezes with their source', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [approvalGate('release')] }),
       policies: [
@@ -42,7 +42,7 @@ describeEachDatabase('a stage of the board', databases => {
     expect(prod.freezes).toMatchObject([{ name: 'winter' }]);
   });
 
-  it('shows no freeze that is over for good, and no decision speaks of it', async () => {
+  it('omits ended freezes from the board and from decisions', async () => {
     const [start, end] = [
       '2026-01-10T11:00:00.000Z',
       '2026-01-10T12:01:00.000Z',
@@ -77,7 +77,7 @@ describeEachDatabase('a stage of the board', databases => {
     expect(await told()).toEqual([left, left.map(name => `freeze/${name}`)]);
   });
 
-  it('decides for who looks at it: their own approval does not count for what they ask for', async () => {
+  it("ignores the viewer's own approval in the viewer's decisions", async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [approvalGate('release')] }),
     });
@@ -95,7 +95,7 @@ describeEachDatabase('a stage of the board', databases => {
     expect([await of(ADA), await of(RITA)]).toEqual(['Waiting', 'Eligible']);
   });
 
-  it('says why nothing passes a control-flow stage, and until when', async () => {
+  it('explains why freight waits at a control-flow stage, and until when', async () => {
     const pipeline = linearPipeline();
     pipeline.stages[0] = {
       ...pipeline.stages[0],

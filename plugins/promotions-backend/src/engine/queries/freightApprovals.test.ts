@@ -21,8 +21,8 @@ const approval = (about: string, by: string): Approval => ({
   at: '2026-11-21T12:00:00.000Z',
 });
 
-describe('freight on a board', () => {
-  it('tells what people have said about it, and nothing of others', () => {
+describe('withApprovals', () => {
+  it('adds to each freight only its own approvals', () => {
     const said = ['user:default/ada', 'user:default/bob'].map(by =>
       approval(first.id, by),
     );

@@ -2,9 +2,9 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { at, storeWithPipeline, when } from '@promotions/testkit/fixtures';
 import { readHealth, unaskedFor } from './health';
 
-describeEachDatabase('the health of the engine', databases => {
-  it('is how much waits, and for how long', async () => {
-    // It was declared just now, and nobody has looked at it.
+describeEachDatabase('readHealth', databases => {
+  it('reports the length and lag of each queue', async () => {
+    // The pipeline was just declared and has not been evaluated.
     const { store } = await storeWithPipeline(databases);
 
     const early = await readHealth(store, when(60));
@@ -17,13 +17,13 @@ describeEachDatabase('the health of the engine', databases => {
     ]);
   });
 
-  it('is behind when something has waited for more than a minute', async () => {
+  it('reports behind when the lag exceeds a minute', async () => {
     const { store } = await storeWithPipeline(databases);
 
     expect((await readHealth(store, when(61))).status).toBe('behind');
   });
 
-  it('says how many controllers cannot be asked, of those that are to be', async () => {
+  it('counts the configured senders that cannot be polled', async () => {
     const { store } = await storeWithPipeline(databases);
     await store.noteAsked('eu', undefined, when(1));
     await store.noteAsked('us', 'No answer.', when(1));
@@ -40,7 +40,7 @@ describeEachDatabase('the health of the engine', databases => {
     );
   });
 
-  it('is down when the database does not answer', async () => {
+  it('reports down when the database is unavailable', async () => {
     const { store, database } = await storeWithPipeline(databases);
     await database.knex.destroy();
 

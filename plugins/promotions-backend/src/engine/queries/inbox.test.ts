@@ -16,7 +16,7 @@ describeEachDatabase('the inbox', databases => {
   const inbox = (setup: TestEngine, actor: Actor, stages = ['dev']) =>
     setup.engine.inboxOf(setup.id, stages, actor);
 
-  it('has what one may decide about now, and loses it once one has', async () => {
+  it('lists what the user can approve, until they have', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [RELEASE, SECURITY] }),
     });
@@ -50,7 +50,7 @@ describeEachDatabase('the inbox', databases => {
     expect(await inbox(setup, UMA)).toMatchObject([{ gates: ['security'] }]);
   });
 
-  it('has nothing that one asked for oneself', async () => {
+  it("omits the user's own requests", async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [approvalGate('anyone')] }),
     });
@@ -64,7 +64,7 @@ describeEachDatabase('the inbox', databases => {
     expect(await inbox(setup, RITA)).toMatchObject([{ gates: ['anyone'] }]);
   });
 
-  it('has what a policy would promote', async () => {
+  it('lists candidates for automatic promotion', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [RELEASE] }),
       automatic: ['dev'],
@@ -88,7 +88,7 @@ describeEachDatabase('the inbox', databases => {
     expect(item.promotion).toBeUndefined();
   });
 
-  it('has what people may decide meanwhile, with what else is missing', async () => {
+  it('lists approvals while other requirements are still waiting', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({
         dev: [{ kind: 'wait', name: 'slow', duration: 60_000 }, RELEASE],
@@ -108,7 +108,7 @@ describeEachDatabase('the inbox', databases => {
         .map(({ id }) => id),
     ).toEqual(['slow', 'release']);
 
-    // It starts by itself once the rest is met.
+    // The promotion starts automatically once the other gate is met.
     await setup.engine.approve(
       setup.id,
       { stage: 'dev', freight, gate: 'release', decision: 'approve' },

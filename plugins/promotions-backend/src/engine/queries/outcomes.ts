@@ -2,7 +2,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 
-/** Promotions of one pipeline, each with how its whole release goes or ended. */
+/** Adds the outcome of the whole release to each promotion of a pipeline. */
 export async function withOutcomes<P extends Promotion>(
   store: Pick<Store, 'readFollowed'>,
   pipelineId: string,

@@ -11,10 +11,10 @@ import { queriesOf } from '../../database/__testUtils__/queries';
  */
 const MAX_QUERIES = { 'better-sqlite3': 21, pg: 16 };
 
-/** To create a promotion, on either. */
+/** Limit for creating a promotion, on both databases. */
 const MAX_FOR_PROMOTION = 11;
 
-describeEachDatabase('what the database is asked for', databases => {
+describeEachDatabase('query counts', databases => {
   const most = MAX_QUERIES[databases.client];
 
   async function counting() {
@@ -51,7 +51,7 @@ describeEachDatabase('what the database is asked for', databases => {
     return { ...setup, count, take };
   }
 
-  it('by a pass is the same for many events as for one', async () => {
+  it('a pass uses no more queries for many events than for one', async () => {
     const { take, store, id } = await counting();
     await take('1.0.0', 1);
     const one = await take('1.1.0', 1);
@@ -63,7 +63,7 @@ describeEachDatabase('what the database is asked for', databases => {
     expect(current).toHaveLength(1);
   });
 
-  it('by a promotion is a look, a write, and what came of it', async () => {
+  it('creating and finishing a promotion stay within their limits', async () => {
     const { engine, freight, count, id, promotions, finish } = await counting();
     const version = await freight('1.0.0');
     const created = await count(() =>

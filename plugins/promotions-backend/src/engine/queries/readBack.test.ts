@@ -10,7 +10,7 @@ import {
   TestEngine,
 } from '@promotions/testkit/engine';
 
-/** dev → staging → choice → prod, where `choice` only lets pass. */
+/** dev → staging → choice → prod, where `choice` is a control-flow stage. */
 function withChoice(targets: string[] = []): Pipeline {
   const pipeline = linearPipeline();
   const [dev, staging, prod] = pipeline.stages;
@@ -41,7 +41,7 @@ const freightOf = async ({ store, id }: TestEngine, name: string) =>
     JSON.stringify(artifact).includes(name),
   )?.id ?? 'none';
 
-/** What people, workers and clusters do; some of it is refused. */
+/** Random actions of users, workers and clusters. Some are refused. */
 const deeds = fc.oneof(
   {
     weight: 8,
@@ -123,7 +123,7 @@ type Known = Pick<
   | 'locks'
 >;
 
-/** In one order, without what a pass does not plan. */
+/** Sorts the snapshot, and omits what a pass does not plan. */
 function known(snapshot: Known) {
   const inOrder = (items: object[]) =>
     items
@@ -143,7 +143,7 @@ function known(snapshot: Known) {
   };
 }
 
-/** As JSON, with the keys of all objects in one order. */
+/** Serializes to JSON with sorted keys. */
 function stringifySorted(value: unknown): string {
   return JSON.stringify(value, (_key, part) =>
     part && typeof part === 'object' && !Array.isArray(part)
@@ -154,8 +154,8 @@ function stringifySorted(value: unknown): string {
   );
 }
 
-describeEachDatabase('what was planned', databases => {
-  it('is what is read back', async () => {
+describeEachDatabase('the planned snapshot', databases => {
+  it('equals the snapshot that is read back', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(deeds, { minLength: 10, maxLength: 40 }),
@@ -175,9 +175,9 @@ describeEachDatabase('what was planned', databases => {
               () => {},
             );
             const read = (await setup.store.readSnapshot(setup.id))!;
-            // What is left to the next pass was not planned.
+            // Work left to the next pass was not planned.
             const planned = all.at(-1) ?? read;
-            // Of what has ended only the newest is read.
+            // Only the newest ended runs and promotions are read.
             const isRead = ({ id }: { id: string }) =>
               [...read.runs, ...read.promotions].some(one => one.id === id);
             expect({ done, ...known(read) }).toEqual({

@@ -9,7 +9,7 @@ import {
 } from '@promotions/testkit/engine';
 import { write } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('a condition that is reported', databases => {
+describeEachDatabase('a reported condition', databases => {
   const HEALTHY = {
     kind: 'condition' as const,
     name: 'healthy',
@@ -32,7 +32,7 @@ describeEachDatabase('a condition that is reported', databases => {
       RITA,
     );
 
-  it('starts what waited for it, in the same change', async () => {
+  it('starts a waiting promotion in the same write', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [HEALTHY] }),
       automatic: ['dev'],
@@ -54,7 +54,7 @@ describeEachDatabase('a condition that is reported', databases => {
     ).toHaveLength(2);
   });
 
-  it('keeps the instant at which its status changed while it is said again', async () => {
+  it('keeps its transition time when the same status is reported again', async () => {
     const setup = await createTestEngine(databases);
     const first = await report(setup);
     setup.advanceSeconds(60);
@@ -66,7 +66,7 @@ describeEachDatabase('a condition that is reported', databases => {
     ).toHaveLength(1);
   });
 
-  it('counts for its time to live and not longer', async () => {
+  it('expires after its TTL', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [HEALTHY] }),
     });
@@ -86,7 +86,7 @@ describeEachDatabase('a condition that is reported', databases => {
     );
   });
 
-  it('has not held since before it expired, also where no pass was there to write it', async () => {
+  it('records its expiry even if no pass ran in between', async () => {
     const setup = await createTestEngine(databases);
     await report(setup, { ttl: '1m' });
     const expiresAt = new Date(
@@ -108,7 +108,7 @@ describeEachDatabase('a condition that is reported', databases => {
     ]);
   });
 
-  it('is refused where a stage has more than anybody can mean, unless it has it already', async () => {
+  it("is refused at the stage's limit, unless it already exists", async () => {
     const setup = await createTestEngine(databases);
     await report(setup, {}, { type: 'Type0' });
     const before = (await setup.store.readSnapshot(setup.id))!;
@@ -131,7 +131,7 @@ describeEachDatabase('a condition that is reported', databases => {
     await report(setup, {}, { stage: 'staging', type: 'Another' });
   });
 
-  it('may be about one target', async () => {
+  it('can be scoped to one target', async () => {
     const setup = await createTestEngine(databases);
     await report(setup, { target: 'dev' });
     await report(setup, { status: 'False' });
@@ -148,10 +148,10 @@ describeEachDatabase('a condition that is reported', databases => {
     ['an unknown stage', {}, { stage: 'nowhere' }, 'NotFoundError'],
     ['an unknown target', { target: 'moon' }, {}, 'InputError'],
     ['unknown freight', { freight: 'never' }, {}, 'InputError'],
-    ['no time to live', { ttl: '0s' }, {}, 'InputError'],
-    ['a time to live that is none', { ttl: 'long' }, {}, 'InputError'],
-    ['what promotions report', {}, { type: 'Verified' }, 'InputError'],
-    ['what promotions report', {}, { type: 'RolledBack' }, 'InputError'],
+    ['a zero TTL', { ttl: '0s' }, {}, 'InputError'],
+    ['an invalid TTL', { ttl: 'long' }, {}, 'InputError'],
+    ['the reserved type Verified', {}, { type: 'Verified' }, 'InputError'],
+    ['the reserved type RolledBack', {}, { type: 'RolledBack' }, 'InputError'],
   ])('with %s is refused', async (_, request, where, name) => {
     const setup = await createTestEngine(databases);
     await expect(report(setup, request, where)).rejects.toMatchObject({ name });

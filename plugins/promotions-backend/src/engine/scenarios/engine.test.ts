@@ -83,7 +83,7 @@ describeEachDatabase('the engine', databases => {
     );
   });
 
-  it('promotes on its own where a policy says so, as soon as the upstream has verified', async () => {
+  it('promotes automatically under a policy as soon as the upstream is verified', async () => {
     const setup = await createTestEngine(databases, {
       automatic: ['dev', 'staging'],
     });
@@ -103,7 +103,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup, 'prod')).toEqual([]);
   });
 
-  it('gives back the promotion that is there when the same freight is asked for again', async () => {
+  it('returns the existing promotion for a repeated request', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const ask = (actor: Actor) =>
@@ -115,7 +115,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 
-  it('makes one promotion of two requests with one idempotency key, and refuses the key for another', async () => {
+  it('creates one promotion per idempotency key, and refuses its reuse for other freight', async () => {
     const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
@@ -134,7 +134,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 
-  it('decides and answers without creating anything on a dry run', async () => {
+  it('returns the decision and creates nothing on a dry run', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const eligible = await setup.engine.createPromotion(
@@ -156,7 +156,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup)).toEqual([]);
   });
 
-  it('queues one promotion a stage and starts the next when the first has ended', async () => {
+  it('runs one promotion per stage and starts the next when it ends', async () => {
     const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
@@ -177,7 +177,7 @@ describeEachDatabase('the engine', databases => {
     ).toBe('Running');
   });
 
-  it('does not let rejected freight start, and lets it once the rejection is lifted', async () => {
+  it('blocks rejected freight until the rejection is lifted', async () => {
     const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
@@ -202,7 +202,7 @@ describeEachDatabase('the engine', databases => {
     ).toBe('Running');
   });
 
-  it('lets cleared freight past its upstreams', async () => {
+  it('lets cleared freight skip its upstreams', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const { engine, id } = setup;
@@ -215,7 +215,7 @@ describeEachDatabase('the engine', databases => {
     expect(response.outcome).toBe('created');
   });
 
-  it('lets cleared freight pass a control-flow stage, where nobody can promote to it', async () => {
+  it('lets cleared freight pass a control-flow stage, which accepts no promotions', async () => {
     const document = linearPipeline();
     document.stages[1].targets = [];
     document.stages[1].promotion.steps = [];
@@ -231,7 +231,7 @@ describeEachDatabase('the engine', databases => {
     expect(known[0].status.verifiedIn).toHaveProperty('staging');
   });
 
-  it('counts earlier stays as soak as soon as freight is verified', async () => {
+  it('counts earlier time in the stage as soak time once freight is verified', async () => {
     const document = linearPipeline();
     document.stages[1].freight[0].sources.requiredSoakTime = 3_600_000;
     const setup = await createTestEngine(databases, {
@@ -250,7 +250,7 @@ describeEachDatabase('the engine', databases => {
     await enterDev(second);
     await enterDev(first);
     await setup.event('e1', 'dev', '1.0.0');
-    // As the queue would: as often as something is due, and no more.
+    // Like the queue, run a pass only when one is due.
     for (let passes = 0; passes < 5; passes++) {
       for (const due of await store.duePipelines(clock.now, 10)) {
         await engine.reconcile(due);
@@ -262,7 +262,7 @@ describeEachDatabase('the engine', databases => {
     expect(await store.duePipelines(clock.now, 10)).toEqual([]);
   });
 
-  it('promotes nothing in a pipeline that is archived', async () => {
+  it('refuses promotions in an archived pipeline', async () => {
     const setup = await createTestEngine(databases);
     const { engine, id, store, clock } = setup;
     const freight = await setup.freight('1.0.0');
@@ -274,7 +274,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup)).toEqual([]);
   });
 
-  it('holds a stage where a person promoted something else than the policy would', async () => {
+  it("sets a hold when a user promotes freight other than the policy's candidate", async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const f1 = await setup.freight('1.0.0');
@@ -295,7 +295,7 @@ describeEachDatabase('the engine', databases => {
     expect((await setup.store.readSnapshot(id))?.holds).toEqual([]);
   });
 
-  it('does not promote again on its own what failed', async () => {
+  it('does not retry a failed promotion automatically', async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     await setup.freight('1.0.0');
     await setup.finish('dev', 'Failed');
@@ -305,7 +305,7 @@ describeEachDatabase('the engine', databases => {
     ]);
   });
 
-  it('ends a pending promotion at once when it is aborted, and asks the worker to end a running one', async () => {
+  it('aborts a pending promotion immediately, and signals the worker of a running one', async () => {
     const setup = await createTestEngine(databases);
     const f1 = await setup.freight('1.0.0');
     const f2 = await setup.freight('2.0.0');
@@ -331,7 +331,7 @@ describeEachDatabase('the engine', databases => {
     ).rejects.toThrow('already ended');
   });
 
-  it('takes an event once, however often it is sent', async () => {
+  it('ignores a duplicate event', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     await setup.engine.createPromotion(
@@ -351,7 +351,7 @@ describeEachDatabase('the engine', databases => {
     expect(await setup.store.readSnapshot(setup.id)).toEqual(before);
   });
 
-  it('refuses an event that is impossible, and remembers nothing of it', async () => {
+  it('rejects an invalid event without storing it', async () => {
     const setup = await createTestEngine(databases);
     expect((await setup.event('e1', 'nowhere', '1.0.0')).status).toBe(422);
     expect(
@@ -359,7 +359,7 @@ describeEachDatabase('the engine', databases => {
     ).toEqual([false]);
   });
 
-  it('makes freight of a version that nobody knows where the first stage reports it', async () => {
+  it('creates freight for an unknown version that the first stage reports', async () => {
     const setup = await createTestEngine(databases, {
       automatic: ['dev', 'staging'],
     });
@@ -373,7 +373,7 @@ describeEachDatabase('the engine', databases => {
     ]);
   });
 
-  it('shows a version that was not promoted as drift, and promotes nothing of it', async () => {
+  it('shows a version that was not promoted as drift, and does not promote it', async () => {
     const setup = await createTestEngine(databases, {
       automatic: ['dev', 'staging'],
     });
@@ -388,7 +388,7 @@ describeEachDatabase('the engine', databases => {
     expect(await promotionsOf(setup)).toEqual([]);
   });
 
-  it('makes freight once, and names it so that no two are called the same', async () => {
+  it('creates freight once, and refuses a duplicate alias', async () => {
     const setup = await createTestEngine(databases);
     const request = {
       artifacts: [{ kind: 'generic' as const, name: 'app', version: '1.0.0' }],
@@ -406,7 +406,7 @@ describeEachDatabase('the engine', databases => {
         },
         ADA,
       ),
-    ).rejects.toThrow('taken');
+    ).rejects.toThrow('already used');
   });
 
   it('writes nothing when a pass finds nothing to do', async () => {
@@ -420,7 +420,7 @@ describeEachDatabase('the engine', databases => {
     );
   });
 
-  it('says on the board what may be promoted, and why not', async () => {
+  it("shows each stage's verdict and automatic promotion on the board", async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     await setup.freight('1.0.0');
     const board = await setup.engine.board(
@@ -449,7 +449,7 @@ describeEachDatabase('the engine', databases => {
 });
 
 describePostgres('two replicas', databases => {
-  it('make one promotion when two people promote the same freight at the same moment', async () => {
+  it('create one promotion for concurrent requests for the same freight', async () => {
     const setup = await createTestEngine(databases);
     const freight = await setup.freight('1.0.0');
     const ask = (actor: Actor): Promise<CreatePromotionResponse> =>
@@ -462,7 +462,7 @@ describePostgres('two replicas', databases => {
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 
-  it('lose none of many events that come at once', async () => {
+  it('lose no concurrent events', async () => {
     const setup = await createTestEngine(databases);
     const outcomes = await Promise.all(
       Array.from({ length: 20 }, (_, n) =>

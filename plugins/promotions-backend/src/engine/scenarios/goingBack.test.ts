@@ -23,7 +23,7 @@ const freeze = aFreeze('release', {
   ],
 });
 
-describeEachDatabase('going back', databases => {
+describeEachDatabase('rolling back', databases => {
   /** 1.0.0 and 1.1.0 have passed dev and staging; prod runs 1.0.0. */
   async function start(options: TestEngineOptions = {}) {
     const setup = await createTestEngine(databases, options);
@@ -78,7 +78,7 @@ describeEachDatabase('going back', databases => {
       );
     });
 
-    it('still needs approvals and the end of a freeze', async () => {
+    it('still requires approvals and waits for a freeze', async () => {
       const { team } = await afterEdit([approvalGate('release')], {
         freezes: [freeze],
       });
@@ -109,7 +109,7 @@ describeEachDatabase('going back', databases => {
       ).rejects.toThrow('the newer version 1.2.0');
     });
 
-    it('finds the version however much freight has come since', async () => {
+    it('finds the version regardless of newer freight', async () => {
       const { setup, team } = await start();
       await team.release('1.1.0', 'prod');
       await team.freight('1.2.0');
@@ -122,8 +122,8 @@ describeEachDatabase('going back', databases => {
     });
   });
 
-  describe('makes the version a suspect', () => {
-    it('which is marked, not recommended, and promoted only with a warning', async () => {
+  describe('marks the version as suspect', () => {
+    it('so it is not suggested, and is promoted only with a warning', async () => {
       const { team } = await start();
       await team.request('1.0.0', 'staging', { reason: 'It leaks.' });
       await team.arrive('1.0.0', 'staging');
@@ -146,7 +146,7 @@ describeEachDatabase('going back', databases => {
       expect(JSON.stringify(hidden.warnings)).not.toMatch(/staging|leaks/);
     });
 
-    it('which a policy promotes only once it has been verified there again', async () => {
+    it('so a policy promotes it only after it is verified there again', async () => {
       const setup = await createTestEngine(databases, {
         automatic: ['prod'],
         freezes: [{ ...freeze, windows: [{ to: '2026-01-10T14:00:00.000Z' }] }],
@@ -168,7 +168,7 @@ describeEachDatabase('going back', databases => {
     });
 
     it.each(['staging', 'dev'])(
-      'which fails noUpstreamFailure after a rollback in %s',
+      "so it fails noUpstreamFailure after a rollback in %s",
       async stage => {
         const { team } = await start({
           pipeline: linearPipeline({ prod: [noUpstreamFailure] }),
@@ -181,7 +181,7 @@ describeEachDatabase('going back', databases => {
     );
   });
 
-  describe('never happens to a request that waited', () => {
+  describe('never results from a request that waited', () => {
     async function frozen() {
       const { setup, team } = await start({ freezes: [freeze] });
       await team.wait(3_600);
@@ -192,7 +192,7 @@ describeEachDatabase('going back', databases => {
     }
     const breakGlass = { override: ['freeze/release'], reason: 'Outage.' };
 
-    it('while a hotfix went in', async () => {
+    it('while a hotfix was promoted', async () => {
       const { setup, team, waiting } = await frozen();
       await team.release('1.1.1', 'dev', 'staging');
       await team.request('1.1.1', 'prod', breakGlass);
@@ -228,7 +228,7 @@ describeEachDatabase('going back', databases => {
       expect((await setup.details(promotion!)).phase).toBe('Running');
     });
 
-    it('and a version that was rolled back meanwhile does not ship', async () => {
+    it('and a version that was rolled back meanwhile is not promoted', async () => {
       const { setup, team, waiting } = await frozen();
       await team.release('1.0.0', 'staging');
       await team.wait(3_600);

@@ -11,7 +11,7 @@ import {
 } from '@promotions/testkit/engine';
 
 describeEachDatabase('a hold', databases => {
-  it('keeps policies out until it is lifted, and says why', async () => {
+  it('blocks automatic promotion with its reason until it is lifted', async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const hold = await engine.setHold(
@@ -32,7 +32,7 @@ describeEachDatabase('a hold', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('that a promotion by hand sets, or lifts, is in the timeline', async () => {
+  it('is recorded in the timeline when a manual promotion sets or lifts it', async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
     const older = await setup.freight('1.0.0');
@@ -53,7 +53,7 @@ describeEachDatabase('a hold', databases => {
     expect(await setup.timelineKinds()).toContain('hold.lifted');
   });
 
-  it('is not set by hand where the pipeline lets nobody else promote', async () => {
+  it('is not set by a promotion to a manual-only stage', async () => {
     const pipeline = linearPipeline();
     pipeline.stages[0].promotion.manual = true;
     const setup = await createTestEngine(databases, {
@@ -72,7 +72,7 @@ describeEachDatabase('a hold', databases => {
   it.each([
     { stage: 'nowhere', origin: 'app' },
     { stage: 'dev', origin: 'nothing' },
-  ])('of what there is not is refused: %j', async request => {
+  ])('is refused for an unknown stage or origin: %j', async request => {
     const setup = await createTestEngine(databases);
     await expect(setup.engine.setHold(setup.id, request, RITA)).rejects.toThrow(
       InputError,
@@ -81,7 +81,7 @@ describeEachDatabase('a hold', databases => {
 });
 
 describeEachDatabase('clearing and rejecting', databases => {
-  it('a clearing that is withdrawn lets nothing in any more', async () => {
+  it('a withdrawn clearing no longer admits the freight', async () => {
     const setup = await createTestEngine(databases);
     const { engine, id } = setup;
     const freight = await setup.freight('1.0.0');
@@ -98,7 +98,7 @@ describeEachDatabase('clearing and rejecting', databases => {
     expect(await setup.timelineKinds()).toContain('freight.clearingWithdrawn');
   });
 
-  it('clearing passes no gate', async () => {
+  it('clearing does not bypass gates', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ prod: [approvalGate('release')] }),
     });
@@ -113,7 +113,7 @@ describeEachDatabase('clearing and rejecting', databases => {
     expect(items[0].verdict).toBe('Waiting');
   });
 
-  it('approving at a gate clears nothing', async () => {
+  it('approving at a gate does not clear the freight', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ prod: [approvalGate('release')] }),
     });
@@ -128,7 +128,7 @@ describeEachDatabase('clearing and rejecting', databases => {
     ).toMatchObject({ verdict: 'Blocked' });
   });
 
-  it('a rejection that is lifted says by whom and when, and starts waits anew', async () => {
+  it('lifting a rejection records the user and time, and restarts wait gates', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({
         dev: [{ kind: 'wait', name: 'slow', duration: 60_000 }],

@@ -9,7 +9,7 @@ import {
 } from '@promotions/testkit/engine';
 import { withOutcomes } from '../queries/outcomes';
 
-/** Promotes to dev, whose target then reports what became of it. */
+/** Promotes to dev, and reports the deployment result. */
 async function release(
   setup: TestEngine,
   freight: string,
@@ -27,7 +27,7 @@ async function release(
   return promotion!.id;
 }
 
-/** As the list of promotions tells it. */
+/** Returns each promotion's outcome, as in the promotion list. */
 async function outcomes({ store, id, promotions }: TestEngine) {
   const told = await withOutcomes(store, id, await promotions('dev'));
   return Object.fromEntries(told.map(one => [one.id, one.outcome?.state]));
@@ -37,7 +37,7 @@ const boardOf = async (setup: TestEngine) =>
   (await boardStages(setup)).find(({ name }) => name === 'dev');
 
 describeEachDatabase('a release', databases => {
-  it('that failed after its steps had succeeded says so, is not offered again, and leads back to the last good version', async () => {
+  it('that fails after its steps is reported as failed, is not suggested again, and offers a rollback', async () => {
     const setup = await createTestEngine(databases);
     const good = await setup.freight('1.0.0');
     const first = await release(setup, good, '1.0.0');
@@ -47,7 +47,7 @@ describeEachDatabase('a release', databases => {
     const failed = { state: 'Failed', runId: expect.any(String) };
     expect(await setup.engine.getPromotion(second)).toMatchObject({
       phase: 'Succeeded',
-      outcome: { ...failed, message: 'The deployment failed in dev.' },
+      outcome: { ...failed, message: 'Deployment failed in dev.' },
     });
     expect(await outcomes(setup)).toEqual({
       [first]: 'Succeeded',
@@ -67,7 +67,7 @@ describeEachDatabase('a release', databases => {
     expect(healed?.rollback?.freight).toBe(good);
   });
 
-  it('that was taken back says so, and no earlier release of the same version does', async () => {
+  it('is marked as rolled back, unlike earlier releases of the same version', async () => {
     const setup = await createTestEngine(databases, {
       policies: [
         aPolicy('safe', {
@@ -94,7 +94,7 @@ describeEachDatabase('a release', databases => {
     await setup.finish('dev');
     expect(await outcomes(setup)).toEqual({
       [first]: 'Succeeded',
-      // A person went from it to an older version.
+      // A user went from it to an older version.
       [second]: 'RolledBack',
       [manual]: 'Succeeded',
       [third]: 'RolledBack',
@@ -107,10 +107,10 @@ describeEachDatabase('a release', databases => {
   });
 
   it.each([
-    ['Succeeded', 'It was rolled back by ada.'],
-    ['Failed', 'The deployment failed in dev. It was rolled back by ada.'],
+    ['Succeeded', 'Rolled back by ada.'],
+    ['Failed', 'Deployment failed in dev. Rolled back by ada.'],
   ] as const)(
-    'that a person took back after it had %s says so, once the older version is promoted',
+    'that %s and was rolled back by a user is marked once the older version is promoted',
     async (phase, message) => {
       const setup = await createTestEngine(databases);
       const good = await setup.freight('1.0.0');
@@ -138,7 +138,7 @@ describeEachDatabase('a release', databases => {
     },
   );
 
-  it('is taken back only by older freight of its own origin', async () => {
+  it('is rolled back only by older freight of the same origin', async () => {
     const pipeline = linearPipeline();
     const [dev] = pipeline.stages;
     pipeline.origins.push({ ...pipeline.origins[0], name: 'config' });

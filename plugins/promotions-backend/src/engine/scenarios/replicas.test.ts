@@ -19,7 +19,7 @@ const person = (n: number): Actor => ({
   kind: 'person',
 });
 
-/** A request that waits for approvals in dev. */
+/** Requests a promotion to dev that waits for approvals. */
 async function requested(
   setup: TestEngine,
   version = '1.0.0',
@@ -51,8 +51,8 @@ const asksFor = (count: number) => ({
   pipeline: linearPipeline({ dev: [approvalGate('release', { count })] }),
 });
 
-describePostgres('at one moment, on two replicas', databases => {
-  it('two people approve, and the promotion starts once', async () => {
+describePostgres('concurrent requests on two replicas', databases => {
+  it('start the promotion once when two users approve', async () => {
     const setup = await createTestEngine(databases, asksFor(2));
     const other = await setup.replica();
     const freight = await requested(setup);
@@ -72,7 +72,7 @@ describePostgres('at one moment, on two replicas', databases => {
     ).toHaveLength(1);
   });
 
-  it('ten people approve, and none of their approvals is lost', async () => {
+  it('lose none of ten approvals', async () => {
     const setup = await createTestEngine(databases, asksFor(10));
     const other = await setup.replica();
     const freight = await requested(setup);
@@ -84,7 +84,7 @@ describePostgres('at one moment, on two replicas', databases => {
     expect(await setup.promotions()).toMatchObject([{ phase: 'Running' }]);
   });
 
-  it('one person approves many times, and counts once', async () => {
+  it('count repeated approvals of one user once', async () => {
     const setup = await createTestEngine(databases, asksFor(2));
     const other = await setup.replica();
     const freight = await requested(setup);
@@ -100,7 +100,7 @@ describePostgres('at one moment, on two replicas', databases => {
     ).toEqual(['gate.approved']);
   });
 
-  it('one person withdraws while another approves: it starts only where both approvals stood', async () => {
+  it('start the promotion only if an approval precedes a withdrawal', async () => {
     for (let round = 0; round < 5; round++) {
       const setup = await createTestEngine(databases, asksFor(2));
       const other = await setup.replica();
@@ -127,7 +127,7 @@ describePostgres('at one moment, on two replicas', databases => {
     }
   });
 
-  it('one person approves and another rejects: what has started had no rejection', async () => {
+  it('start the promotion only if an approval precedes a rejection', async () => {
     for (let round = 0; round < 5; round++) {
       const setup = await createTestEngine(databases, asksFor(1));
       const other = await setup.replica();
@@ -146,7 +146,7 @@ describePostgres('at one moment, on two replicas', databases => {
     }
   });
 
-  it('a freeze is made while an approval would start the promotion: it starts before or not at all', async () => {
+  it('never start a promotion under a freeze that is being created', async () => {
     for (let round = 0; round < 5; round++) {
       const setup = await createTestEngine(databases, asksFor(1));
       const other = await setup.replica();
@@ -182,7 +182,7 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
     }),
   };
 
-  it('start nothing before its gates are met by the clock of the one that starts it, and lose nothing', async () => {
+  it("start a promotion once, and only when its gates are met by the starting replica's clock", async () => {
     const setup = await createTestEngine(databases, waits);
     const ahead = await setup.replica(MINUTE);
     const freight = await requested(setup);
@@ -214,7 +214,7 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
     ).toHaveLength(1);
   });
 
-  it('take the decision that was written last for a person’s latest, whatever their clocks say', async () => {
+  it("use a user's last written decision, regardless of timestamps", async () => {
     const setup = await createTestEngine(databases, asksFor(1));
     const ahead = await setup.replica(MINUTE);
     const freight = await setup.freight('1.0.0');
@@ -230,7 +230,7 @@ describePostgres('two replicas whose clocks differ by a minute', databases => {
     }
   });
 
-  it('override for as long as each of their clocks says', async () => {
+  it('expire an override by their own clocks', async () => {
     const setup = await createTestEngine(databases, waits);
     const ahead = await setup.replica(MINUTE);
     const freight = await requested(setup);

@@ -16,7 +16,7 @@ const rollback = aPolicy('safe', {
   rollbackGracePeriod: 0,
 });
 
-/** Freight of that version is promoted to dev and reported there. */
+/** Promotes the version to dev, and reports its deployment. */
 async function deploy(
   setup: TestEngine,
   version: string,
@@ -41,7 +41,7 @@ const holdsOf = async ({ store, id }: TestEngine) =>
   (await store.readSnapshot(id))?.holds;
 
 describeEachDatabase('automatic rollback', databases => {
-  it('takes a stage back from freight that failed, holds it, and is over with that', async () => {
+  it('rolls back failed freight once and sets a hold', async () => {
     const setup = await createTestEngine(databases, {
       policies: [rollback],
       automatic: ['dev'],
@@ -72,7 +72,7 @@ describeEachDatabase('automatic rollback', databases => {
       expect.objectContaining({ type: 'RolledBack', status: 'True' }),
     );
 
-    // Newer freight is a person's to let in again.
+    // Newer freight waits until a user lifts the hold.
     const fixed = await setup.freight('3.0.0');
     expect(await setup.promotions('dev')).toHaveLength(3);
     await setup.engine.liftHold(
@@ -87,7 +87,7 @@ describeEachDatabase('automatic rollback', databases => {
     });
   });
 
-  it('takes a stage back from freight that was healthy and is no more', async () => {
+  it('rolls back freight that becomes unhealthy', async () => {
     const pipeline = linearPipeline();
     pipeline.stages[0].healthy = ['Healthy'];
     const setup = await createTestEngine(databases, {
@@ -118,7 +118,7 @@ describeEachDatabase('automatic rollback', databases => {
       phase: 'Running',
     });
 
-    // It was verified there, but is not offered again.
+    // It was verified there, but is not suggested again.
     const board = async () =>
       (await boardStages(setup)).find(({ name }) => name === 'dev');
     await setup.finish('dev');
@@ -136,13 +136,13 @@ describeEachDatabase('automatic rollback', databases => {
     expect((await board())?.suggestion?.freight).toBe(fixed);
   });
 
-  it('waits for the people of the stage, who are asked', async () => {
+  it("waits for the stage's approvals", async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline(),
     });
     const good = await deploy(setup, '1.0.0');
     await deploy(setup, '2.0.0', 'Failed');
-    // The gate and the policy came after both.
+    // The gate and the policy are added after both deployments.
     const { configured } = setup.access;
     setup.access.configured = {
       ...configured,
@@ -167,7 +167,7 @@ describeEachDatabase('automatic rollback', databases => {
     expect((await setup.promotions('dev'))[0].phase).toBe('Running');
   });
 
-  it('tells once that there is nothing to go back to', async () => {
+  it('reports once that there is no version to roll back to', async () => {
     const setup = await createTestEngine(databases, { policies: [rollback] });
     await deploy(setup, '1.0.0', 'Failed');
     await setup.engine.reconcile(setup.id);

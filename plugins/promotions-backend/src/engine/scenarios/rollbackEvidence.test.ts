@@ -57,7 +57,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     });
   });
 
-  it('starts again whenever health flaps', async () => {
+  it('resets the grace period whenever health flaps', async () => {
     const { setup, dev } = await start();
     for (const recovery of ['True', 'Unknown', 'True']) {
       await dev.health('dev', 'False');
@@ -79,7 +79,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect(stageState(await dev.board('dev'))[0]).toBe('verified');
   });
 
-  it('is in doubt while the target runs something else', async () => {
+  it('is inconclusive while the target runs another version', async () => {
     const { dev, refusals } = await start();
     await dev.freight('9.9.9');
     await dev.report('9.9.9', 'dev');
@@ -89,7 +89,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect(await refusals()).toEqual([expect.stringContaining('9.9.9')]);
   });
 
-  it('leads to one rollback, and then to people', async () => {
+  it('triggers one rollback, then leaves the stage to users', async () => {
     const { dev, refusals } = await start();
     await dev.release('3.0.0', 'dev');
     await dev.health('dev', 'True');
@@ -125,7 +125,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect((await dev.status('2.0.0')).rolledBackFrom).toBeUndefined();
   });
 
-  it('outlasts an unknown status while the rollback waits, but not a hold', async () => {
+  it('survives an unknown status while the rollback waits, but not a hold', async () => {
     const { setup, dev } = await start({
       freezes: [aFreeze('release', { windows })],
     });
@@ -140,7 +140,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect(await phase()).toBe('Aborted');
   });
 
-  it('notifies people if the version to go back to is rejected meanwhile', async () => {
+  it("notifies users if the rollback's version is rejected meanwhile", async () => {
     const { setup, dev, refusals } = await start({
       freezes: [aFreeze('release', { windows })],
     });
@@ -152,7 +152,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
     expect(await refusals()).toHaveLength(1);
   });
 
-  describe('when a new version fails to arrive', () => {
+  describe('when a new version fails to deploy', () => {
     it('restores the running version after a promotion that had changed the stage', async () => {
       const { setup, dev } = await start();
       const { promotion } = await dev.request('3.0.0', 'dev');
@@ -181,7 +181,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       ['Failed', 'Unknown'],
       ['Aborted', 'Changed'],
     ] as const)(
-      'leaves a healthy stage alone: %s, desired state %s',
+      'does not roll back a healthy stage: %s, desired state %s',
       async (phase, desiredState) => {
         const { dev } = await start();
         await dev.request('3.0.0', 'dev');
@@ -191,7 +191,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       },
     );
 
-    it('does not blame it for an outage days later, if it left no trace', async () => {
+    it('does not blame it for an outage days later, if it made no known change', async () => {
       const { dev } = await start();
       await dev.request('3.0.0', 'dev');
       await dev.interrupt('dev', 'Failed', 'Unknown');
@@ -211,7 +211,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       expect((await dev.history('dev')).at(-1)).toBe('2.0.0');
     });
 
-    it('tells which version still runs, and returns to it although it is not verified', async () => {
+    it('reports which version still runs, and returns to it although it is not verified', async () => {
       const { dev } = await start();
       await dev.release('2.5.0', 'dev');
       await dev.request('3.0.0', 'dev');
@@ -238,7 +238,7 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       expect((await dev.history('dev')).slice(-2)).toEqual(['3.0.0', '2.0.0']);
     });
 
-    it('does not repeat a rollback that a person aborted', async () => {
+    it('does not repeat a rollback that a user aborted', async () => {
       const { setup, dev, refusals } = await start();
       await dev.request('3.0.0', 'dev');
       await dev.interrupt('dev', 'Failed', 'Changed');

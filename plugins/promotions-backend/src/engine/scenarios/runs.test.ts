@@ -37,7 +37,7 @@ const aTask = (
   ...more,
 });
 
-/** dev is verified by two tasks, and followed by one. */
+/** dev has two verification tasks and one promotion task. */
 function pipeline(failFast: boolean): Pipeline {
   const made = linearPipeline();
   const [dev] = made.stages;
@@ -52,7 +52,7 @@ function pipeline(failFast: boolean): Pipeline {
   return made;
 }
 
-/** Freight is in dev; its verification has begun. */
+/** Sets up freight in dev whose verification has started. */
 async function verifying(databases: TestDatabases, failFast = true) {
   const setup = await createTestEngine(databases, {
     pipeline: pipeline(failFast),
@@ -88,7 +88,7 @@ async function verifying(databases: TestDatabases, failFast = true) {
       20_000,
     );
     if (lease?.kind !== 'task') {
-      throw new Error('It cannot be claimed.');
+      throw new Error('Failed to claim the task.');
     }
     return lease;
   };
@@ -105,7 +105,7 @@ async function verifying(databases: TestDatabases, failFast = true) {
   return {
     ...setup,
     ...first,
-    /** What the queue was told, and forgets with that. */
+    /** Returns and clears the enqueued work. */
     woken: () =>
       setup.enqueued.splice(0).filter(({ kind }) => kind !== 'pipeline'),
     enter,
@@ -129,7 +129,7 @@ const isVerified = async (
 ) => 'dev' in (await store.getFreight(id, freight))!.status.verifiedIn;
 
 describeEachDatabase('a stage run', databases => {
-  it('has its tasks made when their phase begins, which workers are told of', async () => {
+  it('creates and enqueues its tasks when their phase begins', async () => {
     const { run, task, woken, store } = await verifying(databases);
 
     expect(statesOf(await run())).toEqual([
@@ -159,7 +159,7 @@ describeEachDatabase('a stage run', databases => {
     ]);
   });
 
-  it('goes from verification to promotion tasks in the transaction that ends the last one', async () => {
+  it('starts promotion tasks in the transaction that ends the last verification task', async () => {
     const setup = await verifying(databases);
     const { end, run, task, entered, timelineKinds } = setup;
 
@@ -185,7 +185,7 @@ describeEachDatabase('a stage run', databases => {
     );
   });
 
-  it('lets what is under way end when a task that blocks has failed, and fails then', async () => {
+  it('waits for running tasks after a blocking task fails, then fails', async () => {
     const setup = await verifying(databases, false);
     const { claim, end, engine, run, woken, entered, timelineKinds } = setup;
     const late = await claim('load');
@@ -210,7 +210,7 @@ describeEachDatabase('a stage run', databases => {
     expect(await isVerified(setup, entered)).toBe(false);
   });
 
-  it('that fails fast fails with a task that blocks, and ends those that are under way', async () => {
+  it('with failFast fails with the first blocking task and ends the running ones', async () => {
     const setup = await verifying(databases);
     const { claim, end, engine, run, task, woken, entered } = setup;
     const late = await claim('load');
@@ -225,7 +225,7 @@ describeEachDatabase('a stage run', databases => {
       'Deprecated',
     ]);
     expect(await task('load')).toMatchObject({ state: 'Deprecated' });
-    // Whoever works on it is to stop, and cannot end it any more.
+    // Its worker is signaled to stop, and can no longer finish it.
     expect(woken()).toEqual([{ kind: 'task', id: late.task.id }]);
     await expect(engine.finishTask(late, 'Succeeded')).rejects.toThrow(
       LeaseLostError,
@@ -233,7 +233,7 @@ describeEachDatabase('a stage run', databases => {
     expect(await isVerified(setup, entered)).toBe(false);
   });
 
-  it('is told with its promotion, on the board, and by itself', async () => {
+  it('is returned with its promotion, on the board, and by ID', async () => {
     const setup = await verifying(databases);
     const { engine, promotion, run, task, id, end } = setup;
     const { id: runId } = await run();
@@ -266,23 +266,23 @@ describeEachDatabase('a stage run', databases => {
       pipeline: { id },
       steps: [{ id: 'smoke-1' }],
     });
-    // The promotion tells of the round that counts.
+    // The promotion lists only the tasks of the latest round.
     expect((await engine.getPromotion(promotion)).tasks).toHaveLength(2);
   });
 
   it.each(['getRun', 'getTask'] as const)(
-    'is not found by %s where there is none',
+    'is not found by %s for an unknown ID',
     async method => {
       const { engine } = await createTestEngine(databases);
       await expect(engine[method]('unknown')).rejects.toThrow(
-        /There is no (stage run|task) unknown/,
+        /(Stage run|Task) unknown not found/,
       );
     },
   );
 });
 
-describeEachDatabase('running a stage run again', databases => {
-  it('makes its tasks anew, as the document declares them, with all phases after it', async () => {
+describeEachDatabase('rerunning a stage run', databases => {
+  it('recreates the tasks of the phase and later phases from the document', async () => {
     const setup = await verifying(databases);
     const { engine, end, run, task, advanceSeconds, entered, timelineKinds } =
       setup;
@@ -319,7 +319,7 @@ describeEachDatabase('running a stage run again', databases => {
     expect(await timelineKinds()).toContain('run.rerun');
   });
 
-  it('tells once that the version was promoted, when it first succeeds', async () => {
+  it('reports the release once, when the run first succeeds', async () => {
     const { engine, end, run, store, clock } = await verifying(databases);
     const told = async () => {
       const entries = await store.claimOutbox('w', clock.now, 60_000, 1_000);
@@ -348,7 +348,7 @@ describeEachDatabase('running a stage run again', databases => {
     }
   });
 
-  it('may be of the promotion tasks alone', async () => {
+  it('can be limited to the promotion tasks', async () => {
     const setup = await verifying(databases);
     const { engine, end, run, task } = setup;
     await end('smoke');
@@ -373,7 +373,7 @@ describeEachDatabase('running a stage run again', databases => {
     expect((await run()).state).toBe('Succeeded');
   });
 
-  it('is refused while tasks are under way, and once other freight is there', async () => {
+  it('is refused while tasks are running, or after other freight has entered', async () => {
     const { engine, run, enter } = await verifying(databases);
     const { id } = await run();
 
@@ -399,7 +399,7 @@ describeEachDatabase('running a stage run again', databases => {
     await expect(engine.rerun(id, {}, ADA)).rejects.toThrow(/archived/);
   });
 
-  it('happens once, however many ask at once', async () => {
+  it('happens once for concurrent requests', async () => {
     const { engine, end, run, store } = await verifying(databases);
     await end('smoke', 'Failed');
     const { id } = await run();
@@ -417,7 +417,7 @@ describeEachDatabase('running a stage run again', databases => {
 });
 
 describeEachDatabase('aborting a stage run', databases => {
-  it('ends the tasks under way and the run, and says who did', async () => {
+  it('ends the run and its running tasks, and records the user', async () => {
     const setup = await verifying(databases);
     const { engine, claim, end, run, task, woken, entered, timelineKinds } =
       setup;
@@ -446,20 +446,20 @@ describeEachDatabase('aborting a stage run', databases => {
     );
     expect(await isVerified(setup, entered)).toBe(false);
     expect(await timelineKinds()).toContain('run.aborted');
-    // It can be run again.
+    // It can be rerun.
     expect((await engine.getRun(id)).permissions.rerun).toEqual([
       'verification',
     ]);
   });
 
-  it('is refused where nothing is under way', async () => {
+  it('is refused if the run has ended', async () => {
     const { engine, end, run } = await verifying(databases);
     await end('smoke', 'Failed');
     const { id } = await run();
 
     await expect(engine.abortRun(id, ADA)).rejects.toThrow(/has already ended/);
     await expect(engine.abortRun('unknown', ADA)).rejects.toThrow(
-      /There is no stage run unknown/,
+      /Stage run unknown not found/,
     );
   });
 });

@@ -3,8 +3,8 @@ import { createTestEngine } from '@promotions/testkit/engine';
 import { write } from '@promotions/testkit/fixtures';
 import { changeFreightByStep, tellByStep } from '../commands/stepEffects';
 
-describeEachDatabase('what a step tells', databases => {
-  it('is written down once, however much has happened since', async () => {
+describeEachDatabase("a step's message", databases => {
+  it('is stored once, regardless of later timeline entries', async () => {
     const { access, clock, id, advanceSeconds, store } = await createTestEngine(
       databases,
     );
@@ -53,7 +53,7 @@ describeEachDatabase('what a step tells', databases => {
     expect(await told()).toBe(2);
   });
 
-  it('is not written down any more once the step was told to stop', async () => {
+  it('is not stored after the step is aborted', async () => {
     const { access, clock, id, freight, store } = await createTestEngine(
       databases,
     );

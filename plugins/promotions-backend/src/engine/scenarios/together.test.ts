@@ -28,7 +28,7 @@ const SAME = 'freight.origins.app.version == freight.origins.chart.version';
 const shipped = (item: InboxItem) =>
   new Set([item, ...(item.with ?? [])].map(({ freight }) => freight.id));
 
-describeEachDatabase('freight that goes together', databases => {
+describeEachDatabase('a set of freight', databases => {
   async function setUp(
     stage: Partial<StageDocument> = {},
     options: TestEngineOptions = {},
@@ -81,7 +81,7 @@ describeEachDatabase('freight that goes together', databases => {
     };
   }
 
-  it('becomes current as a whole or not at all, in whatever order it is named', async () => {
+  it('becomes current atomically, regardless of the order in the request', async () => {
     const setup = await setUp();
     const set = await setup.pair('1.0.0');
     const first = await setup.promote([...set].reverse());
@@ -101,7 +101,7 @@ describeEachDatabase('freight that goes together', databases => {
     );
   });
 
-  it('replaces no fix of any member that came after the plan', async () => {
+  it("does not replace a member's fix that the caller has not seen", async () => {
     const setup = await setUp();
     const [app, chart] = await setup.pair('1.0.0');
     await setup.promote([app, chart]);
@@ -113,14 +113,16 @@ describeEachDatabase('freight that goes together', databases => {
       '1.0.1 is being promoted',
     );
     await setup.finish('dev');
-    await expect(setup.promote(next, { seen })).rejects.toThrow('1.0.1 now');
+    await expect(setup.promote(next, { seen })).rejects.toThrow(
+      'now runs 1.0.1',
+    );
   });
 
-  it('is refused with the member that is wrong', async () => {
+  it('is refused with the invalid member', async () => {
     const setup = await setUp();
     const [app, chart] = await setup.pair('1.0.0');
     await expect(setup.promote([app, 'nope'])).rejects.toThrow(
-      'with[0]: the pipeline has no freight',
+      'with[0]: no freight with the ID or alias',
     );
     await expect(setup.promote([app, chart, app])).rejects.toThrow(
       'with[1]: the promotion already has app 1.0.0.',
@@ -136,7 +138,7 @@ describeEachDatabase('freight that goes together', databases => {
     expect(await setup.promotions()).toEqual([]);
   });
 
-  it('waits until every member is approved, and in one promotion only', async () => {
+  it('waits until every member is approved, in only one promotion', async () => {
     const setup = await setUp({
       gates: [{ expression: SAME }, { name: 'ok', approval: {} }],
     });
@@ -150,7 +152,7 @@ describeEachDatabase('freight that goes together', databases => {
     ]);
     await expect(
       setup.promote([set[0], await setup.make('chart', '2.0.0')]),
-    ).rejects.toThrow('app 1.0.0 already waits');
+    ).rejects.toThrow('app 1.0.0 is already pending');
     const approve = (freight: string) =>
       setup.engine.approve(
         setup.id,
@@ -177,7 +179,7 @@ describeEachDatabase('freight that goes together', databases => {
     ).toMatchObject({ phase: 'Running' });
   });
 
-  it('is overridden as a whole or not at all, without promoting it', async () => {
+  it('is overridden atomically, without being promoted', async () => {
     const setup = await setUp({
       gates: [{ name: 'never', expression: 'false' }],
     });
@@ -269,7 +271,7 @@ describeEachDatabase('freight that goes together', databases => {
     }
   });
 
-  it('is told as failed once, and not for an abort, after its origins were reordered', async () => {
+  it('is notified as failed once, and not for an abort, after its origins are reordered', async () => {
     const setup = await setUp({
       targets: [{ name: 'dev' }],
       verification: { tasks: steps },
@@ -320,7 +322,7 @@ describeEachDatabase('freight that goes together', databases => {
     ]);
   });
 
-  it('is promoted and rolled back by policies as one', async () => {
+  it('is promoted and rolled back as a unit by policies', async () => {
     const setup = await setUp(
       { targets: [{ name: 'dev' }], gates: [{ expression: SAME }] },
       {
@@ -348,7 +350,7 @@ describeEachDatabase('freight that goes together', databases => {
     expect((await setup.dev()).holds).toHaveLength(2);
   });
 
-  it('is remembered as failed where not all freight is read, and as mended after archiving', async () => {
+  it("keeps its failure in a partial snapshot, and keeps a member's fix after archiving", async () => {
     const setup = await setUp();
     const set = await setup.pair('1.0.0');
     await setup.promote(set);
@@ -380,7 +382,7 @@ describeEachDatabase('freight that goes together', databases => {
     expect((await setup.dev()).failures).toMatchObject([{ freight: set[1] }]);
   });
 
-  it('asks approvers about the set of a policy, whose members may not enter alone', async () => {
+  it("requests approval for a policy's set, whose members may not enter alone", async () => {
     const setup = await setUp(
       { gates: [{ expression: SAME }, { name: 'ok', approval: {} }] },
       { policies: [aPolicy('all', { autoPromotion: true })] },

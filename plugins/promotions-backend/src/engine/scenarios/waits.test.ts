@@ -23,7 +23,7 @@ const dependsOnCheckout: Gate = {
 
 const CHECKOUT = 'component:default/checkout';
 
-/** A second pipeline, of checkout, in the same Backstage. */
+/** Adds a second pipeline, `checkout`. */
 async function besides(setup: TestEngine, gates: Record<string, Gate[]>) {
   const { id } = await setup.store.savePipelineDocument(
     goodDocument({
@@ -38,7 +38,7 @@ async function besides(setup: TestEngine, gates: Record<string, Gate[]>) {
   return id;
 }
 
-/** Asks for freight of that version to be promoted into dev. */
+/** Requests the promotion of the version to dev. */
 async function promote(
   { engine }: TestEngine,
   pipelineId: string,
@@ -76,8 +76,8 @@ const phaseOf = async ({ store }: TestEngine, promotionId: string) =>
 
 const due = ({ store, clock }: TestEngine) => store.duePipelines(clock.now, 10);
 
-describeEachDatabase('what a pipeline waits for', databases => {
-  it('are people: a request starts when they have approved it, and they are asked until then', async () => {
+describeEachDatabase('a waiting promotion', databases => {
+  it('stores its wait for approvals, and starts when they are given', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({
         dev: [approvalGate('release', { count: 2 })],
@@ -114,7 +114,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
     });
   });
 
-  it('is a lock of another pipeline, whose release wakes it once', async () => {
+  it('is woken once when another pipeline releases the lock', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
@@ -146,7 +146,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
     expect((await setup.store.readSnapshot(other))?.waits).toEqual([]);
   });
 
-  it('is released however the promotion ends', async () => {
+  it('gets the lock however the other promotion ends', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
@@ -159,7 +159,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
     expect(await phaseOf(setup, second.id)).toBe('Running');
   });
 
-  it('is looked at once more when it is new, so that no release is missed', async () => {
+  it('is evaluated once more after the wait begins, so that no release is missed', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });
@@ -171,7 +171,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
     expect(await due(setup)).toEqual([]);
   });
 
-  it('is the stage of an entity that it depends on', async () => {
+  it('waits for the stage of an entity that it depends on', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [dependsOnCheckout] }),
       document: {
@@ -196,7 +196,7 @@ describeEachDatabase('what a pipeline waits for', databases => {
 });
 
 describePostgres('two replicas', databases => {
-  it('start one of two promotions that want the same lock at the same moment', async () => {
+  it('start only one of two concurrent promotions that need the same lock', async () => {
     const setup = await createTestEngine(databases, {
       pipeline: linearPipeline({ dev: [lock] }),
     });

@@ -22,8 +22,8 @@ const direct = (origin: string): FreightRequest => ({
   },
 });
 
-describeSqlite('what steps are told of other origins', databases => {
-  it('stays as it was when the promotion started, also for who takes it over', async () => {
+describeSqlite('readFacts', databases => {
+  it("returns other origins' freight as of the promotion's start, even after a takeover", async () => {
     const pipeline = linearPipeline();
     pipeline.origins = ['app', 'config'].map(name => ({
       name,
@@ -63,7 +63,7 @@ describeSqlite('what steps are told of other origins', databases => {
       { name: 'config', version: '1' },
     ]);
 
-    // An event tells of other configuration that was deployed past promotions.
+    // An event reports a config version that was deployed outside a promotion.
     const other = await make('config', '2');
     const since = clock.now.toISOString();
     const entry = { stage: 'dev', origin: 'config', freight: other, since };
@@ -75,7 +75,7 @@ describeSqlite('what steps are told of other origins', databases => {
     expect(current).toMatchObject([{ origin: 'config', freight: other }]);
     expect(await seenBy(running)).toEqual(seen);
 
-    // The next one is of a document that does not ask for it any more.
+    // The next promotion uses a document that no longer requests that origin.
     advanceSeconds(60);
     await finish('dev');
     pipeline.stages[0].freight = [direct('app')];

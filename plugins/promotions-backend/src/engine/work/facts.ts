@@ -4,11 +4,11 @@ import { Store, WorkFacts, WorkRef } from '../../database/Store';
 import { Work } from './work';
 
 /**
- * What the steps of a promotion or task are told about: its pipeline, the
- * entity as it is now, the freight that it is about, and what the stage kept of
- * other origins when the work began, whatever has entered it since.
+ * Reads the inputs of a promotion's or task's steps: the pipeline, the current
+ * entity, the work's freight, and the freight of other origins that was in the
+ * stage when the work began.
  *
- * @throws NotFoundError when the pipeline or the freight is gone
+ * @throws NotFoundError if the pipeline or the freight no longer exists
  */
 export async function readFacts(
   store: Pick<Store, 'readWorkFacts'>,
@@ -31,14 +31,14 @@ export async function readFacts(
     inputsOf: inputsOwner(owners),
   });
   if (!facts) {
-    throw new NotFoundError(`There is no pipeline ${pipelineId}.`);
+    throw new NotFoundError(`Pipeline ${pipelineId} not found.`);
   }
   const found = new Set(facts.freight.map(({ id }) => id));
   const gone = freight.find(id => !found.has(id));
   if (gone) {
-    throw new NotFoundError(`There is no freight ${gone}.`);
+    throw new NotFoundError(`Freight ${gone} not found.`);
   }
-  // An origin that the stage asked for once may have left something there.
+  // The stage may still have freight from an origin that it no longer requests.
   const origins = new Set(plan.stage.freight.map(({ origin }) => origin));
   return {
     ...facts,

@@ -1,25 +1,28 @@
 import { WorkRef } from '../../database/Store';
 
-/** A promotion or task, and the lease by which its worker holds it. */
+/** A worker's lease on a promotion or task, with its fencing token. */
 export interface Holder {
   ref: WorkRef;
   fence: number;
 }
 
 /**
- * By the context that a step was given. It is kept beside it, since a fence is
- * for those who write to the store of promotions, and no step of a module does.
+ * Leases by step context. They are not part of the context, because only code
+ * that writes to the store needs the fence, and the steps of modules never do.
  */
 const holders = new WeakMap<object, Holder>();
 
-/** The step that is given this context is run for that work. */
+/** Associates a step context with the lease of its work. */
 export function setHolder(context: object, holder: Holder | undefined): void {
   if (holder) {
     holders.set(context, holder);
   }
 }
 
-/** What the step is run for; undefined where no worker runs it. */
+/**
+ * Returns the lease for a step context, or undefined if no worker runs the
+ * step.
+ */
 export function holderOf(context: object): Holder | undefined {
   return holders.get(context);
 }

@@ -7,7 +7,7 @@ import {
   PipelineIdentity,
 } from '../../outbound/environments/Environments';
 
-/** Steps that change the place that their own configuration names. */
+/** Steps that write to the resource named in their own configuration. */
 const WRITERS = [
   'argocd-sync',
   'argocd-update',
@@ -28,9 +28,9 @@ const PUSH_STEPS = [
 ];
 
 /**
- * Whether the document alone shows that a task writes to a place of an
- * environment. This only serves to refuse early: every write is checked again
- * when it happens.
+ * Whether the document alone shows that a task writes to a resource of an
+ * environment. Only used to fail early: every write is checked again when it
+ * happens.
  *
  * @param task - the stage of the task's plan
  */
@@ -53,7 +53,10 @@ function isWriter({ uses, with: config }: StepDefinition): boolean {
     : WRITERS.includes(uses);
 }
 
-/** Returns a stage that names no places but those of the steps. */
+/**
+ * Returns a copy of the stage that refers only to the resources of the given
+ * steps.
+ */
 function only(stage: Stage, steps: StepDefinition[]): Stage {
   const text = JSON.stringify(steps);
   const vars = Object.entries(stage.promotion.vars).filter(([name]) =>

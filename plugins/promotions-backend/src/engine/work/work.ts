@@ -13,31 +13,29 @@ import {
 } from '../../database/Store';
 
 /**
- * What is run step by step: a promotion, or a task of a stage run. All that is
- * said here is as of its creation, and as it was stored.
+ * A sequence of steps to run: a promotion, or a task of a stage run. Reflects
+ * the stored plan, not the current document.
  */
 export interface Work {
   ref: WorkRef;
   pipelineId: string;
-  /** Its `stage.promotion.steps` are those of the work, one for each record. */
+  /** `stage.promotion.steps` has one definition for each record in `steps`. */
   plan: TaskPlan;
-  /** Ids: what is promoted, or what the task is about. */
+  /** Freight IDs. */
   freight: string[];
-  /** ISO 8601: when the promotion was started, or the task made. */
+  /** When the promotion started or the task was created, in ISO 8601. */
   begunAt: string;
   steps: StepRecord[];
   abortRequestedBy?: string;
-  /** Of a task: the one that brought the freight. */
+  /** For a task, the promotion that brought the freight into the stage. */
   promotion?: Promotion;
   task?: StageTask;
 }
 
-/** The work that somebody holds. */
 export function workOf(lease: WorkLease): Work {
   return lease.kind === 'promotion' ? ofPromotion(lease) : ofTask(lease);
 }
 
-/** A promotion as what it is run as. */
 export function ofPromotion({
   promotion,
   plan,
@@ -57,7 +55,6 @@ export function ofPromotion({
   };
 }
 
-/** A task as what it is run as. */
 export function ofTask({
   task,
   pipelineId,
@@ -78,7 +75,6 @@ export function ofTask({
   };
 }
 
-/** The step as it was declared. */
 export function definitionOf(
   work: Pick<Work, 'plan'>,
   index: number,
@@ -86,7 +82,7 @@ export function definitionOf(
   return work.plan.stage.promotion.steps[index];
 }
 
-/** The same for every attempt at a step. */
+/** Returns a key that is the same for every attempt of a step. */
 export function idempotencyKeyOf(
   { ref }: Pick<Work, 'ref'>,
   { id }: Pick<StepRecord, 'id'>,
@@ -94,12 +90,12 @@ export function idempotencyKeyOf(
   return `${ref.id}/${id}`;
 }
 
-/** As it begins a sentence: `The promotion was aborted.` */
+/** Returns the subject for a message, as in `The promotion was aborted.` */
 export function nameOf({ ref }: Pick<Work, 'ref'>): string {
   return `The ${ref.kind}`;
 }
 
-/** Why a step did not succeed. */
+/** Formats the reason why a step did not succeed. */
 export function saidBy({
   id,
   name,
@@ -107,7 +103,7 @@ export function saidBy({
   state,
   message = state,
 }: StepRecord): string {
-  // Ids have the target in them.
+  // The ID already includes the target.
   const where = name && target ? ` of ${target}` : '';
   return `Step '${name ?? id}'${where}: ${message}`;
 }

@@ -94,7 +94,7 @@ const template = (version: number) =>
     'kind: PipelineTemplate',
   );
 
-/** The real plugin with a simulated catalog, forge and permission policy. */
+/** The real plugin with a mock catalog, URL reader and permission policy. */
 export async function identityWorld(database: DatabaseService) {
   const files = new Map([[fileUrl('shop', 'promotions.yaml'), document()]]);
   let entities: Entity[] = [];
