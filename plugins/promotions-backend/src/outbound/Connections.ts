@@ -29,26 +29,23 @@ export class Connections {
 }
 
 function createAgent(protocol: string): http.Agent {
-  const { Agent } = protocol === 'https:' ? https : http;
-  const agent = new Agent({
-    keepAlive: true,
-    timeout: LONGEST_MS,
-  }) as KeptAgent;
-  const keep = agent.keepSocketAlive.bind(agent);
+  const Agent: typeof http.Agent =
+    protocol === 'https:' ? https.Agent : http.Agent;
   const since = new WeakMap<Socket, number>();
-  agent.keepSocketAlive = socket => {
-    const now = performance.now();
-    const begun = since.get(socket) ?? now;
-    since.set(socket, begun);
-    return (
-      agent.totalSocketCount <= MOST && now - begun < LONGEST_MS && keep(socket)
-    );
-  };
-  return agent;
-}
+  class BoundedAgent extends Agent {
+    /** Documented by Node.js, but missing from its types. */
+    declare totalSocketCount: number;
 
-/** What Node.js documents of its agents, and its types lack. */
-interface KeptAgent extends http.Agent {
-  totalSocketCount: number;
-  keepSocketAlive(socket: Socket): boolean;
+    override keepSocketAlive(socket: Socket) {
+      const now = performance.now();
+      const begun = since.get(socket) ?? now;
+      since.set(socket, begun);
+      return (
+        this.totalSocketCount <= MOST &&
+        now - begun < LONGEST_MS &&
+        super.keepSocketAlive(socket)
+      );
+    }
+  }
+  return new BoundedAgent({ keepAlive: true, timeout: LONGEST_MS });
 }
