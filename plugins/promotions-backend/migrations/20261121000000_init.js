@@ -1,12 +1,12 @@
 /*
- * How things are stored, alike on SQLite and PostgreSQL:
+ * Storage conventions, the same on SQLite and PostgreSQL:
  *
- * - instants are UTC milliseconds in a bigint;
- * - JSON is text: it is read and written as a whole, never searched;
- * - keys compare by code point (collation C), so that both databases sort and
- *   page alike, whatever the locale of the server;
- * - what must never be there twice is guarded by a unique index, and a guard
- *   that holds for some rows only is a partial one.
+ * - Timestamps are UTC milliseconds in a bigint.
+ * - JSON is stored as text. It is read and written whole, and never searched.
+ * - Keys compare by code point (collation C), so that both databases sort and
+ *   paginate the same way in any server locale.
+ * - Uniqueness is enforced by unique indexes, which are partial if the
+ *   constraint covers only some rows.
  */
 
 // @ts-check

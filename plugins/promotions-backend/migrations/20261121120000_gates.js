@@ -1,14 +1,14 @@
 /*
- * What gates ask about, and what administrators say. Things are stored as the
- * first migration tells.
+ * Adds the state that gates evaluate, and the policies and freezes of
+ * administrators. See the first migration for storage conventions.
  */
 
 // @ts-check
 
-/** How many pipelines are read at once. */
+/** Number of pipelines read per query. */
 const BATCH = 100;
 
-/** As the queries say it, so that the index is used. */
+/** Must match the predicate in the queries, or the index is not used. */
 const FAILED =
   "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed')";
 
@@ -170,8 +170,8 @@ exports.up = async function up(knex) {
     table.primary(['pipeline_id', 'stage'], 'pipeline_stages_pk');
   });
   await fillStages(knex);
-  // What is in force was made of documents by an earlier schema: they are read
-  // anew, though they have not changed.
+  // Stored documents were parsed with an earlier schema. Clear their ETags to
+  // force a reload.
   await knex('pipelines').whereNotNull('etag').update({ etag: null });
 
   await knex.schema.alterTable('conditions', table => {
@@ -197,7 +197,7 @@ exports.up = async function up(knex) {
 };
 
 /**
- * Puts down the stages of the documents that are in force already.
+ * Backfills the stages of existing documents.
  *
  * @param {import('knex').Knex} knex
  */
@@ -242,8 +242,8 @@ exports.down = async function down(knex) {
   ]) {
     await knex.raw('drop index ??', [index]);
   }
-  // Not by the schema builder, which on SQLite makes the table anew and loses
-  // what refers to it.
+  // On SQLite, the schema builder would recreate the table and delete the rows
+  // that reference it.
   await knex.raw('alter table promotions drop column rollback_of');
   await knex.raw('alter table conditions drop column expires_at');
   for (const table of [

@@ -1,16 +1,16 @@
 /*
- * What the engine needs to forget nothing: tasks of stage runs, logs of steps,
- * deployment events that wait for a pass, what is to be sent after a commit,
- * and the archive. Things are stored as the first migration tells.
+ * Adds the engine's durable state: tasks of stage runs, step logs, pending
+ * deployment events, the outbox and the archive. See the first migration for
+ * storage conventions.
  */
 
 // @ts-check
 
-/** As the queries said it before, so that the index was used. */
+/** The index predicate before this migration. */
 const FAILED_BEFORE =
   "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed')";
 
-/** As the queries say it. */
+/** Must match the predicate in the queries, or the index is not used. */
 const FAILED =
   "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed' or promotion_tasks = 'Failed')";
 
@@ -41,7 +41,7 @@ exports.up = async function up(knex) {
     table.bigInteger('verifying_since');
     table.text('aborted_by');
   });
-  // Runs that had ended had no such phase.
+  // Runs that finished before this migration had no promotion tasks.
   await knex('stage_runs')
     .where({ state: 'Succeeded' })
     .update({ promotion_tasks: 'Succeeded' });
@@ -218,10 +218,11 @@ exports.up = async function up(knex) {
 };
 
 /**
- * When what lies outside is asked next, by one of all replicas.
+ * Creates the polling schedule for external systems, shared by all replicas.
  *
  * @param {import('knex').Knex} knex
- * @param {(table: import('knex').Knex.CreateTableBuilder, name: string) => import('knex').Knex.ColumnBuilder} key
+ * @param {(table: import('knex').Knex.CreateTableBuilder, name: string) =>
+ * import('knex').Knex.ColumnBuilder} key
  * @param {(table: import('knex').Knex.CreateTableBuilder) => void} ofPipeline
  */
 async function createProbes(knex, key, ofPipeline) {
@@ -283,8 +284,8 @@ exports.down = async function down(knex) {
 };
 
 /**
- * Not by the schema builder, which on SQLite makes the table anew and loses
- * what refers to it.
+ * Uses raw SQL: on SQLite, the schema builder would recreate the table and
+ * delete the rows that reference it.
  *
  * @param {import('knex').Knex} knex
  * @param {string} table

@@ -1,7 +1,8 @@
 // @ts-check
 
 /**
- * What came of asking the controllers of senders, known to all replicas.
+ * Stores the result of polling each sender's controller, shared by all
+ * replicas.
  *
  * @param {import('knex').Knex} knex
  */

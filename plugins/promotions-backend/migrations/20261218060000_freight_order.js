@@ -1,7 +1,7 @@
 /*
- * The place of freight among others, by which it is listed; when freight left a
- * stage that has verified it; and what a look for freight has to say. Things are
- * stored as the first migration tells.
+ * Adds the sort key of freight, the time that verified freight left a stage,
+ * and the status message of a subscription. See the first migration for storage
+ * conventions.
  */
 
 // @ts-check

@@ -1,6 +1,6 @@
 /*
- * What steps of promotions have left outside, by which deployments are
- * recognised that are reported. Things are stored as the first migration tells.
+ * Records the external revisions that steps produce, which are matched against
+ * reported deployments. See the first migration for storage conventions.
  */
 
 // @ts-check
@@ -15,7 +15,7 @@ exports.up = async function up(knex) {
       table.text('left_outside').comment('JSON: see OutsideRevision');
     });
   }
-  // What has been pushed so far is told by the outputs alone.
+  // Earlier pushes are recorded only in step outputs.
   const pushed = isPostgres
     ? `json_build_array(json_build_object(
         'revision', output::json ->> 'commit', 'branch', output::json ->> 'branch'
@@ -30,8 +30,8 @@ exports.up = async function up(knex) {
   await knex.raw(
     'create index promotion_steps_left_idx on promotion_steps (promotion_id) where left_outside is not null',
   );
-  // Some stages may wait for what was reported, and not understood: it is read
-  // anew, and is drift again where it still means nothing.
+  // Stages may be waiting on a report that did not match any freight.
+  // Re-evaluate those reports; any that still do not match become drift again.
   await knex('target_states').whereNull('freight_id').update({ drift: false });
   await knex('pipelines')
     .whereNull('archived_at')
@@ -48,7 +48,7 @@ exports.down = async function down(knex) {
   await knex('target_states').whereNull('freight_id').update({ drift: true });
   await knex.raw('drop index promotion_steps_left_idx');
   for (const steps of ['promotion_steps', 'task_steps']) {
-    // Not by the schema builder, which on SQLite makes the table anew.
+    // On SQLite, the schema builder would recreate the table.
     await knex.raw('alter table ?? drop column left_outside', [steps]);
   }
 };

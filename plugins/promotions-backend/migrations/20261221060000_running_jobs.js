@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * Which jobs of the scheduler are running, so that other replicas notice when
- * the process of one is gone.
+ * Tracks running scheduled jobs, so that other replicas can detect when a job's
+ * process has died.
  *
  * @param {import('knex').Knex} knex
  */

@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * Environments that administrators declare through the API. Policies and
- * freezes can be meant for environments.
+ * Adds environments that administrators declare through the API, and lets
+ * policies and freezes target environments.
  *
  * @param {import('knex').Knex} knex
  */
@@ -37,8 +37,8 @@ exports.up = async function up(knex) {
  */
 exports.down = async function down(knex) {
   await knex.schema.dropTable('environments');
-  // Not by the schema builder, which on SQLite makes the table anew and loses
-  // what refers to it.
+  // On SQLite, the schema builder would recreate the table and delete the rows
+  // that reference it.
   for (const name of ['promotions', 'stage_runs']) {
     await knex.raw('alter table ?? drop column environment', [name]);
   }

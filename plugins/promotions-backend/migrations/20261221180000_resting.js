@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * Pipelines that wait for a condition to expire need not be looked at then
- * where its time was extended.
+ * Lets a pipeline skip the wake-up for a condition's expiry if the expiry has
+ * been extended.
  *
  * @param {import('knex').Knex} knex
  */
@@ -23,8 +23,8 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 exports.down = async function down(knex) {
-  // Not by the schema builder, which on SQLite makes the table anew and loses
-  // what refers to it.
+  // On SQLite, the schema builder would recreate the table and delete the rows
+  // that reference it.
   await knex.raw('alter table pipelines drop column expiry_at');
   await knex.raw('alter table pipelines drop column rests_until');
 };

@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * Overrides that come with a promotion end with it.
+ * Scopes an override to the promotion that it was created with.
  *
  * @param {import('knex').Knex} knex
  */
@@ -18,7 +18,7 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 exports.down = async function down(knex) {
-  // Not by the schema builder, which on SQLite makes the table anew and loses
-  // what refers to it.
+  // On SQLite, the schema builder would recreate the table and delete the rows
+  // that reference it.
   await knex.raw('alter table overrides drop column promotion_id');
 };

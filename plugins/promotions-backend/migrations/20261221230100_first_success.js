@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * Who was told that a version was promoted is not told so again when it is
- * verified again.
+ * Records the first success of a run, so that re-verifying a version does not
+ * repeat the "promoted" notification.
  *
  * @param {import('knex').Knex} knex
  */
@@ -19,7 +19,7 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 exports.down = async function down(knex) {
-  // Not by the schema builder, which on SQLite makes the table anew and loses
-  // what refers to it.
+  // On SQLite, the schema builder would recreate the table and delete the rows
+  // that reference it.
   await knex.raw('alter table stage_runs drop column first_succeeded_at');
 };

@@ -1,8 +1,8 @@
 /*
- * What lists of all pipelines are read from. It is derived from the other
- * tables, for every pipeline whose `projected` is behind its revision: so at
- * first for all. No foreign keys: they would wait for the engine's locks.
- * Things are stored as the first migration tells.
+ * Adds the projection behind lists of all pipelines. It is rebuilt for every
+ * pipeline whose `projected` is behind its revision, which initially is all of
+ * them. It has no foreign keys, because they would wait for the engine's locks.
+ * See the first migration for storage conventions.
  */
 
 // @ts-check

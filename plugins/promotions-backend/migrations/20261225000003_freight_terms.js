@@ -1,6 +1,6 @@
 /*
- * What a search over all pipelines finds freight by. The store adds the terms of
- * earlier freight in the background.
+ * Adds the search terms for finding freight across pipelines. The store
+ * backfills existing freight in the background.
  */
 
 // @ts-check

@@ -1,7 +1,8 @@
 // @ts-check
 
 /**
- * Delivery metrics are asked for long after promotions have been archived.
+ * Records deployments separately, because delivery metrics are queried long
+ * after promotions are archived.
  *
  * @param {import('knex').Knex} knex
  */

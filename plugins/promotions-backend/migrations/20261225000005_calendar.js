@@ -1,8 +1,8 @@
 // @ts-check
 
 /**
- * Freezes can name components and owners. The calendar shows those that have
- * ended.
+ * Lets freezes select components and owners, and stores ended freezes for the
+ * calendar.
  *
  * @param {import('knex').Knex} knex
  */

@@ -1,7 +1,8 @@
 // @ts-check
 
 /**
- * Pipeline templates: their versions, who is to get which, and who has which.
+ * Adds pipeline templates: their versions, their rollouts, and the version that
+ * each entity uses.
  *
  * @param {import('knex').Knex} knex
  */

@@ -19,6 +19,6 @@ exports.up = async function up(knex) {
  */
 exports.down = async function down(knex) {
   await knex('deployments').whereNotNull('part_of').delete();
-  // Not by the schema builder, which on SQLite makes the table anew.
+  // On SQLite, the schema builder would recreate the table.
   await knex.raw('alter table deployments drop column part_of');
 };

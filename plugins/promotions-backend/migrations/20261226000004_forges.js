@@ -1,7 +1,8 @@
 // @ts-check
 
 /**
- * What forges are told of promotions outlasts their downtime, and ours.
+ * Persists pending reports to forges, so that they survive downtime of the
+ * forge or the backend.
  *
  * @param {import('knex').Knex} knex
  */

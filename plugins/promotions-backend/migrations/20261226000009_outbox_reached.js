@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * A notification that is tried again skips those who have it.
+ * Lets a retried notification skip the audiences that already received it.
  *
  * @param {import('knex').Knex} knex
  */

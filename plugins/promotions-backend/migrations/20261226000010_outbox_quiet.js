@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * What people wait for is sent ahead of what a large roll-out has to tell.
+ * Lets urgent outbox entries overtake the bulk entries of a large rollout.
  *
  * @param {import('knex').Knex} knex
  */

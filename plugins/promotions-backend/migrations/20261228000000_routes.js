@@ -20,7 +20,7 @@ exports.up = async function up(knex) {
       .boolean('wrote_to_environment')
       .comment('A step changed a place that its environment owns');
   });
-  // No gate asked for this before, so nobody had a reason to fake it.
+  // No gate required this before, so there was no reason to fake it.
   await knex('verifications')
     .whereNotNull('environment')
     .update({ deployed: true });

@@ -16,7 +16,8 @@ const PARTIAL_INDEXES = {
 };
 
 /**
- * Records what recognizes a pipeline after its document or entity has moved.
+ * Adds the data that identifies a pipeline after its document or entity has
+ * moved.
  *
  * @param {import('knex').Knex} knex
  */

@@ -65,17 +65,17 @@ import { readWorkFacts } from './promotions/workFacts';
 export * from './types';
 
 /**
- * Of replicas that make the same pipeline at once one makes it and the rest
- * update it; of those that wait in a circle one is sent away to come again.
+ * Replicas that create the same pipeline concurrently hit a unique violation,
+ * and PostgreSQL aborts one transaction of a deadlock. Both are retried.
  */
 const MAX_TRIES = 5;
 
-/** Of so many pipelines the history is looked at by one call. */
+/** Maximum number of pipelines processed per `archiveHistory` call. */
 const PIPELINES_AT_ONCE = 100;
 
-/** How much is read and kept. @internal */
+/** @internal */
 export interface StoreLimits extends stepLogs.LogLimits {
-  /** Freight that a snapshot has, where nobody asks for less. */
+  /** Default maximum number of freight in a snapshot. */
   freight: number;
 }
 
@@ -110,10 +110,10 @@ export class Store {
   ) {}
 
   /**
-   * Connects, and brings the schema up to date.
+   * Connects to the database and runs migrations.
    *
-   * @param options - `enqueue` wakes what a transaction has made due; without
-   * it that is found only by whoever looks
+   * @param options - `enqueue` queues the work that a transaction makes due.
+   * Without it, that work is found only by polling.
    */
   static async create(options: {
     database: DatabaseService;
@@ -169,7 +169,7 @@ export class Store {
   getTask = this.read(tasks.getTask);
   listTasks = this.single(tasks.listTasks);
 
-  // Work and its leases
+  // Work and leases
   claimableWork = this.single(leases.claimableWork);
   nextWorkAt = this.single(leases.nextWorkAt);
   claimWork = this.single(leases.claimWork);
@@ -233,22 +233,24 @@ export class Store {
   deleteEnvironment = this.writeWithRetry(environments.deleteEnvironment);
 
   /**
-   * Everything is of one instant, read with a bounded number of queries,
-   * whatever the size of the pipeline. Undefined where there is no such
-   * pipeline, or it never had a good document.
+   * Reads a consistent snapshot with a bounded number of queries, regardless of
+   * pipeline size. Returns undefined if the pipeline does not exist or never
+   * had a valid document.
    *
-   * @param options - `freightLimit` (5,000) cuts the freight, newest first;
-   * what is current, pending or running somewhere, and what `freight` names by
-   * id or alias, is always included, after the newest. The promotions are all that are in flight, the newest that
-   * ended of each stage and included freight, and the newest that ended of each stage.
+   * The snapshot includes all in-flight promotions, the latest finished
+   * promotion of each stage, and the latest finished promotion of each stage
+   * and included freight.
    *
-   * `administrationGates` are gates that the configuration adds: locks and
-   * dependencies that they ask for are read as well, as are those of the
-   * document and of the policies of the database.
+   * @param options - `freightLimit` (default 5,000) limits the freight, newest
+   * first. Freight that is current, pending or running in a stage, or that
+   * `freight` names by ID or alias, is always appended.
    *
-   * `toShow` is for who only looks: of what has not changed since, the store
-   * may give what it gave before, and nobody may change that. Events, and what
-   * promotions left outside, may be those of then.
+   * `administrationGates` are the gates from the configuration. Their locks and
+   * dependencies are read along with those of the document and the stored
+   * policies.
+   *
+   * `readOnly` allows a cached result, which the caller must not modify. Its
+   * events and external revisions may be stale.
    */
   async readSnapshot(
     id: string,
@@ -271,13 +273,14 @@ export class Store {
   }
 
   /**
-   * Writes all changes if the pipeline still has the revision, and raises it;
-   * else nothing. Answers of checks and overrides that have not counted for
-   * long are forgotten with it.
+   * Writes all changes and increments the revision, or writes nothing if the
+   * pipeline no longer has the given revision. Also prunes long-expired check
+   * results and overrides.
    *
-   * @throws RevisionConflictError when somebody was faster: decide again
+   * @throws RevisionConflictError if another write came first; the caller
+   * should re-evaluate
    * @throws LeaseLostError see `promotionsUpdated`
-   * @throws ConflictError when an alias is taken
+   * @throws ConflictError if an alias is taken
    */
   async applyChanges(
     id: string,
@@ -313,12 +316,14 @@ export class Store {
   }
 
   /**
-   * Moves what is older than `before`, and not among the newest `keep` of its
-   * pipeline (and stage, where it has one), into the archive: never what is
-   * current, pending or running, what decisions look at, or what something else
-   * names. Goes through the pipelines by their ids, from the one that comes
-   * after `after`, until it has moved `limit` records or looked at a hundred
-   * pipelines; `next` is where to go on, and none where it has been through.
+   * Archives records that are older than `before` and not among the newest
+   * `keep` of their pipeline (and stage, if they have one). Never archives
+   * records that are current, pending, running, needed for decisions or
+   * referenced by other records.
+   *
+   * Processes pipelines in ID order, starting after `after`, until it has moved
+   * `limit` records or processed 100 pipelines. `next` is the cursor to resume
+   * from, and is absent after the last pipeline.
    *
    * Uses one transaction per pipeline, to keep locks short.
    */
@@ -340,7 +345,7 @@ export class Store {
       const left = limit - moved;
       moved += await archivePipeline(id, { ...options, before, limit: left });
       if (moved >= limit) {
-        // There may be more of this one.
+        // This pipeline may have more to archive.
         return { moved, next: index > 0 ? ids[index - 1] : after };
       }
     }

@@ -10,12 +10,12 @@ import { isNotPrepared, prepareWithin } from './sql/preparedStatements';
 import { Enqueue } from './types';
 
 /**
- * The database of the plugin, and the transactions that the store works in.
+ * The plugin's database connection and its transaction helpers.
  *
  * @internal
  */
 export class Database {
-  /** Whether the connections keep what was prepared; PostgreSQL only. */
+  /** Whether connections retain prepared statements. PostgreSQL only. */
   #prepares = true;
 
   private constructor(
@@ -23,7 +23,7 @@ export class Database {
     private readonly enqueue?: Enqueue,
   ) {}
 
-  /** Connects, and brings the schema up to date unless migrations are switched off. */
+  /** Connects and runs migrations, unless they are disabled. */
   static async connect({
     database,
     enqueue,
@@ -44,8 +44,8 @@ export class Database {
   }
 
   /**
-   * Everything that `work` reads is of one instant. On SQLite, where there is
-   * one connection, any transaction is.
+   * Runs `work` against a consistent snapshot. On SQLite, which has a single
+   * connection, every transaction is consistent.
    */
   async read<T>(work: (tx: Knex.Transaction) => Promise<T>): Promise<T> {
     if (!isPostgres(this.knex)) {
@@ -73,7 +73,7 @@ export class Database {
     }
   }
 
-  /** For what is one statement, and so a transaction by itself. */
+  /** Runs a single statement, which needs no explicit transaction. */
   async single<T>(work: (knex: Knex) => Promise<T>): Promise<T> {
     await this.letOthersIn();
     try {
@@ -84,8 +84,8 @@ export class Database {
   }
 
   /**
-   * All that `work` writes is written, or nothing; what it makes due is looked
-   * at after the commit.
+   * Runs `work` atomically. Work that it makes due is processed after the
+   * commit.
    */
   async write<T>(work: (tx: Knex.Transaction) => Promise<T>): Promise<T> {
     return this.transaction(async tx => {
@@ -111,8 +111,8 @@ export class Database {
   }
 
   /**
-   * SQLite answers within the process and at once: work upon work would keep
-   * the process from everything else, requests and timers, until all is done.
+   * SQLite is synchronous, so back-to-back queries would starve requests and
+   * timers.
    */
   private async letOthersIn(): Promise<void> {
     if (!isPostgres(this.knex)) {
@@ -122,9 +122,9 @@ export class Database {
 }
 
 /**
- * With a log of what was written, a commit waits for the disk once rather than
- * several times. It still waits: of what was stored, nothing gets lost. Where
- * there is no file, or somebody else is using it, all stays as it is.
+ * Enables the write-ahead log, so that a commit syncs to disk once instead of
+ * several times. Commits remain durable. Has no effect if the database is in
+ * memory or in use by another process.
  */
 async function commitQuickly(knex: Knex): Promise<void> {
   await knex.raw('pragma journal_mode = wal').catch(() => undefined);

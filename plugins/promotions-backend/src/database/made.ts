@@ -5,9 +5,8 @@ import { keyIn } from './sql/dialect';
 import { COLUMNS, StepColumns, STEPS, toSteps } from './promotions/steps';
 
 /**
- * What the steps of promotions made in repositories, by their ids.
- *
- * By one query, however many promotions there are.
+ * Returns the commits and change requests that each promotion's steps created,
+ * by promotion ID, in one query.
  *
  * @internal
  */
@@ -18,7 +17,7 @@ export async function readMade(
   const { table, owner } = STEPS.promotion;
   const rows: Array<StepColumns & { [owner]: string }> = await tx(table)
     .where(keyIn(tx, owner, promotionIds))
-    // Other outputs can be large, and name no commit or change request.
+    // Skip other outputs, which can be large.
     .whereRaw('(output like ? or output like ?)', [
       '%"commit":%',
       '%"number":%',

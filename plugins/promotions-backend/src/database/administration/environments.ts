@@ -12,7 +12,11 @@ interface EnvironmentRow {
   definition: string;
 }
 
-/** All of them: there are few. @internal */
+/**
+ * Selects all environments; there are only a few.
+ *
+ * @internal
+ */
 export function partOfEnvironments(tx: Knex): Part<EnvironmentRow> {
   return {
     columns: ['id', 'name', 'position', 'definition'],
@@ -20,12 +24,20 @@ export function partOfEnvironments(tx: Knex): Part<EnvironmentRow> {
   };
 }
 
-/** Those of the database, the strictest last. @internal */
+/**
+ * Lists the stored environments, strictest last.
+ *
+ * @internal
+ */
 export async function listEnvironments(tx: Knex): Promise<Environment[]> {
   return toEnvironments(await tx<EnvironmentRow>('environments'));
 }
 
-/** The strictest last. @internal */
+/**
+ * Converts rows and sorts them, strictest last.
+ *
+ * @internal
+ */
 export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
   return sortedBy(rows, ['position', 'id']).map(({ definition, ...row }) => ({
     ...fromJson<Omit<Environment, keyof EnvironmentRow>>(definition),
@@ -34,11 +46,10 @@ export function toEnvironments(rows: EnvironmentRow[]): Environment[] {
 }
 
 /**
- * Makes it, or changes it, and makes all pipelines due.
+ * Creates or updates an environment. Wakes all pipelines, because any stage may
+ * now belong to a different environment.
  *
- * Any stage may have come to belong to another one.
- *
- * @throws ConflictError for a name that is taken
+ * @throws ConflictError if the name is taken
  *
  * @internal
  */
@@ -54,7 +65,12 @@ export async function saveEnvironment(
   await wakePipelines(tx, now, undefined);
 }
 
-/** As `saveEnvironment`; false: there was none. @internal */
+/**
+ * Deletes an environment and wakes all pipelines. Returns false if it did not
+ * exist.
+ *
+ * @internal
+ */
 export async function deleteEnvironment(
   tx: Knex,
   id: string,

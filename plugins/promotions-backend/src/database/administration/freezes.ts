@@ -30,7 +30,7 @@ const ORDER = [
   { column: 'id', order: 'desc' as const },
 ];
 
-/** All of them. @internal */
+/** @internal */
 export function partOfFreezes(tx: Knex): Part<FreezeRow> {
   return {
     columns: [...RULE_COLUMNS, 'reason', 'selection', 'windows'],
@@ -38,12 +38,20 @@ export function partOfFreezes(tx: Knex): Part<FreezeRow> {
   };
 }
 
-/** Newest first. @internal */
+/**
+ * Converts rows and sorts them, newest first.
+ *
+ * @internal
+ */
 export function toFreezes(rows: FreezeRow[]): Freeze[] {
   return sortedBy(rows, ['created_at', 'id']).reverse().map(toFreeze);
 }
 
-/** Newest first. @internal */
+/**
+ * Lists freezes, newest first.
+ *
+ * @internal
+ */
 export async function listFreezes(
   tx: Knex,
   query: { limit: number; cursor?: string },
@@ -76,9 +84,9 @@ export async function getFreeze(
 }
 
 /**
- * Returns the ids of the pipelines that it wakes.
+ * Creates a freeze and returns the IDs of the pipelines that were woken.
  *
- * @throws ConflictError for a name that is taken
+ * @throws ConflictError if the name is taken
  *
  * @internal
  */
@@ -95,7 +103,11 @@ export async function createFreeze(
   });
 }
 
-/** Undefined: there is none (any more). Else as `createFreeze`. @internal */
+/**
+ * Like `createFreeze`, but returns undefined if the freeze does not exist.
+ *
+ * @internal
+ */
 export async function updateFreeze(
   tx: Knex,
   freeze: Freeze,
@@ -115,7 +127,12 @@ export async function updateFreeze(
   return found > 0 ? woken : undefined;
 }
 
-/** Undefined: there was none. Else as `createFreeze`. @internal */
+/**
+ * Returns the IDs of the pipelines that were woken, or undefined if the freeze
+ * does not exist.
+ *
+ * @internal
+ */
 export async function deleteFreeze(
   tx: Knex,
   id: string,

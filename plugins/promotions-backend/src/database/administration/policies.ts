@@ -28,7 +28,7 @@ export interface PolicyRow extends RuleRow {
 
 const ORDER = ['position', 'created_at', 'id'] as const;
 
-/** All of them. @internal */
+/** @internal */
 export function partOfPolicies(tx: Knex): Part<PolicyRow> {
   return {
     columns: [
@@ -44,12 +44,20 @@ export function partOfPolicies(tx: Knex): Part<PolicyRow> {
   };
 }
 
-/** In the order in which they are asked. @internal */
+/**
+ * Converts rows and sorts them in evaluation order.
+ *
+ * @internal
+ */
 export function toPolicies(rows: PolicyRow[]): Policy[] {
   return sortedBy(rows, ORDER).map(toPolicy);
 }
 
-/** In the order in which they are asked: position, then age. @internal */
+/**
+ * Lists policies in evaluation order: by position, then by age.
+ *
+ * @internal
+ */
 export async function listPolicies(
   tx: Knex,
   query: { limit: number; cursor?: string },
@@ -82,9 +90,9 @@ export async function getPolicy(
 }
 
 /**
- * Returns the ids of the pipelines that it wakes.
+ * Creates a policy and returns the IDs of the pipelines that were woken.
  *
- * @throws ConflictError for a name that is taken
+ * @throws ConflictError if the name is taken
  *
  * @internal
  */
@@ -101,7 +109,11 @@ export async function createPolicy(
   });
 }
 
-/** Undefined: there is none (any more). Else as `createPolicy`. @internal */
+/**
+ * Like `createPolicy`, but returns undefined if the policy does not exist.
+ *
+ * @internal
+ */
 export async function updatePolicy(
   tx: Knex,
   policy: Policy,
@@ -120,7 +132,12 @@ export async function updatePolicy(
   return found > 0 ? woken : undefined;
 }
 
-/** Undefined: there was none. Else as `createPolicy`. @internal */
+/**
+ * Returns the IDs of the pipelines that were woken, or undefined if the policy
+ * does not exist.
+ *
+ * @internal
+ */
 export async function deletePolicy(
   tx: Knex,
   id: string,
@@ -159,7 +176,7 @@ function toPolicy(row: PolicyRow): Policy {
   });
 }
 
-/** SQLite keeps booleans as numbers. */
+/** SQLite stores booleans as numbers. */
 function toFlag(value: boolean | number | null): boolean | undefined {
   return value === null ? undefined : Boolean(value);
 }

@@ -15,7 +15,11 @@ import {
   toOptionalMillis,
 } from '../sql/rows';
 
-/** What policies and freezes have in common. @internal */
+/**
+ * Columns shared by policies and freezes.
+ *
+ * @internal
+ */
 export interface RuleRow {
   id: string;
   name: string;
@@ -80,7 +84,7 @@ export function toRuleRow(rule: Rule): RuleRow {
     labels: toJson(rule.labels),
     environments: toOptionalJson(rule.environments),
     created_by: rule.createdBy ?? null,
-    // It is kept by age: one without an instant is refused.
+    // Rules are ordered by age, so a missing timestamp throws.
     created_at: toMillis(rule.createdAt ?? ''),
     updated_by: rule.updatedBy ?? null,
     updated_at: toOptionalMillis(rule.updatedAt),
@@ -98,7 +102,7 @@ export async function guardName(
   } catch (error) {
     throw isUniqueViolation(error)
       ? new ConflictError(
-          `There is another ${what} of the name '${name}'; choose another name.`,
+          `Another ${what} is already named '${name}'. Choose a different name.`,
           error,
         )
       : error;

@@ -15,21 +15,28 @@ import { DeclaredPipeline } from '../types';
 import { promotions } from '../tables/promotions';
 import { DatedFreeze, freezesEndedAfter } from './pastFreezes';
 
-/** The deployments to one stage on one day. */
+/** Number of deployments to one stage on one day. */
 export interface DayCount {
   pipelineId: string;
   stage: string;
-  /** Its place among the days. */
+  /** Index into the requested days. */
   day: number;
   deployments: number;
   failures: number;
 }
 
-/** What the calendar reads, always of many pipelines at once. @internal */
+/**
+ * Calendar queries across many pipelines.
+ *
+ * @internal
+ */
 export class CalendarStore {
   constructor(private readonly database: Database) {}
 
-  /** Those in force, and the freezes that still were at the instant. */
+  /**
+   * Returns the current policies and freezes, plus the freezes that ended after
+   * `since`.
+   */
   rules(
     since: number,
   ): Promise<{ policies: Policy[]; freezes: DatedFreeze[] }> {
@@ -42,7 +49,7 @@ export class CalendarStore {
     }));
   }
 
-  /** `declared` rises when the document or the entity changes. */
+  /** `declared` is incremented when the document or the entity changes. */
   versions(ids: string[]): Promise<Pick<PipelineRow, 'id' | 'declared'>[]> {
     return this.database.single(async knex =>
       knex<PipelineRow>('pipelines')
@@ -55,7 +62,7 @@ export class CalendarStore {
     return this.database.single(knex => readDeclared(knex, ids));
   }
 
-  /** The promotions that have not started, each with its freight. */
+  /** Returns the pending promotions, each with its freight. */
   requests(
     ids: string[],
   ): Promise<Array<{ promotion: Promotion; freight: Freight }>> {
@@ -94,7 +101,7 @@ export class CalendarStore {
     });
   }
 
-  /** @param days - One after the other; not all are equally long. */
+  /** @param days - Consecutive days, which may differ in length. */
   deployments(ids: string[], days: Span[]): Promise<DayCount[]> {
     const cases = days.map((_, n) => `when at < ? then ${n}`).join(' ');
     return this.database.single(async knex =>

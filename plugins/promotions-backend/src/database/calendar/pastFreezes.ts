@@ -12,7 +12,12 @@ interface Row {
   definition: string;
 }
 
-/** Apart from those in force, which every decision reads. @internal */
+/**
+ * Stores an ended freeze in its own table, because every decision reads the
+ * table of current freezes.
+ *
+ * @internal
+ */
 export async function keepPastFreeze(
   tx: Knex,
   freeze: Freeze | undefined,
@@ -27,7 +32,11 @@ export async function keepPastFreeze(
   }
 }
 
-/** Oldest first. @internal */
+/**
+ * Returns the freezes that ended after the given time, oldest first.
+ *
+ * @internal
+ */
 export async function freezesEndedAfter(
   tx: Knex,
   instant: number,

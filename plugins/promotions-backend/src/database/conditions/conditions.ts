@@ -7,25 +7,28 @@ import { WATCH_REVISION } from './watchRevision';
 
 const KEY = ['pipeline_id', ...conditions.keyColumns];
 
-/** What changes when a condition is found again as it is known. */
+/**
+ * Columns that change when a condition is observed again with the same content.
+ */
 const TIMES = ['observed_at', 'expires_at'];
 
-/** Nobody decides by that alone when it was last the same. */
+/**
+ * Columns that hold the content of a condition. No decision depends on the
+ * observation time alone.
+ */
 const SAID = conditions.columns.filter(
   column => ![...KEY, ...TIMES, 'last_transition_at'].includes(column),
 );
 
 /**
- * Extends conditions that were found as they are known, without a pass: no
- * decision changes by it. All else is left to one: what has changed, or would
- * have expired soon, and all that is found while something is under way in
- * the pipeline, since that may wait for it.
+ * Extends the expiry of unchanged conditions without a pass, since no decision
+ * is affected. Uses one conditional write for the whole batch.
  *
- * One conditional write for all. What a pass is just writing is left to the
- * next one, and so is what has less than a third of its time left: that pass
- * may be about to write that it has expired.
+ * A condition is left to a pass if it changed, if a promotion or run is in
+ * progress (which may be waiting for it), if a pass has it locked, or if less
+ * than a third of its lifetime remains (a pass may be about to expire it).
  *
- * @returns for each whether it was extended
+ * @returns whether each condition was extended
  *
  * @internal
  */
@@ -94,16 +97,16 @@ export async function extendConditions(
 }
 
 /**
- * So long before the instant they are found, several times: what is due already
- * may have become so by something else, and is looked at.
+ * Lookahead window, long enough for several attempts. Pipelines that are
+ * already due are not postponed, because they may be due for another reason.
  */
 const AHEAD_MS = 2 * 60_000;
 
 /**
- * Lets pipelines rest that only wait for a condition to expire within the
- * next minutes, where its time has been extended: `wakeAt` is later then.
+ * Postpones the wake-up of pipelines that are only waiting for a condition to
+ * expire in the next few minutes, if that condition has been extended.
  *
- * Who extends conditions does not look at their pipelines.
+ * Needed because `extendConditions` does not update pipelines.
  *
  * @internal
  */

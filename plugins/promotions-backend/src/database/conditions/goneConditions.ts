@@ -6,7 +6,7 @@ import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 import { conditions, WHOLE_STAGE } from '../tables/conditions';
 
-/** How sources of conditions begin that somebody watches. */
+/** Source prefixes of watched conditions. */
 const WATCHED = ['probe:', 'step:'];
 
 interface KnownRow {
@@ -17,10 +17,9 @@ interface KnownRow {
 }
 
 /**
- * Forgets what is known about what the document does not have any more: about
- * stages and targets, and what was watched and is not. That it was so stays
- * among the transitions. What outside systems and promotions report about a
- * stage that there is stays too.
+ * Deletes the conditions of stages, targets and watches that the document no
+ * longer declares. Their transitions are kept, as are the conditions that
+ * external systems and promotions reported for existing stages.
  *
  * @internal
  */
@@ -61,7 +60,10 @@ export async function deleteGoneConditions(
   }
 }
 
-/** What steps asked to be watched for as long as their freight is current. */
+/**
+ * Returns the watches that steps registered, which last while their freight is
+ * current.
+ */
 async function readStepWatches(
   tx: Knex,
   pipelineId: string,

@@ -20,17 +20,16 @@ interface WaitingRow {
   in_ms: Millis;
 }
 
-/** What nobody has asked for so long is not watched any more. */
+/** Probes that have not run for this long are no longer watched. */
 const FORGOTTEN_MS = 24 * 60 * 60_000;
 
 /**
- * Takes looks that are due, or says when they will be: an answer for each, in
- * their order. Of several replicas at once, one gets it. By the clock of the
- * database on PostgreSQL.
+ * Claims the probes that are due, and returns the time until due for the
+ * others, in input order. Uses the database clock on PostgreSQL.
  *
- * One conditional write for all: of replicas that try at once, one gets each.
- * Taking it moves its next time to the end of the hold, so that another one
- * gets it then, should this one go before it says what came of it.
+ * One conditional write covers the batch, so exactly one replica gets each
+ * probe. A claim moves the due time to the end of the lease, so another replica
+ * takes over if this one dies before it reports a result.
  *
  * @internal
  */
@@ -51,7 +50,7 @@ export async function claimProbes(
   const clock = leaseClock(tx, now);
   const taken = await rowsOf<ClaimedRow>(
     tx,
-    // Another definition is another question, which nobody has asked yet.
+    // A changed definition is a new probe, which is due immediately.
     `insert into probes (pipeline_id, stage, key, definition, failures, due_at)
     select pipeline_id, stage, key, definition, 0, ? + cast(hold_ms as bigint)
     from ? where true
@@ -110,9 +109,10 @@ async function waitingFor(
 }
 
 /**
- * Only for what is not as it was taken: who has taken a look holds it until the next one.
+ * Updates the due time and failure count. Only needed if they differ from the
+ * claim, whose lease lasts until the next poll.
  *
- * Nothing, where it was made due, or taken by somebody else, in the meantime.
+ * Skips probes that have since been made due or claimed by another replica.
  *
  * @internal
  */
@@ -160,12 +160,15 @@ function nameOf(...key: string[]): string {
   return key.join(' ');
 }
 
-/** So that replicas that write the same rows do not wait in a circle. */
+/**
+ * Sorts probes so that replicas lock rows in the same order and cannot
+ * deadlock.
+ */
 function inOneOrder<P extends Named>(probes: P[]): P[] {
   return sortedBy(probes, ['pipelineId', 'key']);
 }
 
-/** The same for rows that are found by a query. */
+/** Like `inLockOrder`, for rows selected by a query. */
 function locked(tx: Knex): string {
   return isPostgres(tx)
     ? 'order by probes.pipeline_id, probes.key for update of probes'
@@ -173,7 +176,7 @@ function locked(tx: Knex): string {
 }
 
 /**
- * All looks of a stage are due at once, also those that are under way.
+ * Makes all probes of a stage due immediately, including those in progress.
  *
  * @internal
  */
@@ -196,7 +199,11 @@ export async function makeProbesDue(
   );
 }
 
-/** Forgets what nobody has looked at for a day. @internal */
+/**
+ * Deletes probes that have not run for a day.
+ *
+ * @internal
+ */
 export async function forgetProbes(tx: Knex, now: Date): Promise<void> {
   await tx('probes')
     .where('due_at', '<', leaseTime(tx, now, -FORGOTTEN_MS))

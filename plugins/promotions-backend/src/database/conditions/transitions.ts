@@ -62,7 +62,11 @@ export async function appendTransitions(
   }
 }
 
-/** Newest first. @internal */
+/**
+ * Lists the transitions of a condition, newest first.
+ *
+ * @internal
+ */
 export async function listConditionTransitions(
   tx: Knex,
   pipelineId: string,

@@ -20,7 +20,11 @@ export function stagesWithVersionChanges({
   return [...new Set(stages)];
 }
 
-/** Whether the changes outdate the cached input of probes. @internal */
+/**
+ * Whether the changes invalidate the cached input of probes.
+ *
+ * @internal
+ */
 export function changesVersions(changes: PipelineChanges): boolean {
   return (
     stagesWithVersionChanges(changes).length > 0 ||

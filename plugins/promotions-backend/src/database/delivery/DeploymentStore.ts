@@ -29,7 +29,7 @@ export interface ListedDeployment extends DeploymentRecord, Place {
   key: SortKey;
 }
 
-/** Narrows a query to pipelines, whose ids are in the column. */
+/** Restricts a query by the column that holds pipeline IDs. */
 interface Restriction {
   restrict(query: Knex.QueryBuilder, column: string): void;
 }
@@ -41,11 +41,11 @@ const SORTED_BY = {
   restoreTime: 'coalesce(d.restore_ms, -1)',
 };
 
-/** Reads the deployments of many pipelines. */
+/** Deployment queries across many pipelines. */
 export class DeploymentStore {
   constructor(private readonly database: Database) {}
 
-  /** For each stage and period in which there were any. */
+  /** Returns totals for each stage and period that has deployments. */
   async tally(
     selection: Selection,
     pipelineIds: string[],
@@ -84,7 +84,10 @@ export class DeploymentStore {
     }));
   }
 
-  /** Where these have ever deployed, also to stages that are gone. */
+  /**
+   * Returns the stages that these pipelines have ever deployed to, including
+   * removed stages.
+   */
   places(pipelineIds: string[]): Promise<Place[]> {
     return this.database.single(knex =>
       knex(deployments.name)

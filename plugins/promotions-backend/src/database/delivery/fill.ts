@@ -21,7 +21,10 @@ import { stays } from '../tables/stays';
 import { MOST_SKIPPED } from './record';
 import { saveDeployments } from './table';
 
-/** Records what was deployed before there was a record, a pipeline at a time. */
+/**
+ * Backfills deployments that predate the `deployments` table, one pipeline at a
+ * time.
+ */
 export async function fillDeployments(
   database: Database,
   logger: LoggerService,
@@ -38,7 +41,7 @@ export async function fillDeployments(
       await database.write(tx => fillPipeline(tx, id));
     } catch (error) {
       logger.warn(
-        `Earlier deployments of pipeline ${id} are missing from the metrics until the next attempt: ${messageOf(
+        `Failed to backfill deployments of pipeline ${id}; they are missing from the metrics until the next attempt: ${messageOf(
           error,
         )}`,
       );
@@ -47,7 +50,7 @@ export async function fillDeployments(
 }
 
 async function fillPipeline(tx: Knex, id: string): Promise<void> {
-  // Changes of the pipeline take this lock first, too.
+  // Pipeline changes also take this lock first.
   const pipeline = await tx('pipelines')
     .where({ id })
     .forUpdate()
@@ -59,7 +62,10 @@ async function fillPipeline(tx: Knex, id: string): Promise<void> {
   }
 }
 
-/** Stays and freight are kept for ever; runs tell how it went while they are. */
+/**
+ * Rebuilds deployments from stays and freight, which are never deleted. Runs
+ * supply the outcome if they still exist.
+ */
 async function replay(
   tx: Knex,
   id: string,
@@ -88,7 +94,10 @@ async function replay(
   return [...closed, ...[...open.values()].flat()];
 }
 
-/** Finds what `withDeployment` needs without going through all freight each time. */
+/**
+ * Indexes freight, so that the input of `withDeployment` is found without a
+ * full scan.
+ */
 async function indexFreight(tx: Knex, pipelineId: string) {
   const rows = await tx<FreightRow>('freight')
     .where({ pipeline_id: pipelineId })
@@ -111,7 +120,10 @@ async function indexFreight(tx: Knex, pipelineId: string) {
   };
 }
 
-/** A run keeps only how it ended. One that is gone counts as good at once. */
+/**
+ * A run stores only its final outcome. A deleted run counts as an immediate
+ * success.
+ */
 function withEnd(
   records: DeploymentRecord[],
   { promotionId, at }: Pick<DeploymentRecord, 'promotionId' | 'at'>,
@@ -131,7 +143,7 @@ function withEnd(
 
 async function runsByPromotion(tx: Knex, id: string) {
   const kept = await tx(runs.name).where({ pipeline_id: id });
-  // Without the logs that lie beside it.
+  // Extract the run without the logs that are stored next to it.
   const run = isPostgres(tx)
     ? `substr(split_part(record, ',"tasks":', 1), length('{"run":') + 1)`
     : "json_extract(record, '$.run')";

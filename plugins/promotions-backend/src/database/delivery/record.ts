@@ -15,10 +15,10 @@ import { toMillis } from '../sql/rows';
 import { PipelineChanges } from '../types';
 import { deployments, saveDeployments } from './table';
 
-/** Of the freight that a stage has skipped, so many of the oldest are read. */
+/** Maximum number of skipped freight read for a stage, oldest first. */
 export const MOST_SKIPPED = 50;
 
-/** Notes what runs tell of deployments. Other changes cost no query. */
+/** Records deployments from changed runs. Makes no query for other changes. */
 export async function recordDeployments(
   tx: Knex,
   pipelineId: string,
@@ -63,7 +63,7 @@ export async function recordDeployments(
   }
 }
 
-/** What `withDeployment` needs to know, by one query. */
+/** Reads the freight that `withDeployment` needs, in one query. */
 async function freightAround(
   tx: Knex,
   pipelineId: string,

@@ -16,26 +16,24 @@ interface EventRow {
   event_id: string;
   pipeline_id: string;
   received_at: Millis;
-  /** JSON; null once a pass has looked at it. */
+  /** JSON. Null once a pass has processed the event. */
   event: string | null;
   outcome: string | null;
   settled_at: Millis | null;
   position: string | null;
 }
 
-/** Rows of one insert: SQLite takes a limited number of parameters. */
+/** Rows per insert. SQLite limits the number of parameters. */
 const BATCH = 500;
 
-/** Literal, so that the partial index is seen to be enough. */
+/** A literal, so that the planner can use the partial index. */
 const PENDING = 'event is not null';
 
 /**
- * Takes events in, all of them or none, and makes their pipelines due; tells
- * for each whether it is new. One that the sender has sent before changes
- * nothing.
+ * Stores events atomically and makes their pipelines due. Returns whether each
+ * event is new; duplicates are ignored.
  *
- * Takes in what is new of the events, by which their pipelines are due. It locks
- * none of them: who sends events does not wait for those who change pipelines.
+ * Locks no pipeline, so senders never wait for pipeline changes.
  *
  * @internal
  */
@@ -56,7 +54,7 @@ export async function takeEvents(
     position: newId(now),
   }));
   const taken = new Set<string>();
-  // In one order, so that nobody who takes the same in waits in a circle.
+  // Insert in a fixed order, so that concurrent batches cannot deadlock.
   const ordered = [...rows].sort(bySenderAndId);
   for (let start = 0; start < ordered.length; start += BATCH) {
     const inserted = await tx<EventRow>('deployment_events')
@@ -76,7 +74,7 @@ export async function takeEvents(
   return fresh;
 }
 
-/** Of one id the one that came first is first. */
+/** Among events with the same ID, the first received sorts first. */
 function bySenderAndId<
   T extends Pick<EventRow, 'sender' | 'event_id'> & { position: string },
 >(a: T, b: T): number {
@@ -95,8 +93,8 @@ function compare(a: string[], b: string[]): number {
 }
 
 /**
- * What no pass has seen yet. Their pipelines are due as long as there are any,
- * whatever somebody writes who does not know of them.
+ * Selects unprocessed events. A pipeline is due while it has any, even if a
+ * concurrent writer has reset its wake-up time.
  *
  * @internal
  */
@@ -105,12 +103,16 @@ export function pendingEvents(tx: Knex): Knex.QueryBuilder {
     tx('deployment_events as e')
       .join('pipelines as p', 'p.id', 'e.pipeline_id')
       .whereRaw(`e.${PENDING}`)
-      // Those of a pipeline that was archived wait until it comes back.
+      // Events of an archived pipeline wait until it is restored.
       .whereNull('p.archived_at')
   );
 }
 
-/** Which of them the senders have sent before. @internal */
+/**
+ * Returns whether each event has been received before.
+ *
+ * @internal
+ */
 export async function knownEvents(
   tx: Knex,
   events: Array<Pick<PendingEvent, 'sender' | 'id'>>,
@@ -127,7 +129,11 @@ export async function knownEvents(
   return events.map(({ sender, id }) => known.has(toJson([sender, id])));
 }
 
-/** Those that came first. @internal */
+/**
+ * Selects the oldest pending events.
+ *
+ * @internal
+ */
 export function partOfEvents(
   tx: Knex,
   pipelineId: string,
@@ -142,7 +148,11 @@ export function partOfEvents(
   return { columns: ['position', 'event'], rows: tx.from(first) };
 }
 
-/** In the order in which they came. @internal */
+/**
+ * Converts rows and sorts them in arrival order.
+ *
+ * @internal
+ */
 export function toPendingEvents(
   rows: Array<Pick<EventRow, 'position' | 'event'>>,
 ): PendingEvent[] {
@@ -151,7 +161,11 @@ export function toPendingEvents(
     .map(({ event }) => fromJson<PendingEvent>(event ?? ''));
 }
 
-/** Ids of the freight that the events may mean. @internal */
+/**
+ * Returns the IDs of the freight that the events may refer to.
+ *
+ * @internal
+ */
 export async function freightOfEvents(
   tx: Knex,
   pipelineId: string,
@@ -168,7 +182,11 @@ export async function freightOfEvents(
   return [...new Set(rows.map(row => row.freight_id))];
 }
 
-/** A pass has looked at them: one statement, however many they are. @internal */
+/**
+ * Marks events as processed, in one statement.
+ *
+ * @internal
+ */
 export async function settleEvents(
   tx: Knex,
   settled: SettledEvent[],

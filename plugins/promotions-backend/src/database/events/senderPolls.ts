@@ -21,9 +21,10 @@ interface ReportedRow {
 }
 
 /**
- * Keeps what came of asking the controller of a sender.
+ * Stores the result of polling a sender's controller.
  *
- * @returns whether that is news; of several who say the same, one is told so
+ * @returns whether the result changed; true for only one of several concurrent
+ * callers with the same result
  *
  * @internal
  */
@@ -38,7 +39,7 @@ export async function noteAsked(
     .onConflict('sender')
     .merge({
       error: tx.raw('excluded.error'),
-      // Another error is still the same time without an answer.
+      // A different error continues the same outage.
       since: tx.raw(
         'case when (asked_senders.error is null) = (excluded.error is null) then asked_senders.since else excluded.since end',
       ),
@@ -50,7 +51,11 @@ export async function noteAsked(
   return changed.length > 0;
 }
 
-/** Of all senders that were ever asked. @internal */
+/**
+ * Returns the latest result for every sender that was ever polled.
+ *
+ * @internal
+ */
 export async function readAsked(tx: Knex): Promise<AskedSender[]> {
   const rows = await tx<AskedRow>('asked_senders').select('*');
   return rows.map(({ sender, error, since }) => ({
@@ -61,9 +66,7 @@ export async function readAsked(tx: Knex): Promise<AskedSender[]> {
 }
 
 /**
- * For each place what was reported there last, where anything was.
- *
- * One query, however many they are.
+ * Returns the latest report for each target, if any, in one query.
  *
  * @internal
  */

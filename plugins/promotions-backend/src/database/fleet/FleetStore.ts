@@ -5,10 +5,10 @@ import { SortKey } from '../sql/paging';
 import { fromJson } from '../sql/rows';
 import { Facet, FleetOrder, FleetPipeline } from './types';
 
-/** Met by a pipeline that has any of the values. */
+/** Matches a pipeline that has any of the values. */
 export type Wanted = Partial<Record<Facet, string[]>>;
 
-/** Narrows a query by its column of pipeline ids. */
+/** Restricts a query by the column that holds pipeline IDs. */
 export type Restriction = (query: Knex.QueryBuilder, column: string) => void;
 
 export interface ListedPipeline {
@@ -16,17 +16,19 @@ export interface ListedPipeline {
   key: SortKey;
 }
 
-/** Up to so many pipelines are quicker looked up than come across. */
+/** Up to this many pipelines, a lookup by ID is faster than a scan. */
 export const FEW = 1_000;
 
-/** Reads the rows of the fleet. It knows nothing of permissions. */
+/** Reads the fleet projection. Does not check permissions. */
 export class FleetStore {
   constructor(private readonly database: Database) {}
 
   /**
-   * To pipelines that meet all. What is rare is looked up; what is common is
-   * checked row by row, so that a page ends early. Planners cannot tell which is
-   * which: SQLite has no statistics, and states change faster than PostgreSQL's.
+   * Restricts a query to pipelines that match all filters. Selective filters
+   * become ID lookups; the others are checked row by row, so that the scan
+   * stops once a page is full. Query planners cannot make this choice: SQLite
+   * has no statistics, and states change faster than PostgreSQL updates its
+   * own.
    */
   restriction(all: Wanted[]): Promise<Restriction> {
     return this.database.single(async tx => {
@@ -45,7 +47,7 @@ export class FleetStore {
       }
       return (query, column) => {
         const check = (facets: Knex.QueryBuilder) =>
-          // Not `exists`, which PostgreSQL may turn into a join of everything.
+          // Avoid `exists`, which PostgreSQL may turn into a full join.
           query.whereRaw('? is not null', [
             facets
               .whereRaw('facets.pipeline_id = ??', [column])
@@ -57,7 +59,7 @@ export class FleetStore {
         }
         common.forEach(wanted => check(having(tx, wanted)));
         if (all.length === 0) {
-          // Archived pipelines have none.
+          // Archived pipelines have no facets.
           check(tx('fleet_facets as facets'));
         }
       };
@@ -67,7 +69,7 @@ export class FleetStore {
   list(query: {
     restrict: Restriction;
     order: FleetOrder;
-    /** Part of a name, in lower case. */
+    /** Lowercase substring of a name. */
     name?: string;
     after?: SortKey;
     limit: number;
@@ -106,7 +108,10 @@ export class FleetStore {
     });
   }
 
-  /** Each value with one pipeline that has it, by leaps through the index. */
+  /**
+   * Returns each value of a facet with one pipeline that has it, using a loose
+   * index scan.
+   */
   examples(facet: Facet): Promise<Array<{ value: string; id: string }>> {
     return this.database.single(tx =>
       rowsOf(

@@ -5,16 +5,19 @@ import { toJson } from '../sql/rows';
 import { readSources, RowSource } from './sources';
 import { Projected } from './types';
 
-/** So many pipelines are read and written together. */
+/** Number of pipelines read and written per batch. */
 const BATCH = 100;
 
 const FACET_COLUMNS = ['pipeline_id', 'facet', 'value'];
 
-/** Finds the rows of the fleet that are out of date, and writes them. */
+/** Finds and rewrites stale rows of the fleet projection. */
 export class ProjectionStore {
   constructor(private readonly database: Database) {}
 
-  /** Ids of pipelines that have changed, or whose rows have another basis. */
+  /**
+   * Yields the IDs of pipelines that changed, or whose rows were built from a
+   * different basis.
+   */
   async *stale(basis: string): AsyncGenerator<string[]> {
     yield* this.#batches('id', tx =>
       tx('pipelines').whereRaw('projected < revision'),
@@ -39,9 +42,9 @@ export class ProjectionStore {
   }
 
   /**
-   * Never replaces a later revision, which another replica may have written.
+   * Never overwrites a later revision, which another replica may have written.
    *
-   * @param all - in the order of their ids, in which they are locked
+   * @param all - sorted by ID, which is the lock order
    */
   async save(all: Projected[], basis: string): Promise<void> {
     if (all.length === 0) {
@@ -54,7 +57,7 @@ export class ProjectionStore {
         all.filter(({ id }) => written.has(id)),
       );
     });
-    // By itself, so that a replica which stands still holds no pipeline.
+    // A separate statement, so that a stalled replica holds no pipeline lock.
     await this.database.single(tx =>
       noteProjected(
         tx,
@@ -97,7 +100,7 @@ async function saveRows(tx: Knex, all: Projected[], basis: string) {
   return new Set(written.map(row => row.pipeline_id));
 }
 
-/** Only the difference: most stay as they are. */
+/** Writes only the difference, since most facets are unchanged. */
 async function saveFacets(tx: Knex, all: Projected[]): Promise<void> {
   const stored = await tx<Record<string, string>>('fleet_facets').where(
     keyIn(
@@ -131,7 +134,7 @@ function without(rows: string[][], others: string[][]): string[][] {
   return [...left.values()];
 }
 
-/** What the engine is just writing to is left for the next time. */
+/** Skips pipelines that the engine has locked; the next run picks them up. */
 async function noteProjected(tx: Knex, ids: string[]): Promise<void> {
   const free = tx('pipelines').where(keyIn(tx, 'id', ids)).select('id');
   await tx('pipelines')

@@ -10,7 +10,7 @@ import { freight } from '../tables/freight';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 
-/** As much of a pipeline as its row is made of. */
+/** The pipeline data that a fleet row is built from. */
 export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
 
 /** Decisions are large, and no state depends on them. */
@@ -18,7 +18,7 @@ const PROMOTION_COLUMNS = promotions.columns.filter(
   name => name !== 'decision',
 );
 
-/** With the same few queries for any number of pipelines. */
+/** Uses a fixed number of queries for any number of pipelines. */
 export async function readSources(tx: Knex, ids: string[]) {
   const of = (table: string) => tx(table).where(keyIn(tx, 'pipeline_id', ids));
   const latest = (table: string, instant: string) =>
@@ -86,7 +86,9 @@ export async function readSources(tx: Knex, ids: string[]) {
   }));
 }
 
-/** Each with the number of newer freight of its origin. */
+/**
+ * Reads freight, each with the number of newer freight from the same origin.
+ */
 async function readFreight(tx: Knex, named: string[][]): Promise<Row[]> {
   return tx
     .from(tableOfRows(tx, 'named', ['pipeline', 'freight'], named))

@@ -23,11 +23,14 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 export interface FleetStage
   extends Pick<Stage, 'labels' | 'environment'>,
     Omit<MatrixStage, 'current'> {
-  /** How far behind it is depends on which stages the reader sees. */
+  /**
+   * `behind` is computed later, because it depends on which stages the user can
+   * see.
+   */
   current: Array<Omit<MatrixCurrent, 'behind'> & { newer: number }>;
 }
 
-/** What lists know of a pipeline. */
+/** The summary of a pipeline that lists use. */
 export interface FleetPipeline {
   id: string;
   entityRef: string;
@@ -36,7 +39,7 @@ export interface FleetPipeline {
   entityTitle?: string;
   owners: string[];
   systems: string[];
-  /** Its own, without those of its systems. */
+  /** The entity's own domains, excluding those of its systems. */
   domains: string[];
   type?: string;
   tags: string[];
@@ -45,11 +48,11 @@ export interface FleetPipeline {
   stages: FleetStage[];
 }
 
-/** A revision of a pipeline, as it is written for lists. */
+/** The projection of one pipeline revision. */
 export interface Projected {
   id: string;
   revision: number;
-  /** Absent where it is archived. */
+  /** Absent if the pipeline is archived. */
   listed?: {
     pipeline: FleetPipeline;
     keys: Record<FleetOrder, string>;

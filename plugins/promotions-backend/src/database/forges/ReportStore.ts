@@ -13,44 +13,47 @@ import { LeaseLostError, WatchedSnapshot } from '../types';
 import { appendTimeline } from '../history/timeline';
 import { CHANGED, ReportProgress, ReportSubject } from './reports';
 
-/** For so long after its last write, nobody else reports on a stage. */
+/** Duration of the reporting lease on a stage, renewed by every write. */
 export const HOLD_MS = 60_000;
 
-/** A stage on which one replica reports. */
+/** A stage leased by one replica for reporting. */
 export interface HeldStage {
   pipelineId: string;
   stage: string;
   fence: number;
-  /** Rounds in a row in which something could not be told. */
+  /** Number of consecutive rounds with a failed report. */
   failures: number;
 }
 
 export interface Report extends Followed {
   subject: ReportSubject;
   progress: ReportProgress;
-  /** Absent once it is archived. */
+  /** Absent once the promotion is archived. */
   promotion?: Promotion;
 }
 
-/** What a round has come to. */
+/** The result of one reporting round. */
 export interface RoundEnd {
   failed: boolean;
-  /** Absent: not until the stage changes. */
+  /**
+   * Delay until the next round. If absent, the next round waits for the stage
+   * to change.
+   */
   againInMs?: number;
-  /** Not earlier, even if the stage changes. */
+  /** Minimum delay, even if the stage changes. */
   pauseMs: number;
-  /** Keys of those of which there is nothing more to tell. */
+  /** Keys of the deployments that have nothing left to report. */
   finished: string[];
 }
 
-/** What forges have been told of promotions, and who tells them next. */
+/** Stores the progress of reports to forges, and the lease on each stage. */
 export class ReportStore {
   constructor(
     private readonly database: Database,
     private readonly now: () => Date,
   ) {}
 
-  /** Takes a stage that is due. It stays due, in case this process ends. */
+  /** Leases a due stage. The stage stays due, in case this process dies. */
   async claim(): Promise<HeldStage | undefined> {
     return this.database.single(async tx => {
       const due = () =>
@@ -81,7 +84,7 @@ export class ReportStore {
     });
   }
 
-  /** All of one instant; the reports in the order in which they started. */
+  /** Reads a consistent snapshot, with the reports in start order. */
   async read(
     held: HeldStage,
   ): Promise<{ snapshot?: WatchedSnapshot; reports: Report[] }> {
@@ -110,9 +113,9 @@ export class ReportStore {
   }
 
   /**
-   * Saves the progress, and holds the stage anew.
+   * Saves the progress and renews the lease.
    *
-   * @param note - for the timeline
+   * @param note - entry to add to the timeline
    * @throws LeaseLostError
    */
   async save(
@@ -148,7 +151,7 @@ export class ReportStore {
     });
     if (!isHeld) {
       throw new LeaseLostError(
-        `Another replica reports on stage ${stage} now.`,
+        `Another replica has taken over reporting for stage ${stage}.`,
       );
     }
   }
@@ -165,7 +168,8 @@ export class ReportStore {
           due_at:
             end.againInMs === undefined ? null : this.#in(tx, end.againInMs),
         });
-      // While another is still to be created, their ids tell it from them.
+      // Keep finished deployments while another is still to be created: their
+      // IDs are needed to distinguish it from them.
       if (isUnchanged && !end.failed) {
         await deploymentsOf(tx, held)
           .where(keyIn(tx, 'key', end.finished))

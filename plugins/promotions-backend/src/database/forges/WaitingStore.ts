@@ -7,24 +7,30 @@ import { wakeSteps, WORK } from '../leases/leases';
 import { runningSteps, STEPS } from '../promotions/steps';
 import { checks } from '../tables/checks';
 
-/** Finds what waits for something in a forge, across all pipelines. */
+/** Finds work that is waiting on a forge, across all pipelines. */
 export class WaitingStore {
   constructor(private readonly database: Database) {}
 
-  /** The open pull requests that stages show, of this number in any repository. */
+  /**
+   * Returns the open pull requests with this number that stages show, in any
+   * repository.
+   */
   openRequests(
     number: number,
   ): Promise<Array<{ pipelineId: string; stage: string; url: string }>> {
     return this.database.single(async tx =>
       tx('conditions')
-        // As the index has it.
+        // Must match the predicate of the partial index.
         .whereRaw("type = 'PullRequestOpen' and status = 'True'")
         .where('url', 'like', `%/${number}`)
         .select('pipeline_id as pipelineId', 'stage', 'url'),
     );
   }
 
-  /** Pipelines in which such a step waits after another has put out the commit. */
+  /**
+   * Returns the pipelines in which one of these steps is waiting and another
+   * step has output the commit.
+   */
   waitingAfter(commit: string, uses: string[]): Promise<string[]> {
     return this.database.single(async tx => {
       const rows: Array<{ pipeline_id: string }> = await tx.union(
@@ -46,7 +52,7 @@ export class WaitingStore {
     });
   }
 
-  /** Answers of check gates that are not due yet, and have the text in them. */
+  /** Returns the check results that are not due yet and contain the text. */
   answersWith(
     text: string,
     now: Date,
@@ -62,7 +68,10 @@ export class WaitingStore {
     });
   }
 
-  /** Pipelines in which a check gate is being asked for the first time. */
+  /**
+   * Returns the pipelines in which the first request of a check gate is in
+   * flight.
+   */
   askingFirst(now: Date): Promise<string[]> {
     return this.database.single(async tx =>
       tx(checks.name)

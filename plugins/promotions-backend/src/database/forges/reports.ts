@@ -5,11 +5,16 @@ import {
 import { Knex } from 'knex';
 import { inBatches, toJson } from '../sql/rows';
 
-/** What is certain of a deployment of a forge when its promotion starts. */
+/**
+ * The details of a forge deployment that are fixed when its promotion starts.
+ */
 export interface ReportSubject {
   stage: string;
   promotionId: string;
-  /** That of the stage, which decides on grants; not the name in the forge. */
+  /**
+   * The stage's environment, which determines grants. Not the environment name
+   * in the forge.
+   */
   stageEnvironment?: string;
   freight: string;
   version: string;
@@ -17,9 +22,9 @@ export interface ReportSubject {
   deployment: Omit<ForgeDeployment, 'state' | 'description' | 'url'>;
 }
 
-/** How far the forge knows of it. */
+/** What has been reported to the forge so far. */
 export interface ReportProgress {
-  /** The forge may have created it, even if there is no id. */
+  /** The forge may have created the deployment, even if `id` is absent. */
   attempted?: boolean;
   id?: string;
   told?: ForgeDeploymentState;
@@ -27,17 +32,21 @@ export interface ReportProgress {
   givenUp?: boolean;
 }
 
-/** What a change of a pipeline means for forges. */
+/** The reports to forges that a pipeline change requires. */
 export interface ForgeReports {
   started: ReportSubject[];
-  /** Those in which a deployment may have come into another state. */
+  /** Stages in which a deployment may have changed state. */
   stages: string[];
 }
 
-/** As `due_at`: due at once, and once more if somebody is at it. */
+/**
+ * Value of `due_at`: due immediately, and again after any round in progress.
+ */
 export const CHANGED = 0;
 
-/** Written with the change itself, so that no crash loses it. */
+/**
+ * Runs in the transaction of the change, so that a crash cannot lose a report.
+ */
 export async function saveForgeReports(
   tx: Knex,
   pipeline: { id: string; revision: number },

@@ -29,7 +29,11 @@ export type FreightRow = Row & {
   sort_key: string;
 };
 
-/** How freight is listed. @internal */
+/**
+ * Sort order of freight lists.
+ *
+ * @internal
+ */
 export const NEWEST_FIRST = [
   { column: 'sort_key', order: 'desc' as const },
   { column: 'id', order: 'desc' as const },
@@ -40,7 +44,11 @@ export function toFreight(row: Row): Freight {
   return freight.fromRow(row);
 }
 
-/** Where freight stands among others. @internal */
+/**
+ * Returns the columns that determine the sort order of freight.
+ *
+ * @internal
+ */
 export function placeColumns(
   placed: Freight,
 ): Pick<FreightRow, 'made_at' | 'sort_key'> {
@@ -51,7 +59,7 @@ export function placeColumns(
 }
 
 /**
- * Freight that is there already, and was too old to be read, stays as it is.
+ * Leaves existing freight unchanged if it was too old to be in the snapshot.
  *
  * @internal
  */
@@ -118,7 +126,7 @@ async function guardAlias<T>(
   } catch (error) {
     if (isUniqueViolation(error)) {
       throw new ConflictError(
-        `Other freight of the pipeline has the alias '${alias}'; choose another.`,
+        `Alias '${alias}' is already used by other freight in this pipeline. Choose a different alias.`,
         error,
       );
     }
@@ -141,12 +149,17 @@ export async function getFreight(
         .where({ pipeline_id: pipelineId, alias: idOrAlias }),
     )
     .select('*');
-  // An alias that looks like the id of other freight does not hide it.
+  // An ID match takes precedence over an alias match.
   const row = rows.find(({ id }) => id === idOrAlias) ?? rows[0];
   return row && (await withStatus(tx, pipelineId, [toFreight(row)]))[0];
 }
 
-/** Which of the names some freight of the pipeline has. @internal */
+/**
+ * Returns the names that are already used as a freight ID or alias in the
+ * pipeline.
+ *
+ * @internal
+ */
 export async function takenNames(
   tx: Knex,
   pipelineId: string,
@@ -169,11 +182,15 @@ interface FreightQuery {
   limit: number;
   cursor?: string;
   origin?: string;
-  /** What people know it by, or a part of that. */
+  /** A user-facing name of the freight, or part of one. */
   search?: string;
 }
 
-/** Newest first. @internal */
+/**
+ * Lists freight, newest first.
+ *
+ * @internal
+ */
 export async function listFreight(
   tx: Knex,
   pipelineId: string,
@@ -183,7 +200,11 @@ export async function listFreight(
   return { ...page, items: await withStatus(tx, pipelineId, page.items) };
 }
 
-/** Of {@link listFreight}, by one query. @internal */
+/**
+ * Like {@link listFreight}, but returns only IDs and uses one query.
+ *
+ * @internal
+ */
 export async function listFreightIds(
   tx: Knex,
   pipelineId: string,
@@ -193,7 +214,10 @@ export async function listFreightIds(
   return pageOf(rows, query, ({ id }) => id);
 }
 
-/** The first page of {@link listFreightIds}, of all freight, newest first. */
+/**
+ * Builds the first page of {@link listFreightIds} from all freight, sorted
+ * newest first.
+ */
 export function firstPageOf<F extends Freight>(
   all: readonly F[],
   limit: number,

@@ -3,18 +3,21 @@ import { placeFreight } from '@promotions/backstage-plugin-promotions-common/eng
 import { Knex } from 'knex';
 import { FreightRow, placeColumns, toFreight } from './freight';
 
-/** How it is written that freight has no place yet. */
+/** Matches freight that has no sort key yet. */
 const UNPLACED = "sort_key = ''";
 
-/** So many rows are written by one statement. */
+/** Rows per statement. */
 const AT_ONCE = 500;
 
-/** Among so many that came before it freight is placed; a snapshot has as many. */
+/**
+ * Number of earlier freight considered when computing a sort key. Matches the
+ * snapshot limit.
+ */
 const LOOKED_AT = 5_000;
 
 /**
- * Places freight that an earlier release has written, before the schema had
- * places or beside this release since.
+ * Backfills the sort keys of freight written by an earlier release, either
+ * before the migration or while running alongside this release.
  *
  * @internal
  */

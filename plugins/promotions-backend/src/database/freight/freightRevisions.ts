@@ -6,8 +6,8 @@ import { Knex } from 'knex';
 import { keyIn, tableOfKeys } from '../sql/dialect';
 
 /**
- * Selects `freight_id` of what reported revisions may mean, often more than
- * once; whether they do is for the rules to say.
+ * Selects the `freight_id` of candidates for the reported revisions, possibly
+ * with duplicates. The caller decides which really match.
  *
  * @internal
  */

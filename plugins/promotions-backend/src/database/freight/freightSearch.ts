@@ -1,16 +1,16 @@
 import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
 
-/** What people know freight by. */
+/** Searchable columns of freight. */
 const FREIGHT = ['alias', 'origin', 'created_by'].map(own);
 
-/** Where all of it is stored. */
+/** All columns that contain searchable text. */
 const STORED = [...FREIGHT, ...['id', 'artifacts', 'labels'].map(own)];
 
-/** Such words are stored as they are read. */
+/** Words that are stored verbatim in JSON, without escaping. */
 const PLAIN = /^[\w./:@-]+$/;
 
-/** What people know a version by, of each artifact. */
+/** Searchable fields of each artifact. */
 const ARTIFACT = [
   'name',
   'version',
@@ -21,20 +21,26 @@ const ARTIFACT = [
   'branch',
 ];
 
-/** JSON functions have columns with the same names. */
+/**
+ * Qualifies a column, because the JSON functions have columns with the same
+ * names.
+ */
 function own(column: string): string {
   return `freight.${column}`;
 }
 
 interface Dialect {
-  /** Selects two texts of one freight, whose parts begin new lines. */
+  /** Selects the two search texts of a freight, with one field per line. */
   texts: string;
   matches: string;
-  /** Of a word anywhere, and at the beginning of a line. */
+  /**
+   * Returns the patterns that match a word anywhere and at the start of a line.
+   */
   patternsOf(word: string): [string, string];
 }
 
-// It does not read halves of characters, which a text that was cut can have.
+// Replaces NUL and surrogate escapes. Truncated text can contain lone
+// surrogates, which PostgreSQL cannot parse.
 const READABLE = String.raw`regexp_replace(freight.artifacts, '\\u(0000|d[89a-f][0-9a-f]{2})', '\\ufffd', 'gi')`;
 
 const POSTGRES: Dialect = {
@@ -76,7 +82,10 @@ const SQLITE: Dialect = {
   },
 };
 
-/** All versions of an origin have the address of the same git repository. */
+/**
+ * Git repositories are excluded, because all versions of an origin share the
+ * same URL.
+ */
 function artifactTexts(valueOf: (field: string) => string): string[] {
   return [
     ...ARTIFACT.map(valueOf),
@@ -85,17 +94,17 @@ function artifactTexts(valueOf: (field: string) => string): string[] {
 }
 
 /**
- * For `where`: each word of the text is in what people know the freight by, an
- * artifact or a label of it, whatever the case of its letters, or its id or a
- * commit begins with it. The pages search what they have in the same way.
+ * Builds a case-insensitive `where` condition: every word must occur in a
+ * searchable field, an artifact or a label, or be a prefix of the ID or of a
+ * commit. The frontend filters loaded freight the same way.
  *
  * @internal
  */
 export function isAbout(tx: Knex, text: string): Knex.Raw {
   const words = text.split(/\s+/).filter(Boolean);
   const { texts, matches, patternsOf } = isPostgres(tx) ? POSTGRES : SQLITE;
-  // Most freight has no such word at all, which is found out without reading
-  // JSON. Of the rest the texts are put together once for all words.
+  // A prefilter on the raw columns excludes most freight without parsing JSON.
+  // For the rest, the search texts are built once for all words.
   const plain = words.filter(word => PLAIN.test(word));
   return tx.raw(
     [
@@ -109,8 +118,8 @@ export function isAbout(tx: Knex, text: string): Knex.Raw {
 }
 
 /**
- * A pattern that both databases have: what they themselves take for the same
- * letter depends on how they were set up.
+ * Builds a case-insensitive pattern from character classes, because the case
+ * folding of both databases depends on their setup.
  */
 function inAnyCase(text: string, literally: (char: string) => string): string {
   return [...text]

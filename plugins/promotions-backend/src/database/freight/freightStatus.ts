@@ -28,9 +28,10 @@ type StatusParts = Record<
 >;
 
 /**
- * Where freight is, where it was verified, and what people have said about it.
+ * Selects where freight is current, verified, cleared, rejected or rolled back.
  *
- * @param freight - ids of the freight that is asked about; left out: all
+ * @param freight - freight IDs; defaults to all freight
+ *
  * @internal
  */
 export function partsOfStatus(
@@ -52,8 +53,7 @@ export function partsOfStatus(
 }
 
 /**
- * Puts what has happened to it in the stages to each freight: one query,
- * however many they are.
+ * Adds the per-stage status to each freight, in one query.
  *
  * @internal
  */
@@ -100,7 +100,7 @@ export function* toWithStatus(
   }));
 }
 
-/** Each without the freight, which is known. */
+/** Groups items by freight ID, and omits that ID from the items. */
 function* byFreight<Item extends { freight: string }>(
   table: Table<Item>,
   rows: Row[],
@@ -118,7 +118,7 @@ function* byFreight<Item extends { freight: string }>(
   return groups;
 }
 
-/** A stage may have any name, that of an inherited property too. */
+/** `fromEntries` is safe for any stage name, including `__proto__`. */
 function byStage<Item extends { stage: string }>(
   items: Item[] = [],
 ): Record<string, Omit<Item, 'stage'>> {

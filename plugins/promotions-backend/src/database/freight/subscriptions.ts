@@ -23,7 +23,11 @@ interface SubscriptionRow {
   message: string | null;
 }
 
-/** In the order of origin and index. @internal */
+/**
+ * Returns the subscription states, ordered by origin and index.
+ *
+ * @internal
+ */
 export async function readSubscriptions(
   tx: Knex,
   pipelineId: string,

@@ -1,12 +1,13 @@
 import { Knex } from 'knex';
 import { checks } from '../tables/checks';
 
-/** For so long an answer is kept after it was to be asked for again. */
+/** How long a result is retained after it was due for a refresh. */
 const KEPT_MS = 24 * 60 * 60 * 1000;
 
 /**
- * Forgets answers that have not counted for a day. What anything waits for is
- * asked again when its answer does not count any more, so these are none.
+ * Deletes check results that expired more than a day ago. Results that
+ * something is waiting for are refreshed when they expire, so they are never
+ * deleted.
  *
  * @internal
  */
@@ -27,7 +28,11 @@ export async function pruneChecks(
     .delete();
 }
 
-/** Answers that have not counted for so long. @internal */
+/**
+ * Selects the results that are past the retention period.
+ *
+ * @internal
+ */
 export function oldChecks(
   tx: Knex,
   pipelineId: string,

@@ -8,13 +8,18 @@ import { Changed, ItemOf } from '../tables';
 import { locks } from '../tables/locks';
 import { Row } from '../tables/Table';
 
-/** Who holds them, of whichever pipeline; and all that this one holds. @internal */
+/**
+ * Selects the named locks, whichever pipeline holds them, and all locks of this
+ * pipeline.
+ *
+ * @internal
+ */
 export function partOfLocks(
   tx: Knex,
   pipelineId: string,
   names: string[],
 ): Part<Row> {
-  // Each of the two by an index of its own.
+  // A union, so that each half can use its own index.
   const asked = tx(locks.name)
     .where({ pipeline_id: pipelineId })
     .select('lock')
@@ -36,8 +41,8 @@ export function toLocks(rows: Row[]): HeldLock[] {
 }
 
 /**
- * In the order of their names, so that of two that want the same ones neither
- * waits for the other. Unique: a lock that is held fails the write.
+ * Releases and acquires locks. Acquiring a lock that is already held fails with
+ * a unique violation.
  *
  * @internal
  */
@@ -50,7 +55,7 @@ export async function saveLocks(
   await deleteGone(tx, pipelineId, locks, released);
   const taken = changed.flatMap(({ after }) => after ?? []);
   if (taken.length > 0) {
-    // In one order, whoever takes them.
+    // Acquire in name order to avoid deadlocks.
     taken.sort((a, b) => (a.lock < b.lock ? -1 : 1));
     await add(tx, tx(locks.name).insert(taken.map(lock => locks.toRow(lock))));
   }

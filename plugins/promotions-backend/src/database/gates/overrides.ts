@@ -5,14 +5,18 @@ import { overrides } from '../tables/overrides';
 import { Row } from '../tables/Table';
 import { Part } from '../sql/batchedReads';
 
-/** For so long one that has expired is kept; then the timeline alone has it. */
+/**
+ * How long an expired override is retained. After that it appears only in the
+ * timeline.
+ */
 const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
 
 /**
- * All that had not expired long before the pipeline was changed last: that
- * needs no clock.
+ * Selects the overrides within the retention period. The period is measured
+ * from the pipeline's last change, so no clock is needed.
  *
- * @param freight - ids of the freight that is asked about; left out: all
+ * @param freight - freight IDs; defaults to all freight
+ *
  * @internal
  */
 export function partOfOverrides(
@@ -25,7 +29,11 @@ export function partOfOverrides(
   return { columns, rows: rows.where('expires_at', '>', since) };
 }
 
-/** Forgets those that expired long ago. @internal */
+/**
+ * Deletes the overrides that are past the retention period.
+ *
+ * @internal
+ */
 export async function pruneOverrides(
   tx: Knex,
   pipelineId: string,
@@ -43,7 +51,11 @@ export async function pruneOverrides(
     .delete();
 }
 
-/** Those that expired so long ago. @internal */
+/**
+ * Selects the overrides that are past the retention period.
+ *
+ * @internal
+ */
 export function oldOverrides(
   tx: Knex,
   pipelineId: string,
@@ -55,9 +67,8 @@ export function oldOverrides(
 }
 
 /**
- * Undefined where it was revoked, or has been forgotten.
- *
- * Also of freight that is too old to be looked at.
+ * Returns undefined if the override was revoked or pruned. Also finds overrides
+ * of freight that is too old for a snapshot.
  *
  * @internal
  */

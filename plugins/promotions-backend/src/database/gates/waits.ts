@@ -22,7 +22,7 @@ export interface WaitRow {
 }
 
 /**
- * What is waited for already goes on as it was, so that it is known since when.
+ * Leaves unchanged waits alone, so that they keep their start time.
  *
  * @internal
  */
@@ -51,9 +51,10 @@ export async function saveWaits(
 type ListedRow = Row & WaitRow & { entity_ref: string; labels: string | null };
 
 /**
- * Waits of that kind of pipelines that are not archived, oldest first.
+ * Lists the waits of one kind in active pipelines, oldest first.
  *
- * @param query - `entityRefs`: only of pipelines of these entities
+ * @param query - `entityRefs` restricts the list to the pipelines of these
+ * entities
  *
  * @internal
  */

@@ -4,12 +4,12 @@ import { oldOverrides, pruneOverrides } from '../gates/overrides';
 import { prunePlanParts } from '../gates/planParts';
 import { PipelineChanges } from '../types';
 
-/** So many of a kind go with one change at most. */
+/** Maximum number of rows of each kind pruned per change. */
 const BATCH = 200;
 
 /**
- * Forgets what has not counted for long, where a change adds to it: so it does
- * not grow for ever, and other changes are not slower for it.
+ * Prunes expired rows. Runs only for changes that add such rows, which bounds
+ * their growth without slowing other changes.
  *
  * @internal
  */
@@ -25,7 +25,7 @@ export async function prune(
   if (!checks && !overrides && !freight) {
     return;
   }
-  // Mostly there is nothing, which is found out at once for both.
+  // Usually there is nothing to prune, so check both tables in one query.
   const old: Array<{ kind: string }> = await tx.union([
     oldChecks(tx, pipelineId, now).select(tx.raw("'checks' as kind")),
     oldOverrides(tx, pipelineId, now).select(tx.raw("'overrides' as kind")),

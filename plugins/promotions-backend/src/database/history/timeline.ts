@@ -45,7 +45,11 @@ export async function appendTimeline(
   return told.entries;
 }
 
-/** Of several pipelines, together. @internal */
+/**
+ * Appends entries to the timelines of several pipelines in one batch.
+ *
+ * @internal
+ */
 export async function appendTimelines(
   tx: Knex,
   timelines: Array<{ pipelineId: string; entries: NewTimelineEntry[] }>,
@@ -79,7 +83,11 @@ function toRow(pipelineId: string, entry: TimelineEntry): TimelineRow {
   };
 }
 
-/** Newest first. @internal */
+/**
+ * Lists timeline entries, newest first.
+ *
+ * @internal
+ */
 export async function listTimeline(
   tx: Knex,
   pipelineId: string,

@@ -55,7 +55,10 @@ export class FingerprintStore {
     }
   }
 
-  /** Whether a pipeline has arrived, changed or left since the last comparison. */
+  /**
+   * Whether a pipeline was added, changed or archived since the last
+   * comparison.
+   */
   async hasUnchecked(): Promise<boolean> {
     const row = await this.database.single(async tx =>
       tx('pipelines')

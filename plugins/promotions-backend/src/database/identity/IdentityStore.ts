@@ -40,7 +40,10 @@ export class IdentityStore {
       .map(row => ({ ...toStored(row), state: row.state }));
   }
 
-  /** The pipelines of each declaration from which one was archived since then. */
+  /**
+   * Returns pipelines grouped by declaration, for declarations with a pipeline
+   * archived after `since`.
+   */
   async renameCandidates(since: number): Promise<RenameCandidate[][]> {
     const rows = await this.database.single(async tx =>
       tx<PipelineRow>('pipelines')

@@ -18,7 +18,10 @@ type IdentityColumns = Pick<
   'fingerprint' | 'declaration' | 'unchecked'
 >;
 
-/** The identity of a pipeline with a document, as its columns declare it now. */
+/**
+ * Computes the identity of a pipeline from its stored columns. Requires a
+ * document.
+ */
 export function identify(
   row: Pick<PipelineRow, 'id' | 'entity_ref' | 'ref' | 'entity' | 'document'>,
 ) {

@@ -15,7 +15,7 @@ import { PipelineRow, toSummary } from '../pipelines/pipelines';
 import { fromJson, fromOptionalJson, optional } from '../sql/rows';
 import { releaseRef } from './columns';
 
-/** A pipeline as its caller saw it. */
+/** The pipeline revision that the caller read. */
 export type SeenPipeline = Pick<
   PipelineSummary,
   'id' | 'entityRef' | 'revision'
@@ -40,7 +40,7 @@ export function assertUnchanged(
 }
 
 /**
- * Gives the entity and the document of a new pipeline to the archived one that
+ * Moves the entity and document of a new pipeline to the archived pipeline that
  * it continues, and archives the new one.
  */
 export async function continuePipeline(

@@ -30,7 +30,7 @@ export function toNumber(millis: Millis | null): number | undefined {
   return millis === null ? undefined : Number(millis);
 }
 
-/** A column that says whether any of the tables has a row of the pipeline. */
+/** A boolean column: whether any of the tables has a row for the pipeline. */
 export function hasRows(tx: Knex, tables: string[], alias: string): Knex.Raw {
   const tests = tables.map(
     () => 'exists (select 1 from ?? where pipeline_id = pipelines.id)',

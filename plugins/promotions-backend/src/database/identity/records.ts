@@ -9,14 +9,14 @@ import { keyIn } from '../sql/dialect';
 import { PipelineRow, toSummary } from '../pipelines/pipelines';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 
-/** Something that keeps a version out of a stage, or stops a policy there. */
+/** Blocks a version from a stage, or stops automatic promotion there. */
 export interface Restriction {
   kind: 'rejection' | 'hold' | 'rollback';
   /** Absent for the whole pipeline. */
   stage?: string;
 }
 
-/** What decides who may continue a pipeline, or leave it behind. */
+/** The data that determines who may continue or abandon a pipeline. */
 export interface PipelineRecord {
   summary: PipelineSummary;
   entity: Partial<Entity>;

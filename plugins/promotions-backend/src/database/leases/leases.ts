@@ -21,8 +21,7 @@ import { TASK_IS_OPEN } from '../stageRuns/tasks';
 import { leaseClock, leaseTime } from './leaseClock';
 
 /*
- * Literal, since a partial index is only used where the database can see that
- * its predicate holds.
+ * The predicates are literals, so that the planner can use the partial indexes.
  */
 export const WORK = {
   promotion: { table: 'promotions', isOpen: "phase = 'Running'" },
@@ -42,9 +41,8 @@ interface LeaseColumns {
 }
 
 /**
- * Running promotions, and tasks that are Pending or Progressing, whose lease
- * is free or over and whose `wakeAt` has passed; who has waited longest comes
- * first.
+ * Returns the running promotions and open tasks that have no active lease and
+ * whose `wakeAt` has passed, longest waiting first.
  *
  * @internal
  */
@@ -79,7 +77,11 @@ export async function claimableWork(
     .map(({ kind, id }) => ({ kind, id }));
 }
 
-/** When the next of those that rest is to be worked on. @internal */
+/**
+ * Returns the next time at which waiting work becomes due.
+ *
+ * @internal
+ */
 export async function nextWorkAt(
   tx: Knex,
   after: Date,
@@ -108,12 +110,11 @@ export function leaseIsOver(tx: Knex, now: Date) {
 }
 
 /**
- * Takes the lease for `leaseMs` and raises the fence; undefined when somebody
- * holds it, or there is nothing to run. Of several at once, one gets it. On
- * PostgreSQL, leases go by the clock of the database, not by `now`.
+ * Acquires a lease for `leaseMs`, increments the fence, and starts a pending
+ * task. Returns undefined if the work is leased or no longer open.
  *
- * One conditional write: of those who try at once, one wins. A task that was
- * pending has started by it.
+ * A single conditional write ensures that only one concurrent caller wins. On
+ * PostgreSQL, leases use the database clock instead of `now`.
  *
  * @internal
  */
@@ -133,7 +134,7 @@ export async function claimWork(
       lease_worker: worker,
       lease_until: leaseTime(tx, now, leaseMs),
       fence: tx.raw('fence + 1'),
-      // Until it is given back this tells whether it was woken meanwhile.
+      // Cleared, so that `releaseWork` can detect a wake-up during the lease.
       wake_at: null,
       ...(work.kind === 'task' && {
         state: 'Progressing',
@@ -186,9 +187,10 @@ async function toTaskLease(
 }
 
 /**
- * The heartbeat. Also extends a lease that is over but was not taken.
+ * The heartbeat. Also extends an expired lease that no other worker has
+ * claimed.
  *
- * @throws LeaseLostError when it was taken over, or the work ended
+ * @throws LeaseLostError if the work was taken over or has finished
  *
  * @internal
  */
@@ -211,9 +213,9 @@ export async function extendLease(
 }
 
 /**
- * Keeps the states of steps, by their indices: all of them or none.
+ * Saves step states by index, atomically.
  *
- * @throws LeaseLostError when it was taken over, or the work ended
+ * @throws LeaseLostError if the work was taken over or has finished
  *
  * @internal
  */
@@ -223,7 +225,7 @@ export async function saveSteps(
   fence: number,
   steps: StepRecord[],
 ): Promise<void> {
-  // The row is locked, so that nobody takes over before they are written.
+  // Lock the row to prevent a takeover during the write.
   const holder = held(tx, work, fence).forUpdate();
   if (!(await upsertSteps(tx, work, steps, holder))) {
     throw leaseLost(work.id, work.kind);
@@ -231,13 +233,10 @@ export async function saveSteps(
 }
 
 /**
- * Gives the lease back; the work is claimable again at `wakeAt`, or at once
- * where somebody wants to abort it.
+ * Releases the lease. The work is claimable again at `wakeAt`, or immediately
+ * if it was woken or an abort was requested during the lease.
  *
- * Gives the lease back. Where an abort was asked for meanwhile, or something
- * happened that its step waits for, there is nothing to wait for.
- *
- * @throws LeaseLostError when it was taken over, or the work ended
+ * @throws LeaseLostError if the work was taken over or has finished
  *
  * @internal
  */
@@ -266,13 +265,16 @@ export async function releaseWork(
   }
 }
 
-/** Work that rests is claimable at once; of what is held this is remembered. */
+/**
+ * Value of `wake_at`: waiting work is claimable immediately, and leased work as
+ * soon as it is released.
+ */
 const WOKEN = 0;
 
 /**
- * Steps of these kinds wait no longer: their work is to be looked at now, or
- * once more by who looks at it now. Work comes before its steps, as it does for
- * who saves a step.
+ * Wakes the waiting steps of the given kinds. Their work runs now, or once more
+ * if it is leased. Locks the work before its steps, in the same order as
+ * `saveSteps`.
  *
  * @internal
  */
@@ -288,7 +290,7 @@ export async function wakeSteps(
       .whereRaw(isOpen)
       .whereExists(runningSteps(tx, kind, uses, table));
   };
-  // Mostly there are none, which is found out at once for both.
+  // Usually there are none, so check both tables in one query.
   const kinds: Array<{ kind: WorkRef['kind'] }> = await tx.union(
     KINDS.map(kind => waiting(kind).select(tx.raw(`'${kind}' as kind`))),
   );
@@ -306,9 +308,10 @@ export async function wakeSteps(
 }
 
 /**
- * Nobody takes the work over until the transaction is done.
+ * Verifies the lease and prevents a takeover until the transaction ends.
  *
  * @throws LeaseLostError
+ *
  * @internal
  */
 export async function assertHeld(
@@ -327,8 +330,8 @@ export async function assertHeld(
 }
 
 /**
- * By that fence, and not given back: an extension that is under way meanwhile
- * must not keep others from it.
+ * Selects work that is leased with this fence. Excludes released work, so that
+ * a late heartbeat cannot block other workers.
  */
 function held(tx: Knex, work: WorkRef, fence: number) {
   const { table, isOpen } = WORK[work.kind];

@@ -2,7 +2,7 @@ import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
 
-/** Where the migrations of the plugin lie. @internal */
+/** @internal */
 export function migrationsDirectory(): string {
   return resolvePackagePath(
     '@promotions/backstage-plugin-promotions-backend',
@@ -11,10 +11,9 @@ export function migrationsDirectory(): string {
 }
 
 /**
- * Brings the schema up to date. Replicas that start at the same moment on one
- * PostgreSQL take turns, by a lock that goes with its connection: Knex has a
- * lock of its own, but makes the table for it without one, and keeps it when
- * the process is killed.
+ * Runs pending migrations. On PostgreSQL, an advisory lock serializes replicas
+ * that start at the same time. Knex's own lock is not enough: its table is
+ * created without locking, and the lock survives a killed process.
  *
  * @internal
  */

@@ -35,23 +35,32 @@ interface OutboxRow {
 
 type ClaimedRow = OutboxRow & { entity_ref: string | null };
 
-/** Characters of a text of an entry's data that is kept. */
+/**
+ * Maximum length of a string in an entry's data. Longer strings are dropped.
+ */
 const SHORT = 200;
 
-/** What follows from a change of a pipeline for the world outside. */
+/** The outbound effects of a pipeline change. */
 interface Outgoing {
   pipelineId: string;
-  /** What was appended to the timeline. */
+  /** Entries that were appended to the timeline. */
   entries: TimelineEntry[];
-  /** What the pipeline begins to wait for. */
+  /** Waits that the change started. */
   begun?: Wait[];
-  /** Runs that got through for the first time. */
+  /** Runs that succeeded for the first time. */
   released?: StageRun[];
-  /** Nobody waits for it: pages get no signal, and others' entries go first. */
+  /**
+   * Low priority: sends no signal to the frontend, and other pipelines' entries
+   * go first.
+   */
   isQuiet?: boolean;
 }
 
-/** In the transaction of the changes. @internal */
+/**
+ * Must be called in the transaction that makes the changes.
+ *
+ * @internal
+ */
 export async function writeOutbox(
   tx: Knex,
   outgoing: Outgoing[],
@@ -92,8 +101,8 @@ function rowsOf(
 }
 
 /**
- * What steps want to be sent on, and the members of sets; both are bounded.
- * Nothing else has it once the entry was archived.
+ * Data fields that are always copied: step payloads and set members. Both are
+ * bounded in size, and unavailable elsewhere once the entry is archived.
  */
 const SENT_ON: Readonly<Record<string, readonly string[]>> = {
   'step.notified': ['to', 'set'],
@@ -102,7 +111,9 @@ const SENT_ON: Readonly<Record<string, readonly string[]>> = {
   'rollback.refused': ['members'],
 };
 
-/** What is long, such as decisions, is read where it is needed. */
+/**
+ * Drops large data, such as decisions, which consumers read when they need it.
+ */
 function short({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
   const kept = Object.entries(data).filter(
     ([key, value]) =>
@@ -114,7 +125,10 @@ function short({ kind, data = {} }: TimelineEntry): TimelineEntry['data'] {
   return kept.length > 0 ? Object.fromEntries(kept) : undefined;
 }
 
-/** One for each freight and stage, however many gates wait for people. */
+/**
+ * Creates one entry per freight and stage, regardless of the number of approval
+ * gates.
+ */
 function asked(begun: Wait[], now: Date): TimelineEntry[] {
   const waits = new Map(
     begun
@@ -132,7 +146,10 @@ function asked(begun: Wait[], now: Date): TimelineEntry[] {
   }));
 }
 
-/** The end of each release that a promotion began; of a set, once. */
+/**
+ * Creates one entry per promotion whose release succeeded, so a set gets only
+ * one.
+ */
 function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
   return [...new Map(runs.map(run => [run.promotionId, run])).values()]
     .filter(({ promotionId }) => promotionId !== undefined)
@@ -149,16 +166,16 @@ function succeeded(runs: StageRun[], now: Date): TimelineEntry[] {
 }
 
 /**
- * Entries that nobody holds, oldest first, held for `leaseMs` by who asked.
- * Every change writes one for each of its timeline entries, one signal, and
- * a notification `approval.asked` for each freight that begins to wait for
- * people. Of a pipeline and kind nothing comes before what is older: while
- * that is held or deferred, the younger waits. Notifications wait for none.
- * Where the entries of a large roll-out are next, up to `limit` more come
- * from behind them.
+ * Leases unclaimed entries for `leaseMs`, oldest first. Each change writes one
+ * entry per timeline entry, one signal, and an `approval.asked` notification
+ * for each freight that starts waiting for approval.
  *
- * One claim at a time, so that nobody takes what is younger while somebody
- * else takes what is older.
+ * Entries of one pipeline and kind stay in order: a newer entry waits while an
+ * older one is leased or deferred. Notifications are exempt. If the batch is
+ * full and includes quiet entries of a large rollout, up to `limit` more are
+ * claimed from behind them.
+ *
+ * Claims are serialized, so that two workers cannot take entries out of order.
  *
  * @internal
  */
@@ -191,7 +208,8 @@ export async function claimOutbox(
   };
   const rows = await take(next());
   if (rows.length === limit && rows.some(row => row.is_quiet)) {
-    // By pipeline, so that its own quiet entries still come first.
+    // Select by pipeline, so that a pipeline's own quiet entries still go
+    // first.
     const awaited = next()
       .where('waiting.is_quiet', false)
       .select('waiting.pipeline_id');
@@ -200,7 +218,7 @@ export async function claimOutbox(
   return rows.map(toEntry).sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** The oldest that are due, and wait for no other. */
+/** Selects the oldest due entries that are not blocked by an older one. */
 function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
   const clock = leaseClock(tx, now);
   return tx('outbox as waiting')
@@ -220,7 +238,11 @@ function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
     .limit(limit);
 }
 
-/** A notification was sent to these, and not to all. @internal */
+/**
+ * Records the audiences that a partially delivered notification has reached.
+ *
+ * @internal
+ */
 export async function noteReached(
   tx: Knex,
   id: string,
@@ -231,14 +253,18 @@ export async function noteReached(
     .update({ reached: toJson(audiences) });
 }
 
-/** They were sent. @internal */
+/**
+ * Deletes entries that were sent.
+ *
+ * @internal
+ */
 export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
   await tx<OutboxRow>('outbox').where(keyIn(tx, 'id', ids)).delete();
 }
 
 /**
- * They are to be tried again after that long. With `as` the rest of what was
- * to be sent is of that kind from then on.
+ * Schedules a retry after `delayMs`. `as` changes the kind of the entries, for
+ * when only that part remains to be sent.
  *
  * @internal
  */

@@ -18,12 +18,13 @@ import { conditions } from '../tables/conditions';
 import { appendTimelines } from '../history/timeline';
 
 /**
- * As `savePipelineDocument`, with few statements for many entities, each of
- * which has only this pipeline from now on.
+ * Batched `savePipelineDocument` for entities with a single pipeline. Archives
+ * any other pipelines of those entities.
  *
- * @param continued - which of an entity's pipelines goes on with the document
- * @param wakeAt - when the engine is to look at those that change
- * @returns in the order of the updates
+ * @param continued - selects the stored pipeline that the document continues
+ * @param wakeAt - when the engine should process the changed pipelines
+ * @returns the summaries, in the order of the updates
+ *
  * @internal
  */
 export async function saveOnlyDocuments(
@@ -55,7 +56,7 @@ export async function saveOnlyDocuments(
     if (row.document !== null && isAnother(known, row)) {
       const planned = Number(known?.wake_at ?? Infinity);
       row.wake_at = Math.min(planned, wakeAt.getTime());
-      // Or conditions that are extended would put this look off for ever.
+      // Otherwise extended conditions would postpone this wake-up indefinitely.
       row.expiry_at = null;
     }
     return { update, all, known, row };
@@ -79,7 +80,8 @@ export async function saveOnlyDocuments(
       entries: entriesOf(update, known, row, now),
     }))
     .filter(({ entries }) => entries.length > 0);
-  // Each signal is a request, and hardly any page of a large wave is open.
+  // Each signal costs a request, and few pipelines of a large wave are open in
+  // a browser.
   const isQuiet = wakeAt > now;
   const appended = await appendTimelines(tx, told, now);
   await writeOutbox(
@@ -124,7 +126,7 @@ export async function saveOnlyDocuments(
   return rows.map(toSummary);
 }
 
-/** What `saveStages` stores. */
+/** Serializes the fields that `saveStages` stores. */
 function stagesOf(pipeline: Pipeline | undefined): string {
   return JSON.stringify(
     pipeline?.stages.map(({ name, labels }) => [name, labels]),

@@ -6,7 +6,7 @@ import { fromJson, fromOptionalJson } from '../sql/rows';
 import { DeclaredPipeline } from '../types';
 
 /**
- * Pipelines that are not archived, by id or entity; only what names them.
+ * Finds active pipelines by ID or entity. Returns only identifying fields.
  *
  * @internal
  */
@@ -48,10 +48,11 @@ export async function readDeclared(
 }
 
 /**
- * Entities whose documents lie at addresses that begin so, in whatever case.
+ * Returns the entities whose document URL starts with the prefix, ignoring
+ * case.
  *
- * A `like` would need its wildcards escaped in two dialects; addresses of one
- * repository lie next to each other in no index anyway.
+ * Avoids `like`, which would need its wildcards escaped in two dialects. No
+ * index would help anyway.
  *
  * @internal
  */

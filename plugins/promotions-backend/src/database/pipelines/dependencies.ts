@@ -31,8 +31,8 @@ interface LastRow {
 }
 
 /**
- * What dependency gates look at: the stages of that name, in pipelines of the
- * entities that this one points to. Three queries, however many they are.
+ * Reads the input of dependency gates: the named stages in the pipelines of
+ * related entities. Uses at most three queries.
  *
  * @internal
  */
@@ -67,7 +67,7 @@ export async function readDependencies(
   );
 }
 
-/** Each relation, entity and stage once. */
+/** Returns the distinct combinations of relation, entity and stage. */
 function askedFor(entity: Record<string, unknown>, gates: DependencyGate[]) {
   const relations = Array.isArray(entity.relations)
     ? (entity.relations as Relation[])
@@ -92,9 +92,9 @@ function askedFor(entity: Record<string, unknown>, gates: DependencyGate[]) {
 }
 
 /**
- * Their stages, with what runs there and what ended last: by when it ended,
- * since what was asked for first may have waited longest. What was aborted
- * before it had started changed nothing there.
+ * Reads the stages, each with whether a promotion is running and which finished
+ * last. Orders by finish time, because the first request may have waited
+ * longest. Ignores promotions that were aborted before they started.
  */
 async function readStages(
   tx: Knex,

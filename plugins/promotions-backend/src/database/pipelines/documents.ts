@@ -32,19 +32,18 @@ import {
 import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
 import { appendTimeline } from '../history/timeline';
 
-/** Who appends what no person did. */
+/** Actor of timeline entries that no user caused. */
 const ACTOR = 'promotions';
 
 /**
- * Makes or updates the pipeline of (entityRef, ref), also by several
- * replicas at once. A broken document never replaces a good one.
+ * Creates or updates the pipeline of (entityRef, ref). Safe to call from
+ * several replicas at once. A broken document never replaces a valid one, but
+ * the state is `Broken` while the latest read is.
  *
- * Where something changed that a decision or a reader may see (document,
- * entity, errors, state), the revision is raised and a pipeline that has a
- * document is due at once. Appends `document.changed`, `document.broken`,
- * `document.mended` and `pipeline.restored` (it was archived) to the
- * timeline. The state is `Broken` while the latest reading is, also where an
- * older document is in force.
+ * If the document, entity, errors or state changed, increments the revision and
+ * makes the pipeline due, provided it has a document. Appends
+ * `document.changed`, `document.broken`, `document.mended` and
+ * `pipeline.restored` to the timeline as applicable.
  *
  * @internal
  */
@@ -76,7 +75,8 @@ export async function savePipelineDocument(
   }
   const row = readingOf(update, known, now);
   if (known) {
-    // Not the id, which would have SQLite look for whatever refers to it.
+    // Omit the ID: updating it makes SQLite check every foreign key that
+    // references it.
     const { id, ...columns } = row;
     await tx<PipelineRow>('pipelines').where({ id }).update(columns);
   } else {
@@ -102,7 +102,11 @@ export async function savePipelineDocument(
   return { ...toSummary(row), declared: row.declared };
 }
 
-/** Of the pipelines of the entities that are not archived. @internal */
+/**
+ * Returns the document state of the entities' active pipelines.
+ *
+ * @internal
+ */
 export async function listReadings(
   tx: Knex,
   entityRefs: string[],
@@ -120,9 +124,8 @@ export async function listReadings(
 }
 
 /**
- * Good documents were read again, and are as they were.
- *
- * What somebody is just writing to is left alone: nobody waits for that.
+ * Updates the read time of valid, unchanged documents. Skips locked rows
+ * instead of waiting for them.
  *
  * @internal
  */
@@ -173,7 +176,7 @@ export function isAnother(
   return before?.revision !== after.revision;
 }
 
-/** The row as it is after the reading. */
+/** Builds the pipeline row that results from reading the document. */
 export function readingOf(
   update: PipelineDocumentUpdate,
   known: PipelineRow | undefined,
@@ -229,7 +232,10 @@ export function readingOf(
   return row;
 }
 
-/** A broken document never gets here: the last good one stays in force. */
+/**
+ * Only called for valid documents; after a broken one, the last valid document
+ * stays in use.
+ */
 function putInForce(
   row: PipelineRow,
   pipeline: Pipeline | undefined,
@@ -247,7 +253,7 @@ function putInForce(
   }
 }
 
-/** Whether anything changed that somebody who decides, or looks, may see. */
+/** Whether the change is visible to decisions or users. */
 function matters(before: PipelineRow, after: PipelineRow): boolean {
   return (
     before.archived_at !== null ||
@@ -274,7 +280,7 @@ function declaresOther(before: PipelineRow, after: PipelineRow): boolean {
   );
 }
 
-/** The order of keys does not matter, and does not change the length. */
+/** Ignores key order, which does not affect the length. */
 function sameJson(a: string | null, b: string | null): boolean {
   return (
     a === b ||
@@ -308,7 +314,7 @@ export function entriesOf(
     });
   }
   if (!wasGood && isGood) {
-    add('document.mended', 'The document can be read again.', {
+    add('document.mended', 'The document is valid again.', {
       ref: after.ref,
     });
   }
@@ -333,9 +339,9 @@ function brokenMessage(after: PipelineRow): string {
 }
 
 /**
- * Archives the pipelines of the entity that are not among `keepRefs`, with
- * `pipeline.archived` in their timelines; returns how many. Nothing is
- * deleted but what they wait for, and nothing that is archived is ever due.
+ * Archives the entity's pipelines that are not in `keepRefs`, appends
+ * `pipeline.archived` to their timelines, and returns how many there were. Only
+ * their waits are deleted. Archived pipelines are never due.
  *
  * @internal
  */
@@ -360,7 +366,7 @@ export async function archivePipelines(
   await lockPipelines(tx, [...dependents, ...before.map(({ id }) => id)]);
   const gone = (await find().forUpdate()).filter(isGone);
   for (const { id } of gone) {
-    // It waits for nothing any more; declared again, it finds out anew.
+    // Waits are recomputed if the pipeline is restored.
     await tx('waits').where({ pipeline_id: id }).delete();
     await tx<PipelineRow>('pipelines')
       .where({ id })

@@ -7,26 +7,27 @@ import { PipelineChanges } from '../types';
 import { WaitRow } from '../gates/waits';
 
 /*
- * What links pipelines: locks, and dependencies between entities. Who
- * waits and who ends the waiting must not miss each other. So whoever writes
- * that it waits, and whoever wakes those who wait, come one after the other:
+ * Pipelines are linked by locks and by dependencies between entities. To
+ * prevent lost wake-ups, the transaction that records a wait and the one that
+ * ends it are serialized:
  *
- * - the waiting one first: the other finds its row, and wakes it;
- * - the other one first: what it did is there when the waiting one, which has
- *   looked before, looks again, as it does after every new wait.
+ * - If the waiter commits first, the other transaction finds its row and wakes
+ *   it.
+ * - If the other commits first, the waiter sees the change when it
+ *   re-evaluates, which it does after every new wait.
  *
- * Rows of pipelines are locked after that, and in the order of their ids, so
- * that nobody waits for one another.
+ * Pipeline rows are locked afterwards, in ID order, to avoid deadlocks.
  */
 
-/** Of policies and freezes. */
+/** The link for policies and freezes. */
 const RULES_LINK = 'rules';
 
 /**
- * Finds out whom the changes wake, and keeps others from beginning to wait
- * for the same until this transaction is over.
+ * Finds the pipelines that the changes wake, and blocks new waits on the same
+ * links until the transaction ends.
  *
- * @returns ids of the pipelines that are to look again, maybe this one too
+ * @returns IDs of the pipelines to wake, possibly including this one
+ *
  * @internal
  */
 export async function lockLinks(
@@ -59,11 +60,12 @@ export async function lockLinks(
 }
 
 /**
- * The pipelines of an entity come, change or go. Finds out who depends on
- * them, and keeps others from beginning to until this transaction is over. To
- * be called before any row is locked.
+ * For adding, changing or archiving an entity's pipelines. Finds their
+ * dependents, and blocks new dependency waits until the transaction ends. Call
+ * before locking any row.
  *
- * @returns ids of the pipelines that are to look again
+ * @returns IDs of the pipelines to wake
+ *
  * @internal
  */
 export async function lockEntityLinks(
@@ -78,7 +80,7 @@ export async function lockEntityLinks(
     .where({ kind: 'dependency' })
     .where(any => {
       for (const entityRef of entityRefs) {
-        // '0' is what comes after '/'.
+        // '0' is the character after '/'.
         any
           .orWhere('wait_key', '>', `${entityRef}/`)
           .andWhere('wait_key', '<', `${entityRef}0`);
@@ -89,10 +91,9 @@ export async function lockEntityLinks(
 }
 
 /**
- * Keeps pipelines from coming and changing until this transaction is over,
- * which changes policies or freezes and wakes whom they are meant for: one
- * that comes or changes later is looked at then. To be called before any row
- * is locked.
+ * For changing policies or freezes. Blocks pipelines from being added or
+ * changed until the transaction ends, so that none misses the new rule. Call
+ * before locking any row.
  *
  * @internal
  */
@@ -101,8 +102,8 @@ export async function lockRuleLinks(tx: Knex): Promise<void> {
 }
 
 /**
- * Keeps others from doing the same until this transaction is over. To be
- * called before any row is locked.
+ * Takes a named exclusive lock until the transaction ends. Call before locking
+ * any row.
  *
  * @internal
  */
@@ -111,10 +112,11 @@ export async function oneAtATime(tx: Knex, what: string): Promise<void> {
 }
 
 /**
- * Makes pipelines due at once. What somebody has decided from before is not
- * written any more, since the revision is another: it is decided again.
+ * Makes pipelines due immediately. Also increments their revisions, so that
+ * decisions based on earlier reads are rejected and re-evaluated.
  *
- * @param ids - left out: all
+ * @param ids - defaults to all pipelines
+ *
  * @internal
  */
 export async function wakePipelines(
@@ -162,14 +164,18 @@ async function waitingFor(
   return rows.map(row => row.pipeline_id);
 }
 
-/** In the order of their ids, whoever locks them. @internal */
+/**
+ * Locks pipeline rows in ID order, to avoid deadlocks.
+ *
+ * @internal
+ */
 export async function lockPipelines(
   tx: Knex,
   ids: string[] | undefined,
 ): Promise<string[]> {
   const query = tx<PipelineRow>('pipelines')
     .orderBy('id')
-    // Rows that refer to them can be added meanwhile.
+    // Still allows inserting rows that reference these pipelines.
     .forNoKeyUpdate()
     .select('id');
   if (ids) {
@@ -187,15 +193,15 @@ function entityLink(entityRef: string): string {
   return `entity:${entityRef}`;
 }
 
-/** Of the key of a dependency: names of stages have no slash. */
+/** Extracts the entity from a dependency key. Stage names contain no slash. */
 function entityOf(key: string): string {
   return key.slice(0, key.lastIndexOf('/'));
 }
 
 /**
- * Waits until no other transaction has one of the links exclusively, or for the
- * exclusive ones in any way. They are held until this one is over, and taken
- * in one order by all. SQLite has one transaction at a time.
+ * Takes shared and exclusive advisory locks until the transaction ends, in a
+ * fixed order to avoid deadlocks. Not needed on SQLite, which runs one
+ * transaction at a time.
  */
 async function serialize(
   tx: Knex,
@@ -217,7 +223,7 @@ async function serialize(
   }
 }
 
-/** Advisory locks are numbers, of all that uses the database. */
+/** Advisory lock keys are numbers, shared by all users of the database. */
 function numberOf(link: string): bigint {
   return createHash('sha256')
     .update(`promotions:${link}`)

@@ -25,8 +25,8 @@ interface StageRow {
 }
 
 /**
- * What is asked about the stages of all pipelines is answered without reading
- * documents: which others depend on, and which policies and freezes mean.
+ * Stores stage names and labels separately, so that dependencies, policies and
+ * freezes can be matched without reading documents.
  *
  * @internal
  */
@@ -48,33 +48,34 @@ export async function saveStages(
   }
 }
 
-/** How many pipelines are looked at, and woken, at once. */
+/** Number of pipelines matched and woken per page. */
 const PAGE = 500;
 
-/** The same where documents have to be read. */
+/** Page size when documents must be read. */
 const DOCUMENTS = 50;
 
-/** What there is to a change of a policy or a freeze beside the rule. */
+/** The context of a policy or freeze change. */
 export interface RuleChange {
   now: Date;
-  /** What the timelines of the stages are told. */
+  /** Builds the timeline entry for each affected stage. */
   tell?: TellStage;
   environments: Environments;
 }
 
-/** A rule as it was, where there was one, and as it is, where there is. */
+/** `before` is absent for a new rule, and `after` for a deleted one. */
 interface ChangedRule {
   before?: FreezeScope;
   after?: FreezeScope;
 }
 
 /**
- * Changes a policy or a freeze, and makes every pipeline due that it is meant
- * for, or was before: in one transaction, so that nothing which was decided
- * without it is written after it.
+ * Changes a policy or freeze, and wakes every pipeline that it applies or
+ * applied to. Both happen in one transaction, so that no decision made without
+ * the change is written after it.
  *
- * @param change - returns the rule; nothing, where there is none
- * @returns ids of the pipelines
+ * @param change - returns the rule before and after; empty if it does not exist
+ * @returns IDs of the woken pipelines
+ *
  * @internal
  */
 export async function changeRules(
@@ -103,7 +104,7 @@ export async function changeRules(
     }
     woken.push(...ids);
     after = page.last;
-    // SQLite answers at once, so that nothing else would get its turn.
+    // SQLite is synchronous, so yield to the event loop.
     await setImmediate();
   }
   return woken;
@@ -114,7 +115,7 @@ interface MeantPipeline {
   stages: Array<{ name: string; was: boolean; is: boolean }>;
 }
 
-/** Those after the id that the rule is meant for, or was. */
+/** Reads the next page of pipelines that the rule applies or applied to. */
 async function readPage(
   tx: Knex,
   after: string,
@@ -122,7 +123,8 @@ async function readPage(
   environments: Environments,
 ): Promise<{ meant: MeantPipeline[]; last?: string }> {
   const scopes = [rule.before, rule.after];
-  // Documents are large, and only they tell where their stages belong.
+  // Documents are large, so read them only if the stages' environments are
+  // needed.
   const read = scopes.some(
     scope => scope?.environments ?? scope?.selection?.environments,
   )
@@ -145,7 +147,7 @@ async function readPage(
           tx,
           rows.map(({ id }) => id),
         );
-  // Entities are large, and most rules are meant for all of them.
+  // Entities are large, so parse them only if the rule filters by entity.
   const selective = scopes.some(
     scope => (scope?.entities ?? scope?.selection) !== undefined,
   );

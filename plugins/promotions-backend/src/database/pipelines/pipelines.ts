@@ -29,7 +29,7 @@ export interface PipelineRow {
   description: string | null;
   state: PipelineSummary['state'];
   revision: number;
-  /** Raised when the document in force or the entity changes. */
+  /** Incremented when the active document or the entity changes. */
   declared: number;
   /** See `changesVersions`. */
   versions_revision?: number;
@@ -43,11 +43,11 @@ export interface PipelineRow {
   in_force_since: Millis | null;
   entity: string;
   wake_at: Millis | null;
-  /** As `wake_at`, where only a condition expires then. */
+  /** Equals `wake_at` if that wake-up is only for a condition's expiry. */
   expiry_at?: Millis | null;
-  /** What `wake_at` is if that does not happen. */
+  /** The wake-up time to use if that expiry is extended. */
   rests_until?: Millis | null;
-  /** JSON: the marks of all documents that it has had. */
+  /** JSON: the marks of all its documents, past and present. */
   fingerprint: string | null;
   declaration: string | null;
   /** JSON: see `Unchecked`. Pauses automatic promotion. */
@@ -62,7 +62,7 @@ export interface PipelineRow {
 }
 
 /**
- * What a summary is made of: not the document, which is large.
+ * Excludes the document, which is large.
  *
  * @internal
  */
@@ -123,7 +123,7 @@ export async function getPipeline(
 }
 
 /**
- * With the document in force; without one where none was good yet.
+ * Returns the summary and the active document, if there has been a valid one.
  *
  * @internal
  */
@@ -163,7 +163,11 @@ export async function getPipelineDocument(tx: Knex, id: string) {
   );
 }
 
-/** Entity refs that have a pipeline that is not archived. @internal */
+/**
+ * Returns the entity refs that have an active pipeline.
+ *
+ * @internal
+ */
 export async function listPipelineEntities(tx: Knex): Promise<string[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .whereNull('archived_at')
@@ -172,7 +176,11 @@ export async function listPipelineEntities(tx: Knex): Promise<string[]> {
   return rows.map(row => row.entity_ref);
 }
 
-/** By name. @internal */
+/**
+ * Lists pipelines by name.
+ *
+ * @internal
+ */
 export async function listPipelines(
   tx: Knex,
   query: {
@@ -212,8 +220,8 @@ export async function listPipelines(
 }
 
 /**
- * Ids of pipelines whose `wakeAt` has passed, or which have events that no
- * pass has seen; who has waited longest comes first.
+ * Returns the IDs of pipelines whose `wakeAt` has passed or that have
+ * unprocessed events, longest waiting first.
  *
  * @internal
  */
@@ -237,7 +245,7 @@ export async function duePipelines(
 }
 
 /**
- * The earliest `wakeAt` of all, or of those after that instant.
+ * Returns the earliest `wakeAt`, optionally only after the given time.
  *
  * @internal
  */

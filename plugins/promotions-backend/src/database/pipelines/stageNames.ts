@@ -1,9 +1,13 @@
 import { Knex } from 'knex';
 
-/** Whatever happens in a stage leaves something in one of them. */
+/** Any activity in a stage leaves a row in one of these tables. */
 const TABLES = ['timeline', 'promotions', 'stays', 'conditions'];
 
-/** Names of all stages that something has ever happened in. @internal */
+/**
+ * Returns the names of all stages that ever had activity.
+ *
+ * @internal
+ */
 export async function listStageNames(
   tx: Knex,
   pipelineId: string,

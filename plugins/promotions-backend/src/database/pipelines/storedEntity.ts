@@ -1,6 +1,6 @@
 import { Entity } from '@backstage/catalog-model';
 
-/** What is stored of an entity, as filters name it. */
+/** The stored fields of an entity, as filter paths. */
 export const STORED_PATHS = [
   'apiVersion',
   'kind',
@@ -18,7 +18,7 @@ export const STORED_PATHS = [
   'spec.lifecycle',
 ];
 
-/** Whether a filter that names the path can find anything. */
+/** Whether a filter on this path can match a stored entity. */
 export function isStoredPath(path: string): boolean {
   return STORED_PATHS.some(
     stored => path === stored || path.startsWith(`${stored}.`),
@@ -26,8 +26,8 @@ export function isStoredPath(path: string): boolean {
 }
 
 /**
- * The part of an entity that is stored with its pipelines: what expressions,
- * gates, grants, policies and permissions look at.
+ * Returns the part of an entity that is stored with its pipelines: the fields
+ * that expressions, gates, grants, policies and permissions read.
  */
 export function toStoredEntity(entity: Entity): Record<string, unknown> {
   const { name, namespace, title, description, labels, annotations, tags } =
@@ -46,7 +46,7 @@ export function toStoredEntity(entity: Entity): Record<string, unknown> {
       tags: tags ?? [],
     },
     spec: { type, owner, system, domain, lifecycle },
-    // Sorted, so that nothing changes when the catalog lists them anew.
+    // Sorted, so that a different order from the catalog is not a change.
     relations: (entity.relations ?? [])
       .map(({ type: relation, targetRef }) => ({
         type: relation,
@@ -58,6 +58,6 @@ export function toStoredEntity(entity: Entity): Record<string, unknown> {
           a.targetRef.localeCompare(b.targetRef),
       ),
   };
-  // What is undefined does not survive being stored.
+  // Drop undefined values, as storing would.
   return JSON.parse(JSON.stringify(stored));
 }

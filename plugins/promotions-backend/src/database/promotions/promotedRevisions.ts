@@ -8,7 +8,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { keyIn } from '../sql/dialect';
 import { compact, fromJson, optional, toJson } from '../sql/rows';
 
-/** Of so many promotions it is read what they left, beside those that count now. */
+/**
+ * Number of recent promotions whose external revisions are read, in addition to
+ * the requested ones.
+ */
 const NEWEST = 100;
 
 interface PromotedRow {
@@ -20,8 +23,8 @@ interface PromotedRow {
 }
 
 /**
- * What promotions have left outside, newest first: those that are named, and
- * the newest of the pipeline.
+ * Returns the external revisions produced by the given promotions and by the
+ * pipeline's most recent ones, newest first.
  *
  * @internal
  */
@@ -44,7 +47,7 @@ export async function readPromotedRevisions(
         .whereIn('p.id', tx.from(newest).select('id'))
         .orWhere(keyIn(tx, 'p.id', promotions)),
     )
-    // Promotions start in another order than they are requested.
+    // Start order can differ from request order.
     .orderBy([
       { column: 'p.started_at', order: 'desc' },
       { column: 'p.id', order: 'desc' },
@@ -74,8 +77,8 @@ export async function readPromotedRevisions(
 }
 
 /**
- * Keeps what has come to be outside after a promotion to the stage, with the
- * step that asked for the watch by which it was learned.
+ * Stores the external revisions that a watch discovered after a promotion, on
+ * the step that registered the watch.
  *
  * @internal
  */

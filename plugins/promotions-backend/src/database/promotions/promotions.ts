@@ -22,15 +22,24 @@ import { Row } from '../tables/Table';
 import { Part, readTogether } from '../sql/batchedReads';
 import { add } from '../sql/batchedInserts';
 
-/** The same set of freight has the same key, in whatever order it is named. */
+/** A key for a set of freight that does not depend on order. */
 function freightKey(freight: string[]): string {
   return [...new Set(freight)].sort().join(',');
 }
 
-/** For `where`: the promotion carries several freight. @internal */
+/**
+ * SQL condition: the promotion carries more than one freight.
+ *
+ * @internal
+ */
 export const IS_SET = "freight_key like '%,%'";
 
-/** For `where`: the promotion, by its alias, carries the freight in the column. @internal */
+/**
+ * SQL condition: the promotion with this table alias carries the freight in the
+ * column.
+ *
+ * @internal
+ */
 export function carries(tx: Knex, promotion: string, column: string): string {
   return isPostgres(tx)
     ? `${column} = any(string_to_array(${promotion}.freight_key, ','))`
@@ -38,8 +47,8 @@ export function carries(tx: Knex, promotion: string, column: string): string {
 }
 
 /**
- * What ends comes first, so that nothing runs twice in a stage. Who is asked to
- * abort is to be worked on at once, however long it wanted to wait.
+ * Writes finishing promotions first, so that a stage never has two running. An
+ * abort request makes the promotion due immediately.
  *
  * @internal
  */
@@ -103,7 +112,11 @@ function partOfPromotion(tx: Knex, id: string): Part<Row> {
   };
 }
 
-/** By one query. @internal */
+/**
+ * Reads a promotion with its plan and steps, in one query.
+ *
+ * @internal
+ */
 export async function getPromotion(
   tx: Knex,
   id: string,
@@ -136,7 +149,11 @@ export async function findByIdempotencyKey(
   return row && promotions.fromRow(row);
 }
 
-/** Newest first. @internal */
+/**
+ * Lists promotions, newest first.
+ *
+ * @internal
+ */
 export async function listPromotions(
   tx: Knex,
   query: {
@@ -173,14 +190,18 @@ export async function listPromotions(
   });
 }
 
-/** How many have not ended, by phase. @internal */
+/**
+ * Counts unfinished promotions by phase.
+ *
+ * @internal
+ */
 export async function countOpenPromotions(
   tx: Knex,
 ): Promise<Record<'Pending' | 'Running', number>> {
   const rows: Array<{ phase: 'Pending' | 'Running'; count: Millis }> = await tx(
     'promotions',
   )
-    // Literal, so that the partial index is seen to be enough.
+    // A literal, so that the planner can use the partial index.
     .whereRaw("phase in ('Pending', 'Running')")
     .groupBy('phase')
     .select('phase', tx.raw('count(*) as count'));

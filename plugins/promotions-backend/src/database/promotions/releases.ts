@@ -9,16 +9,16 @@ import { Part, readTogether, sortedBy } from '../sql/batchedReads';
 import { runs } from '../tables/runs';
 import { Row } from '../tables/Table';
 
-/** What followed from a promotion once its steps had succeeded. */
+/** What happened after a promotion's steps succeeded. */
 export interface Followed {
   run?: StageRun;
-  /** The promotion that took the stage back from its freight. */
+  /** The promotion that rolled the stage back from this freight. */
   rollback?: Pick<Promotion, 'reason'> & { by?: string };
 }
 
 /**
- * What followed from promotions of one pipeline, by their ids: one query for
- * all of them.
+ * Returns the outcomes of promotions in one pipeline, by promotion ID, in one
+ * query.
  *
  * @internal
  */
@@ -78,8 +78,9 @@ interface RollbackRow {
 }
 
 /**
- * Of each promotion the next one that changed what the stage has of its origin,
- * if that went back: a policy says so, and people promote older freight.
+ * For each promotion, selects the next one that replaced its freight in the
+ * stage, if that was a rollback: either marked as one by a policy, or a
+ * promotion of older freight by a user.
  */
 function partOfRollbacks(
   tx: Knex,
@@ -97,7 +98,7 @@ function partOfRollbacks(
     .joinRaw(freightOf('later', 'brought'))
     .whereRaw('later.pipeline_id = released.pipeline_id')
     .whereRaw('later.stage = released.stage')
-    // As the index has it.
+    // Must match the predicate of the partial index.
     .whereRaw('later.finished_at is not null')
     .whereRaw(
       '(later.finished_at, later.id) > (released.finished_at, released.id)',
@@ -117,7 +118,7 @@ function partOfRollbacks(
       'gone.origin',
       next.as('next_id'),
     )
-    // Without it PostgreSQL may look for the next one anew for each row it joins.
+    // Without a limit, PostgreSQL may rerun the subquery for every joined row.
     .limit(released.flatMap(({ freight }) => freight).length);
   return {
     columns: ['released_id', 'reason', 'trigger', 'requested_by'],
@@ -130,7 +131,7 @@ function partOfRollbacks(
         .where(either =>
           either
             .whereRaw('back.rollback_of = gone.id')
-            // Freight that has no place yet is not older than any.
+            // Freight without a sort key does not count as older.
             .orWhereRaw(
               "(come.sort_key <> '' and (come.sort_key, come.id) < (gone.sort_key, gone.id))",
             ),

@@ -16,11 +16,15 @@ interface LogRow {
   message: string;
 }
 
-/** How much is kept of what steps write. @internal */
+/**
+ * Limits on stored step logs.
+ *
+ * @internal
+ */
 export interface LogLimits {
-  /** Lines of one promotion or task. */
+  /** Maximum number of lines per promotion or task. */
   logLines: number;
-  /** Characters of one line. */
+  /** Maximum number of characters per line. */
   logLineLength: number;
 }
 
@@ -31,18 +35,15 @@ export const DEFAULT_LOG_LIMITS: LogLimits = {
 };
 
 function full(lines: number): string {
-  return `There are more than ${lines.toLocaleString(
-    'en',
-  )} lines; what comes after these is left out.`;
+  return `Log truncated after ${lines.toLocaleString('en')} lines.`;
 }
 
-/** Rows that are written by one statement. */
+/** Rows per insert. */
 const ROWS_AT_ONCE = 500;
 
 /**
- * Appends lines, as far as there is room; the last one says that more were
- * left out. Each gets an id that is greater than those before it, whichever
- * process wrote them and whatever its clock said.
+ * Appends lines up to the limit, followed by one truncation notice. IDs always
+ * increase, even across processes with different clocks.
  *
  * @internal
  */
@@ -95,15 +96,18 @@ function withIds(lines: NewLogLine[], last: string | null): LogLine[] {
   });
 }
 
-/** No database keeps a NUL character in a text. */
+/**
+ * Truncates the line and removes NUL characters, which the databases cannot
+ * store.
+ */
 function storable(message: string, length: number): string {
   const text = message.replaceAll('\0', '');
   return text.length > length ? `${text.slice(0, length)}…` : text;
 }
 
 /**
- * Oldest first. `cursor` is the place after the last line of the page, from
- * which later lines can be asked for.
+ * Lists log lines, oldest first. `cursor` points after the last line of the
+ * page, for polling later lines.
  *
  * @internal
  */
@@ -135,7 +139,11 @@ export async function listLog(
   return { ...page, ...(cursor !== undefined && { cursor }) };
 }
 
-/** All that was kept of a promotion or task, oldest first. @internal */
+/**
+ * Returns all stored lines of a promotion or task, oldest first.
+ *
+ * @internal
+ */
 export async function allLines(tx: Knex, workId: string): Promise<LogLine[]> {
   const rows = await tx<LogRow>('step_logs')
     .where({ work_id: workId })

@@ -65,7 +65,7 @@ export const COLUMNS = [
   'left_outside',
 ] as const satisfies Array<keyof StepColumns>;
 
-/** Where the steps of each kind of work lie, and what names the work there. */
+/** The step table and its owner column for each kind of work. */
 export const STEPS = {
   promotion: { table: 'promotion_steps', owner: 'promotion_id' },
   task: { table: 'task_steps', owner: 'task_id' },
@@ -116,7 +116,11 @@ function toStep(row: StepColumns): StepRecord {
   });
 }
 
-/** In the order in which they run. @internal */
+/**
+ * Reads the steps in execution order.
+ *
+ * @internal
+ */
 export async function readSteps(
   tx: Knex,
   work: WorkRef,
@@ -131,7 +135,11 @@ export function partOfSteps(tx: Knex, work: WorkRef): Part<StepColumns> {
   return { columns: COLUMNS, rows: tx(table).where({ [owner]: work.id }) };
 }
 
-/** In the order in which they run. @internal */
+/**
+ * Converts rows and sorts them in execution order.
+ *
+ * @internal
+ */
 export function toSteps(rows: StepColumns[]): StepRecord[] {
   return sortedBy(rows, ['position']).map(toStep);
 }
@@ -147,7 +155,7 @@ export async function createSteps(
   }
 }
 
-/** What a value has to be told to be where nothing else says so. */
+/** Numeric columns. Bindings in a `values` list need an explicit cast. */
 const NUMBERS: ReadonlySet<string> = new Set<keyof StepColumns>([
   'position',
   'attempts',
@@ -159,10 +167,11 @@ const NUMBERS: ReadonlySet<string> = new Set<keyof StepColumns>([
 ]);
 
 /**
- * Writes steps, in one statement with finding out whether that may be done.
+ * Writes steps and checks the lease in a single statement.
  *
- * @param holder - selects the work, locked, if it may be written; else nothing
- * @returns whether they were written
+ * @param leased - selects and locks the work if the lease is valid
+ * @returns whether the steps were written
+ *
  * @internal
  */
 export async function upsertSteps(
@@ -185,7 +194,7 @@ export async function upsertSteps(
         .join(', ')}) as written`,
       rows.flatMap(row => Object.values(row)),
     )
-    // SQLite would take what follows for a condition of the join.
+    // Without a `where`, SQLite parses `on conflict` as a join condition.
     .whereRaw('true')
     .select(columns.map((_, n) => tx.raw(`written.column${n + 1}`)))
     .toSQL();
@@ -210,9 +219,10 @@ export interface AskingRow {
 }
 
 /**
- * Steps that ask people, of work that is under way.
+ * Selects the running approval steps of open work.
  *
- * @param open - selects ids of such work
+ * @param open - selects the IDs of the open work
+ *
  * @internal
  */
 export function partOfAsking(
@@ -251,7 +261,12 @@ export function toAsking(
   );
 }
 
-/** Steps of these kinds that are under way, of the work in the table. @internal */
+/**
+ * A correlated subquery for the running steps of these kinds in the given work
+ * table.
+ *
+ * @internal
+ */
 export function runningSteps(
   tx: Knex,
   kind: WorkRef['kind'],
@@ -266,7 +281,11 @@ export function runningSteps(
     .select(tx.raw('1'));
 }
 
-/** Whatever a step of the work waits for, it is looked at now. @internal */
+/**
+ * Makes the running steps of the work due immediately.
+ *
+ * @internal
+ */
 export async function wakeStepsOf(tx: Knex, work: WorkRef): Promise<void> {
   const { table, owner } = STEPS[work.kind];
   await tx(table)

@@ -12,9 +12,9 @@ import { Row } from '../tables/Table';
 import { Part, readTogether, sortedBy } from '../sql/batchedReads';
 
 /**
- * What the steps of work are told about: the pipeline and its entity as they
- * are now, the freight that is named, in that order, and what the stage ran of
- * other origins at an instant. Undefined: there is no such pipeline.
+ * Reads the input of steps: the current pipeline and entity, the requested
+ * freight in order, and the freight of other origins that the stage ran at
+ * `at`. Returns undefined if the pipeline does not exist.
  *
  * @internal
  */

@@ -1,12 +1,12 @@
 import { Knex } from 'knex';
 import { WakeRef } from '../types';
 
-/** By transaction, in the order in which they became due. */
+/** Due work per transaction, in the order in which it was marked. */
 const marked = new WeakMap<Knex, Map<string, WakeRef>>();
 
 /**
- * The transaction makes it due: it is put into the queue at the end of it. What
- * is marked outside of one is left to be found in the tables.
+ * Marks work to be queued at the end of the transaction. Outside a transaction
+ * this does nothing, and polling finds the work.
  *
  * @internal
  */
@@ -21,7 +21,11 @@ export function markDue(tx: Knex, work: readonly WakeRef[]): void {
   }
 }
 
-/** What the transaction has made due so far. @internal */
+/**
+ * Returns and clears the work that the transaction has marked as due.
+ *
+ * @internal
+ */
 export function takeDue(tx: Knex): WakeRef[] {
   const due = [...(marked.get(tx)?.values() ?? [])];
   marked.delete(tx);

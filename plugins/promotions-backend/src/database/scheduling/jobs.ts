@@ -18,7 +18,8 @@ export async function listRunning(tx: Knex): Promise<RunningJob[]> {
 }
 
 /**
- * @returns whether it was running with that beat; of several, one is told so
+ * @returns whether the job still had this heartbeat; true for only one
+ * concurrent caller
  *
  * @internal
  */

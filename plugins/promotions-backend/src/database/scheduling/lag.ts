@@ -9,9 +9,7 @@ interface Waiting {
 }
 
 /**
- * How much waits, and since when.
- *
- * How much waits, and since when.
+ * Returns the size and oldest entry of each backlog.
  *
  * @internal
  */
@@ -38,7 +36,8 @@ export async function readLag(
   const promotions = await measure(
     tx,
     claimable(tx, 'promotion', now),
-    // Without either it has not been looked at since it started.
+    // With neither a lease nor a wake-up time, it has been waiting since it
+    // started.
     'coalesce(lease_until, wake_at, started_at)',
   );
   const tasks = await measure(

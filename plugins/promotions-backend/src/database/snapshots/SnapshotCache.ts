@@ -22,36 +22,38 @@ import { StoredSnapshot } from '../types';
 import { TABLES } from '../tables';
 import { partOfTasks, toTasks } from '../stageRuns/tasks';
 
-/** Facts about stages and freight that are kept, of all pipelines together. */
+/**
+ * Maximum number of cached facts about stages and freight, across all
+ * pipelines.
+ */
 const MAX_FACTS = 200_000;
 
 interface Kept {
-  /** What the snapshot was read at. */
+  /** See `versionOf`. */
   version: string;
   snapshot: StoredSnapshot;
 }
 
 /**
- * Snapshots for who only looks. Most of what decisions are made of changes only
- * together with the revision of the pipeline, policies, freezes and
- * environments that are meant for it among that; and people look at it far more
- * often. It is read again, and made ready for decisions, only when the revision
- * is another.
+ * Read-only cache of pipeline snapshots, keyed by revision. Most decision
+ * inputs, including the applicable policies, freezes and environments, change
+ * only with the pipeline's revision, and are read far more often than they
+ * change.
  *
- * What changes without it is always read: tasks, steps that ask people, how long
- * conditions hold, and what other pipelines do. Events, and what steps left
- * outside, are of interest to passes alone, which have everything read. The
- * archive takes only what no decision looks at.
+ * Data that can change without a new revision is always reread: tasks, approval
+ * steps, condition expiry and the state of other pipelines. Events and external
+ * revisions may be stale; only passes need them, and passes bypass the cache.
+ * Archiving removes nothing that decisions read.
  *
  * @internal
  */
 export class KeptSnapshots {
-  /** By pipeline id. */
+  /** Keyed by pipeline ID. */
   readonly #kept = new LRUCache<string, Kept>({ maxSize: MAX_FACTS });
 
   /**
-   * What is kept, where one statement tells that it is as it was; else there is
-   * more to read, of one instant.
+   * Returns the cached snapshot if a single statement can confirm that it is
+   * current. Otherwise the caller must use `read` in a transaction.
    */
   async find(
     knex: Knex,
@@ -68,7 +70,7 @@ export class KeptSnapshots {
       return undefined;
     }
     const row = await readDecidedRow(knex, id);
-    // Somebody else may have read a newer one meanwhile.
+    // Another caller may have cached a newer snapshot in the meantime.
     return row && this.#kept.get(id) === kept
       ? this.#known(row, options)
       : undefined;
@@ -89,8 +91,8 @@ export class KeptSnapshots {
     }
     const snapshot = await readSnapshot(tx, row, options);
     this.#kept.delete(id);
-    // Of a larger one it depends on events which freight is in it; and who
-    // changes a policy passes over what is archived.
+    // Do not cache partial snapshots, whose freight depends on events, or
+    // archived pipelines, whose revision is not incremented by policy changes.
     if (snapshot.isWhole && snapshot.summary.state !== 'Archived') {
       this.#keep(id, versionOf(row, options), snapshot);
     }
@@ -113,7 +115,7 @@ export class KeptSnapshots {
   }
 
   #keep(id: string, version: string, snapshot: StoredSnapshot) {
-    // Who would change what others are shown, fails.
+    // Freeze the lists, so that modifying a shared snapshot throws.
     const lists = Object.values(snapshot).filter(Array.isArray);
     lists.forEach(list => Object.freeze(list));
     const size = Math.max(1, factsOf(snapshot, lists));
@@ -121,7 +123,9 @@ export class KeptSnapshots {
   }
 }
 
-/** A database that is put back to an earlier state may repeat a revision. */
+/**
+ * Includes the update time, because a restored database may repeat a revision.
+ */
 function versionOf(
   { revision, updated_at: updatedAt }: DeclaredRow,
   { freightLimit }: SnapshotOptions,
@@ -129,7 +133,7 @@ function versionOf(
   return [revision, updatedAt, freightLimit].join(' ');
 }
 
-/** Freight has something of every stage that it went through. */
+/** Estimates the size. Each freight can have a status in every stage. */
 function factsOf({ freight, pipeline }: StoredSnapshot, lists: unknown[][]) {
   return lists.reduce(
     (sum, list) => sum + list.length,
@@ -137,7 +141,7 @@ function factsOf({ freight, pipeline }: StoredSnapshot, lists: unknown[][]) {
   );
 }
 
-/** Workers change what is under way. What has ended stays as it is. */
+/** Workers change running work without a new revision. */
 function isUnderWay({ promotions, tasks }: StoredSnapshot): boolean {
   return (
     promotions.some(({ phase }) => phase === 'Running') ||
@@ -145,12 +149,12 @@ function isUnderWay({ promotions, tasks }: StoredSnapshot): boolean {
   );
 }
 
-/** What is observed again as it was holds longer, and changes nothing else. */
+/** A condition's expiry can be extended without a new revision. */
 function mayBeExtended({ conditions }: StoredSnapshot): boolean {
   return conditions.some(({ expiresAt }) => expiresAt !== undefined);
 }
 
-/** What may be another without another revision. */
+/** Reads the data that can change without a new revision. */
 async function readChanging(
   tx: Knex,
   known: StoredSnapshot,

@@ -20,7 +20,7 @@ import { movePromotions } from './promotions';
 import { ArchiveRow } from './records';
 import { moveRuns } from './runs';
 
-/** Runs before promotions, which stay while a run names them. */
+/** Runs go first, because a promotion is kept while a run references it. */
 const MOVES = [
   moveRuns,
   movePromotions,
@@ -29,7 +29,11 @@ const MOVES = [
   moveEvents,
 ];
 
-/** Pipelines that come after it, by their ids. @internal */
+/**
+ * Returns the pipeline IDs that sort after the given one.
+ *
+ * @internal
+ */
 export async function pipelinesAfter(
   tx: Knex,
   after: string,
@@ -44,8 +48,8 @@ export async function pipelinesAfter(
 }
 
 /**
- * Archives what is old of one pipeline, and forgets what has not counted for
- * long; returns how many records were moved.
+ * Archives the old history of one pipeline and prunes its expired check results
+ * and overrides. Returns the number of archived records.
  *
  * @internal
  */
@@ -71,7 +75,11 @@ export async function archivePipeline(
   return moved;
 }
 
-/** Deletes archived records for good. @internal */
+/**
+ * Permanently deletes archived records.
+ *
+ * @internal
+ */
 export async function deleteArchived(
   tx: Knex,
   before: string,
@@ -90,12 +98,19 @@ export async function deleteArchived(
     .delete();
 }
 
-/** Records have logs in them: a page is no larger, but for one that is. */
+/**
+ * Size limit of a page, since records contain logs. A single larger record gets
+ * its own page.
+ */
 const PAGE_BYTES = 4 * 1024 * 1024;
 
 type ArchiveKey = Pick<ArchiveRow, 'id' | 'kind' | 'at'> & { bytes: Millis };
 
-/** Newest first; at least one, and no more than a page can take. @internal */
+/**
+ * Lists archived records, newest first, up to the page size limit.
+ *
+ * @internal
+ */
 export async function listArchive(
   tx: Knex,
   pipelineId: string,
@@ -131,7 +146,7 @@ export async function listArchive(
   if (stages !== undefined) {
     select.where(either =>
       either
-        // Of events nobody knows any more which stage they were about.
+        // Archived events have no stage, so a stage filter excludes them.
         .where(none => none.whereNull('stage').whereNot({ kind: 'event' }))
         .orWhere(keyIn(tx, 'stage', stages)),
     );
@@ -168,7 +183,7 @@ export async function listArchive(
   });
 }
 
-/** How many of them a page can take. */
+/** Returns how many records fit on a page, at least one. */
 function fitting(keys: ArchiveKey[]): number {
   let bytes = 0;
   const tooMany = keys.findIndex(key => {

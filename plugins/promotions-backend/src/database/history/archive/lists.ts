@@ -12,7 +12,12 @@ import type { TimelineRow } from '../timeline';
 import type { TransitionRow } from '../../conditions/transitions';
 import { ArchiveRow, keepRecords, Moving } from './records';
 
-/** Of each stage, and of what is about none, the newest stay. @internal */
+/**
+ * Archives timeline entries. Keeps the newest of each stage, and the newest
+ * without a stage.
+ *
+ * @internal
+ */
 export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
   const { pipelineId, before, keep, limit } = moving;
   const old = tx('timeline as t')
@@ -65,7 +70,11 @@ export async function moveTimeline(tx: Knex, moving: Moving): Promise<number> {
   });
 }
 
-/** Of each condition the newest stay. @internal */
+/**
+ * Archives condition transitions. Keeps the newest of each condition.
+ *
+ * @internal
+ */
 export async function moveTransitions(
   tx: Knex,
   moving: Moving,
@@ -117,9 +126,8 @@ interface EventRow {
 }
 
 /**
- * Of events that a pass has looked at the newest stay. That one comes again
- * which has gone is told by its own time, which is refused when it is minutes
- * old.
+ * Archives processed events, except the newest. A replay of an archived event
+ * is still rejected, because its timestamp is too old.
  *
  * @internal
  */

@@ -8,16 +8,17 @@ import { keepRecords, Moving } from './records';
 const ENDED = "phase not in ('Pending', 'Running')";
 
 /**
- * Moves promotions that have ended, with their steps and what these wrote.
+ * Archives finished promotions with their steps and logs. Keeps those that
+ * decisions need:
  *
- * Not those that decisions look at: the newest of a stage and freight where it
- * did not succeed (it is not tried again) or went back from other freight (which
- * is not gone back to), and of a stage the newest that went back and the one
- * that ended last, at which other pipelines look. Nor those that a run or what
- * is current names.
+ * - the latest of a stage and freight, if it did not succeed (to prevent a
+ *   retry) or was a rollback (to prevent a return to the rolled-back freight);
+ * - the latest rollback of a stage;
+ * - the last finished promotion of a stage, which other pipelines read;
+ * - any that a run or a current stay references.
  *
- * Of a stage and freight the oldest goes first: with a newer one gone, an older
- * one would seem to be the newest.
+ * Within a stage and freight, the oldest goes first. Otherwise an older
+ * promotion would appear to be the latest.
  *
  * @internal
  */
@@ -66,7 +67,7 @@ export async function movePromotions(
         .whereRaw("(last.phase <> 'Aborted' or last.started_at is not null)")
         .whereRaw('(last.finished_at, last.id) > (p.finished_at, p.id)'),
     )
-    // As many newer ones, of which the last tells that there are enough.
+    // Requires at least `keep` newer promotions.
     .whereExists(
       other('newer')
         .whereRaw('newer.id > p.id')
@@ -101,7 +102,8 @@ export async function movePromotions(
     .whereRaw(IS_SET)
     .first('id');
   if (anySet) {
-    // Without it, a failure of a member in other company would seem the newest.
+    // Keep the promotion if a member failed earlier in another set. Otherwise
+    // that failure would appear to be the latest.
     old.whereNotExists(
       other('failed')
         .joinRaw(
@@ -123,7 +125,7 @@ export async function movePromotions(
   for (const row of rows) {
     const { promotion, steps } = (await getPromotion(tx, row.id)) ?? {};
     const log = await allLines(tx, row.id);
-    // Each by itself: with what its steps wrote, one may be large.
+    // One insert per record, because logs can make it large.
     await keepRecords(tx, [
       {
         id: row.id,

@@ -12,20 +12,24 @@ export interface ArchiveRow {
   record: string;
 }
 
-/** What is to be moved of one pipeline. @internal */
+/**
+ * Selects the records of one pipeline to archive.
+ *
+ * @internal
+ */
 export interface Moving {
   pipelineId: string;
-  /** Milliseconds; what is as old as this stays. */
+  /** Cutoff in epoch milliseconds, exclusive. */
   before: number;
-  /** So many of the newest stay. */
+  /** Number of newest records to keep. */
   keep: number;
-  /** Records at the most. */
+  /** Maximum number of records to archive. */
   limit: number;
 }
 
 /**
- * Keeps what is about to be deleted. What was kept before, by somebody who did
- * not get to delete it, stays as it was.
+ * Copies records into the archive before they are deleted. Ignores records that
+ * an earlier attempt already copied.
  *
  * @internal
  */

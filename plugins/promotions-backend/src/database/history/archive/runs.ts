@@ -9,16 +9,16 @@ import { keepRecords, Moving } from './records';
 const OF_STAGE_AND_FREIGHT =
   'o.pipeline_id = r.pipeline_id and o.stage = r.stage and o.freight_id = r.freight_id';
 
-/** In which something failed, whatever became of the run. */
+/** Matches runs in which any phase failed, whatever their final state. */
 const FAILED = `('Failed' in (r.state, r.deploy, r.verification, r.promotion_tasks))`;
 
 /**
- * Moves runs that have ended, with their tasks, the steps of these and what
- * they wrote. Not the run of what is there now, the newest of a stage, and one
- * that failed where the freight has had none in the stage since.
+ * Archives finished runs with their tasks, steps and logs. Keeps the runs of
+ * current freight, the newest runs of a stage, and a failed run that is the
+ * latest of its stage and freight.
  *
- * Of a stage and freight the oldest goes first: with a newer one gone, an older
- * one that failed would seem to be the newest.
+ * Within a stage and freight, the oldest goes first. Otherwise an older failed
+ * run would appear to be the latest.
  *
  * @internal
  */
@@ -86,7 +86,7 @@ export async function moveRuns(tx: Knex, moving: Moving): Promise<number> {
       tx,
       tasks.map(({ id }) => id),
     );
-    // Each by itself: with what its tasks wrote, one may be large.
+    // One insert per record, because logs can make it large.
     await keepRecords(tx, [
       {
         id: row.id,

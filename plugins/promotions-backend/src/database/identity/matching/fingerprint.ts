@@ -74,7 +74,7 @@ export function marksOf(declared: DeclaredPipeline): Mark[] {
     ...pipeline.origins.flatMap(origin =>
       origin.subscriptions.map(subscriptionMark),
     ),
-    // Later stages matter most, should the limit apply.
+    // Later stages come first, so that they survive the limit.
     ...[...pipeline.stages].reverse().flatMap(s => writtenMarks(s, declared)),
   ];
   return [...new Set(marks.flatMap(each => each || []))].slice(0, MAX_MARKS);
@@ -124,7 +124,7 @@ function isAddress(text: string): boolean {
   return /^(\w+:\/\/|git@)/.test(text);
 }
 
-/** The query may name what a deployment API deploys. */
+/** Keeps the query string, which may name the target of a deployment API. */
 function normalize(address: string): string {
   return repositoryKey(address) + (address.match(/\?.*/)?.[0] ?? '');
 }

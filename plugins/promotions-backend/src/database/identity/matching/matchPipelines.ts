@@ -10,7 +10,10 @@ export interface Declared {
 export interface Stored extends Declared {
   id: string;
   archivedAt?: number;
-  /** False while it only reports the errors of a file that was never valid. */
+  /**
+   * False for a placeholder that only reports the errors of a file that was
+   * never valid.
+   */
   hasDocument: boolean;
 }
 
@@ -66,10 +69,10 @@ export function matchPipelines<S extends Stored>(
 }
 
 /**
- * References that tell the pipelines of one file apart: one has that of the
- * file, and the others have `#<name>` after it.
+ * Assigns distinct references to the pipelines of one file. One uses the file's
+ * reference, and the others append `#<name>`.
  *
- * @param before - the reference that each pipeline had, if any
+ * @param before - the previous reference of each pipeline, if any
  */
 export function pipelineRefs(
   file: string,

@@ -5,7 +5,9 @@ export interface RenameCandidate extends Stored {
   entityRef: string;
   revision: number;
   createdAt: number;
-  /** A person has confirmed it as new, or it has a history that would be lost. */
+  /**
+   * Whether a user confirmed it as new, or it has history that would be lost.
+   */
   isIndependent: boolean;
 }
 

@@ -1,19 +1,22 @@
 import { eachInTurn, inTurns } from '../../../lib/inTurns';
 import { kindOf, Mark, MarkKind } from './fingerprint';
 
-/** How far apart the two halves of a rename may be. */
+/**
+ * Maximum time between the archival of the old pipeline and the creation of the
+ * new one.
+ */
 export const RENAME_WINDOW_MS = 7 * 24 * 60 * 60 * 1000;
 
 const MAX_PREDECESSORS = 20;
 
-/** Too little to pause a pipeline that is already running. */
+/** Marks that are too weak to pause an established pipeline. */
 const NEIGHBOUR_KINDS: MarkKind[] = [
   'pipelineName',
   'catalogFile',
   'repository',
 ];
 
-/** What a pipeline has gained since it was last compared with the others. */
+/** The marks that a pipeline has gained since its last comparison. */
 export interface Unchecked {
   isNew: boolean;
   marks: Mark[];
@@ -26,14 +29,17 @@ export interface Fingerprinted {
   createdAt: number;
   firstFreightAt?: number;
   archivedAt?: number;
-  /** It was archived, and has not been compared with recent pipelines yet. */
+  /**
+   * Whether it was archived and has not been compared with recent pipelines
+   * yet.
+   */
   isNewlyArchived: boolean;
   isConfirmedAsNew: boolean;
   unchecked?: Unchecked;
   isUnconfirmed: boolean;
-  /** It has versions or holds. */
+  /** Whether it has versions or holds. */
   hasHistory: boolean;
-  /** It has rejections, holds or rolled-back versions. */
+  /** Whether it has rejections, holds or rolled-back versions. */
   hasRestrictions: boolean;
 }
 
@@ -107,7 +113,8 @@ export class Resemblances {
         }
       }
     }
-    // A copy within the entity finds the restricted versions, whoever else subscribes.
+    // A copy within the entity can discover the restricted versions, even if
+    // other entities share the subscription.
     for (const other of this.#restricted.get(subject.entityRef) ?? []) {
       const subscriptions = other.marks.filter(
         mark => kindOf(mark) === 'subscription' && subject.marks.includes(mark),
@@ -126,7 +133,10 @@ export class Resemblances {
       }));
   }
 
-  /** What a third entity also uses, such as a monorepo or a webhook, proves nothing. */
+  /**
+   * A mark that a third entity also uses, such as a monorepo or a webhook, is
+   * not evidence.
+   */
   #isEvidence(mark: Mark, subject: Fingerprinted, other: Fingerprinted) {
     const kind = kindOf(mark);
     const isRecent =
@@ -184,7 +194,10 @@ export class Resemblances {
   }
 }
 
-/** Its predecessor may still leave the catalog. */
+/**
+ * Whether the pipeline is so new that its predecessor may still leave the
+ * catalog.
+ */
 export function isRecentArrival(pipeline: Fingerprinted, now: number): boolean {
   return (
     !pipeline.isConfirmedAsNew && now - pipeline.createdAt < RENAME_WINDOW_MS
